@@ -6,8 +6,13 @@
 
 import path from 'node:path';
 import { dump } from '#core/inspect/dump/dump.ts';
-import type { DumpDecoder, DumpFile, DumpOptions } from '#core/inspect/dump/dump-options.ts';
-import { DUMP_DEFAULTS, DumpFailure } from '#core/inspect/dump/dump-options.ts';
+import {
+  DUMP_DEFAULTS,
+  type DumpDecoder,
+  DumpFailure,
+  type DumpFile,
+  type DumpOptions,
+} from '#core/inspect/dump/dump-context.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { EXIT_FAILED, EXIT_OK, UsageError } from './command.ts';
 import { StandardOutput } from './standard-output.ts';

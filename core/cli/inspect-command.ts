@@ -8,7 +8,7 @@ import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { AuxiliaryEntries } from '#core/inspect/auxiliary/auxiliary-entry.ts';
+import type { AuxiliaryEntries } from '#core/inspect/auxiliary/auxiliary-entries.ts';
 import {
   type AuxiliaryFile,
   describeAuxiliaryReadError,

@@ -1,5 +1,5 @@
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
-import type { DumpOutput } from '#core/inspect/dump/dump-options.ts';
+import type { DumpOutput } from '#core/inspect/dump/dump-context.ts';
 
 const FLUSH_THRESHOLD = 1 << 16;
 

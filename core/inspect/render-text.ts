@@ -1,7 +1,7 @@
 /** Renders inspection reports as text, one line per record or entry. Terminal control characters are escaped. */
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
-import type { AuxiliaryEntry } from './auxiliary/auxiliary-entry.ts';
+import type { AuxiliaryEntry } from './auxiliary/auxiliary-entries.ts';
 import type { AuxiliaryFileCorruption } from './auxiliary/auxiliary-file.ts';
 import type { PartitionReport, RecordReport } from './transactions/partition-report.ts';
 

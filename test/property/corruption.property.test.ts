@@ -6,13 +6,14 @@ import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { DiskFile } from '#core/base/disk.ts';
-import type { AuxiliaryEntries, AuxiliaryEntry } from '#core/inspect/auxiliary/auxiliary-entry.ts';
 import {
+  type AuxiliaryEntries,
+  type AuxiliaryEntry,
   readOffsetIndexEntries,
   readProducerSnapshotEntries,
   readTimeIndexEntries,
   readTransactionIndexEntries,
-} from '#core/inspect/auxiliary/binary-files.ts';
+} from '#core/inspect/auxiliary/auxiliary-entries.ts';
 import { OffsetIndexFile } from '#core/inspect/dump/index-file.ts';
 import type { SegmentCorruption } from '#core/inspect/scan/corruption.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';

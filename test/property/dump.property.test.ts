@@ -4,8 +4,7 @@ import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { dump } from '#core/inspect/dump/dump.ts';
-import type { DumpDecoder } from '#core/inspect/dump/dump-options.ts';
-import { DUMP_DEFAULTS, DumpFailure } from '#core/inspect/dump/dump-options.ts';
+import { DUMP_DEFAULTS, type DumpDecoder, DumpFailure } from '#core/inspect/dump/dump-context.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 
 const LOG_DIRS = fileURLToPath(new URL('../fixtures/log-dirs', import.meta.url));

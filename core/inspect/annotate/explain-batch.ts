@@ -11,9 +11,8 @@ import {
 } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ByteView } from '../views/byte-views.ts';
-import { annotateBatch } from './annotate-batch.ts';
+import { annotateBatch, annotateRecords } from './annotate-batch.ts';
 import { annotateLegacyMessage } from './annotate-legacy.ts';
-import { annotateRecords } from './annotate-records.ts';
 import { annotate, annotateAsync, type ByteAnnotator, type YieldIfDue } from './byte-annotator.ts';
 
 /** Decompression limit: far above real batch sizes, but low enough to stop a decompression bomb. */

@@ -4,19 +4,24 @@ import type { Disk, DiskEntry, DiskFile } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
-import { LEADER_EPOCH_FILE, matchSegmentFileName, PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
-import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
-import { AuxiliaryFileError } from '../dump/dump-options.ts';
-import { describeNonFile, findOpenError } from '../read/file-access.ts';
-import { describeInvalidName } from '../read/invalid-names.ts';
-import type { AuxiliaryEntries } from './auxiliary-entry.ts';
 import {
+  LEADER_EPOCH_FILE,
+  matchSegmentFileName,
+  PARTITION_METADATA_FILE,
+  segmentFileName,
+} from '#core/format/file-names.ts';
+import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
+import { AuxiliaryFileError } from '../dump/dump-context.ts';
+import { describeNonFile, ignoreDiskError, tryListDirectory } from '../read/file-access.ts';
+import {
+  type AuxiliaryEntries,
+  readCheckpointEntries,
+  readMetadataEntries,
   readOffsetIndexEntries,
   readProducerSnapshotEntries,
   readTimeIndexEntries,
   readTransactionIndexEntries,
-} from './binary-files.ts';
-import { readCheckpointEntries, readMetadataEntries } from './text-files.ts';
+} from './auxiliary-entries.ts';
 
 const OFFSET_CHECKPOINTS = [
   'recovery-point-offset-checkpoint',
@@ -71,29 +76,29 @@ export function* readAuxiliaryEntries(
   { shapeOnly = false }: { readonly shapeOnly?: boolean } = {},
 ): AuxiliaryEntries {
   const file = disk.open(auxiliary.path, 'read');
+  // Without its segment, only an index's own structure is checked.
+  const logPath = auxiliary.path.replace(/\.index$/, '.log');
+  const needsLog = auxiliary.kind === 'index' && !shapeOnly && disk.exists(logPath);
+  const log = needsLog ? ignoreDiskError(() => disk.open(logPath, 'read')) : undefined;
   try {
-    // Omitting the segment checks only the index's own structure.
-    if (shapeOnly && auxiliary.kind === 'index')
-      return yield* readOffsetIndexEntries(file, auxiliary.baseOffset, undefined);
-    return yield* readEntriesByKind(disk, auxiliary, file);
+    return yield* readEntriesByKind(auxiliary, file, log);
   } catch (error) {
     if (error instanceof AuxiliaryFileError) return error.description;
     throw error;
   } finally {
+    log?.close();
     file.close();
   }
 }
 
 function readEntriesByKind(
-  disk: Disk,
-  { path, kind, baseOffset }: AuxiliaryFile,
+  { kind, baseOffset }: AuxiliaryFile,
   file: DiskFile,
+  log: DiskFile | undefined,
 ): AuxiliaryEntries {
   switch (kind) {
     case 'index':
-      return readWithSegment(disk, path.replace(/\.index$/, '.log'), (log) =>
-        readOffsetIndexEntries(file, baseOffset, log),
-      );
+      return readOffsetIndexEntries(file, baseOffset, log);
     case 'timeindex':
       return readTimeIndexEntries(file, baseOffset);
     case 'txnindex':
@@ -106,21 +111,6 @@ function readEntriesByKind(
       return readCheckpointEntries(parseOffsetCheckpoint(readText(file)));
     case 'partition.metadata':
       return readMetadataEntries(readText(file));
-  }
-}
-
-/** Reads an index with its segment open. Passes undefined if the segment is missing or unreadable. */
-function* readWithSegment(
-  disk: Disk,
-  logPath: string,
-  entries: (log: DiskFile | undefined) => AuxiliaryEntries,
-): AuxiliaryEntries {
-  const isReadable = disk.exists(logPath) && findOpenError(disk, logPath) === undefined;
-  const log = isReadable ? disk.open(logPath, 'read') : undefined;
-  try {
-    return yield* entries(log);
-  } finally {
-    log?.close();
   }
 }
 
@@ -143,10 +133,10 @@ export function findCorruptAuxiliaryFiles(
   return tryListDirectory(disk, directory).flatMap((entry) => {
     const { name } = entry;
     const auxiliary = entry.isFile ? identifyAuxiliaryFile(`${directory}/${name}`) : undefined;
-    const damage =
+    const reason =
       describeInvalidEntry(disk, directory, entry) ??
       (auxiliary === undefined ? null : findCorruption(disk, auxiliary));
-    return damage === null ? [] : [{ file: name, damage }];
+    return reason === null ? [] : [{ file: name, damage: reason }];
   });
 }
 
@@ -156,16 +146,6 @@ export function toReportedCorruption({
   damage,
 }: AuxiliaryFileCorruption<Message>): AuxiliaryFileCorruption {
   return { file, damage: damage.text };
-}
-
-/** Lists a directory, or returns an empty array on an I/O error, which partition discovery reports. */
-export function tryListDirectory(disk: Disk, directory: string): readonly DiskEntry[] {
-  try {
-    return disk.list(directory);
-  } catch (error) {
-    if (isDiskError(error)) return [];
-    throw error;
-  }
 }
 
 /**
@@ -204,4 +184,38 @@ export function describeAuxiliaryReadError(error: unknown): Message | null {
   return error.code === 'ENOENT'
     ? null
     : corruptionMessage('lab.side.cannotRead', { reason: describeDiskError(error) });
+}
+
+/** Suffixes for which Kafka parses the text before the first dot as an offset. */
+const SEGMENT_SUFFIX = /\.(log|index|timeindex|txnindex|snapshot|cleaned|swap)$/;
+const DIGITS = 20;
+
+/**
+ * Describes how Kafka handles a file with a segment suffix but no valid 20-digit offset. Returns undefined for other
+ * names. Verified against Kafka 4.3.1.
+ * @see Kafka's `LogLoader.loadSegmentFiles`, `LogFileUtils.offsetFromFileName`
+ */
+export function describeInvalidName(name: string): Message | undefined {
+  const kind = SEGMENT_SUFFIX.exec(name)?.[1];
+  if (kind === undefined || matchSegmentFileName(name) !== undefined) return undefined;
+  const offset = parseJavaLong(name.slice(0, name.indexOf('.')));
+  if (offset === undefined) return corruptionMessage('lab.side.noOffset');
+  // Kafka accepts any numeric name for producer snapshots, and deletes or renames the cleaner's temporary files.
+  if (kind === 'snapshot' || kind === 'cleaned' || kind === 'swap') return undefined;
+  if (kind !== 'log') return corruptionMessage('lab.side.notTwentyDigits', { digits: DIGITS });
+  const canonical = formatCanonicalName(offset);
+  return canonical === name
+    ? corruptionMessage('lab.side.beforeOffsets', { offset: String(offset) })
+    : corruptionMessage('lab.side.otherName', { offset: String(offset), file: canonical });
+}
+
+/** Parses like Java's `Long.parseLong`, for ASCII digits only. Returns undefined if invalid. */
+function parseJavaLong(text: string): bigint | undefined {
+  if (!/^[+-]?[0-9]+$/.test(text)) return undefined;
+  const value = BigInt(text.replace('+', ''));
+  return BigInt.asIntN(64, value) === value ? value : undefined;
+}
+
+function formatCanonicalName(offset: bigint): string {
+  return offset < 0n ? `-${segmentFileName(-offset, 'log')}` : segmentFileName(offset, 'log');
 }

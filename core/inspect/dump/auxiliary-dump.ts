@@ -3,7 +3,7 @@
  * @see Kafka's `DumpLogSegments`, `ProducerStateManager.tryReadProducerSnapshot`, `TransactionIndex`
  */
 
-import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { DiskFile } from '#core/base/disk.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import {
   iterateTransactionIndex,
@@ -17,15 +17,20 @@ import {
   type RawProducerSnapshotEntry,
   validateProducerSnapshot,
 } from '#core/format/producer-snapshot.ts';
-import type { DumpFile, DumpOutput } from './dump-options.ts';
-import { AuxiliaryFileError, DumpFailure } from './dump-options.ts';
-import { getPath, parseBaseOffset, withFile } from './files.ts';
+import {
+  AuxiliaryFileError,
+  type DumpContext,
+  DumpFailure,
+  getPath,
+  parseBaseOffset,
+  withFile,
+} from './dump-context.ts';
 import { decrementSequence, formatOptionalLong } from './java-compat.ts';
 
 const SNAPSHOT_SIZE_MAX = 268435456;
 
 /** Prints the entries of a producer snapshot, or an error on stderr if it is corrupt. */
-export async function dumpProducerSnapshot(disk: Disk, source: DumpFile, output: DumpOutput): Promise<void> {
+export async function dumpProducerSnapshot({ disk, source, output }: DumpContext): Promise<void> {
   const bytes = await withFile(disk, getPath(source), async (file) => readProducerSnapshotBytes(file));
   const problem = validateProducerSnapshot(bytes);
   if (problem !== undefined) {
@@ -86,7 +91,7 @@ function formatProducer(entry: RawProducerSnapshotEntry): string {
  * Prints a transaction index, ignoring a missing file or a truncated last entry.
  * @throws {DumpFailure} If the file name or an entry's version is invalid.
  */
-export async function dumpTransactionIndex(disk: Disk, source: DumpFile, output: DumpOutput): Promise<void> {
+export async function dumpTransactionIndex({ disk, source, output }: DumpContext): Promise<void> {
   parseBaseOffset(source.name);
   if (!disk.exists(getPath(source))) return;
   await withFile(disk, getPath(source), async (file) => {

@@ -9,14 +9,25 @@ import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { dumpProducerSnapshot, dumpTransactionIndex } from './auxiliary-dump.ts';
+import {
+  DumpFailure,
+  type DumpFile,
+  type DumpOptions,
+  type DumpOutput,
+  NotAFileError,
+} from './dump-context.ts';
 import { DumpErrors } from './dump-errors.ts';
-import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
-import { DumpFailure } from './dump-options.ts';
-import { NotAFileError } from './files.ts';
-import { dumpIndex } from './index-dump.ts';
-import { LogDump } from './log-dump.ts';
-import { createRecordParser } from './record-parser.ts';
-import { dumpTimeIndex } from './time-index-dump.ts';
+import { dumpIndex, dumpTimeIndex } from './index-dump.ts';
+import { dumpLog } from './log-dump.ts';
+
+const DUMPERS = Object.entries({
+  '.log': dumpLog,
+  '.checkpoint': dumpLog,
+  '.index': dumpIndex,
+  '.timeindex': dumpTimeIndex,
+  '.snapshot': dumpProducerSnapshot,
+  '.txnindex': dumpTransactionIndex,
+});
 
 /**
  * Prints the files in order, then any inconsistencies. A file with an I/O error is reported and skipped.
@@ -34,7 +45,9 @@ export async function dump(
   for (const file of files) {
     output.print(`Dumping ${file.shown}\n`);
     try {
-      await dumpFile(disk, file, options, output, errors);
+      const dumpFile = DUMPERS.find(([suffix]) => file.name.endsWith(suffix))?.[1];
+      if (dumpFile === undefined) output.printError(`Ignoring unknown file ${file.shown}`);
+      else await dumpFile({ disk, source: file, options, output, errors });
     } catch (error) {
       output.endLine();
       if (error instanceof NotAFileError || isDiskError(error)) {
@@ -55,31 +68,4 @@ export async function dump(
     if (output.isFull) await output.drain();
   }
   return isComplete;
-}
-
-async function dumpFile(
-  disk: Disk,
-  file: DumpFile,
-  options: DumpOptions,
-  output: DumpOutput,
-  errors: DumpErrors,
-): Promise<void> {
-  const dot = file.name.lastIndexOf('.');
-  switch (dot < 0 ? '' : file.name.slice(dot)) {
-    case '.log':
-    case '.checkpoint': {
-      const gaps = () => errors.nonConsecutive.getOrCreate(file.absolute);
-      return new LogDump(output, options, createRecordParser(options.decoder), gaps).print(disk, file);
-    }
-    case '.index':
-      return dumpIndex(disk, file, options, output, () => errors.indexMismatches.getOrCreate(file.absolute));
-    case '.timeindex':
-      return dumpTimeIndex(disk, file, options, output, errors);
-    case '.snapshot':
-      return dumpProducerSnapshot(disk, file, output);
-    case '.txnindex':
-      return dumpTransactionIndex(disk, file, output);
-    default:
-      output.printError(`Ignoring unknown file ${file.shown}`);
-  }
 }

@@ -5,7 +5,7 @@
 import type { DiskFile } from '#core/base/disk.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { OFFSET_INDEX_ENTRY, TIME_INDEX_ENTRY } from '#core/format/indexes.ts';
-import { AuxiliaryFileError, DumpFailure } from './dump-options.ts';
+import { AuxiliaryFileError, DumpFailure } from './dump-context.ts';
 
 const CHUNK_SIZE = 1 << 16;
 const FILE_SIZE_MAX = 2147483647;

@@ -1,18 +1,20 @@
-import type { Disk } from '#core/base/disk.ts';
 import { codecName } from '#core/protocol/compression/compression.ts';
 import { BASE_TIMESTAMP, MAX_TIMESTAMP, PRODUCER_ID } from '#core/protocol/records/batch-layout.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { DumpedRecord } from './batch-records.ts';
-import { readDumpRecords } from './batch-records.ts';
-import { FileBatch, openCursor } from './batch-stream.ts';
-import type { LongPairs } from './dump-errors.ts';
-import type { DumpFile, DumpOptions, DumpOutput } from './dump-options.ts';
-import { DUMP_DEFAULTS, DumpFailure } from './dump-options.ts';
-import { getPath, parseBaseOffset, withFile } from './files.ts';
-import { formatControlRecord } from './format-control-record.ts';
+import {
+  DUMP_DEFAULTS,
+  type DumpContext,
+  DumpFailure,
+  type DumpOptions,
+  type DumpOutput,
+  getPath,
+  parseBaseOffset,
+  withFile,
+} from './dump-context.ts';
+import { type DumpedRecord, FileBatch, openCursor, readDumpRecords } from './file-batch.ts';
 import { formatOptionalLong, incrementSequence } from './java-compat.ts';
 import { LegacyView, type TimestampType } from './legacy-view.ts';
-import type { RecordParser } from './record-parser.ts';
+import { formatControlRecord, parseRecord } from './record-parser.ts';
 
 /** The batch attributes that affect how its records are printed. */
 interface BatchTraits {
@@ -22,127 +24,100 @@ interface BatchTraits {
 
 /**
  * Prints a `.log` segment or a KRaft snapshot, one line per batch and per record.
+ * @throws {DumpFailure | DecodeError} Where `kafka-dump-log` throws.
  * @see Kafka's `DumpLogSegments.dumpLog`
  */
-export class LogDump {
-  readonly #output: DumpOutput;
-  readonly #options: DumpOptions;
-  readonly #parser: RecordParser;
-  readonly #gaps: () => LongPairs;
-  #lastOffset = -1n;
-
-  /** @param gaps Returns the list that collects non-consecutive offsets. */
-  constructor(output: DumpOutput, options: DumpOptions, parser: RecordParser, gaps: () => LongPairs) {
-    this.#output = output;
-    this.#options = options;
-    this.#parser = parser;
-    this.#gaps = gaps;
-  }
-
-  /**
-   * Prints the file.
-   * @throws {DumpFailure | DecodeError} Where `kafka-dump-log` throws.
-   */
-  async print(disk: Disk, source: DumpFile): Promise<void> {
-    const { name } = source;
-    this.#output.print(`${formatTitle(name)}\n`);
-    await withFile(disk, getPath(source), async (file) => {
-      const cursor = openCursor(file);
-      const { maxBytes } = this.#options;
-      const end = Math.min(cursor.end, maxBytes);
-      let position = 0;
-      for (;;) {
-        const entry = FileBatch.at(cursor, position, end);
-        if (entry === undefined) break;
-        const traits = this.#printBatch(entry);
-        await this.#printRecords(await readDumpRecords(entry), traits);
-        position += entry.size;
+export async function dumpLog({ disk, source, options, output, errors }: DumpContext): Promise<void> {
+  output.print(`${formatTitle(source.name)}\n`);
+  await withFile(disk, getPath(source), async (file) => {
+    const cursor = openCursor(file);
+    const end = Math.min(cursor.end, options.maxBytes);
+    let position = 0;
+    let lastOffset = -1n;
+    for (let batch = FileBatch.at(cursor, 0, end); batch; batch = FileBatch.at(cursor, position, end)) {
+      const traits = printBatch(output, batch);
+      for (const record of await readDumpRecords(batch)) {
+        if (record.offset !== lastOffset + 1n)
+          errors.nonConsecutive.getOrCreate(source.absolute).add(lastOffset, record.offset);
+        lastOffset = record.offset;
+        printRecord(output, options, record, traits);
+        if (output.isFull) await output.drain();
       }
-      if (end > position && maxBytes === DUMP_DEFAULTS.maxBytes) {
-        this.#output.print(`Found ${end - position} invalid bytes at the end of ${name}\n`);
-      }
-    });
-  }
-
-  #printBatch(entry: FileBatch): BatchTraits {
-    if (entry.magic < 2) {
-      this.#output.print(`offset: ${entry.offset}`);
-      if (entry.magic < 0) {
-        throw new DumpFailure(`the message at byte ${entry.position} has magic ${entry.magic}`);
-      }
-      const message = new LegacyView(entry.read());
-      const { timestampType, timestamp, codec, crc, isValid } = message;
-      this.#printCommonFields(entry, { timestampType, maxTimestamp: timestamp, codec, crc, isValid });
-      return { timestampType, isControl: false };
+      position += batch.size;
     }
-    const header = new RecordBatch(entry.read(BATCH_HEADER_SIZE));
-    this.#output.print(formatBatchHeader(header, entry.readLastOffset()));
-    const timestampType = header.isLogAppendTime ? 'LogAppendTime' : 'CreateTime';
-    this.#printCommonFields(entry, {
-      timestampType,
-      maxTimestamp: header.bytes.readBigInt64BE(header.start + MAX_TIMESTAMP),
-      codec: header.codec,
-      crc: header.crc,
-      isValid: entry.size >= BATCH_HEADER_SIZE && new RecordBatch(entry.read()).isCrcValid,
-    });
-    return { timestampType, isControl: header.isControl };
-  }
-
-  #printCommonFields(
-    { position, size, magic }: FileBatch,
-    batch: {
-      readonly timestampType: TimestampType;
-      readonly maxTimestamp: bigint;
-      readonly codec: number;
-      readonly crc: number;
-      readonly isValid: boolean;
-    },
-  ): void {
-    const codec = codecName(batch.codec);
-    if (codec === undefined) {
-      throw new DumpFailure(`the batch at byte ${position} has codec ${batch.codec}, which is not defined`);
+    if (end > position && options.maxBytes === DUMP_DEFAULTS.maxBytes) {
+      output.print(`Found ${end - position} invalid bytes at the end of ${source.name}\n`);
     }
-    this.#output.print(
-      ` position: ${position} ${batch.timestampType}: ${batch.maxTimestamp} size: ${size} magic: ${magic}` +
-        ` compresscodec: ${codec} crc: ${batch.crc} isvalid: ${batch.isValid}\n`,
+  });
+}
+
+function printBatch(output: DumpOutput, entry: FileBatch): BatchTraits {
+  if (entry.magic < 2) {
+    output.print(`offset: ${entry.offset}`);
+    if (entry.magic < 0) {
+      throw new DumpFailure(`the message at byte ${entry.position} has magic ${entry.magic}`);
+    }
+    const message = new LegacyView(entry.read());
+    printCommonFields(output, entry, message);
+    return { timestampType: message.timestampType, isControl: false };
+  }
+  const header = new RecordBatch(entry.read(BATCH_HEADER_SIZE));
+  output.print(formatBatchHeader(header, entry.readLastOffset()));
+  const timestampType = header.isLogAppendTime ? 'LogAppendTime' : 'CreateTime';
+  printCommonFields(output, entry, {
+    timestampType,
+    timestamp: header.bytes.readBigInt64BE(header.start + MAX_TIMESTAMP),
+    codec: header.codec,
+    crc: header.crc,
+    isValid: entry.size >= BATCH_HEADER_SIZE && new RecordBatch(entry.read()).isCrcValid,
+  });
+  return { timestampType, isControl: header.isControl };
+}
+
+function printCommonFields(
+  output: DumpOutput,
+  { position, size, magic }: FileBatch,
+  batch: Pick<LegacyView, 'timestampType' | 'timestamp' | 'codec' | 'crc' | 'isValid'>,
+): void {
+  const codec = codecName(batch.codec);
+  if (codec === undefined) {
+    throw new DumpFailure(`the batch at byte ${position} has codec ${batch.codec}, which is not defined`);
+  }
+  output.print(
+    ` position: ${position} ${batch.timestampType}: ${batch.timestamp} size: ${size} magic: ${magic}` +
+      ` compresscodec: ${codec} crc: ${batch.crc} isvalid: ${batch.isValid}\n`,
+  );
+}
+
+function printRecord(
+  output: DumpOutput,
+  options: DumpOptions,
+  record: DumpedRecord,
+  { timestampType, isControl }: BatchTraits,
+): void {
+  let prefix = ' ';
+  if (options.skipRecordMetadata) {
+    prefix = '| ';
+  } else {
+    output.print(
+      `| offset: ${record.offset} ${timestampType}: ${record.timestamp} keySize: ${record.keySize} valueSize: ${record.valueSize}`,
     );
+    output.print(` ${record.formatFields}`);
+    if (isControl) output.print(formatControlRecord(record.key, record.value));
   }
-
-  async #printRecords(records: Iterable<DumpedRecord>, traits: BatchTraits): Promise<void> {
-    for (const record of records) {
-      if (record.offset !== this.#lastOffset + 1n) this.#gaps().add(this.#lastOffset, record.offset);
-      this.#lastOffset = record.offset;
-      this.#printRecord(record, traits);
-      if (this.#output.isFull) await this.#output.drain();
+  if (!isControl) {
+    const { key, payload } = parseRecord(options.decoder, record);
+    if (key !== undefined) {
+      output.print(`${prefix}key: `);
+      output.print(key);
+      prefix = ' ';
+    }
+    if (payload !== undefined) {
+      output.print(`${prefix}payload: `);
+      output.print(payload);
     }
   }
-
-  #printRecord(record: DumpedRecord, { timestampType, isControl }: BatchTraits): void {
-    const output = this.#output;
-    let prefix = ' ';
-    if (this.#options.skipRecordMetadata) {
-      prefix = '| ';
-    } else {
-      output.print(
-        `| offset: ${record.offset} ${timestampType}: ${record.timestamp} keySize: ${record.keySize} valueSize: ${record.valueSize}`,
-      );
-      output.print(` ${record.formatFields}`);
-      if (isControl) output.print(formatControlRecord(record.key, record.value));
-    }
-    if (!isControl) {
-      const { key, payload } = this.#parser(record);
-      if (key !== undefined) {
-        output.print(`${prefix}key: `);
-        output.print(key);
-        prefix = ' ';
-      }
-      if (payload !== undefined) {
-        output.print(`${prefix}payload: `);
-        output.print(payload);
-      }
-    }
-    output.print('\n');
-  }
+  output.print('\n');
 }
 
 function formatTitle(name: string): string {

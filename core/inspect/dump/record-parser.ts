@@ -1,19 +1,24 @@
-/**
- * Formats keys and values as plain text, or as records of `__consumer_offsets` or `__transaction_state`.
- * @see Kafka's `DumpLogSegments.CoordinatorRecordMessageParser`, `CoordinatorRecordSerde`
- */
-import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
-import type { RecordDecodeProblem } from '../stored/decode-coordinator-record.ts';
+import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
+import { type ControlType, readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
+import type { StoredDefinition } from '#core/protocol/schema/api.ts';
+import {
+  KRaftVersionRecord,
+  LeaderChangeMessage,
+  SnapshotFooterRecord,
+  SnapshotHeaderRecord,
+  VotersRecord,
+} from '#core/protocol/stored/raft-control-records.ts';
 import {
   decodeCoordinatorRecord,
   GROUP_RECORDS,
+  type RecordDecodeProblem,
   TRANSACTION_RECORDS,
 } from '../stored/decode-coordinator-record.ts';
-import type { DumpedRecord } from './batch-records.ts';
-import type { DumpDecoder } from './dump-options.ts';
-import { DumpFailure } from './dump-options.ts';
+import { type DumpDecoder, DumpFailure } from './dump-context.ts';
+import type { DumpedRecord } from './file-batch.ts';
 import { decodeJavaUtf8 } from './java-compat.ts';
-import { formatJson } from './record-json.ts';
+import { decodeToJson, formatJson } from './record-json.ts';
 
 /** The text printed after `key:` and `payload:`. Undefined omits the label too. */
 export interface ParsedRecord {
@@ -21,44 +26,36 @@ export interface ParsedRecord {
   readonly payload: string | undefined;
 }
 
-export type RecordParser = (record: DumpedRecord) => ParsedRecord;
-
-/** Returns the record parser for a decoder option. */
-export function createRecordParser(decoder: DumpDecoder): RecordParser {
-  switch (decoder) {
-    case 'text':
-      return ({ key, value }) => ({
-        key: key === null ? undefined : decodeJavaUtf8(key),
-        payload: value === null ? undefined : decodeJavaUtf8(value),
-      });
-    case 'offsets':
-      return createCoordinatorParser(GROUP_RECORDS);
-    case 'transaction-log':
-      return createCoordinatorParser(TRANSACTION_RECORDS);
-  }
-}
-
-function createCoordinatorParser(schemas: readonly CoordinatorRecordType[]): RecordParser {
-  return ({ offset, key, value }) => {
-    if (key === null) {
-      throw new DumpFailure(
-        `the record at offset ${offset} has no key, so the decoder cannot tell its type; dump this log without a decoder`,
-      );
-    }
-    // For a skipped record, the error message is printed in place of the key.
-    const skipRecord = (problem: RecordDecodeProblem): ParsedRecord => ({
-      key: formatProblem(problem, offset),
-      payload: undefined,
-    });
-    const decoded = decodeCoordinatorRecord(schemas, { key, value });
-    if (decoded.kind !== 'record') return skipRecord(decoded);
-    const keyText = `{"type":"${decoded.record.type}","data":${formatJson(decoded.key)}}`;
-    if (decoded.value === null) return { key: keyText, payload: '<DELETE>' };
-    if (decoded.value.kind !== 'read') return skipRecord(decoded.value);
+/** Formats a record's key and value as the decoder option requires. */
+export function parseRecord(
+  decoder: DumpDecoder,
+  { offset, key, value }: Pick<DumpedRecord, 'offset' | 'key' | 'value'>,
+): ParsedRecord {
+  if (decoder === 'text') {
     return {
-      key: keyText,
-      payload: `{"version":"${decoded.value.version}","data":${formatJson(decoded.value.node)}}`,
+      key: key === null ? undefined : decodeJavaUtf8(key),
+      payload: value === null ? undefined : decodeJavaUtf8(value),
     };
+  }
+  const schemas = decoder === 'offsets' ? GROUP_RECORDS : TRANSACTION_RECORDS;
+  if (key === null) {
+    throw new DumpFailure(
+      `the record at offset ${offset} has no key, so the decoder cannot tell its type; dump this log without a decoder`,
+    );
+  }
+  // For a skipped record, the error message is printed in place of the key.
+  const skipRecord = (problem: RecordDecodeProblem): ParsedRecord => ({
+    key: formatProblem(problem, offset),
+    payload: undefined,
+  });
+  const decoded = decodeCoordinatorRecord(schemas, { key, value });
+  if (decoded.kind !== 'record') return skipRecord(decoded);
+  const keyText = `{"type":"${decoded.record.type}","data":${formatJson(decoded.key)}}`;
+  if (decoded.value === null) return { key: keyText, payload: '<DELETE>' };
+  if (decoded.value.kind !== 'read') return skipRecord(decoded.value);
+  return {
+    key: keyText,
+    payload: `{"version":"${decoded.value.version}","data":${formatJson(decoded.value.node)}}`,
   };
 }
 
@@ -74,4 +71,33 @@ function formatProblem(problem: RecordDecodeProblem, offset: bigint): string {
     case 'unreadable':
       return `${skipping} Could not read record with version ${problem.version} from ${problem.part}'s buffer due to: ${problem.reason}.`;
   }
+}
+
+/** The label and schema of each KRaft control record type. */
+const KRAFT_RECORDS: {
+  readonly [type in ControlType]?: { readonly label: string; readonly definition: StoredDefinition };
+} = {
+  LEADER_CHANGE: { label: 'LeaderChange:', definition: LeaderChangeMessage },
+  SNAPSHOT_HEADER: { label: 'SnapshotHeader', definition: SnapshotHeaderRecord },
+  SNAPSHOT_FOOTER: { label: 'SnapshotFooter', definition: SnapshotFooterRecord },
+  KRAFT_VERSION: { label: 'KRaftVersion', definition: KRaftVersionRecord },
+  KRAFT_VOTERS: { label: 'KRaftVoters', definition: VotersRecord },
+};
+
+/**
+ * Formats the contents of a control record.
+ * @throws {DecodeError} If the key or value is malformed.
+ * @see Kafka's `DumpLogSegments.printControlRecord`, `ControlRecordUtils`
+ */
+export function formatControlRecord(key: Buffer | null, value: Buffer | null): string {
+  const { type, name } = readControlKey(key);
+  if (name === 'ABORT' || name === 'COMMIT') {
+    return ` endTxnMarker: ${name} coordinatorEpoch: ${readMarkerValue(value)}`;
+  }
+  const raft = KRAFT_RECORDS[name];
+  if (raft === undefined) return ` controlType: ${name}(${type})`;
+  if (value === null) throw new DecodeError(decodeMessage('lab.decode.controlValue', { name }), 0);
+  // These records are always serialised at version 0, regardless of their version field.
+  const declaredVersion = new ByteReader(value).int16();
+  return ` ${raft.label} ${formatJson(decodeToJson(raft.definition, new ByteReader(value), 0, Math.max(0, declaredVersion)))}`;
 }

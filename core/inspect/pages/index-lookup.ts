@@ -9,10 +9,9 @@ import type { YieldingTask } from '#core/base/task.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
-import { DumpFailure } from '../dump/dump-options.ts';
+import { DumpFailure } from '../dump/dump-context.ts';
 import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
-import type { SegmentFile } from '../read/partition-directory.ts';
-import type { PartitionFiles } from '../read/partition-files.ts';
+import type { PartitionFiles, SegmentFile } from '../read/partition-files.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
 import { type LogPosition, walkBatches } from './walk-batches.ts';
 

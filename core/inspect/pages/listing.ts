@@ -7,14 +7,15 @@ import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { describeInvalidEntry, identifyAuxiliaryFile } from '../auxiliary/auxiliary-file.ts';
 import { describeNonFile, tryReadText, tryStat } from '../read/file-access.ts';
-import { readOffsetCheckpoint } from '../read/offset-checkpoint.ts';
-import { type PartitionDirectoryListing, readPartitionDirectory } from '../read/partition-directory.ts';
 import {
   baseName,
   dirName,
   listUserDirectory,
   NotALogError,
+  type PartitionDirectoryListing,
   type PartitionFiles,
+  readOffsetCheckpoint,
+  readPartitionDirectory,
   statUserPath,
   toSingleSegmentPartition,
 } from '../read/partition-files.ts';

@@ -1,8 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { openSegmentFile } from '../read/file-access.ts';
-import type { SegmentFile } from '../read/partition-directory.ts';
-import { baseName, type PartitionFiles } from '../read/partition-files.ts';
+import { baseName, type PartitionFiles, type SegmentFile } from '../read/partition-files.ts';
 import { toCorruptionView } from '../scan/corruption.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 import { validateAuxiliaryFiles } from '../summary/validate-auxiliary-files.ts';

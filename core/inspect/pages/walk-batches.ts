@@ -1,7 +1,8 @@
-import type { Disk, DiskFile } from '#core/base/disk.ts';
+import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
+import type { LogFile } from '../read/preallocation.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '../scan/segment-scanner.ts';
 
 /** The segment and byte position at which a batch starts. */
@@ -27,7 +28,7 @@ export interface WalkedBatch {
   readonly segment: number;
   readonly scanner: SegmentScanner;
   /** The open segment file. */
-  readonly file: DiskFile;
+  readonly file: LogFile;
 }
 
 /**

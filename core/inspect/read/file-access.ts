@@ -1,6 +1,6 @@
 /** Error-tolerant file access, and user-facing reasons why a file cannot be read. */
 
-import type { Disk, DiskFile, DiskStat } from '#core/base/disk.ts';
+import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import { pathMessage } from './path-messages.ts';
@@ -45,58 +45,31 @@ export function findOpenError(disk: Disk, path: string): Message | undefined {
   }
 }
 
-/** Like `disk.stat`, but also returns undefined on I/O errors. */
-export function tryStat(disk: Disk, path: string): DiskStat | undefined {
+/** Returns the result of `read`, or undefined if it throws an I/O error. */
+export function ignoreDiskError<T>(read: () => T): T | undefined {
   try {
-    return disk.stat(path);
+    return read();
   } catch (error) {
     if (isDiskError(error)) return undefined;
     throw error;
   }
+}
+
+/** Like `disk.stat`, but also returns undefined on I/O errors. */
+export function tryStat(disk: Disk, path: string): DiskStat | undefined {
+  return ignoreDiskError(() => disk.stat(path));
+}
+
+/** Lists a directory, or returns an empty array on an I/O error, which partition discovery reports. */
+export function tryListDirectory(disk: Disk, directory: string): readonly DiskEntry[] {
+  return ignoreDiskError(() => disk.list(directory)) ?? [];
 }
 
 /** Reads a text file. Returns undefined if it is missing, unreadable, empty or larger than `sizeMax` bytes. */
 export function tryReadText(disk: Disk, path: string, sizeMax: number): string | undefined {
   const stat = tryStat(disk, path);
   if (stat === undefined || !stat.isFile || stat.size === 0 || stat.size > sizeMax) return undefined;
-  try {
-    return disk.readFile(path).toString('utf8');
-  } catch (error) {
-    if (isDiskError(error)) return undefined;
-    throw error;
-  }
-}
-
-/** Placeholder for a file that failed to open. Every read or write rethrows the original error. */
-class UnreadableFile implements DiskFile {
-  readonly path: string;
-  readonly #error: Error;
-  readonly #size: number;
-
-  constructor(path: string, error: Error, size: number) {
-    this.path = path;
-    this.#error = error;
-    this.#size = size;
-  }
-
-  read(): number {
-    throw this.#error;
-  }
-  write(): void {
-    throw this.#error;
-  }
-  size(): number {
-    return this.#size;
-  }
-  truncate(): void {
-    throw this.#error;
-  }
-  sync(): Promise<void> {
-    return Promise.reject(this.#error);
-  }
-  close(): void {
-    // Nothing is open.
-  }
+  return ignoreDiskError(() => disk.readFile(path).toString('utf8'));
 }
 
 /**
@@ -116,6 +89,9 @@ export function openSegmentFile(
   } catch (error) {
     if (!isDiskError(error)) throw error;
     if (error.code === 'ENOENT') return undefined;
-    return new UnreadableFile(path, error, Math.max(UNREADABLE_SIZE_MIN, size));
+    const read = (): never => {
+      throw error;
+    };
+    return { path, read, size: () => Math.max(UNREADABLE_SIZE_MIN, size), close: () => undefined };
   }
 }

@@ -3,16 +3,23 @@
 import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { type Message, MessageError } from '#core/base/message.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
-import { matchSegmentFileName, parseSegmentFileName } from '#core/format/file-names.ts';
-import { describeUnresolvedEntry, findOpenError } from './file-access.ts';
-import { readOffsetCheckpoint } from './offset-checkpoint.ts';
 import {
-  type PartitionDirectoryProblem,
-  readPartitionDirectory,
-  type SegmentFile,
-} from './partition-directory.ts';
+  comparePartitions,
+  parsePartitionName,
+  partitionName,
+  type TopicPartition,
+} from '#core/base/topic-partition.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import { matchSegmentFileName, parseSegmentFileName } from '#core/format/file-names.ts';
+import { parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
+import {
+  describeUnresolvedEntry,
+  findOpenError,
+  hasNonUtf8Name,
+  tryListDirectory,
+  tryReadText,
+  tryStat,
+} from './file-access.ts';
 import { pathMessage } from './path-messages.ts';
 import { looksPreallocated } from './preallocation.ts';
 
@@ -63,18 +70,20 @@ export function dirName(path: string): string {
  * @throws {NotALogError} If it is missing, inaccessible, or neither a file nor a directory.
  */
 export function statUserPath(disk: Disk, path: string): DiskStat {
-  const stat = statOrThrow(disk, path);
+  const stat = accessUserPath(path, () => disk.stat(path));
   if (stat === undefined) {
-    if (isListed(disk, path)) throw new UnreadableError(path, describeUnresolvedEntry(path));
+    // A dangling symlink is listed in its directory.
+    if (tryListDirectory(disk, dirName(path)).some(({ name }) => name === baseName(path)))
+      throw new UnreadableError(path, describeUnresolvedEntry(path));
     throw new NotALogError(pathMessage('path.missing', { path }));
   }
   if (!stat.isFile && !stat.isDirectory) throw new UnreadableError(path, pathMessage('path.specialFile'));
   return stat;
 }
 
-function statOrThrow(disk: Disk, path: string): DiskStat | undefined {
+function accessUserPath<T>(path: string, access: () => T): T {
   try {
-    return disk.stat(path);
+    return access();
   } catch (error) {
     if (!isDiskError(error)) throw error;
     throw new UnreadableError(path, describeDiskError(error), { cause: error });
@@ -86,22 +95,7 @@ function statOrThrow(disk: Disk, path: string): DiskStat | undefined {
  * @throws {NotALogError} If it is unreadable.
  */
 export function listUserDirectory(disk: Disk, path: string): readonly DiskEntry[] {
-  try {
-    return disk.list(path);
-  } catch (error) {
-    if (!isDiskError(error)) throw error;
-    throw new UnreadableError(path, describeDiskError(error), { cause: error });
-  }
-}
-
-/** Returns true if the parent directory has this entry, even as a dangling symlink. */
-function isListed(disk: Disk, path: string): boolean {
-  try {
-    return disk.list(dirName(path)).some(({ name }) => name === baseName(path));
-  } catch (error) {
-    if (isDiskError(error)) return false;
-    throw error;
-  }
+  return accessUserPath(path, () => disk.list(path));
 }
 
 function readLogStarts(disk: Disk, logDirectory: string): ReadonlyMap<string, number> {
@@ -109,7 +103,7 @@ function readLogStarts(disk: Disk, logDirectory: string): ReadonlyMap<string, nu
 }
 
 /** Returns the files of a partition directory, or undefined if it contains no Kafka files. */
-export function readPartitionFiles(
+function readPartitionFiles(
   disk: Disk,
   directory: string,
   {
@@ -203,4 +197,91 @@ export function toSingleSegmentPartition(disk: Disk, path: string, size: number)
     segments: [active?.path === path ? active : { baseOffset: parsed.baseOffset, path, size }],
     checkpointedLogStart: readLogStarts(disk, dirName(directory)).get(partitionName(topicPartition)) ?? 0,
   };
+}
+
+const PARTITION_METADATA_FILES = new Set(['leader-epoch-checkpoint', 'partition.metadata']);
+
+/** One segment's `.log`. */
+export interface SegmentFile {
+  readonly baseOffset: number;
+  readonly path: string;
+  readonly size: number;
+  /** The reason why the file cannot be opened, if any. */
+  readonly openError?: Message;
+  /** Set for an active segment that may end in unused space. */
+  readonly isPreallocated?: boolean;
+}
+
+/**
+ * The reason why a partition has no segments. `unreadable`: the directory cannot be listed. `no-log`: it has auxiliary
+ * files but no `.log`.
+ */
+export interface PartitionDirectoryProblem {
+  readonly kind: 'unreadable' | 'no-log';
+  /** User-facing explanation. */
+  readonly reason: Message;
+  /** The file system error, if the directory is unreadable. */
+  readonly cause?: Message;
+}
+
+export interface PartitionDirectoryListing {
+  /** All directory entries. Empty if the directory cannot be listed. */
+  readonly entries: readonly DiskEntry[];
+  /** Sorted by base offset. As in Kafka, directories, pipes and dangling symlinks are ignored. */
+  readonly segments: readonly SegmentFile[];
+  /** Undefined if there are segments, or no Kafka files at all. */
+  readonly fault?: PartitionDirectoryProblem;
+}
+
+/** Lists a partition directory and checks that its segments can be opened. */
+export function readPartitionDirectory(disk: Disk, directory: string): PartitionDirectoryListing {
+  let entries: readonly DiskEntry[];
+  try {
+    entries = disk.list(directory);
+  } catch (error) {
+    if (!isDiskError(error)) throw error;
+    // A running broker renames the directory when its topic is deleted.
+    if (error.code === 'ENOENT' && !hasNonUtf8Name(directory)) return { entries: [], segments: [] };
+    const cause = error.code === 'ENOENT' ? describeUnresolvedEntry(directory) : describeDiskError(error);
+    const reason = corruptionMessage('lab.side.cannotRead', { reason: cause });
+    return { entries: [], segments: [], fault: { kind: 'unreadable', reason, cause } };
+  }
+  const segments = entries.flatMap((entry) => toSegmentFile(disk, directory, entry) ?? []);
+  const active = segments.at(-1);
+  if (active !== undefined && looksPreallocated(disk, directory, active.size))
+    segments[segments.length - 1] = { ...active, isPreallocated: true };
+  const fault = segments.length > 0 ? undefined : detectMissingLog(entries);
+  return fault === undefined ? { entries, segments } : { entries, segments, fault };
+}
+
+/** Returns undefined if the directory entry is not a `.log` segment. */
+function toSegmentFile(disk: Disk, directory: string, { name, isFile }: DiskEntry): SegmentFile | undefined {
+  const parsed = matchSegmentFileName(name);
+  if (!isFile || parsed?.kind !== 'log') return undefined;
+  const path = `${directory}/${name}`;
+  const openError = findOpenError(disk, path);
+  const segment = { baseOffset: parsed.baseOffset, path, size: tryStat(disk, path)?.size ?? 0 };
+  return openError === undefined ? segment : { ...segment, openError };
+}
+
+/** Returns a `no-log` problem if a directory without segments still contains other partition files. */
+function detectMissingLog(entries: readonly DiskEntry[]): PartitionDirectoryProblem | undefined {
+  const isKafkaFile = ({ name }: DiskEntry): boolean =>
+    matchSegmentFileName(name) !== undefined || PARTITION_METADATA_FILES.has(name);
+  if (!entries.some(isKafkaFile)) return undefined;
+  const reason = corruptionMessage('lab.side.noLog');
+  return { kind: 'no-log', reason };
+}
+
+const CHECKPOINT_SIZE_MAX = 1 << 26;
+
+/**
+ * Reads an offset checkpoint file into a map keyed by partition name. Malformed lines are skipped, and a missing or
+ * unreadable file gives an empty map.
+ */
+export function readOffsetCheckpoint(disk: Disk, path: string): ReadonlyMap<string, number> {
+  const { entries } = parseOffsetCheckpoint(tryReadText(disk, path, CHECKPOINT_SIZE_MAX) ?? '');
+  return new Map(
+    entries.filter(({ offset }) => offset >= 0n).map((entry) => [partitionName(entry), Number(entry.offset)]),
+  );
 }

@@ -2,6 +2,9 @@
 
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { CompressionError } from '#core/protocol/compression/compression-error.ts';
+import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 import type { CorruptionKind, CorruptionView } from '../views/corruption-views.ts';
 import type { StartUpEffect } from '../views/startup-messages.ts';
@@ -129,4 +132,62 @@ export function reportUnreadableSegments({
 /** Creates a corruption that applies to a whole file instead of a byte position. */
 function createFileCorruption(kind: CorruptionKind, found: Message): SegmentCorruption {
   return { kind, position: 0, at: 0, expected: null, found };
+}
+
+/** Thrown when a batch is too large to load into memory. The batch may still be valid. */
+export class BatchTooLargeError extends DecodeError {
+  override readonly name: string = 'BatchTooLargeError';
+  /** @param size Batch size in bytes. */
+  constructor(size: number) {
+    super(decodeMessage('lab.decode.batchTooLarge', { size }), 0);
+  }
+}
+
+/** Returns true if decoding failed because of a size limit rather than corruption. */
+export function isTooLarge(error: DecodeError): boolean {
+  return (
+    error instanceof BatchTooLargeError || (error instanceof CompressionError && error.fault === 'too-large')
+  );
+}
+
+const ENTRIES_MAX = 1000;
+
+/** A bounded list of the corruption found in a partition. Entries beyond the limit are only counted. */
+export class CorruptionList {
+  readonly #entries: CorruptionView[] = [];
+  omittedCount = 0;
+
+  get entries(): readonly CorruptionView[] {
+    return this.#entries;
+  }
+
+  /**
+   * Returns the entries with their startup effects adjusted for the recovery point. Crash recovery skips segments below
+   * `firstRecoveredSegment`, so they behave as after a clean shutdown.
+   * @see Kafka's `LogLoader.recoverLog`
+   */
+  applyRecoveryPoint(firstRecoveredSegment: number): readonly CorruptionView[] {
+    return this.#entries.map((corruption) =>
+      corruption.segment < 0 || corruption.segment >= firstRecoveredSegment
+        ? corruption
+        : { ...corruption, uncleanStart: corruption.cleanStart },
+    );
+  }
+
+  add(corruption: CorruptionView): void {
+    if (this.#entries.length < ENTRIES_MAX) this.#entries.push(corruption);
+    else this.omittedCount++;
+  }
+
+  /** Adds an auxiliary file's corruption, replacing an earlier and less specific mismatch for the same file. */
+  addAuxiliary(corruption: CorruptionView): void {
+    const index = this.#entries.findIndex(({ file }) => file === corruption.file);
+    if (index >= 0) this.#entries[index] = corruption;
+    else this.add(corruption);
+  }
+
+  /** Replaces the latest entry once the position of the next valid batch is known. */
+  replaceLast(corruption: CorruptionView): void {
+    if (this.omittedCount === 0) this.#entries[this.#entries.length - 1] = corruption;
+  }
 }

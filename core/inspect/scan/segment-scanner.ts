@@ -33,9 +33,8 @@ import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch, readLong } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { checkUnusedTail, type LogFile } from '../read/preallocation.ts';
-import { BatchTooLargeError, isTooLarge } from './batch-too-large-error.ts';
 import { BatchVerifier, LOADABLE_BATCH_SIZE_MAX } from './batch-verifier.ts';
-import type { ResumePosition, SegmentCorruption } from './corruption.ts';
+import { BatchTooLargeError, isTooLarge, type ResumePosition, type SegmentCorruption } from './corruption.ts';
 import type { MutableBatchHeader } from './mutable-batch-header.ts';
 
 const CHUNK_SIZE = 1 << 20;

@@ -1,5 +1,3 @@
-/** Maps the numeric states stored in internal topics to Kafka's names. */
-
 /**
  * Indexed by state ID.
  * @see Kafka's `TransactionState`

@@ -1,7 +1,6 @@
 /** Reads `.txnindex` and `.snapshot` files to explain removed offsets. Corrupt files are ignored. */
-import type { Disk } from '#core/base/disk.ts';
+import type { Disk, DiskFile } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
-import { segmentFileName } from '#core/format/file-names.ts';
 import {
   iterateTransactionIndex,
   TXN_INDEX_ENTRY,
@@ -14,7 +13,7 @@ import {
   validateProducerSnapshot,
 } from '#core/format/producer-snapshot.ts';
 import { readProducerSnapshotBytes } from '../dump/auxiliary-dump.ts';
-import { DumpFailure } from '../dump/dump-options.ts';
+import { DumpFailure } from '../dump/dump-context.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
 
 /** Maximum number of aborted transactions loaded per partition. */
@@ -35,42 +34,17 @@ export interface AbortedRange {
 /** Returns the entries of a partition's transaction indexes, up to `ABORTED_RANGES_MAX`. */
 export function readAbortedRanges(disk: Disk, files: PartitionFiles): readonly AbortedRange[] {
   const ranges: AbortedRange[] = [];
-  for (const { path, baseOffset } of files.segments) {
-    try {
-      addRanges(disk, { path: path.replace(/\.log$/, '.txnindex'), segment: baseOffset }, ranges);
-    } catch (error) {
-      // `validateAuxiliaryFiles` reports unreadable indexes.
-      if (!isDiskError(error)) throw error;
-    }
+  for (const { path, baseOffset: segment } of files.segments) {
+    tryReadFile(disk, path.replace(/\.log$/, '.txnindex'), (file) => {
+      for (const entry of iterateTransactionIndex(file)) {
+        const { version, ...range } = TXN_INDEX_ENTRY.read(entry);
+        if (truncateTxnIndexVersion(version) > TXN_INDEX_VERSION || ranges.length === ABORTED_RANGES_MAX)
+          break;
+        ranges.push({ segment, ...range });
+      }
+    });
   }
   return ranges;
-}
-
-function addRanges(
-  disk: Disk,
-  { path, segment }: { readonly path: string; readonly segment: number },
-  ranges: AbortedRange[],
-): void {
-  if (!disk.exists(path)) return;
-  const file = disk.open(path, 'read');
-  try {
-    for (const entry of iterateTransactionIndex(file)) {
-      const { version, ...range } = TXN_INDEX_ENTRY.read(entry);
-      if (truncateTxnIndexVersion(version) > TXN_INDEX_VERSION || ranges.length === ABORTED_RANGES_MAX) break;
-      ranges.push({ segment, ...range });
-    }
-  } finally {
-    file.close();
-  }
-}
-
-/** Returns the entries of the producer snapshot at `offset`, or an empty array if it is missing or corrupt. */
-export function readProducerSnapshotAt(
-  disk: Disk,
-  files: PartitionFiles,
-  offset: number,
-): readonly RawProducerSnapshotEntry[] {
-  return tryReadProducerSnapshot(disk, `${files.directory}/${segmentFileName(offset, 'snapshot')}`) ?? [];
 }
 
 /** Returns the entries of a producer snapshot, or undefined if it is missing or corrupt. */
@@ -78,12 +52,19 @@ export function tryReadProducerSnapshot(
   disk: Disk,
   path: string,
 ): readonly RawProducerSnapshotEntry[] | undefined {
+  return tryReadFile(disk, path, (file) => {
+    const bytes = readProducerSnapshotBytes(file);
+    return validateProducerSnapshot(bytes) === undefined ? [...parseProducerSnapshot(bytes)] : undefined;
+  });
+}
+
+/** Returns undefined if the file is missing or unreadable, which `validateAuxiliaryFiles` reports. */
+function tryReadFile<T>(disk: Disk, path: string, read: (file: DiskFile) => T): T | undefined {
   if (!disk.exists(path)) return undefined;
   try {
     const file = disk.open(path, 'read');
     try {
-      const bytes = readProducerSnapshotBytes(file);
-      return validateProducerSnapshot(bytes) === undefined ? [...parseProducerSnapshot(bytes)] : undefined;
+      return read(file);
     } finally {
       file.close();
     }

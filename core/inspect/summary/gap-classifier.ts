@@ -1,15 +1,15 @@
-import type { OffsetGap } from '../views/summary-views.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import { baseName, type SegmentFile } from '../read/partition-files.ts';
+import { toCorruptionView } from '../scan/corruption.ts';
+import type { CorruptionView } from '../views/corruption-views.ts';
 import type { AbortedRange } from './auxiliary-state.ts';
-import type { OffsetCounter } from './offset-counter.ts';
+import type { BatchReference, OffsetCounter } from './offset-counter.ts';
 
 /** An inclusive range of offsets. */
 export interface GapRange {
   readonly from: number;
   readonly to: number;
 }
-
-/** The position and producer of the batch after a gap. */
-export type GapNeighbor = Omit<OffsetGap, 'fromOffset' | 'toOffset' | 'cause'>;
 
 /**
  * Attributes offset gaps between batches to corruption, a deleted segment or compaction. Compaction is inferred from
@@ -39,13 +39,13 @@ export class GapClassifier {
   }
 
   /** Defers classifying a gap until the marker after it has been decoded. */
-  deferUntilMarker(gap: GapRange, neighbor: GapNeighbor): void {
+  deferUntilMarker(gap: GapRange, neighbor: BatchReference): void {
     if (this.isAfterCorruption) this.add(gap, neighbor);
     else this.#deferredGap = gap;
   }
 
   /** Classifies the deferred gap. `isEmptyAbort` is true for an ABORT marker whose transaction has no records left. */
-  resolveDeferred(neighbor: GapNeighbor, isEmptyAbort: boolean): void {
+  resolveDeferred(neighbor: BatchReference, isEmptyAbort: boolean): void {
     const gap = this.#deferredGap;
     if (gap === null) return;
     this.#deferredGap = null;
@@ -54,7 +54,7 @@ export class GapClassifier {
     else this.add(gap, neighbor);
   }
 
-  add({ from, to }: GapRange, neighbor: GapNeighbor | undefined): void {
+  add({ from, to }: GapRange, neighbor: BatchReference | undefined): void {
     if (this.isAfterCorruption || this.isSegmentDeleted) {
       this.#offsets.addGap(from, to, this.isSegmentDeleted ? 'deleted' : 'damaged', neighbor);
       return;
@@ -88,5 +88,48 @@ export class GapClassifier {
       else high = middle;
     }
     return this.#aborted[low];
+  }
+}
+
+const GAPS_MAX = 100;
+
+/**
+ * Detects missing segments from offset gaps between consecutive segments. Compaction also leaves such gaps, so they are
+ * reported only if there are no gaps within segments.
+ */
+export class MissingSegmentDetector {
+  readonly #gaps: { readonly gap: GapRange; readonly segment: SegmentFile }[] = [];
+  /** True if the log may have been compacted. */
+  hasOtherGaps = false;
+
+  /** Records a gap that ends just before `segment`. */
+  addGap(gap: GapRange, segment: SegmentFile): void {
+    if (this.#gaps.length < GAPS_MAX) this.#gaps.push({ gap, segment });
+  }
+
+  /** True if no gap between segments was recorded. */
+  get isEmpty(): boolean {
+    return this.#gaps.length === 0;
+  }
+
+  collectCorruptions(): readonly CorruptionView[] {
+    if (this.hasOtherGaps) return [];
+    return this.#gaps.map(({ gap, segment: { baseOffset, path } }) =>
+      toCorruptionView(
+        {
+          kind: 'missing-segment',
+          position: 0,
+          at: 0,
+          expected: corruptionMessage('lab.damage.offset', { offset: gap.from }),
+          found: corruptionMessage('lab.damage.offset', { offset: baseOffset }),
+        },
+        {
+          file: baseName(path),
+          segment: baseOffset,
+          isNewest: false,
+          next: { position: 0, baseOffset },
+        },
+      ),
+    );
   }
 }

@@ -2,18 +2,63 @@ import type { Mutable } from '#core/base/mutable.ts';
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import type { OffsetCounts, OffsetGap, OffsetGapCause } from '../views/summary-views.ts';
-import { GapList } from './gap-list.ts';
+
+const GAPS_PER_CAUSE_MAX = 1000;
+
+const CONTROL_CAUSES: readonly OffsetGapCause[] = ['commit-marker', 'abort-marker', 'other-control'];
+
+/** A bounded list of a partition's offset gaps. Keeps the first gaps of each cause and counts the rest. */
+class GapList {
+  readonly #gaps: Mutable<OffsetGap>[] = [];
+  readonly #countByCause = new Map<OffsetGapCause, number>();
+  #newest: Mutable<OffsetGap> | undefined;
+  omittedCount = 0;
+
+  /**
+   * Adds a gap, in any order. It is merged into the previous one if they are adjacent and share a cause, except for
+   * control records.
+   */
+  add(gap: OffsetGap): void {
+    const newest = this.#newest;
+    if (
+      newest !== undefined &&
+      newest.cause === gap.cause &&
+      newest.toOffset + 1 === gap.fromOffset &&
+      !CONTROL_CAUSES.includes(gap.cause)
+    ) {
+      newest.toOffset = gap.toOffset;
+      return;
+    }
+    this.#newest = { ...gap };
+    const count = this.#countByCause.get(gap.cause) ?? 0;
+    this.#countByCause.set(gap.cause, count + 1);
+    if (count < GAPS_PER_CAUSE_MAX) this.#gaps.push(this.#newest);
+    else this.omittedCount++;
+  }
+
+  /** Changes the cause of all gaps with cause `from`. */
+  reclassify(from: OffsetGapCause, to: OffsetGapCause): void {
+    for (const gap of this.#gaps) if (gap.cause === from) gap.cause = to;
+  }
+
+  /** Returns the gaps in offset order. */
+  getSorted(): readonly OffsetGap[] {
+    return this.#gaps.sort((a, b) => a.fromOffset - b.fromOffset);
+  }
+}
 
 /** Maximum number of gaps held per producer ID while waiting for its marker. */
 const PENDING_MAX = 1000;
 
 interface PendingGaps {
-  readonly holes: OffsetGap[];
+  readonly gaps: OffsetGap[];
   offsets: number;
 }
 
 /** The position and producer of the batch associated with a gap. */
-type BatchReference = Omit<OffsetGap, 'fromOffset' | 'toOffset' | 'cause'>;
+export type BatchReference = Omit<OffsetGap, 'fromOffset' | 'toOffset' | 'cause'>;
+
+const NO_BATCH: BatchReference = { segment: null, position: null, producerId: -1, producerEpoch: -1 };
 
 export const ZERO_COUNTS: OffsetCounts = {
   plain: 0,
@@ -75,7 +120,7 @@ export class OffsetCounter {
     const count = this.#logStart - fromOffset;
     if (count <= 0) return;
     this.#counts.deleted += count;
-    this.#gaps.add({ ...createGap(fromOffset, this.#logStart - 1, 'deleted'), ...NO_BATCH });
+    this.#gaps.add({ fromOffset, toOffset: this.#logStart - 1, cause: 'deleted', ...NO_BATCH });
   }
 
   /** Counts an inclusive range of offsets that have no data records. */
@@ -83,7 +128,7 @@ export class OffsetCounter {
     const start = Math.max(from, this.#logStart);
     if (to < start) return;
     this.#counts[COUNTER_BY_CAUSE[cause]] += to - start + 1;
-    this.#gaps.add({ ...createGap(start, to, cause), ...batch });
+    this.#gaps.add({ fromOffset: start, toOffset: to, cause, ...batch });
   }
 
   /** Counts a batch's data records. `count` must exclude records below the log start offset. */
@@ -100,11 +145,11 @@ export class OffsetCounter {
       this.addGap(start, to, 'compacted', batch);
       return;
     }
-    const pending = this.#pending.get(head.producerId) ?? { holes: [], offsets: 0 };
+    const pending = this.#pending.get(head.producerId) ?? { gaps: [], offsets: 0 };
     this.#pending.set(head.producerId, pending);
     pending.offsets += to - start + 1;
-    if (pending.holes.length < PENDING_MAX)
-      pending.holes.push({ ...createGap(start, to, 'compacted'), ...batch });
+    if (pending.gaps.length < PENDING_MAX)
+      pending.gaps.push({ fromOffset: start, toOffset: to, cause: 'compacted', ...batch });
     else this.#gaps.omittedCount++;
   }
 
@@ -129,7 +174,7 @@ export class OffsetCounter {
     if (pending === undefined) return;
     this.#pending.delete(producerId);
     this.#counts[COUNTER_BY_CAUSE[cause]] += pending.offsets;
-    for (const gap of pending.holes) this.#gaps.add({ ...gap, cause });
+    for (const gap of pending.gaps) this.#gaps.add({ ...gap, cause });
   }
 
   /** Attributes all unexplained gaps to compaction, once later batches show that the log was compacted. */
@@ -153,14 +198,4 @@ export class OffsetCounter {
       leftOut: this.#gaps.omittedCount,
     };
   }
-}
-
-const NO_BATCH: BatchReference = { segment: null, position: null, producerId: -1, producerEpoch: -1 };
-
-function createGap(
-  fromOffset: number,
-  toOffset: number,
-  cause: OffsetGapCause,
-): Pick<OffsetGap, 'fromOffset' | 'toOffset' | 'cause'> {
-  return { fromOffset, toOffset, cause };
 }

@@ -2,8 +2,13 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { readOffsetCheckpoint } from '../read/offset-checkpoint.ts';
-import { dirName, findPartitions, type PartitionFiles, sumSegmentBytes } from '../read/partition-files.ts';
+import {
+  dirName,
+  findPartitions,
+  type PartitionFiles,
+  readOffsetCheckpoint,
+  sumSegmentBytes,
+} from '../read/partition-files.ts';
 import { isTransactionStateLog, readTransactionalIds } from '../transactions/transaction-log.ts';
 import type { OffsetSummaryView, PartitionSummaryView } from '../views/summary-views.ts';
 import { addCounts, ZERO_COUNTS } from './offset-counter.ts';

@@ -1,27 +1,28 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { formatCodec } from '#core/protocol/compression/compression.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { openSegmentFile } from '../read/file-access.ts';
-import type { SegmentFile } from '../read/partition-directory.ts';
-import { baseName, type PartitionFiles } from '../read/partition-files.ts';
-import { isTooLarge } from '../scan/batch-too-large-error.ts';
-import { reportUnreadableSegments, toCorruptionView } from '../scan/corruption.ts';
+import { baseName, type PartitionFiles, type SegmentFile } from '../read/partition-files.ts';
+import {
+  CorruptionList,
+  isTooLarge,
+  reportUnreadableSegments,
+  toCorruptionView,
+} from '../scan/corruption.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
-import type { CorruptionView } from '../views/corruption-views.ts';
 import type { PartitionSummaryView, SegmentSummaryView } from '../views/summary-views.ts';
-import { readAbortedRanges, readProducerSnapshotAt } from './auxiliary-state.ts';
-import { CorruptionList } from './corruption-list.ts';
-import { GapClassifier, type GapRange } from './gap-classifier.ts';
-import { MissingSegmentDetector } from './missing-segment-detector.ts';
+import { readAbortedRanges, tryReadProducerSnapshot } from './auxiliary-state.ts';
+import { GapClassifier, type GapRange, MissingSegmentDetector } from './gap-classifier.ts';
 import { OffsetCounter } from './offset-counter.ts';
 import { ProducerSummaryBuilder } from './producer-summary-builder.ts';
-import { SegmentSummaryBuilder } from './segment-summary-builder.ts';
 import { TransactionIndexValidator } from './transaction-index-validator.ts';
 import { detectLostTail, validateAuxiliaryFiles } from './validate-auxiliary-files.ts';
 
@@ -66,6 +67,7 @@ export class PartitionSummarizer {
   /** The next offset that is not accounted for. */
   #nextOffset: number;
   #segment = 0;
+  #fileName = '';
 
   constructor(disk: Disk, files: PartitionFiles, context: PartitionScanContext) {
     this.#disk = disk;
@@ -86,6 +88,7 @@ export class PartitionSummarizer {
     this.#restoreProducerState();
     for (const [i, segment] of segments.entries()) {
       this.#segment = segment.baseOffset;
+      this.#fileName = baseName(segment.path);
       const gap = { from: this.#nextOffset, to: segment.baseOffset - 1 };
       if (gap.to >= gap.from) {
         if (!this.#gaps.isAfterCorruption && !this.#gaps.isSegmentDeleted)
@@ -114,7 +117,8 @@ export class PartitionSummarizer {
 
   /** Restores the producer state from the producer snapshot at the first segment's base offset, as a broker does. */
   #restoreProducerState(): void {
-    for (const entry of readProducerSnapshotAt(this.#disk, this.#files, this.#nextOffset)) {
+    const path = `${this.#files.directory}/${segmentFileName(this.#nextOffset, 'snapshot')}`;
+    for (const entry of tryReadProducerSnapshot(this.#disk, path) ?? []) {
       this.#producers.restore(entry);
       const firstOffset = Number(entry.currentTxnFirstOffset);
       if (firstOffset < 0) continue;
@@ -148,7 +152,10 @@ export class PartitionSummarizer {
           if (pending !== undefined) await pending;
         }
         if (step === 'corrupt' && isNewest && scanner.isAtGrowingEnd) break;
-        if (step === 'corrupt' || step === 'found') this.#recordCorruption(scanner, isNewest, step);
+        if (step === 'corrupt' || step === 'found') {
+          this.#gaps.isAfterCorruption = true;
+          this.#recordCorruption(scanner, isNewest, step);
+        }
         if (scanner.readBytes > read) await task.yieldIfDue(scanner.readBytes - read);
       }
     } finally {
@@ -226,7 +233,7 @@ export class PartitionSummarizer {
     const gaps: GapRange[] = [];
     let next = head.baseOffset;
     let count = 0;
-    let task: { readonly type: string; readonly coordinatorEpoch: number } | undefined;
+    let control: ControlRecord | undefined;
     while (cursor.next()) {
       const offset = head.baseOffset + cursor.offsetDelta;
       if (offset < next || offset > head.lastOffset)
@@ -242,10 +249,10 @@ export class PartitionSummarizer {
       if (offset > next) gaps.push({ from: next, to: offset - 1 });
       next = offset + 1;
       if (offset >= logStartOffset) count++;
-      if (head.isControl) task ??= decodeControlRecord(cursor);
+      if (head.isControl) control ??= decodeControlRecord(cursor);
     }
     if (next <= head.lastOffset) gaps.push({ from: next, to: head.lastOffset });
-    if (task !== undefined) this.#countControlBatch(head, task);
+    if (control !== undefined) this.#countControlBatch(head, control);
     else {
       this.#offsets.records(head, count);
       const reference = this.#toBatchReference(head);
@@ -253,11 +260,7 @@ export class PartitionSummarizer {
     }
   }
 
-  #countControlBatch(
-    head: MutableBatchHeader,
-    task: { readonly type: string; readonly coordinatorEpoch: number },
-  ): void {
-    const { type, coordinatorEpoch } = task;
+  #countControlBatch(head: MutableBatchHeader, { type, coordinatorEpoch }: ControlRecord): void {
     const reference = this.#toBatchReference(head);
     this.#gaps.resolveDeferred(
       reference,
@@ -303,24 +306,15 @@ export class PartitionSummarizer {
     // A batch that is too large to decode is not corrupt, so use the count in its header.
     if (isTooLarge(error) && !head.isControl) this.#offsets.records(head, head.count);
     else this.#offsets.addGap(head.baseOffset, head.lastOffset, 'damaged', reference);
-    const corruption = this.#describeCorruption(scanner, false);
-    if (corruption !== undefined) this.#corruptions.add(corruption);
+    this.#recordCorruption(scanner, false, 'corrupt');
   }
 
   #recordCorruption(scanner: SegmentScanner, isNewest: boolean, step: 'corrupt' | 'found'): void {
-    this.#gaps.isAfterCorruption = true;
-    const corruption = this.#describeCorruption(scanner, isNewest);
-    if (corruption === undefined) return;
+    if (scanner.corruption === null) return;
+    const location = { file: this.#fileName, segment: this.#segment, isNewest, next: scanner.resumed };
+    const corruption = toCorruptionView(scanner.corruption, location);
     if (step === 'found') this.#corruptions.replaceLast(corruption);
     else this.#corruptions.add(corruption);
-  }
-
-  #describeCorruption(
-    { corruption: fault, resumed: next }: SegmentScanner,
-    isNewest: boolean,
-  ): CorruptionView | undefined {
-    const location = { file: this.#fileName, segment: this.#segment, isNewest, next };
-    return fault === null ? undefined : toCorruptionView(fault, location);
   }
 
   #validateTransactionIndexes(): void {
@@ -337,17 +331,8 @@ export class PartitionSummarizer {
     return this.#corruptions.entries.length === 0 && this.#missingSegments.isEmpty;
   }
 
-  #toBatchReference(head: MutableBatchHeader) {
-    return {
-      segment: this.#segment,
-      position: head.position,
-      producerId: head.producerId,
-      producerEpoch: head.producerEpoch,
-    };
-  }
-
-  get #fileName(): string {
-    return baseName(this.#files.segments.find(({ baseOffset }) => baseOffset === this.#segment)?.path ?? '');
+  #toBatchReference({ position, producerId, producerEpoch }: MutableBatchHeader) {
+    return { segment: this.#segment, position, producerId, producerEpoch };
   }
 
   #buildSummary(): PartitionSummaryView {
@@ -392,10 +377,9 @@ export class PartitionSummarizer {
   }
 }
 
-function decodeControlRecord(cursor: RecordCursor): {
-  readonly type: string;
-  readonly coordinatorEpoch: number;
-} {
+type ControlRecord = ReturnType<typeof decodeControlRecord>;
+
+function decodeControlRecord(cursor: RecordCursor) {
   const { name } = readControlKey(cursor.key);
   const isMarker = name === 'COMMIT' || name === 'ABORT';
   return { type: name, coordinatorEpoch: isMarker ? readMarkerValue(cursor.value) : -1 };
@@ -409,4 +393,45 @@ function describeLsoBlocker(
   const lastTimestampMs = lastTimestampsMs.get(producerId) ?? -1;
   const transactionalId = transactionalIds.get(producerId) ?? null;
   return { producerId, producerEpoch, firstOffset, lastTimestampMs, transactionalId };
+}
+
+/** Accumulates the batch, record and codec statistics of one segment. */
+class SegmentSummaryBuilder {
+  readonly #baseOffset: number;
+  readonly #totalsByCodec = new Map<number, { batches: number; bytes: number }>();
+  readonly #magics = new Set<number>();
+  #nextOffset: number;
+  #records = 0;
+  #maxTimestamp = -1;
+
+  constructor(baseOffset: number) {
+    this.#baseOffset = baseOffset;
+    this.#nextOffset = baseOffset;
+  }
+
+  add(head: MutableBatchHeader): void {
+    const { codec } = head;
+    const sum = this.#totalsByCodec.get(codec) ?? { batches: 0, bytes: 0 };
+    this.#totalsByCodec.set(codec, sum);
+    sum.batches++;
+    sum.bytes += head.size;
+    this.#magics.add(head.magic);
+    this.#records += head.count;
+    this.#nextOffset = head.lastOffset + 1;
+    if (head.maxTimestamp > this.#maxTimestamp) this.#maxTimestamp = head.maxTimestamp;
+  }
+
+  build(sizeBytes: number): SegmentSummaryView {
+    const codecs = [...this.#totalsByCodec].map(([codec, sum]) => ({ codec: formatCodec(codec), ...sum }));
+    return {
+      baseOffset: this.#baseOffset,
+      nextOffset: this.#nextOffset,
+      sizeBytes,
+      batches: codecs.reduce((sum, { batches }) => sum + batches, 0),
+      records: this.#records,
+      magics: [...this.#magics].sort(),
+      codecs,
+      maxTimestampMs: this.#maxTimestamp,
+    };
+  }
 }

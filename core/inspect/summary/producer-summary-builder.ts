@@ -116,32 +116,27 @@ export class ProducerSummaryBuilder {
     openSince: ReadonlyMap<number, { readonly firstOffset: number }>,
     transactionalIds: ReadonlyMap<number, string>,
   ): { readonly producers: readonly ProducerSummaryView[]; readonly leftOut: number } {
-    const ids = [...this.#producers.keys()].sort((a, b) => {
-      const isOpen = Number(openSince.has(b)) - Number(openSince.has(a));
-      return isOpen === 0 ? a - b : isOpen;
-    });
-    const producers = ids.slice(0, SHOWN_MAX).flatMap((producerId) => {
-      const producer = this.#producers.get(producerId);
-      if (producer === undefined) return [];
+    const sorted = [...this.#producers].sort(
+      ([a], [b]) => Number(openSince.has(b)) - Number(openSince.has(a)) || a - b,
+    );
+    const producers = sorted.slice(0, SHOWN_MAX).map(([producerId, producer]) => {
       const newest = producer.batches.at(-1);
-      return [
-        {
-          producerId,
-          producerEpoch: producer.epoch,
-          lastSequence: newest?.lastSequence ?? NONE,
-          lastOffset: newest?.lastOffset ?? NONE,
-          lastTimestampMs: producer.lastTimestampMs,
-          coordinatorEpoch: producer.coordinatorEpoch,
-          batches: producer.batches,
-          openSinceOffset: openSince.get(producerId)?.firstOffset ?? NONE,
-          records: producer.records,
-          committedTransactions: producer.committed,
-          abortedTransactions: producer.aborted,
-          transactionalId: transactionalIds.get(producerId) ?? null,
-        },
-      ];
+      return {
+        producerId,
+        producerEpoch: producer.epoch,
+        lastSequence: newest?.lastSequence ?? NONE,
+        lastOffset: newest?.lastOffset ?? NONE,
+        lastTimestampMs: producer.lastTimestampMs,
+        coordinatorEpoch: producer.coordinatorEpoch,
+        batches: producer.batches,
+        openSinceOffset: openSince.get(producerId)?.firstOffset ?? NONE,
+        records: producer.records,
+        committedTransactions: producer.committed,
+        abortedTransactions: producer.aborted,
+        transactionalId: transactionalIds.get(producerId) ?? null,
+      };
     });
-    return { producers, leftOut: ids.length - producers.length + this.#evictedCount };
+    return { producers, leftOut: sorted.length - producers.length + this.#evictedCount };
   }
 }
 

@@ -57,69 +57,35 @@ export class TransactionIndexValidator {
     if (entry !== undefined) {
       this.#seen.add(baseOffset);
       if (ended?.isSure === true) this.#compare(entry, producerId, ended);
-    } else if (ended !== undefined && !this.#isCapped)
-      this.#reportMissingEntry(segment, { baseOffset, producerId });
-  }
-
-  /** Reports a missing entry, which makes read_committed consumers receive aborted records. */
-  #reportMissingEntry(
-    segment: number,
-    { baseOffset, producerId }: Pick<MutableBatchHeader, 'baseOffset' | 'producerId'>,
-  ): void {
-    const reason = this.#disk.exists(`${this.#files.directory}/${segmentFileName(segment, 'txnindex')}`)
-      ? corruptionMessage('lab.side.notIndexed', { producerId, offset: baseOffset })
-      : corruptionMessage('lab.side.missingAborted', { producerId, offset: baseOffset });
-    this.#addFinding(segment, reason, { effect: 'aborted-delivered' });
+    } else if (ended !== undefined && !this.#isCapped) {
+      const hasIndex = this.#disk.exists(`${this.#files.directory}/${segmentFileName(segment, 'txnindex')}`);
+      const params = { producerId, offset: baseOffset };
+      const reason = corruptionMessage(hasIndex ? 'lab.side.notIndexed' : 'lab.side.missingAborted', params);
+      this.#addFinding(segment, reason, 'aborted-delivered');
+    }
   }
 
   #compare(entry: AbortedRange, producerId: number, ended: ObservedAbort): void {
-    const { segment, lastOffset } = entry;
+    const { segment, lastOffset: offset } = entry;
+    const { firstOffset: first, lastStableOffset: stable } = ended;
+    const marker = { producerId, offset };
     if (entry.producerId !== producerId) {
-      this.#addFinding(
-        segment,
-        corruptionMessage('lab.side.otherProducer', {
-          producerId,
-          offset: lastOffset,
-          found: entry.producerId,
-        }),
-        {
-          effect: 'aborted-delivered',
-        },
-      );
+      const reason = corruptionMessage('lab.side.otherProducer', { ...marker, found: entry.producerId });
+      this.#addFinding(segment, reason, 'aborted-delivered');
     }
-    if (this.#isMismatch(entry.firstOffset, ended.firstOffset)) {
-      const isLater = entry.firstOffset > ended.firstOffset;
-      this.#addFinding(
-        segment,
-        corruptionMessage('lab.side.otherFirst', {
-          producerId,
-          offset: lastOffset,
-          first: ended.firstOffset,
-          found: entry.firstOffset,
-        }),
-        {
-          effect: isLater ? 'aborted-delivered' : 'committed-withheld',
-          needsWholeLog: !isLater && entry.firstOffset >= 0,
-        },
-      );
+    if (this.#isMismatch(entry.firstOffset, first)) {
+      const found = entry.firstOffset;
+      const reason = corruptionMessage('lab.side.otherFirst', { ...marker, first, found });
+      if (found > first) this.#addFinding(segment, reason, 'aborted-delivered');
+      else this.#addFinding(segment, reason, 'committed-withheld', found >= 0);
     }
     // Too low an LSO only makes the broker scan further; too high an LSO makes it miss aborted transactions. See
     // Kafka's `TransactionIndex.collectAbortedTxns`.
-    if (this.#isMismatch(entry.lastStableOffset, ended.lastStableOffset)) {
-      const isLater = entry.lastStableOffset > ended.lastStableOffset;
-      this.#addFinding(
-        segment,
-        corruptionMessage('lab.side.otherStable', {
-          producerId,
-          offset: lastOffset,
-          stable: ended.lastStableOffset,
-          found: entry.lastStableOffset,
-        }),
-        {
-          effect: isLater ? 'aborted-delivered' : 'unnoticed',
-          needsWholeLog: isLater ? ended.lastStableOffset !== lastOffset + 1 : entry.lastStableOffset >= 0,
-        },
-      );
+    if (this.#isMismatch(entry.lastStableOffset, stable)) {
+      const found = entry.lastStableOffset;
+      const reason = corruptionMessage('lab.side.otherStable', { ...marker, stable, found });
+      if (found > stable) this.#addFinding(segment, reason, 'aborted-delivered', stable !== offset + 1);
+      else this.#addFinding(segment, reason, 'unnoticed', found >= 0);
     }
   }
 
@@ -138,7 +104,7 @@ export class TransactionIndexValidator {
       for (const { segment, producerId, lastOffset } of this.#entries.values()) {
         if (lastOffset < this.#firstBaseOffset || lastOffset >= end || this.#seen.has(lastOffset)) continue;
         const reason = corruptionMessage('lab.side.notAborted', { producerId, offset: lastOffset });
-        this.#addFinding(segment, reason, { effect: 'committed-withheld' });
+        this.#addFinding(segment, reason, 'committed-withheld');
       }
     }
     return [...this.#findings.values()]
@@ -146,11 +112,7 @@ export class TransactionIndexValidator {
       .map(({ corruption }) => corruption);
   }
 
-  #addFinding(
-    segment: number,
-    reason: Message,
-    { effect, needsWholeLog = false }: { readonly effect: StartUpEffect; readonly needsWholeLog?: boolean },
-  ): void {
+  #addFinding(segment: number, reason: Message, effect: StartUpEffect, needsWholeLog = false): void {
     const existing = this.#findings.get(segment);
     if (existing !== undefined && (needsWholeLog || !existing.needsWholeLog)) return;
     const indexFile = {

@@ -5,7 +5,7 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
-import { TaskCancelledError, type YieldingTask } from '#core/base/task.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { TXN_INDEX_VERSION, truncateTxnIndexVersion } from '#core/format/indexes.ts';
@@ -15,9 +15,8 @@ import {
   describeInvalidEntry,
   identifyAuxiliaryFile,
   readAuxiliaryEntries,
-  tryListDirectory,
 } from '../auxiliary/auxiliary-file.ts';
-import { tryReadText } from '../read/file-access.ts';
+import { tryListDirectory, tryReadText } from '../read/file-access.ts';
 import { baseName, dirName, type PartitionFiles } from '../read/partition-files.ts';
 import { stringifyParams } from '../scan/corruption.ts';
 import type { CorruptionView } from '../views/corruption-views.ts';
@@ -78,11 +77,12 @@ export async function validateAuxiliaryFiles(
     if (reason === null) continue;
     const corruption = createAuxiliaryCorruption(file, reason);
     const isNewest = corruption.segment === segments.at(-1)?.baseOffset;
-    corruptions.push(
-      corruptSegments.has(corruption.segment)
-        ? adjustForCorruptSegment(corruption, isNewest)
-        : adjustForInactiveSegment(corruption, isNewest),
+    const cleanStart = adjustIndexEffect(
+      corruption.cleanStart,
+      isNewest,
+      corruptSegments.has(corruption.segment),
     );
+    corruptions.push({ ...corruption, cleanStart });
   }
   return [
     ...corruptions,
@@ -92,18 +92,13 @@ export async function validateAuxiliaryFiles(
   ];
 }
 
-/** Adjusts the startup effect for an inactive segment, whose index does not determine the log end offset. */
-function adjustForInactiveSegment(corruption: CorruptionView, isNewest: boolean): CorruptionView {
-  const { cleanStart } = corruption;
-  const affectsLogEnd = cleanStart === 'end-falls' || cleanStart === 'end-uncertain';
-  return affectsLogEnd && !isNewest ? { ...corruption, cleanStart: 'seekers-miss' } : corruption;
-}
-
-/** Clears the effect of an index mismatch that results from a corrupt segment, which is reported separately. */
-function adjustForCorruptSegment(corruption: CorruptionView, isNewest: boolean): CorruptionView {
-  const { cleanStart } = adjustForInactiveSegment(corruption, isNewest);
-  const isCausedByLog = cleanStart === 'end-uncertain' || cleanStart === 'seekers-miss';
-  return isCausedByLog ? { ...corruption, cleanStart: 'unnoticed' } : { ...corruption, cleanStart };
+function adjustIndexEffect(effect: StartUpEffect, isNewest: boolean, isLogCorrupt: boolean): StartUpEffect {
+  const isMismatch = effect === 'end-uncertain' || (effect === 'end-falls' && !isNewest);
+  if (!isMismatch) return effect;
+  // The mismatch results from the corrupt segment, which is reported separately.
+  if (isLogCorrupt) return 'unnoticed';
+  // An inactive segment's index does not determine the log end offset.
+  return isNewest ? effect : 'seekers-miss';
 }
 
 /** Reports missing offset and time indexes. A broker creates both no later than a segment's first append. */
@@ -220,7 +215,6 @@ async function findCorruption(
       if (i % ENTRIES_PER_YIELD === 0) await task.yieldIfDue();
     }
   } catch (error) {
-    if (error instanceof TaskCancelledError) throw error;
     return describeAuxiliaryReadError(error);
   }
 }

@@ -4,8 +4,9 @@ import type { Disk } from '#core/base/disk.ts';
 import { preview } from '#core/base/preview.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
-import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
+import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { type Marker, readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
 import {
   type AuxiliaryFileCorruption,
   findCorruptAuxiliaryFiles,
@@ -23,11 +24,6 @@ import {
 } from '../read/inspected-batch.ts';
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 import type { RecordStatus } from '../views/log-views.ts';
-import {
-  collectTransactions,
-  type InspectedTransaction,
-  readControlStatus,
-} from './inspected-transactions.ts';
 
 /** A record with its transaction status. */
 export interface RecordReport {
@@ -231,4 +227,84 @@ function simulateConsumer(
     .flatMap(({ records }) => records.map(({ offset }) => offset))
     .filter((offset) => offset >= logStartOffset && offset < endOffset);
   return { endOffset, position: endOffset, error: null, offsets };
+}
+
+/** A transaction with data in this partition. */
+export interface InspectedTransaction {
+  readonly producerId: number;
+  /** Producer epoch of the first batch. */
+  readonly epoch: number;
+  /** Offset of the first remaining record, or of an earlier batch that compaction emptied. */
+  readonly firstOffset: number;
+  readonly lastDataOffset: number;
+  readonly outcome: 'committed' | 'aborted' | 'open';
+  readonly markerOffset: number | null;
+  readonly markerEpoch: number | null;
+  readonly coordinatorEpoch: number | null;
+}
+
+/** A decoded control record. */
+export interface ControlRecordStatus {
+  /** `marker-commit`, `marker-abort`, or `control-` and Kafka's name of the type. */
+  readonly verdict: string;
+  /** Set for COMMIT and ABORT. */
+  readonly marker?: Pick<Marker, 'type'>;
+  readonly coordinatorEpoch: number | null;
+}
+
+/** Returns the transactions of decoded batches, ordered by first offset, and the transaction of each batch. */
+function collectTransactions(batches: readonly InspectedBatch[]): {
+  readonly transactions: readonly InspectedTransaction[];
+  readonly byBatch: ReadonlyMap<InspectedBatch, ScannedTransaction>;
+  readonly firstUnstableOffset: number | undefined;
+} {
+  const tracker = new TransactionTracker();
+  const byBatch = new Map<InspectedBatch, ScannedTransaction>();
+  const lastBatches = new Map<ScannedTransaction, InspectedBatch>();
+  for (const batch of batches) {
+    const { producerId, records } = batch;
+    // The report lists records, so it bounds a compacted batch by those that remain.
+    const header = {
+      producerId,
+      producerEpoch: batch.epoch,
+      baseOffset: records[0]?.offset ?? batch.baseOffset,
+      lastOffset: records.at(-1)?.offset ?? batch.baseOffset,
+      isTransactional: batch.transactional,
+      isControl: batch.control,
+    };
+    const transaction = tracker.add(header, records.length, readControlStatus(batch)?.marker);
+    if (transaction === undefined) continue;
+    byBatch.set(batch, transaction);
+    lastBatches.set(transaction, batch);
+  }
+  const transactions = Array.from(
+    lastBatches,
+    ([{ producerId, epoch, firstOffset, lastOffset, outcome, markerOffset }, last]) => ({
+      producerId,
+      epoch,
+      firstOffset,
+      lastDataOffset: lastOffset,
+      outcome,
+      markerOffset,
+      markerEpoch: last.control ? last.epoch : null,
+      coordinatorEpoch: readControlStatus(last)?.coordinatorEpoch ?? null,
+    }),
+  );
+  return { transactions, byBatch, firstUnstableOffset: tracker.firstUnstableOffset };
+}
+
+/**
+ * Decodes a batch's control record. Returns undefined for data batches and for control batches that compaction emptied.
+ */
+export function readControlStatus(batch: InspectedBatch): ControlRecordStatus | undefined {
+  const record = batch.records[0];
+  if (!batch.control || record === undefined) return undefined;
+  const { name, type } = readControlKey(record.key);
+  if (name !== 'COMMIT' && name !== 'ABORT')
+    return { verdict: `control-${name === 'UNKNOWN' ? type : name}`, coordinatorEpoch: null };
+  return {
+    verdict: name === 'COMMIT' ? 'marker-commit' : 'marker-abort',
+    marker: { type: name },
+    coordinatorEpoch: readMarkerValue(record.value),
+  };
 }

@@ -1,8 +1,7 @@
 /** The consumer column of a transaction trace: the records that each isolation level receives now. */
 import { partitionName } from '#core/base/topic-partition.ts';
 import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
-import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
-import { dirName } from '#core/inspect/read/partition-files.ts';
+import { dirName, readOffsetCheckpoint } from '#core/inspect/read/partition-files.ts';
 import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
 import type { TraceNode } from '#core/lab-api/views/trace-views.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';

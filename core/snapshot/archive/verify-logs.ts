@@ -7,8 +7,12 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
-import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
-import { findPartitions, type PartitionFiles, sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
+import {
+  findPartitions,
+  type PartitionFiles,
+  readOffsetCheckpoint,
+  sumSegmentBytes,
+} from '#core/inspect/read/partition-files.ts';
 import type {
   RecordStatusCounts,
   SnapshotCheck,

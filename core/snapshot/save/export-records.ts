@@ -14,7 +14,7 @@ import {
   type LazyBatch,
   SegmentReadFailure,
 } from '#core/inspect/read/inspected-batch.ts';
-import { readControlStatus } from '#core/inspect/transactions/inspected-transactions.ts';
+import { readControlStatus } from '#core/inspect/transactions/partition-report.ts';
 import { type PartitionSegments, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
 

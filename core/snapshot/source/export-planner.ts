@@ -2,15 +2,17 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
-import { readOffsetCheckpoint } from '#core/inspect/read/offset-checkpoint.ts';
-import { baseName, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { baseName, type PartitionFiles, readOffsetCheckpoint } from '#core/inspect/read/partition-files.ts';
 import { createOffsetSummarizer } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { createCorruptionChecks, createCorruptionChecksAfterCrash } from '../summary/corruption-checks.ts';
-import type { SummarizeOptions } from '../summary/summarize-partition.ts';
-import { type PartitionScanSummary, summarizePartition } from '../summary/summarize-partition.ts';
+import {
+  type PartitionScanSummary,
+  type SummarizeOptions,
+  summarizePartition,
+} from '../summary/summarize-partition.ts';
 
 /**
  * The part of a partition to export: everything that a broker would keep on startup. After a clean shutdown it trusts

@@ -2,7 +2,7 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import { isMissingFile } from '#core/format/corruption-messages.ts';
 import { PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
-import { describeInvalidName } from '#core/inspect/read/invalid-names.ts';
+import { describeInvalidName } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import { tryFormatStartupEffects } from '#core/inspect/views/startup-messages.ts';

@@ -1,6 +1,6 @@
 import { SERVED_APIS } from '#core/broker/handlers/index.ts';
 import { readEmbeddedAssignment } from '#core/coordinator/group/embedded-protocol.ts';
-import { createRecordParser } from '#core/inspect/dump/record-parser.ts';
+import { parseRecord } from '#core/inspect/dump/record-parser.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
@@ -230,12 +230,11 @@ export class GroupScenarioPlayer {
   records(): string[] {
     const { groups, logs } = this.#harness.broker;
     const log = logs.get({ topic: CONSUMER_OFFSETS, partition: groups.partitionFor('g') });
-    const parse = createRecordParser('offsets');
     const lines: string[] = [];
     for (const batch of log?.batchesFrom(0) ?? []) {
       if (batch.isControl) continue;
       for (const { offsetDelta, key, value } of readRecords(batch)) {
-        const parsed = parse({ offset: batch.baseOffset + offsetDelta, key, value } as never);
+        const parsed = parseRecord('offsets', { offset: BigInt(batch.baseOffset + offsetDelta), key, value });
         lines.push(`key: ${parsed.key} payload: ${parsed.payload}`);
       }
     }

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { AuxiliaryEntry } from '#core/inspect/auxiliary/auxiliary-entry.ts';
+import type { AuxiliaryEntry } from '#core/inspect/auxiliary/auxiliary-entries.ts';
 import {
   findCorruptAuxiliaryFiles,
   identifyAuxiliaryFile,

@@ -3,8 +3,13 @@ import os from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { dump } from '#core/inspect/dump/dump.ts';
-import type { DumpDecoder, DumpOptions, DumpOutput } from '#core/inspect/dump/dump-options.ts';
-import { DUMP_DEFAULTS, DumpFailure } from '#core/inspect/dump/dump-options.ts';
+import {
+  DUMP_DEFAULTS,
+  type DumpDecoder,
+  DumpFailure,
+  type DumpOptions,
+  type DumpOutput,
+} from '#core/inspect/dump/dump-context.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 

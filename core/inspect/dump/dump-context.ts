@@ -1,4 +1,7 @@
+import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
+import { describeNonFile } from '../read/file-access.ts';
+import type { DumpErrors } from './dump-errors.ts';
 
 /** How keys and values are shown: as text, or as the records of an internal topic. */
 export type DumpDecoder = 'text' | 'offsets' | 'transaction-log';
@@ -52,6 +55,15 @@ export interface DumpOutput {
   drain(): Promise<void>;
 }
 
+/** The file being dumped, and the settings and results shared by all files of a dump. */
+export interface DumpContext {
+  readonly disk: Disk;
+  readonly source: DumpFile;
+  readonly options: DumpOptions;
+  readonly output: DumpOutput;
+  readonly errors: DumpErrors;
+}
+
 /** Aborts a dump at a point where `kafka-dump-log` throws an exception. */
 export class DumpFailure extends Error {
   override readonly name: string = 'DumpFailure';
@@ -65,4 +77,55 @@ export class AuxiliaryFileError extends DumpFailure {
     super(description.text);
     this.description = description;
   }
+}
+
+/** Thrown when a path is a directory, pipe or device instead of a regular file. */
+export class NotAFileError extends DumpFailure {
+  override readonly name = 'NotAFileError';
+}
+
+/**
+ * Opens a file, passes it to `use` and closes it.
+ * @throws {DumpFailure} If the file does not exist.
+ */
+export async function withFile<T>(disk: Disk, path: string, use: (file: DiskFile) => Promise<T>): Promise<T> {
+  const stat = disk.stat(path);
+  if (stat === undefined) throw new DumpFailure(`${path} does not exist`);
+  if (!stat.isFile) throw new NotAFileError(`cannot be read: ${describeNonFile(disk, path).text}`);
+  const file = disk.open(path, 'read');
+  try {
+    return await use(file);
+  } finally {
+    file.close();
+  }
+}
+
+/** Returns the path of a file. */
+export function getPath({ directory, name }: DumpFile): string {
+  return `${directory}/${name}`;
+}
+
+/** Returns the path of the same segment's file with another suffix. */
+export function getSiblingPath({ directory, name }: DumpFile, suffix: string): string {
+  return `${directory}/${getStem(name)}${suffix}`;
+}
+
+/** Returns the part of a file name before the first dot. */
+function getStem(name: string): string {
+  const dot = name.indexOf('.');
+  return dot < 0 ? name : name.slice(0, dot);
+}
+
+/**
+ * Parses the base offset from a file name.
+ * @throws {DumpFailure} If it is not a number.
+ */
+export function parseBaseOffset(name: string): bigint {
+  const stem = getStem(name);
+  if (!/^[+-]?[0-9]{1,20}$/.test(stem)) {
+    throw new DumpFailure(
+      `its name does not begin with an offset, as 00000000000000000000${name.slice(stem.length)} does`,
+    );
+  }
+  return BigInt.asIntN(64, BigInt(stem.replace('+', '')));
 }

@@ -1,4 +1,4 @@
-/** Reads and validates the entries of indexes and producer snapshots. */
+/** Reads and validates the entries of indexes, producer snapshots and text files. */
 import type { DiskFile } from '#core/base/disk.ts';
 import { type Message, verbatim } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
@@ -10,11 +10,28 @@ import {
   TXN_INDEX_VERSION,
 } from '#core/format/indexes.ts';
 import { parseProducerSnapshot, validateProducerSnapshot } from '#core/format/producer-snapshot.ts';
+import { SegmentCursor } from '#core/format/segment-cursor.ts';
+import { BATCH_HEADER_SIZE } from '#core/protocol/records/record-batch.ts';
+import { type ParsedCheckpoint, parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
 import { formatKafkaError, readProducerSnapshotBytes } from '../dump/auxiliary-dump.ts';
-import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
-import type { AuxiliaryEntries } from './auxiliary-entry.ts';
-import { toLosslessValue } from './auxiliary-entry.ts';
-import { createIndexEntryValidator } from './index-entry-validator.ts';
+import { OffsetIndexFile, type OffsetPosition, TimeIndexFile } from '../dump/index-file.ts';
+import { BatchVerifier } from '../scan/batch-verifier.ts';
+
+/** One entry of an auxiliary file. Integers outside the safe range are strings. */
+export type AuxiliaryEntry = { readonly [field: string]: number | string };
+
+/** Yields a file's entries, then returns a description of its corruption, or null if it is valid. */
+export type AuxiliaryEntries = Generator<AuxiliaryEntry, Message | null>;
+
+/** Converts an entry's int64 fields to numbers, or to strings if a number would lose precision. */
+function toAuxiliaryEntry(entry: Record<string, string | number | bigint>): AuxiliaryEntry {
+  const converted: Record<string, string | number> = {};
+  for (const [field, value] of Object.entries(entry)) {
+    const isSafe = typeof value !== 'string' && Number.isSafeInteger(Number(value));
+    converted[field] = isSafe ? Number(value) : String(value);
+  }
+  return converted;
+}
 
 /** Returns an error message if `size` is not a multiple of the entry size, otherwise null. */
 function checkFileSize(size: number, entrySize: number): Message | null {
@@ -53,7 +70,7 @@ export function* readOffsetIndexEntries(
       corruption ??= validate?.(i, entry) ?? null;
     }
     previous = entry;
-    yield { offset: toLosslessValue(offset), position };
+    yield toAuxiliaryEntry({ offset, position });
   }
   return checkFileSize(index.size, OFFSET_INDEX_ENTRY.size) ?? corruption;
 }
@@ -80,7 +97,7 @@ export function* readTimeIndexEntries(file: DiskFile, baseOffset: bigint): Auxil
       });
     }
     previous = entry;
-    yield { timestamp: toLosslessValue(timestamp), offset: toLosslessValue(offset) };
+    yield toAuxiliaryEntry({ timestamp, offset });
   }
   return checkFileSize(index.size, TIME_INDEX_ENTRY.size) ?? corruption;
 }
@@ -118,12 +135,7 @@ export function* readTransactionIndexEntries(file: DiskFile, baseOffset: bigint)
       });
     previous = lastOffset;
     i++;
-    yield {
-      producerId: toLosslessValue(producerId),
-      firstOffset: toLosslessValue(firstOffset),
-      lastOffset: toLosslessValue(lastOffset),
-      lastStableOffset: toLosslessValue(lastStableOffset),
-    };
+    yield toAuxiliaryEntry({ producerId, firstOffset, lastOffset, lastStableOffset });
   }
   return checkFileSize(file.size(), TXN_INDEX_ENTRY.size) ?? corruption;
 }
@@ -134,17 +146,51 @@ export function* readTransactionIndexEntries(file: DiskFile, baseOffset: bigint)
  */
 export function* readProducerSnapshotEntries(file: DiskFile): AuxiliaryEntries {
   const bytes = readProducerSnapshotBytes(file);
-  for (const producer of parseProducerSnapshot(bytes)) {
-    yield {
-      ...producer,
-      producerId: toLosslessValue(producer.producerId),
-      lastOffset: toLosslessValue(producer.lastOffset),
-      timestamp: toLosslessValue(producer.timestamp),
-      currentTxnFirstOffset: toLosslessValue(producer.currentTxnFirstOffset),
-    };
-  }
+  for (const producer of parseProducerSnapshot(bytes)) yield toAuxiliaryEntry(producer);
   const problem = validateProducerSnapshot(bytes);
   // Kafka's reason for a truncated file is just "null", so provide a useful one.
   if (problem?.kind === 'truncated') return corruptionMessage('lab.side.snapshotCut', { size: bytes.length });
   return problem === undefined ? null : verbatim(formatKafkaError(problem));
+}
+
+/**
+ * Returns a function that gives the reason why an offset index entry does not point to a batch of its segment, or null
+ * if it does. For v2 batches, only headers are checked.
+ */
+function createIndexEntryValidator(log: DiskFile, segment: number) {
+  // Index entries point far apart, so read only one header at a time.
+  const options = { end: log.size(), chunkSize: BATCH_HEADER_SIZE, reusesBuffer: true };
+  const verifier = new BatchVerifier(new SegmentCursor(log, options), options.end);
+  return (entry: number, { offset, position }: OffsetPosition): Message | null => {
+    const params = { entry, offset: String(offset), position };
+    // A running broker may have appended the indexed batch.
+    if (position >= verifier.end) verifier.end = log.size();
+    if (position < 0 || position >= verifier.end)
+      return corruptionMessage('lab.side.pastLog', { ...params, size: verifier.end });
+    if (!verifier.checkStructure(position)) return corruptionMessage('lab.side.noBatch', params);
+    const { magic, baseOffset, lastOffset, count } = verifier.head;
+    // Any zero byte can look like a legacy magic, so verify the CRC. Offsets are not compared because a compressed
+    // wrapper stores only its last offset.
+    if (magic < 2) return verifier.checkContents() ? null : corruptionMessage('lab.side.noBatch', params);
+    if (count < 0 || lastOffset < baseOffset) return corruptionMessage('lab.side.noBatch', params);
+    if (baseOffset <= Number(offset) && baseOffset >= segment) return null;
+    return corruptionMessage('lab.side.otherBatch', { ...params, first: verifier.formatBaseOffset() });
+  };
+}
+
+/** Yields the well-formed entries of a checkpoint, including those after a malformed line. */
+export function* readCheckpointEntries({
+  entries,
+  problem,
+}: ParsedCheckpoint<{ readonly [field: string]: string | number | bigint }>): AuxiliaryEntries {
+  for (const entry of entries) yield toAuxiliaryEntry(entry);
+  return problem;
+}
+
+/** Yields the version and topic ID of a `partition.metadata` file. */
+export function* readMetadataEntries(text: string): AuxiliaryEntries {
+  const metadata = parsePartitionMetadata(text);
+  if (metadata === undefined) return corruptionMessage('lab.side.noTopicId');
+  yield metadata;
+  return null;
 }
