@@ -71,5 +71,5 @@ export const TYPE_ONLY_IMPORTS = {
 /** Folders that may import Node's built-in modules. */
 export const NODE_FOLDERS = ['core/platform', 'core/host', 'core/cli', 'electron'];
 
-/** Files outside core/lab-api that the renderer may import: message catalogues, tasks and Kafka's error table. */
-export const RENDERER_SHARED_FILES = /^core\/(base\/(message|task)|protocol\/errors|.+-messages)\.ts$/;
+/** Files outside core/lab-api that the renderer may import: message catalogues, tasks, Kafka's names and errors. */
+export const RENDERER_SHARED_FILES = /^core\/(base\/(message|task|topic-partition)|format\/file-names|protocol\/errors|.+-messages)\.ts$/;

@@ -66,8 +66,8 @@ export function findProducerSnapshotOffsets(entries: readonly { readonly name: s
 }
 
 /** Returns the `…-delete` name for a deleted partition's directory, truncating the topic to fit 255 characters. */
-export function deletedDirectoryName({ topic, partition }: TopicPartition, uniqueId: Buffer): string {
-  const suffix = `-${partition}.${uniqueId.toString('hex')}-delete`;
+export function deletedDirectoryName({ topic, partition }: TopicPartition, hexId: string): string {
+  const suffix = `-${partition}.${hexId}-delete`;
   return `${topic.slice(0, FILE_NAME_LENGTH_MAX - suffix.length)}${suffix}`;
 }
 

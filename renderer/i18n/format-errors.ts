@@ -88,3 +88,9 @@ function formatStartupEffects(clean: unknown, unclean: unknown, text: Translator
     ? text.t('corruption.bothStarts', { effect: cleanEffect })
     : text.t('corruption.twoStarts', { clean: cleanEffect, unclean: uncleanEffect });
 }
+
+/** Returns the `ErrorBlock` props that show a failure's message and hint below another title. */
+export function formatFailureDetails(failure: LabFailure, text: Translator) {
+  const { title, text: hint } = formatFailure(failure, text);
+  return { machineText: title, text: hint };
+}

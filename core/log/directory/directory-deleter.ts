@@ -37,7 +37,7 @@ export class DirectoryDeleter {
 
   #tryRename(log: PartitionLog): boolean {
     const { disk, random } = this.#environment;
-    const renamed = `${this.#directory}/${deletedDirectoryName(log.topicPartition, random.nextBytes(16))}`;
+    const renamed = `${this.#directory}/${deletedDirectoryName(log.topicPartition, random.nextBytes(16).toString('hex'))}`;
     try {
       disk.rename(log.directory, renamed);
     } catch (error) {

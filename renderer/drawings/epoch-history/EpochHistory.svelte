@@ -13,7 +13,7 @@
     /** Available height in pixels. A row is at most 30 px high. */
     readonly height?: number | undefined;
     readonly isSelected?: (entry: EpochHistoryEntry) => boolean;
-    readonly onOpen?: ((entry: EpochHistoryEntry) => void) | undefined;
+    readonly onOpen: (entry: EpochHistoryEntry) => void;
   }
 
   const { entries, minEntries = 1, height, isSelected = () => false, onOpen }: Props = $props();
@@ -45,12 +45,6 @@
   {/each}
 {/snippet}
 
-{#snippet entryContent(entry: EpochHistoryEntry, holders: readonly EpochHolder[])}
-  <span class="step"><span class="tick"></span><b>{entry.epoch}</b></span>
-  <span class="cause truncate" title={formatCause(entry)}>{formatCause(entry)}</span>
-  {@render holderList(holders)}
-{/snippet}
-
 <ol class="epoch-history" aria-label={text.t('epochHistory.name')} style:--row="{rowHeight}px">
   {#each rows as row (row.key)}
     <li>
@@ -59,18 +53,16 @@
           'row',
           { top: row.isTop, fencing: isFencingBump(row.entry), selected: isSelected(row.entry) },
         ]}
-        {#if onOpen}
-          <button
-            type="button"
-            class={classes}
-            aria-label={formatAccessibleName(row.entry)}
-            onclick={() => onOpen(row.entry)}
-          >
-            {@render entryContent(row.entry, row.holders)}
-          </button>
-        {:else}
-          <div class={classes}>{@render entryContent(row.entry, row.holders)}</div>
-        {/if}
+        <button
+          type="button"
+          class={classes}
+          aria-label={formatAccessibleName(row.entry)}
+          onclick={() => onOpen(row.entry)}
+        >
+          <span class="step"><span class="tick"></span><b>{row.entry.epoch}</b></span>
+          <span class="cause truncate" title={formatCause(row.entry)}>{formatCause(row.entry)}</span>
+          {@render holderList(row.holders)}
+        </button>
       {:else if row.kind === 'toCome'}
         <div class="row upcoming" aria-hidden="true">
           <span class="step"><span class="tick"></span></span>

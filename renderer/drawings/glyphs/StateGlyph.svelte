@@ -5,12 +5,9 @@
   interface Props {
     /** Kafka's state name, such as `Ongoing` or `PrepareCommit`. */
     readonly state: string;
-    readonly hasLabel?: boolean;
-    /** Marks a state that the coordinator has not yet written to its log. */
-    readonly isPending?: boolean;
   }
 
-  const { state, hasLabel = true, isPending = false }: Props = $props();
+  const { state }: Props = $props();
   const stateStyle = $derived(getStateStyle(state));
 </script>
 
@@ -22,7 +19,7 @@
       <rect x=".75" y=".75" width="6.5" height="6.5" rx="1.5" class="line" stroke-dasharray="1.8 1.4" />
     {:else if stateStyle.shape === 'outlined' || stateStyle.shape === 'dotted'}
       <rect x=".75" y=".75" width="6.5" height="6.5" rx="1.5" class="line" />
-      {#if stateStyle.shape === 'dotted' || isPending}
+      {#if stateStyle.shape === 'dotted'}
         <circle cx="4" cy="4" r="1.1" fill="currentColor" />
       {/if}
     {:else if stateStyle.shape === 'filled'}
@@ -33,9 +30,7 @@
       <path d="M0 3h8v2H0z" fill="currentColor" />
     {/if}
   </svg>
-  {#if hasLabel}
-    <span>{state}</span>
-  {/if}
+  <span>{state}</span>
 </span>
 
 <style>

@@ -13,7 +13,7 @@ export interface GlyphShape {
 }
 
 /** Returns the SVG path of a circle. */
-function createCirclePath(cx: number, cy: number, r: number): string {
+export function createCirclePath(cx: number, cy: number, r: number): string {
   return `M${cx - r} ${cy}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
 }
 

@@ -7,7 +7,7 @@
   interface Props {
     readonly fields: readonly ByteField[];
     readonly tints: Uint8Array;
-    readonly lit: number | null;
+    readonly highlighted: number | null;
     readonly chosen: number | null;
     /** Added to every position. */
     readonly base: number;
@@ -22,8 +22,19 @@
     readonly onSharedKey: (event: KeyboardEvent) => boolean;
   }
 
-  const { fields, tints, lit, chosen, base, label, onHover, onChoose, onOpen, onLeave, onSharedKey }: Props =
-    $props();
+  const {
+    fields,
+    tints,
+    highlighted,
+    chosen,
+    base,
+    label,
+    onHover,
+    onChoose,
+    onOpen,
+    onLeave,
+    onSharedKey,
+  }: Props = $props();
   const id = $props.id();
   const ROW_HEIGHT = 22;
   let container: HTMLElement | undefined = $state();
@@ -33,7 +44,7 @@
   );
 
   /** Renders the rows around a field before `reveal` is called. See `VirtualRows.prepareReveal`. */
-  export function foresee(index: number): void {
+  export function prepareReveal(index: number): void {
     rows.prepareReveal(index);
   }
 
@@ -121,14 +132,14 @@
       <!-- biome-ignore lint/a11y/useKeyWithClickEvents: keys are handled by the list, which has the focus -->
       <div
         id="{id}-{index}"
-        class={['field', { highlighted: index === lit, important: field.isDeciding }]}
+        class={['field', { highlighted: index === highlighted, important: field.isDeciding }]}
         role="option"
         tabindex="-1"
         aria-selected={index === chosen}
         aria-setsize={fields.length}
         aria-posinset={index + 1}
         aria-label="{formatFieldRange(field, base)} {field.name} {field.type} {field.value}"
-        data-tint={tints[index] || undefined}
+        style:--tint={tints[index] ? `var(--byte-${tints[index]})` : undefined}
         onclick={() => onRowClick(index)}
         onpointermove={() => onHover(index)}
       >
@@ -166,7 +177,7 @@
     align-items: center;
     height: 22px;
     padding: 0 12px 0 9px;
-    border-left: 3px solid transparent;
+    border-left: 3px solid var(--tint, transparent);
     white-space: nowrap;
     cursor: pointer;
   }
@@ -196,18 +207,6 @@
   .important .name {
     color: var(--text-1);
     font-weight: var(--fw-medium);
-  }
-  [data-tint="1"] {
-    border-left-color: var(--byte-1);
-  }
-  [data-tint="2"] {
-    border-left-color: var(--byte-2);
-  }
-  [data-tint="3"] {
-    border-left-color: var(--byte-3);
-  }
-  [data-tint="4"] {
-    border-left-color: var(--byte-4);
   }
   .highlighted {
     border-left-color: var(--accent);

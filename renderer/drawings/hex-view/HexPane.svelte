@@ -26,8 +26,8 @@
   );
   const digits = $derived(countPositionDigits(picture.position, picture.data.length));
   const lines = $derived.by(() => {
-    const { data, owners, tints, lit, litField, cursor, position, stopAt, perLine } = picture;
-    const input = { data, owners, tints, lit, litField, cursor, position, stopAt, perLine };
+    const { data, owners, tints, highlighted, highlightedField, cursor, position, stopAt, perLine } = picture;
+    const input = { data, owners, tints, highlighted, highlightedField, cursor, position, stopAt, perLine };
     return rows.rows.map((row) => buildHexLine(row, input));
   });
 
@@ -38,7 +38,7 @@
   const getRowIndex = (at: number) => Math.floor(at / picture.perLine);
 
   /** Renders the lines around a byte before `reveal` is called. See `VirtualRows.prepareReveal`. */
-  export function foresee(at: number): void {
+  export function prepareReveal(at: number): void {
     rows.prepareReveal(getRowIndex(at));
   }
 
@@ -93,7 +93,7 @@
       <span class="offset">{offset}</span>
       <span class="bytes">
         {#each cells as { at, hex, tint, className }}
-          <i class={className} data-at={at} data-tint={tint}>{hex}</i>
+          <i class={className} data-at={at} style:--tint={tint && `var(--byte-${tint})`}>{hex}</i>
         {/each}
       </span>
       <span class="text">
@@ -136,6 +136,7 @@
     height: 100%;
   }
   i {
+    background: var(--tint);
     font-style: normal;
   }
   .bytes i {
@@ -147,18 +148,6 @@
   }
   .bytes .gap {
     margin-right: 8px;
-  }
-  [data-tint="1"] {
-    background: var(--byte-1);
-  }
-  [data-tint="2"] {
-    background: var(--byte-2);
-  }
-  [data-tint="3"] {
-    background: var(--byte-3);
-  }
-  [data-tint="4"] {
-    background: var(--byte-4);
   }
   .bytes .broken {
     background: repeating-linear-gradient(45deg, var(--status-aborted-tint) 0 3px, transparent 3px 6px);

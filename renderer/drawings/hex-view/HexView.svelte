@@ -15,6 +15,7 @@
   import { Copier } from '../../ui/copier.svelte.ts';
   import { getShortcutKey } from '../../ui/shortcuts.ts';
   import FieldList from './FieldList.svelte';
+  import { formatFieldDescription } from './format-field.ts';
   import GoToByte from './GoToByte.svelte';
   import HexPane from './HexPane.svelte';
   import HexViewFooter from './HexViewFooter.svelte';
@@ -35,8 +36,6 @@
     /** Index of the selected field, or null for none. If omitted, the component manages its own selection. */
     readonly selected?: number | null | undefined;
     readonly onSelect?: (field: number | null) => void;
-    /** Returns the localised description of a field. */
-    readonly describeField: (field: ByteField) => string;
     /** Offset of the record to select when a compressed block is opened. */
     readonly offset?: number | null;
     /** Called on Escape at the top level of the field list. */
@@ -45,16 +44,9 @@
     readonly hasFilePositions?: boolean;
   }
 
-  const {
-    bytes,
-    selected,
-    onSelect,
-    describeField,
-    offset = null,
-    onLeave,
-    hasFilePositions = false,
-  }: Props = $props();
+  const { bytes, selected, onSelect, offset = null, onLeave, hasFilePositions = false }: Props = $props();
   const text = useText();
+  const describeField = (field: ByteField) => formatFieldDescription(field, text);
   const copier = new Copier();
   const COPY_KEYS: { readonly [letter: string]: CopyFormat } = { h: 'hex', j: 'json', t: 'text' };
   /** Width in pixels below which 16 bytes per line leave no space for the field list. */
@@ -89,8 +81,8 @@
     if (index === null || field === undefined) return;
     untrack(() => {
       if (owners[cursor] !== index) cursor = field.at;
-      hexPane?.foresee(field.at);
-      fieldList?.foresee(index);
+      hexPane?.prepareReveal(field.at);
+      fieldList?.prepareReveal(index);
     });
   });
   $effect(() => {
@@ -120,7 +112,7 @@
 
   /** Opens the selected compressed block, or otherwise focuses the hex pane. */
   function openField(): void {
-    const field = chosen === null ? undefined : view.fields[chosen];
+    const field = chosenField;
     if (field === undefined || isDecompressed || bytes.inside === undefined || !isCompressedField(field)) {
       hexPane?.focus();
       return;
@@ -161,7 +153,7 @@
   /** Copies as `name = value` (C), hex (H), JSON (J) or annotated text (T). Returns whether the key was handled. */
   function handleCopyKey(event: KeyboardEvent): boolean {
     if (event.altKey) return false;
-    const field = chosen === null ? null : (view.fields[chosen] ?? null);
+    const field = chosenField ?? null;
     const letter = getShortcutKey(event).toLowerCase();
     const isMod = event.ctrlKey || event.metaKey;
     if (isMod && (letter !== 'c' || window.getSelection()?.isCollapsed === false)) return false;
@@ -184,17 +176,15 @@
     return true;
   }
 
-  async function cancelGoTo(): Promise<void> {
+  async function closeGoTo(): Promise<void> {
     isGoToOpen = false;
     await tick();
     hexPane?.focus();
   }
 
-  async function goTo(position: number): Promise<void> {
-    isGoToOpen = false;
+  function goTo(position: number): void {
     selectByte(position - view.position);
-    await tick();
-    hexPane?.focus();
+    void closeGoTo();
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -234,8 +224,8 @@
       {data}
       {owners}
       {tints}
-      lit={highlighted}
-      litField={highlightedField}
+      {highlighted}
+      {highlightedField}
       {cursor}
       {cursorText}
       position={view.position}
@@ -250,7 +240,7 @@
       bind:this={fieldList}
       fields={view.fields}
       {tints}
-      lit={highlighted}
+      {highlighted}
       {chosen}
       base={hasFilePositions && !isDecompressed ? view.position : 0}
       label={text.t('hexView.fields', { file: view.file })}
@@ -265,18 +255,18 @@
     <GoToByte
       first={view.position}
       last={view.position + data.length - 1}
-      onGo={(position) => void goTo(position)}
-      onCancel={() => void cancelGoTo()}
+      onGo={goTo}
+      onCancel={() => void closeGoTo()}
     />
   {/if}
   <HexViewFooter
     bytes={view}
     field={highlightedField}
-    chosen={chosen === null ? null : (view.fields[chosen] ?? null)}
+    chosen={chosenField ?? null}
     {describeField}
-    isInside={isDecompressed}
+    {isDecompressed}
     isCopied={copier.isCopied('key')}
-    turnInside={bytes.inside === undefined ? undefined : () => toggleDecompressed()}
+    onToggleDecompressed={bytes.inside === undefined ? undefined : () => toggleDecompressed()}
   />
 </div>
 

@@ -15,13 +15,14 @@
     readonly chosen: ByteField | null;
     readonly describeField: (field: ByteField) => string;
     /** Toggles the decompressed view. Undefined if there is none. */
-    readonly turnInside?: (() => void) | undefined;
-    readonly isInside: boolean;
+    readonly onToggleDecompressed?: (() => void) | undefined;
+    readonly isDecompressed: boolean;
     /** Whether a keyboard shortcut has just copied text. */
     readonly isCopied: boolean;
   }
 
-  const { bytes, field, chosen, describeField, turnInside, isInside, isCopied }: Props = $props();
+  const { bytes, field, chosen, describeField, onToggleDecompressed, isDecompressed, isCopied }: Props =
+    $props();
   const text = useText();
   const part = $derived(getTruncationSizes(bytes));
   const bits = $derived.by(() => {
@@ -55,8 +56,10 @@
     <span class="part">{text.t('hexView.partial', part)}</span>
   {/if}
   <span class="part" role="status">{isCopied ? text.t('ui.copied') : ''}</span>
-  {#if turnInside}
-    <Button size="small" isPressed={isInside} onclick={turnInside}>{text.t('hexView.inside')}</Button>
+  {#if onToggleDecompressed}
+    <Button size="small" isPressed={isDecompressed} onclick={onToggleDecompressed}
+      >{text.t('hexView.inside')}</Button
+    >
   {/if}
   <CopyMenu copied={{ bytes, field: chosen, describeField }} />
 </div>

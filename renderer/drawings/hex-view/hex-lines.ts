@@ -23,8 +23,8 @@ export interface HexPaneInput {
   readonly data: Uint8Array;
   readonly owners: Int32Array;
   readonly tints: Uint8Array;
-  readonly lit: number | null;
-  readonly litField: ByteField | undefined;
+  readonly highlighted: number | null;
+  readonly highlightedField: ByteField | undefined;
   readonly cursor: number;
   /** File position of the first byte. */
   readonly position: number;
@@ -45,14 +45,17 @@ export function buildHexLine(row: number, input: HexPaneInput): HexLine {
 }
 
 function buildHexCell(at: number, column: number, input: HexPaneInput): HexCell {
-  const { data, owners, tints, lit, litField, cursor, stopAt } = input;
+  const { data, owners, tints, highlighted, highlightedField, cursor, stopAt } = input;
   const byte = data[at];
   const gap = column === GROUP_END ? 'gap' : '';
   if (byte === undefined)
     return { at: undefined, hex: '', char: '', tint: undefined, className: gap, isHighlighted: false };
   const owner = owners[at] ?? -1;
-  const isCovered = litField !== undefined && at >= litField.at && at < litField.at + litField.size;
-  const isHighlighted = lit !== null && (owner === lit || isCovered);
+  const isCovered =
+    highlightedField !== undefined &&
+    at >= highlightedField.at &&
+    at < highlightedField.at + highlightedField.size;
+  const isHighlighted = highlighted !== null && (owner === highlighted || isCovered);
   const classes = [
     gap,
     isHighlighted ? 'on' : '',

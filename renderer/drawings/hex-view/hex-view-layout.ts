@@ -1,6 +1,7 @@
 /** Byte-to-field mapping, formatting and keyboard navigation for the hex view. */
 import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
 import { formatBytes } from '../../i18n/format-units.ts';
+import { findRowForKey } from '../../ui/table/table-keys.ts';
 
 export const BYTES_PER_LINE = 16;
 const TINTS = 4;
@@ -136,18 +137,6 @@ export function findFieldForKey(
   const last = fields.length - 1;
   const clamp = (at: number) => Math.max(0, Math.min(last, at));
   switch (key) {
-    case 'ArrowDown':
-      return clamp(current + 1);
-    case 'ArrowUp':
-      return clamp(current - 1);
-    case 'PageDown':
-      return clamp(current + page);
-    case 'PageUp':
-      return clamp(current - page);
-    case 'Home':
-      return 0;
-    case 'End':
-      return last;
     case 'ArrowRight': {
       const element = getElementPrefix(fields[current]);
       const next = fields.findIndex((field, at) => at > current && getElementPrefix(field) !== element);
@@ -158,7 +147,7 @@ export function findFieldForKey(
       return first < current || first === 0 ? first : findElementStart(fields, first - 1);
     }
     default:
-      return undefined;
+      return findRowForKey(key, { current, count: fields.length, page });
   }
 }
 
@@ -178,16 +167,8 @@ export function findByteForKey(
       return current + perLine < size ? current + perLine : current;
     case 'ArrowUp':
       return current >= perLine ? current - perLine : current;
-    case 'PageDown':
-      return clamp(current + 8 * perLine);
-    case 'PageUp':
-      return clamp(current - 8 * perLine);
-    case 'Home':
-      return 0;
-    case 'End':
-      return size - 1;
     default:
-      return undefined;
+      return findRowForKey(key, { current, count: size, page: 8 * perLine });
   }
 }
 

@@ -7,8 +7,7 @@
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { getShortcutKey } from '../../ui/shortcuts.ts';
   import { findCellForKey } from './lane-cells.ts';
-  import type { LaneCell } from './lane-scene.ts';
-  import type { LaneTarget } from './lane-target.ts';
+  import type { LaneCell, LaneTarget } from './lane-scene.ts';
 
   interface Props {
     /** Name of the partition. */
@@ -18,9 +17,9 @@
     readonly view: { readonly from: number; readonly to: number };
     readonly isSelected: (target: LaneTarget) => boolean;
     readonly isLinked: (batch: BatchView) => boolean;
-    readonly onSelect: ((target: LaneTarget) => void) | undefined;
-    readonly onOpen: ((target: LaneTarget) => void) | undefined;
-    readonly onTable: (() => void) | undefined;
+    readonly onSelect: (target: LaneTarget) => void;
+    readonly onOpen: (target: LaneTarget) => void;
+    readonly onTable: () => void;
     /** Scrolls a cell into view. */
     readonly onReveal: (cell: LaneCell) => void;
   }
@@ -47,11 +46,11 @@
 
   function select(cell: LaneCell): void {
     focusedKey = cell.key;
-    if (cell.target) onSelect?.(cell.target);
+    if (cell.target) onSelect(cell.target);
   }
 
   function open(cell: LaneCell): void {
-    if (cell.target) onOpen?.(cell.target);
+    if (cell.target) onOpen(cell.target);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -61,7 +60,7 @@
     if (next !== undefined) void focusCell(cells[next]);
     else if (event.key === ' ' && cell) select(cell);
     else if (event.key === 'Enter' && cell) open(cell);
-    else if (getShortcutKey(event).toLowerCase() === 'l' && onTable) onTable();
+    else if (getShortcutKey(event).toLowerCase() === 'l') onTable();
     else return;
     event.preventDefault();
     event.stopPropagation();

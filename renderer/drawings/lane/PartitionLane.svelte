@@ -7,54 +7,37 @@
    */
   import { untrack } from 'svelte';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
-  import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import FollowButton from '../../ui/controls/FollowButton.svelte';
   import Marks from '../marks/Marks.svelte';
   import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';
   import { LaneAnimator } from './lane-animator.ts';
+  import type { LaneSize } from './lane-geometry.ts';
   import { layoutLane } from './lane-layout.ts';
-  import type { IncomingBatch, LaneCell } from './lane-scene.ts';
-  import type { LaneSize, LaneTarget } from './lane-target.ts';
+  import type { IncomingBatch, LaneCell, LaneTarget } from './lane-scene.ts';
   import { getVisiblePart } from './visible-part.ts';
 
   interface Props {
     readonly lane: LaneView;
-    readonly size?: LaneSize;
+    readonly size: LaneSize;
     /** Number of cells to fit, so that stacked lanes share one cell width. Defaults to this lane's count. */
-    readonly cellCount?: number | undefined;
-    /** Fixed width of one offset in pixels. Overrides the fitted width. */
-    readonly cellWidth?: number | undefined;
-    readonly hasConsumers?: boolean;
-    readonly isSelected?: (target: LaneTarget) => boolean;
+    readonly cellCount: number | undefined;
+    readonly isSelected: (target: LaneTarget) => boolean;
     /** Whether a batch belongs to the same transaction as the selection. */
-    readonly isLinked?: (batch: BatchView) => boolean;
-    /** Rejected writes to draw. Defaults to all those in `lane`. */
-    readonly rejectedWrites?: readonly RejectedWriteView[] | undefined;
+    readonly isLinked: (batch: BatchView) => boolean;
     /** A batch that is about to be sent. */
-    readonly incoming?: IncomingBatch | null;
-    readonly onSelect?: ((target: LaneTarget) => void) | undefined;
+    readonly incoming: IncomingBatch | null;
+    readonly onSelect: (target: LaneTarget) => void;
     /** Called on double click or Enter. */
-    readonly onOpen?: ((target: LaneTarget) => void) | undefined;
+    readonly onOpen: (target: LaneTarget) => void;
     /** Called on the L key to show the records as a table. */
-    readonly onTable?: (() => void) | undefined;
+    readonly onTable: () => void;
   }
 
-  const {
-    lane,
-    size = 'normal',
-    cellCount,
-    cellWidth,
-    hasConsumers = true,
-    isSelected = () => false,
-    isLinked = () => false,
-    rejectedWrites,
-    incoming = null,
-    onSelect,
-    onOpen,
-    onTable,
-  }: Props = $props();
+  const { lane, size, cellCount, isSelected, isLinked, incoming, onSelect, onOpen, onTable }: Props =
+    $props();
 
   const text = useText();
   const hatchId = $props.id();
@@ -71,20 +54,9 @@
   let hasNewMarker = $state(false);
 
   const name = $derived(`${lane.topic}-${lane.partition}`);
-  const scene = $derived(
-    layoutLane(lane, {
-      size,
-      width,
-      t: text.t,
-      hasConsumers,
-      cellCount,
-      cellWidth,
-      rejectedWrites,
-      incoming,
-    }),
-  );
+  const scene = $derived(layoutLane(lane, { size, width, t: text.t, cellCount, incoming }));
   const consumerNames = $derived(
-    (hasConsumers ? lane.consumers : []).map(({ isolation, deliveredCount, countedFrom, waitsAt }) =>
+    lane.consumers.map(({ isolation, deliveredCount, countedFrom, waitsAt }) =>
       text.t('lane.consumerName', {
         partition: name,
         isolation,
@@ -104,7 +76,7 @@
     motion.observe({
       name,
       logEndOffset: lane.logEndOffset,
-      rejectedCount: (rejectedWrites ?? lane.rejectedWrites).at(-1)?.ordinal ?? 0,
+      rejectedCount: lane.rejectedWrites.at(-1)?.ordinal ?? 0,
       nowMs: performance.now(),
     });
     isBurst = motion.isBurst;
@@ -172,7 +144,7 @@
       <span class="sr-only" role="img" aria-label={consumerName}></span>
     {/each}
     <svg class="label" width={scene.labelWidth} height={scene.height} aria-hidden="true">
-      <title>{hasConsumers ? [...consumerNames, text.t('lane.consumersHint')].join('\n') : name}</title>
+      <title>{[...consumerNames, text.t('lane.consumersHint')].join('\n')}</title>
       <Marks marks={scene.label} {hatchId} />
     </svg>
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>
@@ -223,7 +195,6 @@
   }
   .scrolls {
     overflow: auto hidden;
-    scrollbar-width: thin;
   }
   .track {
     position: relative;

@@ -99,33 +99,23 @@ interface Timing {
   readonly easing: string;
 }
 
-let timings: ReadonlyMap<LaneAnimation, Timing> | undefined;
+const timings = new Map<LaneAnimation, Timing>();
 
 /**
  * Returns an animation's timing from tokens.css. Timings are cached until the reduced-motion preference changes,
  * because reading computed styles during rendering forces a style recalculation.
  */
 function getTiming(animation: LaneAnimation): Timing {
-  if (timings === undefined) {
-    const style = getComputedStyle(document.documentElement);
-    timings = new Map(
-      (Object.keys(ANIMATIONS) as LaneAnimation[]).map((item) => {
-        const { duration, easing } = ANIMATIONS[item];
-        return [
-          item,
-          {
-            duration: parseDuration(style.getPropertyValue(duration)),
-            easing: style.getPropertyValue(easing).trim(),
-          },
-        ];
-      }),
-    );
-    const clearCache = (): void => {
-      timings = undefined;
-    };
-    matchMedia('(prefers-reduced-motion: reduce)').addEventListener('change', clearCache, { once: true });
-  }
-  return timings.get(animation) ?? { duration: 0, easing: 'linear' };
+  const cached = timings.get(animation);
+  if (cached !== undefined) return cached;
+  const style = getComputedStyle(document.documentElement);
+  const read = (name: keyof Timing) => style.getPropertyValue(ANIMATIONS[animation][name]).trim();
+  const timing = { duration: parseDuration(read('duration')), easing: read('easing') };
+  timings.set(animation, timing);
+  matchMedia('(prefers-reduced-motion: reduce)').addEventListener('change', () => timings.clear(), {
+    once: true,
+  });
+  return timing;
 }
 
 function animate(node: Element, animation: LaneAnimation): void {

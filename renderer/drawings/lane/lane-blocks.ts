@@ -1,7 +1,8 @@
 /** Draws the batches and transaction markers of a lane. */
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
-import { createCellPath, createCirclePath, type Mark } from '../marks/mark.ts';
+import { createCirclePath } from '../glyphs/glyph-shapes.ts';
+import { createCellPath, drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { fitText, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { BATCH_GAP, CELL_WIDTH_BAR, CELL_WIDTH_MIN, CELL_WIDTH_NARROW } from './lane-geometry.ts';
@@ -95,19 +96,15 @@ function drawKey(
 ): Mark[] {
   const { x, y, text, size } = key;
   const isOnHatch = cell.verdict === 'aborted';
-  const label: Mark = {
-    kind: 'text',
-    x,
-    y,
-    text,
+  const label: Mark = drawText(text, [x, y], {
     size,
     weight: 500,
     fill: isOnHatch || cell.verdict === 'rejected' ? GLYPH_COLOURS[cell.verdict] : 'text-1',
     ...(isOnHatch ? { isStruck: true } : {}),
-  };
+  });
   if (!isOnHatch) return [label];
   const w = measureText(text, { size }) + 5;
-  return [{ kind: 'rect', x: x - 3, y: y - size + 1, w, h: size + 3, radius: 2, fill: 'bg-2' }, label];
+  return [drawRect([x - 3, y - size + 1], [w, size + 3], { radius: 2, fill: 'bg-2' }), label];
 }
 
 function drawGlyph(
@@ -117,7 +114,7 @@ function drawGlyph(
   const { x, y, size } = bounds;
   const glyph: Mark = { kind: 'glyph', name: status, x, y, size };
   if (status !== 'aborted') return [glyph];
-  return [{ kind: 'rect', x: x - 1.5, y: y - 2, w: size + 3, h: size + 4, radius: 2, fill: 'bg-2' }, glyph];
+  return [drawRect([x - 1.5, y - 2], [size + 3, size + 4], { radius: 2, fill: 'bg-2' }), glyph];
 }
 
 /**
@@ -221,20 +218,14 @@ function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']):
   );
   const middle = geometry.blockY + geometry.blockHeight / 2;
   if (size !== undefined) {
-    marks.push({
-      kind: 'text',
-      x: left + 18.5,
-      y: middle - 3,
-      text: batch.marker?.type ?? '',
-      size,
-      weight: 600,
-      fill: colour,
-    });
+    marks.push(
+      drawText(batch.marker?.type ?? '', [left + 18.5, middle - 3], { size, weight: 600, fill: colour }),
+    );
   }
   const epoch = `e${batch.producerEpoch}`;
   if (measureText(epoch, { size: 10 }) <= room) {
     const y = size === undefined ? middle + 4 : middle + 10;
-    marks.push({ kind: 'text', x: left + 18.5, y, text: epoch, size: 10, fill: 'text-2' });
+    marks.push(drawText(epoch, [left + 18.5, y], { size: 10, fill: 'text-2' }));
   }
   return marks;
 }

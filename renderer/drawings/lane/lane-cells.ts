@@ -1,9 +1,9 @@
-/** Returns the focusable cells of a lane in reading order. */
 import { BATCH_GAP } from './lane-geometry.ts';
 import { formatCellName, formatRejectionName } from './lane-labels.ts';
 import { getRejectedWriteBounds } from './lane-rejected-writes.ts';
 import type { LaneCell, LaneContext } from './lane-scene.ts';
 
+/** Returns the focusable cells of a lane in reading order. */
 export function layoutCells(context: LaneContext): LaneCell[] {
   const { geometry, cellWidth } = context;
   const { columns } = context.columns;
@@ -25,11 +25,10 @@ export function layoutCells(context: LaneContext): LaneCell[] {
       },
       target: batch === null ? null : { kind: 'batch', batch, offset: column.first },
       isMarker,
-      isJoined: !isFirst,
     };
   });
   const box = getRejectedWriteBounds(context);
-  const newest = context.rejectedWrites.at(-1);
+  const newest = context.lane.rejectedWrites.at(-1);
   if (box !== undefined && newest !== undefined) {
     cells.push({
       key: `r${newest.id}`,
@@ -40,7 +39,6 @@ export function layoutCells(context: LaneContext): LaneCell[] {
       name: formatRejectionName(context.name, newest, context.t),
       target: { kind: 'rejected', write: newest },
       isMarker: false,
-      isJoined: false,
     });
   }
   return cells;
@@ -60,12 +58,8 @@ export function findCellForKey(cells: readonly LaneCell[], current: number, key:
       return last;
     case 'm':
     case 'M': {
-      const next = cells.findIndex((cell, index) => index > current && cell.isMarker);
-      return next >= 0
-        ? next
-        : cells.findIndex((cell) => cell.isMarker) === -1
-          ? current
-          : cells.findIndex((cell) => cell.isMarker);
+      const markers = cells.flatMap((cell, index) => (cell.isMarker ? [index] : []));
+      return markers.find((index) => index > current) ?? markers[0] ?? current;
     }
     default:
       return undefined;

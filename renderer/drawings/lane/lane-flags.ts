@@ -1,5 +1,5 @@
 /** Draws the LSO, high watermark and LEO as flags. The LSO flag has a distinct shape and colour. */
-import type { Mark } from '../marks/mark.ts';
+import { drawLine, drawText, type Mark } from '../marks/mark.ts';
 import { measureText } from '../marks/text-width.ts';
 import type { LaneContext, LaneFlag } from './lane-scene.ts';
 
@@ -58,17 +58,12 @@ function drawFlag(
 ): Mark[] {
   const { w, y, bottom, fliesLeft } = bounds;
   const toward = fliesLeft ? -1 : 1;
-  const pole: Mark = {
-    kind: 'line',
-    x1: 0,
-    x2: 0,
-    y1: y,
-    y2: bottom,
+  const pole: Mark = drawLine([0, y], [0, bottom], {
     stroke: plan.isPennant ? 'offset-lso' : 'offset-leo',
     width: plan.isPennant ? 1.8 : 1.2,
     ...(plan.isPennant ? {} : { dash: '1 3' }),
     hasRoundCaps: true,
-  };
+  });
   const background: Mark = plan.isPennant
     ? {
         kind: 'path',
@@ -79,13 +74,9 @@ function drawFlag(
   return [
     pole,
     background,
-    {
-      kind: 'text',
-      x: fliesLeft ? 6 - w : 6,
-      y: y + 11,
-      text: formatLabel(plan),
+    drawText(formatLabel(plan), [fliesLeft ? 6 - w : 6, y + 11], {
       fill: plan.isPennant ? 'status-on' : 'text-1',
       ...STYLE,
-    },
+    }),
   ];
 }

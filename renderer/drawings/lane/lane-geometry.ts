@@ -10,8 +10,6 @@
  *   112  read_uncommitted  o-20   o-21
  *   129  end
  */
-import type { LaneSize } from './lane-target.ts';
-
 export interface LaneGeometry {
   readonly flagY: number;
   /** Baseline of a transaction's label. */
@@ -28,6 +26,9 @@ export interface LaneGeometry {
   readonly keySize: number;
   readonly glyphSize: number;
 }
+
+/** Heights of a lane: 113, 129 or 163 px. */
+export type LaneSize = 'compact' | 'normal' | 'large';
 
 export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
   compact: {

@@ -1,7 +1,7 @@
-import type { ConsumerView, LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
 import { formatBytes } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import type { Mark } from '../marks/mark.ts';
+import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { fitMiddle, measureText } from '../marks/text-width.ts';
 import { layoutBlocks } from './lane-blocks.ts';
 import { layoutCells } from './lane-cells.ts';
@@ -13,6 +13,7 @@ import {
   LABEL_GAP,
   LABEL_WIDTH,
   LANE_GEOMETRY,
+  type LaneSize,
   REJECTED_WRITE_CELLS,
   SEGMENT_BAR_HEIGHT,
   TRACK_END,
@@ -26,7 +27,6 @@ import {
   ISOLATION_LEVELS,
 } from './lane-rows.ts';
 import type { IncomingBatch, LaneContext, LaneScene } from './lane-scene.ts';
-import type { LaneSize } from './lane-target.ts';
 import { drawTransactionSpans } from './lane-transaction-spans.ts';
 import { groupTransactions } from './lane-transactions.ts';
 
@@ -35,24 +35,19 @@ export interface LaneLayoutOptions {
   /** Width of the lane in pixels, including the label column. */
   readonly width: number;
   readonly t: Translate;
-  readonly hasConsumers?: boolean;
   /** Number of cells to fit. Defaults to the lane's own count. */
   readonly cellCount?: number | undefined;
   /** Fixed width of one offset in pixels, at least 4. Overrides the fitted width. */
   readonly cellWidth?: number | undefined;
-  readonly rejectedWrites?: readonly RejectedWriteView[] | undefined;
   readonly incoming?: IncomingBatch | null;
 }
 
 /** Returns the number of cells a lane needs for its offsets, a rejected write and the log end flag. */
-export function countLaneCells(
-  lane: LaneView,
-  options: { readonly rejectedWrites: readonly RejectedWriteView[]; readonly hasIncoming: boolean },
-): number {
+function countLaneCells(lane: LaneView, hasIncoming: boolean): number {
   const columns = new LaneColumns(lane.batches, lane, 1);
-  const newest = options.rejectedWrites.at(-1);
+  const newest = lane.rejectedWrites.at(-1);
   const beyond = newest ? Math.min(3, Math.max(1, newest.recordCount ?? 1)) + REJECTED_WRITE_CELLS - 2 : 1;
-  return columns.columns.length + Math.max(beyond, options.hasIncoming ? 3.2 : 1);
+  return columns.columns.length + Math.max(beyond, hasIncoming ? 3.2 : 1);
 }
 
 /**
@@ -60,11 +55,10 @@ export function countLaneCells(
  * the labels stay fixed while the track scrolls. Positions along the track come from `LaneColumns`.
  */
 export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScene {
-  const { size, width, t, hasConsumers = true, incoming = null } = options;
-  const rejectedWrites = options.rejectedWrites ?? lane.rejectedWrites;
+  const { size, width, t, incoming = null } = options;
   const geometry = LANE_GEOMETRY[size];
   const left = getLabelWidth(width) + measureLongCounts(lane);
-  const cells = options.cellCount ?? countLaneCells(lane, { rejectedWrites, hasIncoming: incoming !== null });
+  const cells = options.cellCount ?? countLaneCells(lane, incoming !== null);
   const visible = Math.max(0, width - left);
   const cellWidth = Math.max(4, options.cellWidth ?? fitCellWidth({ trackWidth: visible, cells }));
   const columns = new LaneColumns(lane.batches, lane, cellWidth);
@@ -76,19 +70,14 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     geometry,
     cellWidth,
     trackWidth: needed > visible + 1 ? needed : visible,
-    hasConsumers,
-    rejectedWrites,
     incoming,
     t,
   };
-  const consumersBottom = hasConsumers
-    ? geometry.consumerY[1] + geometry.consumerHeight
-    : geometry.offsetY + 4;
+  const consumersBottom = geometry.consumerY[1] + geometry.consumerHeight;
   const tabs = drawSegmentTabs(context, consumersBottom + 2);
   const { blocks, gaps } = layoutBlocks(context);
-  const base = hasConsumers ? geometry.height : geometry.offsetY + 8;
   return {
-    height: base + (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
+    height: geometry.height + (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
     labelWidth: left,
     trackWidth: context.trackWidth,
     cellWidth,
@@ -97,7 +86,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     spans: drawTransactionSpans(context, groupTransactions(lane.batches, lane.logEndOffset)),
     blocks,
     rows: [...drawOffsets(context), ...drawConsumerRows(context), ...tabs],
-    flags: layoutFlags(context, hasConsumers ? consumersBottom : geometry.blockY + geometry.blockHeight + 4),
+    flags: layoutFlags(context, consumersBottom),
     barrier: drawBarrier(context),
     rejections: drawRejectedWrite(context),
     incoming: drawIncomingBatch(context),
@@ -126,42 +115,33 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
       ? t('lane.from', { offset: lane.fromOffset })
       : t('lane.bytesOnDisk', { size: formatBytes(lane.sizeBytes) });
   const marks: Mark[] = [
-    {
-      kind: 'text',
-      x: 0,
-      y: geometry.blockY + 7,
-      text: fitMiddle(context.name, left - LABEL_GAP, { size: 13, weight: 600 }),
+    drawText(fitMiddle(context.name, left - LABEL_GAP, { size: 13, weight: 600 }), [0, geometry.blockY + 7], {
       size: 13,
       weight: 600,
       fill: 'text-1',
-    },
-    { kind: 'text', x: 0, y: geometry.blockY + 22, text: subtitle, size: 10.5, fill: 'text-3' },
+    }),
+    drawText(subtitle, [0, geometry.blockY + 22], { size: 10.5, fill: 'text-3' }),
   ];
-  if (!context.hasConsumers) return marks;
-  marks.push({
-    kind: 'text',
-    x: 0,
-    y: geometry.offsetY,
-    text: lane.consumers.some(({ deliveredCount }) => deliveredCount === 'failed')
-      ? t('lane.consumerFailed')
-      : t('lane.received', { from: lane.consumers[0]?.countedFrom ?? 'start' }),
-    size: 10.5,
-    fill: 'text-3',
-    font: 'ui',
-  });
+  marks.push(
+    drawText(
+      lane.consumers.some(({ deliveredCount }) => deliveredCount === 'failed')
+        ? t('lane.consumerFailed')
+        : t('lane.received', { from: lane.consumers[0]?.countedFrom ?? 'start' }),
+      [0, geometry.offsetY],
+      { size: 10.5, fill: 'text-3', font: 'ui' },
+    ),
+  );
   ISOLATION_LEVELS.forEach((isolation, row) => {
     const y = geometry.consumerY[row as 0 | 1] + geometry.consumerHeight / 2 + 3.7;
-    marks.push({ kind: 'text', x: 0, y, text: isolation, size: small, fill: 'text-2' });
-    marks.push({
-      kind: 'text',
-      x: left - LABEL_GAP,
-      y,
-      text: formatReceived(findConsumer(context, isolation)),
-      size: 10.5,
-      weight: 600,
-      fill: 'text-1',
-      anchor: 'end',
-    });
+    marks.push(drawText(isolation, [0, y], { size: small, fill: 'text-2' }));
+    marks.push(
+      drawText(formatReceived(findConsumer(context, isolation)), [left - LABEL_GAP, y], {
+        size: 10.5,
+        weight: 600,
+        fill: 'text-1',
+        anchor: 'end',
+      }),
+    );
   });
   return marks;
 }
@@ -173,43 +153,26 @@ function drawBackground(context: LaneContext): Mark[] {
   const right = trackWidth - 4;
   const start = columns.columns[0]?.x ?? columns.endX;
   const marks: Mark[] = [
-    {
-      kind: 'line',
-      x1: start,
-      x2: right,
-      y1: end + 0.5,
-      y2: end + 0.5,
-      stroke: 'line-strong',
-      width: 1,
-    },
+    drawLine([start, end + 0.5], [right, end + 0.5], { stroke: 'line-strong', width: 1 }),
   ];
-  const taken = context.rejectedWrites.length > 0 ? getRejectionEndX(context) : 0;
+  const taken = context.lane.rejectedWrites.length > 0 ? getRejectionEndX(context) : 0;
   for (let offset = lane.logEndOffset; columns.getX(offset + 1) < right - 2; offset++) {
     const x = columns.getX(offset);
     if (x < taken || cellWidth < 44) continue;
     marks.push(
-      { kind: 'line', x1: x, x2: x, y1: end - 3, y2: end, stroke: 'line-strong' },
-      {
-        kind: 'text',
-        x: x + 5,
-        y: geometry.offsetY,
-        text: String(offset),
-        size: 10.5,
-        fill: 'text-off',
-      },
+      drawLine([x, end - 3], [x, end], { stroke: 'line-strong' }),
+      drawText(String(offset), [x + 5, geometry.offsetY], { size: 10.5, fill: 'text-off' }),
     );
   }
   if (lane.lastStableOffset < lane.logEndOffset) {
     const x = columns.getX(lane.lastStableOffset);
-    marks.push({
-      kind: 'rect',
-      x: x - 3,
-      y: geometry.railY - 3,
-      w: columns.getX(lane.logEndOffset) - x + 1,
-      h: end - geometry.railY + 3,
-      fill: 'status-open-tint',
-      opacity: 0.75,
-    });
+    marks.push(
+      drawRect(
+        [x - 3, geometry.railY - 3],
+        [columns.getX(lane.logEndOffset) - x + 1, end - geometry.railY + 3],
+        { fill: 'status-open-tint', opacity: 0.75 },
+      ),
+    );
   }
   return marks;
 }

@@ -1,6 +1,6 @@
 /** Draws rejected writes to the right of the log end, separated from the log by a barrier. */
 import { getErrorName } from '../error-labels.ts';
-import type { Mark } from '../marks/mark.ts';
+import { drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel } from '../marks/text-width.ts';
 import { drawCell } from './lane-blocks.ts';
 import { BATCH_GAP, CELL_WIDTH_NARROW } from './lane-geometry.ts';
@@ -23,20 +23,20 @@ function getBarrierX(context: LaneContext): number {
 }
 
 function countShownCells(context: LaneContext): number {
-  const newest = context.rejectedWrites.at(-1);
+  const newest = context.lane.rejectedWrites.at(-1);
   return Math.min(CELLS_MAX, Math.max(1, newest?.recordCount ?? 0));
 }
 
 /** Returns the bounds of the latest rejected write, or undefined if there is none. */
 export function getRejectedWriteBounds(context: LaneContext): RejectedWriteBounds | undefined {
-  if (context.rejectedWrites.length === 0) return undefined;
+  if (context.lane.rejectedWrites.length === 0) return undefined;
   const x = getBarrierX(context) + BARRIER_WIDTH;
   return { x, width: countShownCells(context) * (context.cellWidth - 1) };
 }
 
 /** Draws the barrier between the log end and a rejected write. */
 export function drawBarrier(context: LaneContext): Mark[] {
-  if (context.rejectedWrites.length === 0) return [];
+  if (context.lane.rejectedWrites.length === 0) return [];
   const { railY, blockY, blockHeight } = context.geometry;
   const x = getBarrierX(context);
   const end = blockY + blockHeight;
@@ -56,7 +56,7 @@ export function drawBarrier(context: LaneContext): Mark[] {
 
 /** Draws the latest rejected write and its caption. */
 export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
-  const newest = context.rejectedWrites.at(-1);
+  const newest = context.lane.rejectedWrites.at(-1);
   const box = getRejectedWriteBounds(context);
   if (newest === undefined || box === undefined) return [];
   const { cellWidth, geometry, t } = context;
@@ -79,14 +79,7 @@ export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
   const style = { size: 11.5, weight: 500, font: 'ui' } as const;
   const room = Math.max(box.width, context.trackWidth - box.x);
   const label = findFittingLabel(formatRejectionLabels(newest, t), room, style) ?? '';
-  marks.push({
-    kind: 'text',
-    x: box.x,
-    y: geometry.blockY - 6,
-    text: label,
-    ...style,
-    fill: 'status-rejected',
-  });
+  marks.push(drawText(label, [box.x, geometry.blockY - 6], { ...style, fill: 'status-rejected' }));
   return [
     { key: `r${newest.id}`, marks, x: box.x, width: box.width },
     { key: 'rejectionLabels', marks: drawCaption(context), x: box.x - BARRIER_WIDTH, width: 180 },
@@ -95,24 +88,17 @@ export function drawRejectedWrite(context: LaneContext): MarkGroup[] {
 
 /** Draws the error code, the error name if it fits, and a note that the write is not in the log. */
 function drawCaption(context: LaneContext): Mark[] {
-  const newest = context.rejectedWrites.at(-1);
+  const newest = context.lane.rejectedWrites.at(-1);
   if (newest === undefined) return [];
   const { geometry, t, trackWidth } = context;
   const x = getBarrierX(context) - 2;
   const code = newest.errorCode;
   const style = { size: SMALL, weight: 600 } as const;
   const label = `${code} ${getErrorName(code)}`.trim();
-  const layouts = [
-    [label],
-    ...(context.hasConsumers ? splitAtUnderscores(label) : []),
-    [t('lane.rejectedShort', { code })],
-  ];
+  const layouts = [[label], ...splitAtUnderscores(label), [t('lane.rejectedShort', { code })]];
   const fits = (line: string): boolean => findFittingLabel([line], trackWidth - x, style) === line;
   const [text = String(code), wrapped] = layouts.find((lines) => lines.every(fits)) ?? [];
-  const marks: Mark[] = [
-    { kind: 'text', x, y: geometry.offsetY + 1, text, fill: 'status-rejected', ...style },
-  ];
-  if (!context.hasConsumers) return marks;
+  const marks: Mark[] = [drawText(text, [x, geometry.offsetY + 1], { fill: 'status-rejected', ...style })];
   const notes = [
     t('lane.notAppended'),
     ...(newest.ordinal > 1 ? [t('lane.moreRejected', { count: newest.ordinal - 1 })] : []),
@@ -124,7 +110,7 @@ function drawCaption(context: LaneContext): Mark[] {
       row === wrapped
         ? ({ ...style, fill: 'status-rejected' } as const)
         : ({ size: SMALL, fill: 'text-3' } as const);
-    marks.push({ kind: 'text', x, y, text: row, ...rowStyle });
+    marks.push(drawText(row, [x, y], { ...rowStyle }));
   });
   return marks;
 }
@@ -164,15 +150,11 @@ export function drawIncomingBatch(context: LaneContext): Mark[] {
       stroke: 'text-2',
       width: 1.5,
     },
-    {
-      kind: 'text',
-      x,
-      y: geometry.blockY - 6,
-      text: t('lane.writerEpoch', { writer: incoming.writer, epoch: incoming.epoch }),
-      size: 11.5,
-      font: 'ui',
-      fill: 'text-2',
-    },
+    drawText(
+      t('lane.writerEpoch', { writer: incoming.writer, epoch: incoming.epoch }),
+      [x, geometry.blockY - 6],
+      { size: 11.5, font: 'ui', fill: 'text-2' },
+    ),
   );
   return marks;
 }

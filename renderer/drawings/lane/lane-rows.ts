@@ -1,7 +1,9 @@
 /** Draws the rows below the batches: offsets, the two consumers and the segment tabs. */
+
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
-import type { Mark } from '../marks/mark.ts';
-import { createCirclePath } from '../marks/mark.ts';
+import { createCirclePath } from '../glyphs/glyph-shapes.ts';
+import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, fitText, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { CELL_WIDTH_MIN } from './lane-geometry.ts';
@@ -23,14 +25,7 @@ export function drawOffsets(context: LaneContext): MarkGroup[] {
       x: column.x,
       width: cellWidth * every,
       marks: [
-        {
-          kind: 'text',
-          x: column.x + 6,
-          y: geometry.offsetY,
-          text: String(column.first),
-          size: SMALL,
-          fill: 'text-3',
-        },
+        drawText(String(column.first), [column.x + 6, geometry.offsetY], { size: SMALL, fill: 'text-3' }),
       ],
     }));
 }
@@ -45,7 +40,6 @@ export function findConsumer(
 
 /** Draws a row per consumer that shows the records it received, skipped or is waiting for. */
 export function drawConsumerRows(context: LaneContext): MarkGroup[] {
-  if (!context.hasConsumers) return [];
   return ISOLATION_LEVELS.flatMap((isolation, row) => {
     const consumer = findConsumer(context, isolation);
     return consumer === undefined
@@ -107,18 +101,16 @@ function drawDelivered(context: LaneContext, { column, y }: ConsumerCell): Mark[
   const x = column.x + 1;
   const middle = y + geometry.consumerHeight / 2;
   const fill = isUncertain ? `status-${status}-tint` : 'bg-4';
-  const marks: Mark[] = [{ kind: 'rect', x, y, w, h: geometry.consumerHeight, radius: 2, fill }];
+  const marks: Mark[] = [drawRect([x, y], [w, geometry.consumerHeight], { radius: 2, fill })];
   if (cellWidth < CELL_WIDTH_MIN) return marks;
   const key = column.record?.key ?? column.record?.value ?? '';
   const hasGlyph = isUncertain && measureText(key, { size: SMALL }) <= w - 21;
-  marks.push({
-    kind: 'text',
-    x: x + 6,
-    y: middle + 3.7,
-    text: fitText(key, w - (hasGlyph ? 21 : 9), { size: SMALL }),
-    size: SMALL,
-    fill: isUncertain ? `status-${status}` : 'text-1',
-  });
+  marks.push(
+    drawText(fitText(key, w - (hasGlyph ? 21 : 9), { size: SMALL }), [x + 6, middle + 3.7], {
+      size: SMALL,
+      fill: isUncertain ? `status-${status}` : 'text-1',
+    }),
+  );
   if (hasGlyph) marks.push({ kind: 'glyph', name: status, x: x + w - 13, y: middle - 4.5, size: 9 });
   return marks;
 }
@@ -128,30 +120,14 @@ function drawSkipped(context: LaneContext, { column, y, isFirst }: ConsumerCell)
   const x = column.x + 1;
   const w = context.cellWidth - 5;
   const marks: Mark[] = [
-    {
-      kind: 'line',
-      x1: x + 2,
-      x2: x + w - 2,
-      y1: middle,
-      y2: middle,
-      stroke: 'status-aborted',
-      width: 1.2,
-      dash: '2 3',
-    },
+    drawLine([x + 2, middle], [x + w - 2, middle], { stroke: 'status-aborted', width: 1.2, dash: '2 3' }),
   ];
   const text = context.t('lane.skips');
   const width = measureText(text, { size: SMALL });
   if (isFirst && width + 12 < context.cellWidth) {
     marks.push(
-      {
-        kind: 'rect',
-        x: column.x + 5,
-        y: y + 1,
-        w: width + 6,
-        h: context.geometry.consumerHeight - 2,
-        fill: 'bg-2',
-      },
-      { kind: 'text', x: column.x + 8, y: middle + 3.7, text, size: SMALL, fill: 'status-aborted' },
+      drawRect([column.x + 5, y + 1], [width + 6, context.geometry.consumerHeight - 2], { fill: 'bg-2' }),
+      drawText(text, [column.x + 8, middle + 3.7], { size: SMALL, fill: 'status-aborted' }),
     );
   }
   return marks;
@@ -166,33 +142,23 @@ function drawWaitingRange(
   const x = columns.getX(waitsAt);
   const w = Math.max(8, columns.getX(context.lane.logEndOffset) - x - 4);
   const marks: Mark[] = [
-    {
-      kind: 'rect',
-      x,
-      y: y + 1,
-      w,
-      h: geometry.consumerHeight - 2,
+    drawRect([x, y + 1], [w, geometry.consumerHeight - 2], {
       radius: 2,
       fill: 'hatch-waiting',
       stroke: 'status-open',
       width: 1,
       dash: '3 3',
-    },
+    }),
   ];
   const labels = [context.t('lane.waitsAt', { offset: waitsAt }), `LSO ${waitsAt}`, String(waitsAt)];
   const text = findFittingLabel(labels, w - 14, { size: SMALL });
   if (text !== undefined) {
     const middle = y + geometry.consumerHeight / 2;
     marks.push(
-      {
-        kind: 'rect',
-        x: x + 5,
-        y: y + 2,
-        w: measureText(text, { size: SMALL }) + 8,
-        h: geometry.consumerHeight - 4,
+      drawRect([x + 5, y + 2], [measureText(text, { size: SMALL }) + 8, geometry.consumerHeight - 4], {
         fill: 'bg-2',
-      },
-      { kind: 'text', x: x + 9, y: middle + 3.7, text, size: SMALL, fill: 'status-open' },
+      }),
+      drawText(text, [x + 9, middle + 3.7], { size: SMALL, fill: 'status-open' }),
     );
   }
   return { key: `wait${y}`, x, width: w, marks };
@@ -208,7 +174,7 @@ export function drawSegmentTabs(context: LaneContext, y: number): MarkGroup[] {
     const next = starts[index + 1];
     const w = (next ? next.x - 10 : endX) - x;
     const base = start.batch?.segment ?? start.first;
-    const names = [`${String(base).padStart(20, '0')}.log`, `${base}.log`, String(base)];
+    const names = [segmentFileName(base, 'log'), `${base}.log`, String(base)];
     const text = findFittingLabel(names, w - 24, { size: SMALL }) ?? '';
     const tab = Math.min(w - 8, measureText(text, { size: SMALL }) + 12);
     return {
@@ -222,7 +188,7 @@ export function drawSegmentTabs(context: LaneContext, y: number): MarkGroup[] {
           fill: 'bg-well',
           stroke: 'line-strong',
         },
-        { kind: 'text', x: x + 5, y: y + 12, text, size: SMALL, fill: 'text-3' },
+        drawText(text, [x + 5, y + 12], { size: SMALL, fill: 'text-3' }),
       ],
     };
   });

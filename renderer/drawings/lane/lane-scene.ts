@@ -5,7 +5,6 @@ import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type { Mark } from '../marks/mark.ts';
 import type { LaneColumns } from './lane-columns.ts';
 import type { LaneGeometry } from './lane-geometry.ts';
-import type { LaneTarget } from './lane-target.ts';
 
 /** A batch that the broker has not received yet. */
 export interface IncomingBatch {
@@ -23,8 +22,6 @@ export interface LaneContext {
   readonly geometry: LaneGeometry;
   readonly cellWidth: number;
   readonly trackWidth: number;
-  readonly hasConsumers: boolean;
-  readonly rejectedWrites: readonly RejectedWriteView[];
   readonly incoming: IncomingBatch | null;
   readonly t: Translate;
 }
@@ -52,6 +49,11 @@ export interface LaneFlag {
   readonly hint: { readonly x: number; readonly y: number; readonly width: number; readonly text: string };
 }
 
+/** A selectable item in a lane. */
+export type LaneTarget =
+  | { readonly kind: 'batch'; readonly batch: BatchView; readonly offset: number }
+  | { readonly kind: 'rejected'; readonly write: RejectedWriteView };
+
 /** A cell that can be clicked or focused. */
 export interface LaneCell {
   readonly key: string;
@@ -63,8 +65,6 @@ export interface LaneCell {
   readonly name: string;
   readonly target: LaneTarget | null;
   readonly isMarker: boolean;
-  /** Whether the previous cell belongs to the same batch. */
-  readonly isJoined: boolean;
 }
 
 export interface LaneScene {

@@ -1,4 +1,4 @@
-import type { Mark } from '../marks/mark.ts';
+import { drawLine, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel } from '../marks/text-width.ts';
 import { getMarkerX } from './lane-blocks.ts';
 import { formatProducerLabels } from './lane-labels.ts';
@@ -34,7 +34,7 @@ export function drawTransactionSpans(
       key: 'more',
       x,
       width: 30,
-      marks: [{ kind: 'text', x, y, text, size: 10.5, weight: 600, fill: 'text-2' }],
+      marks: [drawText(text, [x, y], { size: 10.5, weight: 600, fill: 'text-2' })],
     });
   }
   return groups;
@@ -58,7 +58,7 @@ function drawSpan(
   const marks: Mark[] = [];
   if (hasData) {
     for (const y of [geometry.railY, geometry.railY + RAIL_DISTANCE]) {
-      marks.push({ kind: 'line', x1, x2, y1: y, y2: y, ...style, width: 1.6 });
+      marks.push(drawLine([x1, y], [x2, y], { ...style, width: 1.6 }));
     }
     if (transaction.verdict === 'aborted') marks.push(...drawSlashes(x1, x2, geometry.railY));
   }
@@ -74,15 +74,7 @@ function drawSpan(
   }
   if (hasData && startsInView) {
     const { railY, blockY } = geometry;
-    marks.push({
-      kind: 'line',
-      x1,
-      x2: x1,
-      y1: railY - 3,
-      y2: blockY,
-      stroke: COLOURS[transaction.verdict],
-      width: 2,
-    });
+    marks.push(drawLine([x1, railY - 3], [x1, blockY], { stroke: COLOURS[transaction.verdict], width: 2 }));
   }
   marks.push(...drawLabel(context, transaction, { x1, x2, next }));
   return { key: transaction.key, marks, x: x1, width: closeX - x1 };
@@ -98,24 +90,8 @@ function drawSlashes(x1: number, x2: number, railY: number): Mark[] {
   return [1, 2].flatMap((third): Mark[] => {
     const x = x1 + ((x2 - x1) * third) / 3;
     return [
-      {
-        kind: 'line',
-        x1: x - 4,
-        x2: x + 4,
-        y1: railY + 8,
-        y2: railY - 4,
-        stroke: 'bg-2',
-        width: 5,
-      },
-      {
-        kind: 'line',
-        x1: x - 3.5,
-        x2: x + 3.5,
-        y1: railY + 7,
-        y2: railY - 3,
-        stroke: 'status-aborted',
-        width: 1.5,
-      },
+      drawLine([x - 4, railY + 8], [x + 4, railY - 4], { stroke: 'bg-2', width: 5 }),
+      drawLine([x - 3.5, railY + 7], [x + 3.5, railY - 3], { stroke: 'status-aborted', width: 1.5 }),
     ];
   });
 }
@@ -144,5 +120,5 @@ function drawLabel(
   if (text === undefined) return [];
   const colour = COLOURS[transaction.verdict];
   const y = context.geometry.labelY;
-  return [{ kind: 'text', x: start, y, text, fill: colour, ...LABEL_STYLE }];
+  return [drawText(text, [start, y], { fill: colour, ...LABEL_STYLE })];
 }

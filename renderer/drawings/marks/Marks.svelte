@@ -1,7 +1,6 @@
 <script lang="ts">
+  import Glyph from '../glyphs/Glyph.svelte';
   /** Renders marks as SVG elements. The enclosing `svg` must contain `Hatches` with the same `hatchId`. */
-  import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
-  import { GLYPH_SHAPES } from '../glyphs/glyph-shapes.ts';
   import { isHatch, type Mark, type Paint } from './mark.ts';
 
   interface Props {
@@ -68,37 +67,17 @@
       {mark.text}
     </text>
   {:else}
-    <g
-      transform="translate({mark.x} {mark.y}) scale({mark.size / 12})"
-      style:color="var(--{mark.colour ?? GLYPH_COLOURS[mark.name]})"
-    >
-      {#each GLYPH_SHAPES[mark.name] as shape (shape.d)}
-        <path
-          d={shape.d}
-          fill={shape.fill ? 'currentColor' : 'none'}
-          stroke={shape.stroke === 'ink'
-            ? 'currentColor'
-            : shape.stroke === 'cut'
-              ? 'var(--status-on)'
-              : 'none'}
-          stroke-width={shape.width}
-          stroke-dasharray={shape.dash}
-          stroke-linecap={shape.dash ? 'butt' : 'round'}
-          stroke-linejoin="round"
-        />
-      {/each}
-    </g>
+    <g transform="translate({mark.x} {mark.y})"><Glyph name={mark.name} size={mark.size} /></g>
   {/if}
 {/each}
 
 <style>
   text {
-    font-family: var(--font-mono);
     white-space: pre;
     text-rendering: geometricPrecision;
   }
-  .ui {
-    font-family: var(--font-ui);
+  g > :global(svg) {
+    overflow: visible;
   }
   path,
   rect,

@@ -26,7 +26,6 @@ export const HATCHES = {
     angle: 45,
     ground: 'process-paused-tint',
   },
-  'hatch-broken': { colour: 'status-aborted', spacing: 6, width: 2, opacity: 0.6, angle: 45, ground: null },
 } as const;
 
 export type HatchName = keyof typeof HATCHES;
@@ -83,17 +82,28 @@ export type Mark =
       readonly x: number;
       readonly y: number;
       readonly size: number;
-      /** Overrides the glyph's default colour. */
-      readonly colour?: Paint;
     };
+
+type Point = readonly [x: number, y: number];
+type Style<Kind> = Omit<Extract<Mark, { kind: Kind }>, 'kind' | 'x' | 'y' | 'w' | 'h' | 'text'>;
+
+/** Returns a line between two points. */
+export function drawLine([x1, y1]: Point, [x2, y2]: Point, style: ShapeStyle): Mark {
+  return { kind: 'line', x1, y1, x2, y2, ...style };
+}
+
+/** Returns a text mark whose baseline passes through a point. */
+export function drawText(text: string, [x, y]: Point, style: Style<'text'>): Mark {
+  return { kind: 'text', x, y, text, ...style };
+}
+
+/** Returns a rectangle from its top left corner and size. */
+export function drawRect([x, y]: Point, [w, h]: Point, style: Style<'rect'>): Mark {
+  return { kind: 'rect', x, y, w, h, ...style };
+}
 
 /** Above this many marks a drawing is painted on a canvas. */
 export const SVG_MARKS_MAX = 400;
-
-/** Returns the SVG path of a circle. */
-export function createCirclePath(cx: number, cy: number, r: number): string {
-  return `M${cx - r} ${cy}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
-}
 
 /** Returns the SVG path of a rectangle with separate radii for its `left` and `right` corners. */
 export function createCellPath(box: {

@@ -2,6 +2,7 @@
 import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { GLYPH_SHAPES } from '../glyphs/glyph-shapes.ts';
 import { HATCHES, type HatchName, isHatch, type Mark, type Paint, type ShapeStyle } from './mark.ts';
+import type { TextStyle } from './text-width.ts';
 
 /** Resolves colour and font tokens from an element's computed style. */
 export class CanvasPalette {
@@ -25,11 +26,7 @@ export class CanvasPalette {
     return value;
   }
 
-  resolveFont(mark: {
-    readonly size: number;
-    readonly weight?: number;
-    readonly font?: 'mono' | 'ui';
-  }): string {
+  resolveFont(mark: TextStyle): string {
     const family = this.resolveToken(mark.font === 'ui' ? 'font-ui' : 'font-mono');
     return `${mark.weight ?? 400} ${mark.size}px ${family}`;
   }
@@ -132,24 +129,16 @@ function paintGlyph(
   mark: Mark & { readonly kind: 'glyph' },
   palette: CanvasPalette,
 ): void {
-  const ink = palette.resolveToken(mark.colour ?? GLYPH_COLOURS[mark.name]);
+  const ink = GLYPH_COLOURS[mark.name];
   context.save();
   context.translate(mark.x, mark.y);
   context.scale(mark.size / 12, mark.size / 12);
-  context.lineJoin = 'round';
-  for (const shape of GLYPH_SHAPES[mark.name]) {
-    const path = new Path2D(shape.d);
-    if (shape.fill) {
-      context.fillStyle = ink;
-      context.fill(path);
-    }
-    if (shape.stroke) {
-      context.strokeStyle = shape.stroke === 'ink' ? ink : palette.resolveToken('status-on');
-      context.lineWidth = shape.width ?? 1;
-      context.lineCap = shape.dash === undefined ? 'round' : 'butt';
-      context.setLineDash(shape.dash === undefined ? [] : shape.dash.split(' ').map(Number));
-      context.stroke(path);
-    }
+  for (const { d, fill, stroke, ...line } of GLYPH_SHAPES[mark.name]) {
+    const paints = {
+      ...(fill && { fill: ink }),
+      ...(stroke && { stroke: stroke === 'ink' ? ink : 'status-on' }),
+    };
+    paintShape(context, new Path2D(d), { ...line, ...paints, hasRoundCaps: !line.dash }, palette);
   }
   context.restore();
 }

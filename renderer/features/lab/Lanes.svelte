@@ -2,8 +2,8 @@
   /** A stack of partition lanes, connected to the selection. */
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import type { IncomingBatch } from '../../drawings/lane/lane-scene.ts';
-  import type { LaneSize, LaneTarget } from '../../drawings/lane/lane-target.ts';
+  import type { LaneSize } from '../../drawings/lane/lane-geometry.ts';
+  import type { IncomingBatch, LaneTarget } from '../../drawings/lane/lane-scene.ts';
   import PartitionLane from '../../drawings/lane/PartitionLane.svelte';
 
   interface Props {

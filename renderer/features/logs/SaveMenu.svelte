@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A menu that saves the partition, one segment, or its records to a file. */
   import FileDown from '@lucide/svelte/icons/file-down';
+  import { segmentFileName } from '#core/format/file-names.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import type { ExportedFileView, ExportScope } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
@@ -61,7 +62,7 @@
     ]);
 
   function getFileName(part: ExportScope): string {
-    if (part.kind === 'segment') return `${String(part.baseOffset).padStart(20, '0')}.log`;
+    if (part.kind === 'segment') return segmentFileName(part.baseOffset, 'log');
     return `${formatPartitionName(partition)}.${part.kind === 'records' ? part.format : 'zip'}`;
   }
 

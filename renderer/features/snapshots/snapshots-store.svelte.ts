@@ -54,11 +54,11 @@ export interface TimeRangeInputs {
 export class SnapshotsStore {
   readonly plan: LiveView<SnapshotPlanView | null>;
   readonly archives: LiveView<readonly SnapshotArchiveView[]>;
-  readonly writing: BackgroundJob;
+  readonly writing = new BackgroundJob();
   /** The job that saves a partition, a segment or records to a file. */
-  readonly saving: BackgroundJob;
-  readonly opening: BackgroundJob;
-  readonly comparing: BackgroundJob;
+  readonly saving = new BackgroundJob();
+  readonly opening = new BackgroundJob();
+  readonly comparing = new BackgroundJob();
   /** Topics to export. Empty means all topics. */
   topics: readonly string[] = $state.raw([]);
   /** Transactional IDs whose topics are also exported. */
@@ -85,10 +85,6 @@ export class SnapshotsStore {
     this.archives = new LiveView<readonly SnapshotArchiveView[]>([], () =>
       session.call('snapshots.list', null),
     );
-    this.writing = new BackgroundJob();
-    this.saving = new BackgroundJob();
-    this.opening = new BackgroundJob();
-    this.comparing = new BackgroundJob();
   }
 
   chooseTopics(topics: readonly string[]): void {

@@ -1,16 +1,22 @@
 <script lang="ts">
-  /** Connects the timeline to the stores, scoped to the current workspace. */
+  /** A collapsible timeline of process states, requests, coordinator states and appends, scoped to the current workspace. */
   import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
   import { listTimelineFilters } from './filter-options.ts';
-  import Timeline from './Timeline.svelte';
+  import TimelineDrawing from './TimelineDrawing.svelte';
+  import TimelineHeader from './TimelineHeader.svelte';
+  import TimelineList from './TimelineList.svelte';
+  import { type AxisView, fitView, zoomView } from './timeline-axis.ts';
+  import { filterItems, type TimelineFilter } from './timeline-filter.ts';
+  import { buildTimelineRows, type TimelineProcess } from './timeline-rows.ts';
   import { scopeTimeline } from './timeline-scope.ts';
   import { findSelectedItem, toSelection } from './timeline-selection.ts';
-  import type { TimelineFilter, TimelineProcess } from './timeline-types.ts';
 
   const labWindow = useLabWindow();
-  const { demo, labStore, timeline, ticker, settings, layout, panels, selection } = labWindow;
-  const DEMO_SPAN_MS = 12_000;
+  const { demo, labStore, timeline, ticker, layout, panels, selection } = labWindow;
+  const text = useText();
+  const SPAN_MIN_MS = 12_000;
   const EVERYTHING: TimelineFilter = { kind: 'everything' };
 
   const isDemo = $derived(labWindow.area === 'lab' && labStore.mode === 'demo');
@@ -50,28 +56,82 @@
   function select(item: TimelineItem): void {
     selection.select(toSelection(item));
   }
-</script>
 
-<Timeline
-  {items}
-  {processes}
-  {expectedIds}
-  startedAtMs={labWindow.runStartMs}
-  nowMs={ticker.nowMs}
-  lookingAtMs={isDemo ? (demo.checkpoint?.atMs ?? null) : null}
-  onBackToNow={() => void demo.show(demo.step)}
-  spanAtLeastMs={DEMO_SPAN_MS}
-  isFolded={layout.isTimelineFolded}
-  onFold={(isFolded) => settings.foldTimeline(isFolded)}
-  {filters}
-  {filter}
-  onFilter={(next) => (chosen = next)}
-  selectedId={findSelectedItem(timeline.items, selection.current)?.id ?? null}
-  onSelect={select}
-  onOpen={(item) => {
+  function open(item: TimelineItem): void {
     select(item);
     void labWindow.openSelection();
-  }}
-  isList={panels.isEventList}
-  onList={(isList) => (panels.isEventList = isList)}
-/>
+  }
+
+  const startedAtMs = $derived(labWindow.runStartMs);
+  /** The earlier time being viewed, or null for the present. */
+  const lookingAtMs = $derived(isDemo ? (demo.checkpoint?.atMs ?? null) : null);
+  const selectedId = $derived(findSelectedItem(timeline.items, selection.current)?.id ?? null);
+  /** The range that the user zoomed to. Null fits the whole run. */
+  let zoomedView = $state.raw<AxisView | null>(null);
+
+  const shown = $derived(filterItems(items, filter));
+  const rows = $derived(buildTimelineRows(shown, processes, expectedIds));
+  const momentMs = $derived(lookingAtMs ?? ticker.nowMs);
+  const view = $derived(zoomedView ?? fitView(ticker.nowMs - startedAtMs, SPAN_MIN_MS));
+  const selected = $derived(shown.find((item) => item.id === selectedId));
+
+  let previousStartMs: number | undefined;
+  $effect.pre(() => {
+    if (startedAtMs !== previousStartMs) zoomedView = null;
+    previousStartMs = startedAtMs;
+  });
+
+  /** Scrolls to an event selected elsewhere, when it is out of view. */
+  $effect(() => {
+    const item = selected;
+    if (item === undefined || zoomedView === null) return;
+    const at = item.atMs - startedAtMs;
+    if (at < zoomedView.from || at > zoomedView.to) {
+      const half = (zoomedView.to - zoomedView.from) / 2;
+      zoomedView = { from: Math.max(0, at - half), to: Math.max(0, at - half) + half * 2 };
+    }
+  });
+
+  function zoom(factor: number): void {
+    const middle = (view.from + view.to) / 2;
+    zoomedView = zoomView(view, factor, Math.min(momentMs - startedAtMs, middle));
+  }
+</script>
+
+<section class="timeline fill-column" aria-label={text.t('timeline.name')}>
+  <TimelineHeader
+    {shown}
+    {view}
+    {startedAtMs}
+    {momentMs}
+    isLookingBack={lookingAtMs !== null}
+    {filters}
+    {filter}
+    onFilter={(next) => (chosen = next)}
+    onZoom={zoom}
+    onFit={() => (zoomedView = null)}
+  />
+  {#if !layout.isTimelineFolded}
+    {#if panels.isEventList}
+      <TimelineList items={shown} {startedAtMs} {selectedId} onSelect={select} onOpen={open} />
+    {:else}
+      <TimelineDrawing
+        {rows}
+        {view}
+        {startedAtMs}
+        nowMs={momentMs}
+        {selected}
+        onView={(next) => (zoomedView = next)}
+        onSelect={select}
+        onOpen={open}
+      />
+    {/if}
+  {/if}
+</section>
+
+<style>
+  .timeline {
+    height: 100%;
+    background: var(--bg-0);
+  }
+</style>

@@ -1,20 +1,17 @@
 <script lang="ts">
   /**
-   * Draws the timeline rows. The wheel zooms, dragging pans, Shift-drag selects a range and a double click fits the
+   * Draws the timeline rows. The wheel zooms, dragging pans and a double click fits the
    * run. `TimelineList` is the keyboard-accessible equivalent.
    */
   import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
-  import Hatches from '../../drawings/marks/Hatches.svelte';
-  import MarkCanvas from '../../drawings/marks/MarkCanvas.svelte';
+  import Drawing from '../../drawings/marks/Drawing.svelte';
   import Marks from '../../drawings/marks/Marks.svelte';
-  import { SVG_MARKS_MAX } from '../../drawings/marks/mark.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { type AxisView, panView, zoomView } from './timeline-axis.ts';
   import { formatTimelineItem } from './timeline-labels.ts';
-  import { AXIS_HEIGHT, findHit, LABEL_WIDTH, layoutTimeline, RIGHT_MARGIN } from './timeline-layout.ts';
+  import { AXIS_HEIGHT, findHit, LABEL_WIDTH, layoutTimeline } from './timeline-layout.ts';
   import type { TimelineRow } from './timeline-rows.ts';
   import type { HitArea } from './timeline-scene.ts';
-  import type { TimeSpan } from './timeline-types.ts';
 
   interface Props {
     readonly rows: readonly TimelineRow[];
@@ -22,16 +19,13 @@
     readonly startedAtMs: number;
     readonly nowMs: number;
     readonly selected: TimelineItem | undefined;
-    readonly selectedSpan: TimeSpan | null;
     /** Called with the new visible range, or null to fit the whole run. */
     readonly onView: (view: AxisView | null) => void;
     readonly onSelect: (item: TimelineItem) => void;
-    readonly onOpen: ((item: TimelineItem) => void) | undefined;
-    readonly onSpan: ((span: TimeSpan | null) => void) | undefined;
+    readonly onOpen: (item: TimelineItem) => void;
   }
 
-  const { rows, view, startedAtMs, nowMs, selected, selectedSpan, onView, onSelect, onOpen, onSpan }: Props =
-    $props();
+  const { rows, view, startedAtMs, nowMs, selected, onView, onSelect, onOpen }: Props = $props();
 
   const text = useText();
   const hatchId = $props.id();
@@ -42,26 +36,15 @@
   let height = $state(0);
   let isExpanded = $state(false);
   let hovered = $state.raw<HitArea | undefined>(undefined);
-  let drag = $state.raw<{ fromX: number; view: AxisView; isSpan: boolean; hasMoved: boolean } | null>(null);
-  let dragX = $state(0);
+  let drag = $state.raw<{ fromX: number; view: AxisView; hasMoved: boolean } | null>(null);
 
   const scene = $derived(
     layoutTimeline(rows, { width, height, view, startedAtMs, nowMs, selected, isExpanded, t: text.t }),
   );
-  const usesCanvas = $derived(scene.body.length > SVG_MARKS_MAX);
   const selectedHit = $derived(
     selected === undefined ? undefined : scene.hits.find((hit) => hit.item.id === selected.id),
   );
   const msPerPixel = $derived((view.to - view.from) / scene.bodyWidth);
-  const spanBox = $derived.by(() => {
-    if (drag?.isSpan && drag.hasMoved) return toBounds(drag.fromX, dragX);
-    if (selectedSpan === null) return null;
-    return toBounds(toX(selectedSpan.fromMs), toX(selectedSpan.toMs));
-  });
-
-  const toX = (atMs: number) => (atMs - startedAtMs - view.from) / msPerPixel;
-  const toTimeMs = (x: number) => startedAtMs + view.from + x * msPerPixel;
-  const toBounds = (a: number, b: number) => ({ x: Math.min(a, b), w: Math.abs(b - a) });
 
   function getPointerPosition(event: MouseEvent & { currentTarget: HTMLElement }): { x: number; y: number } {
     const box = event.currentTarget.getBoundingClientRect();
@@ -79,8 +62,7 @@
     if (event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     const { x } = getPointerPosition(event);
-    drag = { fromX: x, view, isSpan: event.shiftKey && onSpan !== undefined, hasMoved: false };
-    dragX = x;
+    drag = { fromX: x, view, hasMoved: false };
   }
 
   function onPointerMove(event: PointerEvent & { currentTarget: HTMLElement }): void {
@@ -89,24 +71,17 @@
       hovered = findHit(scene.hits, x, y);
       return;
     }
-    dragX = x;
     if (!drag.hasMoved && Math.abs(x - drag.fromX) < DRAG_MIN) return;
     drag = { ...drag, hasMoved: true };
     hovered = undefined;
-    if (!drag.isSpan) onView(panView(drag.view, (drag.fromX - x) * msPerPixel));
+    onView(panView(drag.view, (drag.fromX - x) * msPerPixel));
   }
 
   function onPointerUp(event: PointerEvent & { currentTarget: HTMLElement }): void {
     const ended = drag;
     drag = null;
-    if (ended === null) return;
+    if (ended === null || ended.hasMoved) return;
     const { x, y } = getPointerPosition(event);
-    if (ended.hasMoved) {
-      if (ended.isSpan)
-        onSpan?.({ fromMs: toTimeMs(Math.min(ended.fromX, x)), toMs: toTimeMs(Math.max(ended.fromX, x)) });
-      return;
-    }
-    if (ended.isSpan) onSpan?.(null);
     const hit = findHit(scene.hits, x, y);
     if (hit) onSelect(hit.item);
   }
@@ -114,7 +89,7 @@
   function onDoubleClick(event: MouseEvent & { currentTarget: HTMLElement }): void {
     const { x, y } = getPointerPosition(event);
     const hit = findHit(scene.hits, x, y);
-    if (hit) onOpen?.(hit.item);
+    if (hit) onOpen(hit.item);
     else onView(null);
   }
 </script>
@@ -139,7 +114,7 @@
       {#if scene.hiddenCount > 0 || isExpanded}
         <button
           type="button"
-          class="more"
+          class="more link"
           style:top="{scene.bodyHeight - (isExpanded ? 0 : scene.rowHeight)}px"
           onclick={() => (isExpanded = !isExpanded)}
         >
@@ -163,17 +138,7 @@
         onpointerleave={() => (hovered = undefined)}
         ondblclick={onDoubleClick}
       >
-        {#if usesCanvas}
-          <MarkCanvas marks={scene.body} width={scene.bodyWidth} height={scene.bodyHeight} />
-        {:else}
-          <svg width={scene.bodyWidth} height={scene.bodyHeight} aria-hidden="true">
-            <Hatches {hatchId} />
-            <Marks marks={scene.body} {hatchId} />
-          </svg>
-        {/if}
-        {#if spanBox}
-          <div class="span" style:left="{spanBox.x}px" style:width="{spanBox.w}px"></div>
-        {/if}
+        <Drawing marks={scene.body} width={scene.bodyWidth} height={scene.bodyHeight} />
         {#if hovered}
           {@render outline(hovered, 'hovered')}
         {/if}
@@ -188,7 +153,6 @@
         <path d="M{LABEL_WIDTH + scene.nowX - 4} {AXIS_HEIGHT - 5}h8l-4 5z" />
       </svg>
     {/if}
-    <div class="edge" style:width="{RIGHT_MARGIN}px"></div>
   {/if}
 </div>
 
@@ -214,7 +178,6 @@
     bottom: 0;
     left: 0;
     overflow: hidden auto;
-    scrollbar-width: thin;
   }
   .labels {
     position: absolute;
@@ -238,16 +201,12 @@
     height: 14px;
     padding: 0 6px;
     border-radius: var(--r-1);
-    color: var(--accent);
     font: 11px / 1 var(--font-mono);
   }
   .more::before {
     position: absolute;
     inset: -5px;
     content: "";
-  }
-  .more:hover {
-    text-decoration: underline;
   }
   .hovered,
   .selected {
@@ -261,26 +220,11 @@
   .selected {
     outline: 1.5px solid var(--accent);
   }
-  .span {
-    position: absolute;
-    top: 0;
-    bottom: 0;
-    border-inline: 1px solid var(--accent);
-    background: var(--accent-tint);
-    pointer-events: none;
-  }
   line {
     stroke: var(--accent);
     stroke-width: 1.5;
   }
   .now path {
     fill: var(--accent);
-  }
-  .edge {
-    position: absolute;
-    top: 0;
-    right: 0;
-    bottom: 0;
-    pointer-events: none;
   }
 </style>

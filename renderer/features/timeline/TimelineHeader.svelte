@@ -7,14 +7,15 @@
   import Minus from '@lucide/svelte/icons/minus';
   import Plus from '@lucide/svelte/icons/plus';
   import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatRunTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import FilterChips from '../../ui/controls/FilterChips.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import type { AxisView } from './timeline-axis.ts';
+  import type { TimelineFilter } from './timeline-filter.ts';
   import { formatFilterLabel, getFilterKey } from './timeline-labels.ts';
   import { drawStrip } from './timeline-strip.ts';
-  import type { TimelineFilter } from './timeline-types.ts';
 
   interface Props {
     readonly shown: readonly TimelineItem[];
@@ -22,14 +23,9 @@
     readonly startedAtMs: number;
     readonly momentMs: number;
     readonly isLookingBack: boolean;
-    readonly onBackToNow: (() => void) | undefined;
-    readonly isFolded: boolean;
-    readonly onFold: (isFolded: boolean) => void;
     readonly filters: readonly TimelineFilter[];
     readonly filter: TimelineFilter;
     readonly onFilter: (filter: TimelineFilter) => void;
-    readonly isList: boolean;
-    readonly onList: ((isList: boolean) => void) | undefined;
     readonly onZoom: (factor: number) => void;
     readonly onFit: () => void;
   }
@@ -40,18 +36,15 @@
     startedAtMs,
     momentMs,
     isLookingBack,
-    onBackToNow,
-    isFolded,
-    onFold,
     filters,
     filter,
     onFilter,
-    isList,
-    onList,
     onZoom,
     onFit,
   }: Props = $props();
 
+  const { demo, layout, panels, settings } = useLabWindow();
+  const isFolded = $derived(layout.isTimelineFolded);
   const ZOOM_STEP = 1.6;
   const text = useText();
   let stripWidth = $state(0);
@@ -71,9 +64,9 @@
   <h2>{text.t('timeline.name')}</h2>
   {#if isLookingBack}
     <span class="time past">{text.t('timeline.viewing', { time })}</span>
-    {#if onBackToNow}
-      <button type="button" class="link" onclick={onBackToNow}>{text.t('timeline.backToNow')}</button>
-    {/if}
+    <button type="button" class="link" onclick={() => void demo.show(demo.step)}>
+      {text.t('timeline.backToNow')}
+    </button>
   {:else}
     <span class="time">{time}</span>
   {/if}
@@ -99,17 +92,15 @@
         onChange={selectFilter}
       />
     </div>
-    {#if onList}
-      <IconButton
-        size="small"
-        icon={List}
-        label={text.t('timeline.eventList')}
-        keyHint="Shift T"
-        isPressed={isList}
-        onclick={() => onList(!isList)}
-      />
-    {/if}
-    {#if !isList}
+    <IconButton
+      size="small"
+      icon={List}
+      label={text.t('timeline.eventList')}
+      keyHint="Shift T"
+      isPressed={panels.isEventList}
+      onclick={() => (panels.isEventList = !panels.isEventList)}
+    />
+    {#if !panels.isEventList}
       <IconButton
         size="small"
         icon={Minus}
@@ -131,7 +122,7 @@
     label={text.t(isFolded ? 'timeline.unfold' : 'timeline.fold')}
     keyHint="`"
     aria-expanded={!isFolded}
-    onclick={() => onFold(!isFolded)}
+    onclick={() => settings.foldTimeline(!isFolded)}
   />
 </header>
 

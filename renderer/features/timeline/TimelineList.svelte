@@ -13,7 +13,7 @@
     readonly startedAtMs: number;
     readonly selectedId: string | null;
     readonly onSelect: (item: TimelineItem) => void;
-    readonly onOpen: ((item: TimelineItem) => void) | undefined;
+    readonly onOpen: (item: TimelineItem) => void;
   }
 
   const { items, startedAtMs, selectedId, onSelect, onOpen }: Props = $props();

@@ -1,7 +1,7 @@
 /** The filters that the timeline offers for the current selection and workspace. */
 
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
-import type { TimelineFilter } from './timeline-types.ts';
+import type { TimelineFilter } from './timeline-filter.ts';
 
 const FILTERS_MAX = 5;
 

@@ -1,71 +1,45 @@
 /** Predicates for the events that match a filter. */
-import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
-import type { TimelineFilter } from './timeline-types.ts';
 
-interface FilterScope {
-  readonly hasProcess: (process: string) => boolean;
-  readonly hasFrame: (item: TimelineItem & { kind: 'frame' }) => boolean;
-  readonly hasTransactionalId: (transactionalId: string, producerId: number) => boolean;
-  readonly hasAppend: (item: TimelineItem & { kind: 'append' }) => boolean;
-}
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+
+/** A filter that restricts the timeline to one entity's events, or shows all events. */
+export type TimelineFilter =
+  | { readonly kind: 'everything' }
+  | { readonly kind: 'transactionalId'; readonly transactionalId: string }
+  | { readonly kind: 'producerId'; readonly producerId: number }
+  | { readonly kind: 'partition'; readonly partition: string }
+  | { readonly kind: 'connection'; readonly connection: number }
+  | { readonly kind: 'process'; readonly process: string };
 
 /** Returns the items that match a filter, in order, including related ones such as the process that sent a request. */
 export function filterItems(items: readonly TimelineItem[], filter: TimelineFilter): readonly TimelineItem[] {
   if (filter.kind === 'everything') return items;
-  const scope = createScope(items, filter);
-  return items.filter((item) => isInScope(item, scope));
-}
-
-function isInScope(item: TimelineItem, scope: FilterScope): boolean {
-  switch (item.kind) {
-    case 'process':
-      return scope.hasProcess(item.process);
-    case 'frame':
-      return scope.hasFrame(item);
-    case 'state':
-      return scope.hasTransactionalId(item.transactionalId, item.producerId);
-    case 'append':
-      return scope.hasAppend(item);
-  }
-}
-
-function getPartitionName(item: TimelineItem & { kind: 'append' }): string {
-  return `${item.topic}-${item.partition}`;
-}
-
-function createScope(items: readonly TimelineItem[], filter: TimelineFilter): FilterScope {
-  const producerIds = new Set<number>();
   const matchesFrame = createFramePredicate(filter);
-  const processes = new Set<string>();
-  const ids = new Set<string>();
-  for (const item of items) {
-    if (item.kind === 'frame' && matchesFrame(item)) {
-      if (item.frame.process !== null) processes.add(item.frame.process);
-      if (item.frame.transactionalId !== null) ids.add(item.frame.transactionalId);
-      if (item.frame.producerId >= 0) producerIds.add(item.frame.producerId);
-    }
-  }
+  const frames = items.flatMap((item) => (item.kind === 'frame' && matchesFrame(item) ? [item.frame] : []));
+  const processes = new Set(frames.map((frame) => frame.process));
+  const ids = new Set(frames.map((frame) => frame.transactionalId));
+  const producerIds = new Set(frames.map((frame) => frame.producerId).filter((id) => id >= 0));
   if (filter.kind === 'process') processes.add(filter.process);
   if (filter.kind === 'producerId') producerIds.add(filter.producerId);
   if (filter.kind === 'transactionalId') {
+    ids.add(filter.transactionalId);
     for (const item of items) {
-      if (item.kind === 'state' && item.transactionalId === filter.transactionalId) {
-        producerIds.add(item.producerId);
-      }
+      if (item.kind === 'state' && ids.has(item.transactionalId)) producerIds.add(item.producerId);
     }
   }
-  const isPartition = filter.kind === 'partition';
-  return {
-    hasProcess: (process) => processes.has(process),
-    hasFrame: matchesFrame,
-    hasTransactionalId: (transactionalId, producerId) => {
-      if (filter.kind === 'transactionalId') return transactionalId === filter.transactionalId;
-      if (filter.kind === 'producerId') return producerId === filter.producerId;
-      return ids.has(transactionalId);
-    },
-    hasAppend: (item) =>
-      isPartition ? getPartitionName(item) === filter.partition : producerIds.has(item.producerId),
-  };
+  return items.filter((item) => {
+    if (item.kind === 'process') return processes.has(item.process);
+    if (item.kind === 'frame') return matchesFrame(item);
+    if (item.kind === 'state') {
+      return filter.kind === 'producerId'
+        ? item.producerId === filter.producerId
+        : ids.has(item.transactionalId);
+    }
+    return filter.kind === 'partition'
+      ? partitionName(item) === filter.partition
+      : producerIds.has(item.producerId);
+  });
 }
 
 function createFramePredicate(filter: TimelineFilter): (item: TimelineItem & { kind: 'frame' }) => boolean {

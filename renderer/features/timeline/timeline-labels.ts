@@ -1,11 +1,11 @@
-/** Returns the label of a timeline filter. */
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { formatErrorLabel } from '../../drawings/error-labels.ts';
 import { formatOffsets } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import type { TimelineFilter } from './timeline-types.ts';
+import type { TimelineFilter } from './timeline-filter.ts';
 
+/** Returns the label of a timeline filter. */
 export function formatFilterLabel(filter: TimelineFilter, t: Translate): string {
   switch (filter.kind) {
     case 'everything':

@@ -1,6 +1,6 @@
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
-import type { Mark } from '../../drawings/marks/mark.ts';
+import { drawLine, drawText, type Mark } from '../../drawings/marks/mark.ts';
 import { fitMiddle } from '../../drawings/marks/text-width.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { type AxisTick, type AxisView, computeTicks, formatTick } from './timeline-axis.ts';
@@ -9,7 +9,7 @@ import { fitRows, type TimelineRow } from './timeline-rows.ts';
 import type { HitArea } from './timeline-scene.ts';
 
 export const LABEL_WIDTH = 120;
-export const RIGHT_MARGIN = 14;
+const RIGHT_MARGIN = 14;
 export const AXIS_HEIGHT = 17;
 /** Lets the demo's six rows fit in the smallest timeline. */
 const ROW_HEIGHT_MIN = 13;
@@ -113,14 +113,13 @@ export function formatRowLabel(row: TimelineRow, t: Translate): string {
 }
 
 function drawLabels(rows: readonly TimelineRow[], rowHeight: number, t: Translate): Mark[] {
-  return rows.map((row, index) => ({
-    kind: 'text',
-    x: 12,
-    y: TOP_GAP + (index + 0.5) * rowHeight + 3.5,
-    text: fitMiddle(formatRowLabel(row, t), LABEL_WIDTH - 18, { size: 11 }),
-    size: 11,
-    fill: 'text-2',
-  }));
+  return rows.map((row, index) =>
+    drawText(
+      fitMiddle(formatRowLabel(row, t), LABEL_WIDTH - 18, { size: 11 }),
+      [12, TOP_GAP + (index + 0.5) * rowHeight + 3.5],
+      { size: 11, fill: 'text-2' },
+    ),
+  );
 }
 
 /** Draws row separators, emphasised where the row kind changes. */
@@ -128,7 +127,7 @@ function drawRowSeparators(rows: readonly TimelineRow[], rowHeight: number, widt
   return rows.slice(1).map((row, index) => {
     const y = TOP_GAP + (index + 1) * rowHeight;
     const isNewKind = rows[index]?.kind !== row.kind;
-    return { kind: 'line', x1: 0, x2: width, y1: y, y2: y, stroke: 'line', opacity: isNewKind ? 1 : 0.35 };
+    return drawLine([0, y], [width, y], { stroke: 'line', opacity: isNewKind ? 1 : 0.35 });
   });
 }
 
@@ -137,24 +136,8 @@ function drawAxis(options: TimelineLayoutOptions, bodyWidth: number, height: num
   return computeTicks(view, bodyWidth).flatMap((tick): Mark[] => {
     const x = LABEL_WIDTH + ((tick.atMs - view.from) / (view.to - view.from)) * bodyWidth;
     return [
-      {
-        kind: 'line',
-        x1: x,
-        x2: x,
-        y1: AXIS_HEIGHT,
-        y2: AXIS_HEIGHT + height,
-        stroke: 'line',
-        opacity: 0.7,
-      },
-      {
-        kind: 'text',
-        x,
-        y: 11,
-        text: formatTickWithUnit(tick, t),
-        size: 10,
-        fill: 'text-3',
-        anchor: 'middle',
-      },
+      drawLine([x, AXIS_HEIGHT], [x, AXIS_HEIGHT + height], { stroke: 'line', opacity: 0.7 }),
+      drawText(formatTickWithUnit(tick, t), [x, 11], { size: 10, fill: 'text-3', anchor: 'middle' }),
     ];
   });
 }

@@ -2,7 +2,7 @@ import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { getErrorColour } from '../../drawings/error-labels.ts';
 import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
 import { getStateStyle } from '../../drawings/glyphs/state-style.ts';
-import type { Mark } from '../../drawings/marks/mark.ts';
+import { drawLine, drawRect, drawText, type Mark } from '../../drawings/marks/mark.ts';
 import { measureText } from '../../drawings/marks/text-width.ts';
 import { formatSeconds } from '../../i18n/format-units.ts';
 import { drawMerged } from './timeline-merged.ts';
@@ -73,24 +73,15 @@ function drawProcess(spans: readonly StateSpan<string, ProcessItem>[], context: 
     if (span.state === 'dead') {
       marks.push({ kind: 'glyph', name: 'dead', x: a - 1, y: y - 5, size: 10 });
     } else if (span.state === 'running') {
-      marks.push({ kind: 'rect', x: a, y: y - 3, w, h: 6, radius: 1.5, fill: 'process-running' });
+      marks.push(drawRect([a, y - 3], [w, 6], { radius: 1.5, fill: 'process-running' }));
     } else if (span.state === 'starting') {
-      marks.push({ kind: 'line', x1: a, x2: b, y1: y, y2: y, stroke: 'process-dead', width: 2, dash: '3 3' });
+      marks.push(drawLine([a, y], [b, y], { stroke: 'process-dead', width: 2, dash: '3 3' }));
     } else if (span.state === 'frozen') {
       marks.push(...drawPausedSpan(span, { a, w }, context));
     } else if (span.state === 'fenced') {
       marks.push(
-        {
-          kind: 'rect',
-          x: a,
-          y: y - 3,
-          w: Math.max(3, w),
-          h: 6,
-          radius: 1.5,
-          stroke: 'process-fenced',
-          width: 1.3,
-        },
-        { kind: 'line', x1: a, x2: a, y1: y - 7, y2: y + 7, stroke: 'process-fenced', width: 2 },
+        drawRect([a, y - 3], [Math.max(3, w), 6], { radius: 1.5, stroke: 'process-fenced', width: 1.3 }),
+        drawLine([a, y - 7], [a, y + 7], { stroke: 'process-fenced', width: 2 }),
       );
     }
   }
@@ -104,9 +95,9 @@ function drawPausedSpan(
 ): Mark[] {
   const { a, w } = bounds;
   const { y } = context;
-  const marks: Mark[] = [{ kind: 'rect', x: a, y: y - 5, w, h: 10, radius: 1.5, fill: 'hatch-paused' }];
+  const marks: Mark[] = [drawRect([a, y - 5], [w, 10], { radius: 1.5, fill: 'hatch-paused' })];
   for (const x of span.toMs === null ? [a] : [a, a + w]) {
-    marks.push({ kind: 'line', x1: x, x2: x, y1: y - 7, y2: y + 7, stroke: 'process-paused', width: 2 });
+    marks.push(drawLine([x, y - 7], [x, y + 7], { stroke: 'process-paused', width: 2 }));
   }
   const seconds = formatSeconds((span.toMs ?? context.nowMs) - span.fromMs);
   const text = context.t('timeline.paused', { seconds });
@@ -114,8 +105,8 @@ function drawPausedSpan(
   if (w > textW + 10) {
     const centre = a + w / 2;
     marks.push(
-      { kind: 'rect', x: centre - textW / 2, y: y - 6, w: textW, h: 12, radius: 2, fill: 'bg-0' },
-      { kind: 'text', x: centre, y: y + 3.5, text, size: SMALL, fill: 'process-paused', anchor: 'middle' },
+      drawRect([centre - textW / 2, y - 6], [textW, 12], { radius: 2, fill: 'bg-0' }),
+      drawText(text, [centre, y + 3.5], { size: SMALL, fill: 'process-paused', anchor: 'middle' }),
     );
   }
   return marks;
@@ -136,15 +127,7 @@ function drawFrames(frames: readonly FrameItem[], context: RowContext): RowDrawi
     const code = item.frame.errorCode;
     const half = code === 0 ? 4 : 6;
     const stroke = code === 0 ? 'text-2' : getErrorColour(code);
-    marks.push({
-      kind: 'line',
-      x1: x,
-      x2: x,
-      y1: y - half,
-      y2: y + half,
-      stroke,
-      width: code === 0 ? 1.4 : 2,
-    });
+    marks.push(drawLine([x, y - half], [x, y + half], { stroke, width: code === 0 ? 1.4 : 2 }));
     hits.push({ x: x - 3, y: y - 7, w: 6, h: 14, item });
     if (code === 0) continue;
     errorIndex++;
@@ -156,8 +139,8 @@ function drawFrames(frames: readonly FrameItem[], context: RowContext): RowDrawi
     if (left < takenUntil + 2) continue;
     takenUntil = Math.max(x, left + w);
     codes.push(
-      { kind: 'rect', x: left - 2, y: y - 6, w: w + 4, h: 12, fill: 'bg-0' },
-      { kind: 'text', x: left, y: y + 3.5, text, size: 10.5, weight: 600, fill: stroke },
+      drawRect([left - 2, y - 6], [w + 4, 12], { fill: 'bg-0' }),
+      drawText(text, [left, y + 3.5], { size: 10.5, weight: 600, fill: stroke }),
     );
   }
   return { marks: [...marks, ...codes], hits };
@@ -184,7 +167,7 @@ function drawStates(spans: readonly StateSpan<string, StateItem>[], context: Row
     const labels = [`${span.state} e${span.item.epoch}`, span.state];
     const start = Math.max(a, 0) + 6;
     const text = labels.find((label) => measureText(label, { size: SMALL }) <= b - start - 4);
-    if (text) marks.push({ kind: 'text', x: start, y: y + 3.5, text, size: SMALL, fill: colour });
+    if (text) marks.push(drawText(text, [start, y + 3.5], { size: SMALL, fill: colour }));
   }
   return { marks, hits };
 }
@@ -192,14 +175,11 @@ function drawStates(spans: readonly StateSpan<string, StateItem>[], context: Row
 const FILLED: ReadonlySet<RecordStatus> = new Set(['committed', 'plain', 'marker-commit']);
 
 function drawAppends(appends: readonly TimelineAppend[], context: RowContext): RowDrawing {
-  const baseline: Mark = {
-    kind: 'line',
-    x1: Math.max(0, context.x(0)),
-    x2: Math.min(context.width, context.x(context.nowMs)),
-    y1: context.y + 5,
-    y2: context.y + 5,
-    stroke: 'line-strong',
-  };
+  const baseline: Mark = drawLine(
+    [Math.max(0, context.x(0)), context.y + 5],
+    [Math.min(context.width, context.x(context.nowMs)), context.y + 5],
+    { stroke: 'line-strong' },
+  );
   const visible = sliceVisible(appends, context);
   if (context.isMerged) {
     const merged = drawMerged(visible, context, (append) => append.item);
@@ -231,20 +211,9 @@ function drawAppend(status: RecordStatus, x: number, y: number): Mark[] {
       return [{ kind: 'glyph', name: status, x: x - 6, y: y - 6, size: 12 }];
     default: {
       const dash = status === 'open' ? { dash: '2 1.5' } : {};
-      const block: Mark = {
-        kind: 'rect',
-        x: x - 3,
-        y: y - 2,
-        w: 6,
-        h: 7,
-        radius: 1,
-        fill,
-        stroke,
-        width: 1.3,
-        ...dash,
-      };
+      const block: Mark = drawRect([x - 3, y - 2], [6, 7], { radius: 1, fill, stroke, width: 1.3, ...dash });
       if (status !== 'aborted') return [block];
-      return [block, { kind: 'line', x1: x - 4.5, x2: x + 4.5, y1: y + 6, y2: y - 3, stroke, width: 1.3 }];
+      return [block, drawLine([x - 4.5, y + 6], [x + 4.5, y - 3], { stroke, width: 1.3 })];
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Above 2,000 events in view, neighbours merge into bars with a count. */
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
-import type { Mark } from '../../drawings/marks/mark.ts';
+import { drawRect, drawText, type Mark } from '../../drawings/marks/mark.ts';
 import { measureText } from '../../drawings/marks/text-width.ts';
 import type { HitArea, RowContext, RowDrawing } from './timeline-scene.ts';
 
@@ -33,20 +33,13 @@ export function drawMerged<T extends { readonly atMs: number }>(
     }
     const w = Math.max(2, end - start);
     const height = Math.min(12, 4 + Math.log2(count + 1));
-    marks.push({ kind: 'rect', x: start, y: y - height / 2, w, h: height, radius: 1, fill: 'text-3' });
+    marks.push(drawRect([start, y - height / 2], [w, height], { radius: 1, fill: 'text-3' }));
     hits.push({ x: start - 1, y: y - 7, w: w + 2, h: 14, item: toTimelineItem(first) });
     const text = String(count);
     if (count > 1 && measureText(text, { size: 10 }) + 6 < w) {
-      marks.push({
-        kind: 'text',
-        x: start + w / 2,
-        y: y + 3.5,
-        text,
-        size: 10,
-        fill: 'bg-0',
-        anchor: 'middle',
-        weight: 600,
-      });
+      marks.push(
+        drawText(text, [start + w / 2, y + 3.5], { size: 10, fill: 'bg-0', anchor: 'middle', weight: 600 }),
+      );
     }
   }
   return { marks, hits };

@@ -2,12 +2,19 @@
 
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import type { ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
-import type { TimelineProcess } from './timeline-types.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
 
 export type ProcessItem = TimelineItem & { kind: 'process' };
 export type FrameItem = TimelineItem & { kind: 'frame' };
 export type StateItem = TimelineItem & { kind: 'state' };
 export type AppendItem = TimelineItem & { kind: 'append' };
+
+/** A process that has a timeline row. */
+export interface TimelineProcess {
+  readonly id: string;
+  /** Shown after the label, because each workspace has its own producer A. Null if the process has been removed. */
+  readonly workspace: Workspace | null;
+}
 
 /** A period spent in one state. `toMs` is null while it is ongoing. */
 export interface StateSpan<S, I> {
@@ -101,7 +108,7 @@ function compareByName(a: readonly [string, unknown], b: readonly [string, unkno
   return rank !== 0 ? rank : a[0].localeCompare(b[0], 'en', { numeric: true });
 }
 
-function push<T>(lists: Map<string, T[]>, key: string, item: T): void {
+function push<K, T>(lists: Map<K, T[]>, key: K, item: T): void {
   const list = lists.get(key);
   if (list) list.push(item);
   else lists.set(key, [item]);
@@ -126,9 +133,7 @@ function resolveStatuses(items: readonly AppendItem[]): TimelineAppend[] {
     const append = { item, atMs: item.atMs, verdict: toInitialStatus(item.mark) };
     appends.push(append);
     if (item.mark === 'transactional') {
-      const list = open.get(item.producerId);
-      if (list) list.push(append);
-      else open.set(item.producerId, [append]);
+      push(open, item.producerId, append);
     } else if (item.mark === 'marker-commit' || item.mark === 'marker-abort') {
       const status = item.mark === 'marker-commit' ? 'committed' : 'aborted';
       for (const pending of open.get(item.producerId) ?? []) pending.verdict = status;

@@ -35,12 +35,7 @@ function matchesSelection(selected: SelectedItem, item: TimelineItem): boolean {
       );
     case 'rejectedWrite':
       return item.seq === selected.id;
-    case 'process':
-    case 'transaction':
-    case 'epochEntry':
-    case 'claim':
-    case 'archive':
-    case 'traceNode':
+    default:
       return false;
   }
 }

@@ -1,16 +1,13 @@
 <script lang="ts">
   import Binary from '@lucide/svelte/icons/binary';
-  import { untrack } from 'svelte';
-  import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
   /** Inspector panel for a trace node: its description, time, causes, effects and bytes. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { TraceBytesRef, TraceNode } from '#core/lab-api/views/trace-views.ts';
   import InspectorHeader from '../../app/inspector/InspectorHeader.svelte';
+  import InspectorHexView from '../../app/inspector/InspectorHexView.svelte';
   import InspectorSection from '../../app/inspector/InspectorSection.svelte';
   import MissingDetails from '../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatFieldDescription } from '../../drawings/hex-view/format-field.ts';
-  import HexView from '../../drawings/hex-view/HexView.svelte';
   import { formatDateTime, formatRelativeTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -31,22 +28,8 @@
   const node = $derived(trace.find(id));
   let chosen = $derived<number>(id === '' ? -1 : 0);
   const bytes = $derived<TraceBytesRef | undefined>(node?.bytes[chosen]);
-  let shown = $state.raw<ByteView | null>(null);
   const effects = $derived(trace.view?.nodes.filter((item) => item.causes.includes(id)) ?? []);
   const causes = $derived((node?.causes ?? []).flatMap((cause) => trace.find(cause) ?? []));
-
-  $effect(() => {
-    const requested = bytes;
-    shown = null;
-    if (requested === undefined) return;
-    untrack(
-      () =>
-        void labWindow.attempt(async () => {
-          const read = await trace.readBytes(requested);
-          if (bytes === requested) shown = read;
-        }),
-    );
-  });
 
   const formatTime = (ms: number | null) =>
     ms === null
@@ -118,10 +101,8 @@
         value={String(chosen)}
         onChange={(index) => (chosen = Number(index))}
       />
-      {#if shown}
-        <div class="hex-view">
-          <HexView bytes={shown} describeField={(field: ByteField) => formatFieldDescription(field, text)} />
-        </div>
+      {#if bytes}
+        <InspectorHexView target={bytes} read={(target) => trace.readBytes(target)} />
       {/if}
       {#if bytes?.kind === 'file' && bytes.baseOffset !== null}
         <Button size="small" icon={Binary} keyHint="B" onclick={() => void labWindow.openSelection()}>
@@ -136,13 +117,5 @@
   li {
     margin-bottom: 4px;
     line-height: var(--lh-base);
-  }
-  .hex-view {
-    display: flex;
-    flex-direction: column;
-    height: 420px;
-    overflow: hidden;
-    border: 1px solid var(--line);
-    border-radius: var(--r-2);
   }
 </style>

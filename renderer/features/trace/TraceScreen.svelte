@@ -6,6 +6,7 @@
   import { untrack } from 'svelte';
   import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatFailureDetails } from '../../i18n/format-failure.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
   import Button from '../../ui/controls/Button.svelte';
@@ -77,11 +78,7 @@
     </div>
   {/if}
   {#if trace.failure}
-    <ErrorBlock
-      title={text.t('traceView.failed')}
-      text={trace.failure.localizable.hint === null ? undefined : text.format(trace.failure.localizable.hint)}
-      machineText={text.format(trace.failure.localizable.message)}
-    />
+    <ErrorBlock title={text.t('traceView.failed')} {...formatFailureDetails(trace.failure, text)} />
   {:else if trace.job.wasCancelled && view === null}
     <EmptyState
       title={text.t('traceView.cancelled')}

@@ -7,6 +7,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import { layoutStateMap } from './state-map-layout.ts';
+  import { isOpen } from './transaction-note.ts';
 
   interface Props {
     readonly list: readonly TransactionView[];
@@ -22,8 +23,6 @@
 
   const getColour = (state: string, count: number) =>
     count > 0 ? `var(--${getStateStyle(state).colour})` : 'var(--text-3)';
-  const isOpen = (transaction: TransactionView) =>
-    transaction.startedAtMs >= 0 && !transaction.state.startsWith('Complete');
 
   function isSelected(transaction: TransactionView): boolean {
     const selected = selection.current;
@@ -34,10 +33,7 @@
 <Panel title={text.t('transactions.map')} subtitle={text.t('transactions.mapSub')} isPadded>
   <div class="map" bind:clientWidth={width} style:height="{layout.height}px">
     <svg viewBox="0 0 {width} {layout.height}" {width} height={layout.height} aria-hidden="true">
-      {#each layout.arrows as d, i (i)}
-        <path {d} class="arrow" />
-      {/each}
-      {#each layout.heads as d, i (i)}
+      {#each [...layout.arrows, ...layout.heads] as d, i (i)}
         <path {d} class="arrow" />
       {/each}
     </svg>

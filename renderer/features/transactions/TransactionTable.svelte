@@ -10,7 +10,7 @@
   import Table from '../../ui/table/Table.svelte';
   import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import AgeMeter from './AgeMeter.svelte';
-  import { formatTransactionNote } from './transaction-note.ts';
+  import { formatTransactionNote, isOpen } from './transaction-note.ts';
 
   interface Props {
     readonly list: readonly TransactionView[];
@@ -21,19 +21,10 @@
   const { labStore, logs, selection, ticker } = labWindow;
   const text = useText();
 
-  const isOpen = (transaction: TransactionView) =>
-    transaction.startedAtMs >= 0 && !transaction.state.startsWith('Complete');
-  const rows = $derived(
-    [...list].sort((a, b) =>
-      isOpen(a) === isOpen(b)
-        ? isOpen(a)
-          ? a.startedAtMs - b.startedAtMs
-          : b.lastUpdateMs - a.lastUpdateMs
-        : isOpen(a)
-          ? -1
-          : 1,
-    ),
-  );
+  const rows = $derived([
+    ...list.filter(isOpen).sort((a, b) => a.startedAtMs - b.startedAtMs),
+    ...list.filter((item) => !isOpen(item)).sort((a, b) => b.lastUpdateMs - a.lastUpdateMs),
+  ]);
 
   function formatAge(transaction: TransactionView): string {
     if (!isOpen(transaction)) return '–';

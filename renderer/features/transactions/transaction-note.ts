@@ -2,6 +2,11 @@ import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 
+/** Returns whether a transaction has started and is not yet complete. */
+export function isOpen({ startedAtMs, state }: TransactionView): boolean {
+  return startedAtMs >= 0 && !state.startsWith('Complete');
+}
+
 /** Returns the first partition whose last stable offset the transaction holds back, or null. */
 export function findBlockedPartition(
   transaction: TransactionView,

@@ -1,9 +1,7 @@
 <script lang="ts">
   /** The hex view of the selected batch or of one of its segment's auxiliary files. */
-  import type { ByteField } from '#core/inspect/views/byte-views.ts';
   import type { PartitionView, SegmentView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
   import HexView from '../../../drawings/hex-view/HexView.svelte';
   import { formatDecodeError } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -125,7 +123,6 @@
         onLeave={focusRows}
         onSelect={(field) => (selectedField = field)}
         hasFilePositions={logs.loadedSource?.kind === 'position'}
-        describeField={(field: ByteField) => formatFieldDescription(field, text)}
       />
     {/if}
   </Panel>

@@ -1,8 +1,6 @@
 <script lang="ts">
   /** The hex view of an opened file that belongs to no partition. */
-  import type { ByteField } from '#core/inspect/views/byte-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
   import HexView from '../../../drawings/hex-view/HexView.svelte';
   import { formatDecodeError } from '../../../i18n/format-errors.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
@@ -46,11 +44,7 @@
         machineText={formatDecodeError(bytes.stop, text)}
       />
     {/if}
-    <HexView
-      {bytes}
-      describeField={(field: ByteField) => formatFieldDescription(field, text)}
-      hasFilePositions
-    />
+    <HexView {bytes} hasFilePositions />
   {:else if logs.hasReadFailed}
     <EmptyState title={text.t('logs.hexViewFailed')} />
   {/if}

@@ -3,6 +3,7 @@
   import Merge from '@lucide/svelte/icons/merge';
   import Play from '@lucide/svelte/icons/play';
   import Scan from '@lucide/svelte/icons/scan-line';
+  import { segmentFileName } from '#core/format/file-names.ts';
   /** Inspector panel for a batch or marker: its status, file position, transaction and records. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
@@ -129,7 +130,7 @@
             : text.t('inspector.pidEpoch', { pid: batch.producerId, epoch: batch.producerEpoch }),
         ),
         createMonoRow(text.t('inspector.sequence'), sequences),
-        createMonoRow(text.t('inspector.file'), `${String(batch.segment).padStart(20, '0')}.log`),
+        createMonoRow(text.t('inspector.file'), segmentFileName(batch.segment, 'log')),
         createMonoRow(
           text.t('inspector.bytes'),
           `${batch.position}..${batch.position + batch.size - 1}  (${batch.size})`,

@@ -4,16 +4,17 @@
   import FolderOpen from '@lucide/svelte/icons/folder-open';
   import { desktop } from '../../../app/connection/desktop.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFailure } from '../../../i18n/format-failure.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
-  import { formatOpenError } from './format-open-error.ts';
 
   const { opener } = useLabWindow();
   const EXAMPLE = '/var/lib/kafka/orders-0';
   const text = useText();
-  const problem = $derived(opener.failure === null ? undefined : formatOpenError(opener.failure, text));
+  const failure = $derived(opener.failure && formatFailure(opener.failure, text));
+  const problem = $derived(failure ? `${failure.title} ${failure.text ?? ''}`.trim() : undefined);
 </script>
 
 <Dialog

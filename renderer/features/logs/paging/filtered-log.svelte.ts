@@ -1,9 +1,8 @@
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { LiveView } from '../../../app/connection/live-view.svelte.ts';
 import { refreshFailures } from '../../../app/connection/refresh-failures.ts';
-import type { BatchRangeQuery } from '../partition-reader.ts';
 import { getLoadedRange } from './batch-slices.ts';
-import type { LogBounds } from './log-pages.ts';
+import type { LogPagesOptions } from './log-pages.ts';
 
 const INITIAL_RECORDS = 500;
 const PAGE_RECORDS = 1500;
@@ -12,10 +11,7 @@ const RECORDS_MAX = 5000;
 const OVERLAP_RECORDS = 120;
 const REFRESH_INTERVAL_MS = 200;
 
-export interface FilteredLogOptions {
-  readonly read: (query: BatchRangeQuery) => Promise<readonly BatchView[]>;
-  readonly range: () => LogBounds;
-}
+type FilteredLogOptions = Pick<LogPagesOptions, 'read' | 'range'>;
 
 /** Loads the records that a filter searches: the newest in a partition, then older pages on demand. */
 export class FilteredLog {

@@ -1,7 +1,5 @@
-import type { BatchView } from '#core/inspect/views/log-views.ts';
-import type { BatchRangeQuery } from '../partition-reader.ts';
 import { mergeSlices } from './batch-slices.ts';
-import { type LoadedRange, type LogBounds, LogPages, type PageUnit } from './log-pages.ts';
+import { type LoadedRange, LogPages, type LogPagesOptions } from './log-pages.ts';
 import { buildLogRows, type LogRow } from './log-rows.ts';
 import {
   detectEdges,
@@ -18,11 +16,7 @@ import {
   toScrollTop,
 } from './scroll-geometry.ts';
 
-export interface LogScrollOptions {
-  readonly read: (batchRange: BatchRangeQuery) => Promise<readonly BatchView[]>;
-  readonly range: () => LogBounds;
-  readonly unit: () => PageUnit;
-  readonly isNewestFirst: () => boolean;
+export interface LogScrollOptions extends Omit<LogPagesOptions, 'onChange'> {
   /** Returns the last stable offset if it is below the log end, otherwise null. */
   readonly lastStableOffset: () => number | null;
 }
@@ -46,9 +40,7 @@ export class LogScroll {
 
   constructor(options: LogScrollOptions) {
     this.#options = options;
-    const { read, range, unit, isNewestFirst } = options;
-    const onChange = (batchRange: LoadedRange | null): void => this.#setLoaded(batchRange);
-    this.#pages = new LogPages({ read, range, unit, isNewestFirst, onChange });
+    this.#pages = new LogPages({ ...options, onChange: (loaded) => this.#setLoaded(loaded) });
   }
 
   readonly range = $derived.by(() => this.#options.range());

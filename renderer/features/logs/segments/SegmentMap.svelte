@@ -4,10 +4,7 @@
   import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
   import type { BatchView, SegmentView } from '#core/inspect/views/log-views.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
-  import Hatches from '../../../drawings/marks/Hatches.svelte';
-  import MarkCanvas from '../../../drawings/marks/MarkCanvas.svelte';
-  import Marks from '../../../drawings/marks/Marks.svelte';
-  import { SVG_MARKS_MAX } from '../../../drawings/marks/mark.ts';
+  import Drawing from '../../../drawings/marks/Drawing.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { layoutSegments, SEGMENT_BLOCK_BOX, SEGMENT_MAP_HEIGHT } from './segment-map-layout.ts';
 
@@ -17,31 +14,28 @@
     readonly segments: readonly SegmentView[];
     /** The loaded batches, in offset order. */
     readonly batches: readonly BatchView[];
-    readonly corruptions?: readonly CorruptionView[];
-    readonly onCorruption?: ((corruption: CorruptionView) => void) | undefined;
-    readonly selectedOffset?: number | null;
-    readonly isLinked?: (batch: BatchView) => boolean;
-    readonly onSelect?: (batch: BatchView) => void;
-    readonly onOpen?: ((batch: BatchView) => void) | undefined;
+    readonly corruptions: readonly CorruptionView[];
+    readonly onCorruption: (corruption: CorruptionView) => void;
+    readonly selectedOffset: number | null;
+    readonly isLinked: (batch: BatchView) => boolean;
+    readonly onSelect: (batch: BatchView) => void;
     /** Called when an auxiliary file such as `.index` or `.txnindex` is clicked. */
-    readonly onFile?: ((file: { readonly segment: SegmentView; readonly name: string }) => void) | undefined;
+    readonly onFile: (file: { readonly segment: SegmentView; readonly name: string }) => void;
   }
 
   const {
     partition,
     segments,
     batches,
-    corruptions = [],
+    corruptions,
     onCorruption,
-    selectedOffset = null,
-    isLinked = () => false,
+    selectedOffset,
+    isLinked,
     onSelect,
-    onOpen,
     onFile,
   }: Props = $props();
 
   const text = useText();
-  const hatchId = $props.id();
   let width = $state(0);
   let root: HTMLElement | undefined = $state();
   let focused = $state<number | null>(null);
@@ -93,14 +87,7 @@
   style:height="{SEGMENT_MAP_HEIGHT}px"
 >
   {#if width > 0}
-    {#if marks.length > SVG_MARKS_MAX}
-      <MarkCanvas {marks} {width} height={SEGMENT_MAP_HEIGHT} />
-    {:else}
-      <svg {width} height={SEGMENT_MAP_HEIGHT} aria-hidden="true">
-        <Hatches {hatchId} />
-        <Marks {marks} {hatchId} />
-      </svg>
-    {/if}
+    <Drawing {marks} {width} height={SEGMENT_MAP_HEIGHT} />
     {#each blocks as block, index (block.batch.baseOffset)}
       <button
         type="button"
@@ -112,8 +99,7 @@
         tabindex={index === focusIndex ? 0 : -1}
         aria-label={block.name}
         aria-pressed={isSelected(block.batch)}
-        onclick={() => onSelect?.(block.batch)}
-        ondblclick={() => onOpen?.(block.batch)}
+        onclick={() => onSelect(block.batch)}
         onfocus={() => (focused = block.batch.baseOffset)}
         onkeydown={(event) => void onKeyDown(event)}
       ></button>
@@ -129,7 +115,7 @@
         style:width="{block.width}px"
         style:height="{SEGMENT_BLOCK_BOX.height}px"
         aria-label={block.name}
-        onclick={() => onCorruption?.(block.corruption)}
+        onclick={() => onCorruption(block.corruption)}
       ></button>
     {/each}
     {#each drawings.flatMap((drawing) => drawing.files) as file (`${file.segment.baseOffset} ${file.name}`)}
@@ -143,7 +129,7 @@
           class={['file', { corrupt: file.isCorrupt }]}
           style:left="{file.x}px"
           aria-label={file.isCorrupt ? `${file.name}, ${text.t('opened.corrupt')}` : file.name}
-          onclick={() => onFile?.({ segment: file.segment, name: file.name })}
+          onclick={() => onFile({ segment: file.segment, name: file.name })}
         >
           {#if file.isCorrupt}
             <Glyph name="fails" size={10} />
@@ -162,9 +148,6 @@
     margin: 0;
     padding: 0;
     border: 0;
-  }
-  svg {
-    display: block;
   }
   .block {
     position: absolute;

@@ -1,8 +1,9 @@
 import { isMissingFile } from '#core/format/corruption-messages.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { BatchView, RecordStatus, SegmentView } from '#core/inspect/views/log-views.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
-import type { Mark } from '../../../drawings/marks/mark.ts';
+import { drawRect, drawText, type Mark } from '../../../drawings/marks/mark.ts';
 import { findFittingLabel, measureText } from '../../../drawings/marks/text-width.ts';
 import { formatBytes, formatOffsets } from '../../../i18n/format-units.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
@@ -37,12 +38,8 @@ export interface SegmentFileLabel {
 }
 
 /** A corrupt byte range in the segment map. */
-export interface CorruptionBlock {
+export interface CorruptionBlock extends Omit<SegmentBlock, 'batch'> {
   readonly corruption: CorruptionView;
-  readonly x: number;
-  readonly width: number;
-  readonly name: string;
-  readonly marks: readonly Mark[];
 }
 
 export interface SegmentDrawing {
@@ -114,7 +111,7 @@ function fitCaption(
   { width, t }: SegmentContext,
 ): { readonly name: string; readonly state: string } {
   const size = formatBytes(sizeBytes);
-  const file = `${String(baseOffset).padStart(20, '0')}.log`;
+  const file = segmentFileName(baseOffset, 'log');
   const short = `${baseOffset}.log`;
   const state = t(isActive ? 'segments.active' : 'segments.closed', { size });
   const candidates = [
@@ -147,8 +144,8 @@ function drawSegment(
       fill: 'bg-well',
       stroke: 'line-strong',
     },
-    { kind: 'text', x: x + 2, y: 10, text: name, fill: 'text-1', ...TITLE },
-    { kind: 'text', x: x + width, y: 10, text: state, fill: 'text-3', anchor: 'end', ...SMALL },
+    drawText(name, [x + 2, 10], { fill: 'text-1', ...TITLE }),
+    drawText(state, [x + width, 10], { fill: 'text-3', anchor: 'end', ...SMALL }),
   ];
   return {
     segment,
@@ -193,8 +190,8 @@ function drawCorruption(
   const label = findFittingLabel([formatBytes(end - corruption.position)], width - 14, style);
   if (label !== undefined) {
     const w = measureText(label, style) + 4;
-    marks.push({ kind: 'rect', x: x + 5, y: 31, w, h: 14, radius: 2, fill: 'bg-well' });
-    marks.push({ kind: 'text', x: x + 7, y: 42, text: label, fill: 'status-aborted', ...style });
+    marks.push(drawRect([x + 5, 31], [w, 14], { radius: 2, fill: 'bg-well' }));
+    marks.push(drawText(label, [x + 7, 42], { fill: 'status-aborted', ...style }));
   }
   return { corruption, x, width, name, marks };
 }
@@ -213,17 +210,12 @@ function drawBatch(
   const { x, width, offsets } = context;
   const { verdict } = batch;
   const marks: Mark[] = [
-    {
-      kind: 'rect',
-      x: x + 1,
-      y: BLOCK_Y,
-      w: Math.max(1, width - 2),
-      h: BLOCK_HEIGHT,
+    drawRect([x + 1, BLOCK_Y], [Math.max(1, width - 2), BLOCK_HEIGHT], {
       radius: 2,
       stroke: verdict === 'plain' ? 'line-strong' : GLYPH_COLOURS[verdict],
       width: 1.3,
       ...EDGES[verdict],
-    },
+    }),
   ];
   if (width >= 22) marks.push({ kind: 'glyph', name: verdict, x: x + 7, y: 32, size: 11 });
   const style = { size: 11 } as const;
@@ -231,9 +223,9 @@ function drawBatch(
   if (label === undefined) return marks;
   if (verdict === 'aborted') {
     const w = measureText(label, style) + 4;
-    marks.push({ kind: 'rect', x: x + 20, y: 31, w, h: 14, radius: 2, fill: 'bg-well' });
+    marks.push(drawRect([x + 20, 31], [w, 14], { radius: 2, fill: 'bg-well' }));
   }
-  marks.push({ kind: 'text', x: x + 22, y: 42, text: label, fill: 'text-1', ...style });
+  marks.push(drawText(label, [x + 22, 42], { fill: 'text-1', ...style }));
   return marks;
 }
 

@@ -3,6 +3,7 @@
   import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFailureDetails } from '../../../i18n/format-failure.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import Select from '../../../ui/controls/Select.svelte';
@@ -74,10 +75,7 @@
   {:else if snapshots.comparing.failure}
     <ErrorBlock
       title={text.t('snapshots.compareFails')}
-      text={snapshots.comparing.failure.localizable.hint === null
-        ? undefined
-        : text.format(snapshots.comparing.failure.localizable.hint)}
-      machineText={text.format(snapshots.comparing.failure.localizable.message)}
+      {...formatFailureDetails(snapshots.comparing.failure, text)}
       onClose={() => snapshots.comparing.clearResult()}
     />
   {:else if view === null}

@@ -35,38 +35,21 @@ function row(id: string, label: string, sides: { readonly a: string; readonly b:
 function buildPartitionRows(difference: PartitionDifference, text: Translator): readonly CompareRow[] {
   const partition = formatPartitionName(difference);
   const { a, b } = difference;
-  const mapSides = (read: (side: NonNullable<typeof a>) => string) => ({
-    a: a === null ? ABSENT : read(a),
-    b: b === null ? ABSENT : read(b),
-  });
-  const id = (name: string) => `${partition} ${name}`;
+  const compare = (
+    name: 'records' | 'end' | 'lso' | 'start' | 'segments',
+    read: (side: NonNullable<typeof a>) => string | number,
+  ) =>
+    row(`${partition} ${name}`, text.t(`snapshots.row.${name}`, { partition }), {
+      a: a === null ? ABSENT : String(read(a)),
+      b: b === null ? ABSENT : String(read(b)),
+    });
   return [
     ...buildChangeRows(difference, text),
-    row(
-      id('records'),
-      text.t('snapshots.row.records', { partition }),
-      mapSides(({ records, markers }) => text.t('snapshots.row.recordsOf', { records, markers })),
-    ),
-    row(
-      id('end'),
-      text.t('snapshots.row.end', { partition }),
-      mapSides((side) => String(side.logEndOffset)),
-    ),
-    row(
-      id('lso'),
-      text.t('snapshots.row.lso', { partition }),
-      mapSides((side) => String(side.lastStableOffset)),
-    ),
-    row(
-      id('start'),
-      text.t('snapshots.row.start', { partition }),
-      mapSides((side) => String(side.logStartOffset)),
-    ),
-    row(
-      id('segments'),
-      text.t('snapshots.row.segments', { partition }),
-      mapSides((side) => formatSegmentList(side.segments)),
-    ),
+    compare('records', ({ records, markers }) => text.t('snapshots.row.recordsOf', { records, markers })),
+    compare('end', (side) => side.logEndOffset),
+    compare('lso', (side) => side.lastStableOffset),
+    compare('start', (side) => side.logStartOffset),
+    compare('segments', (side) => formatSegmentList(side.segments)),
   ];
 }
 

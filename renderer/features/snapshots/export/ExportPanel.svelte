@@ -1,8 +1,9 @@
 <script lang="ts">
   /** Selects the contents of a snapshot archive and shows their sizes, the checks, and the export's progress. */
-  import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
+  import type { SnapshotArchivePart, SnapshotPlanView } from '#core/lab-api/views/snapshot-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFailureDetails } from '../../../i18n/format-failure.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import MultiSelect from '../../../ui/controls/MultiSelect.svelte';
@@ -27,55 +28,27 @@
   const ids = $derived(transactions.list.value.map(({ transactionalId }) => transactionalId));
 
   const isRangeInvalid = $derived(isTimeRangeInvalid(snapshots));
-  const invalidRangeLabel = $derived(text.t('snapshots.span.unclear'));
 
-  interface ArchivePartRow {
-    readonly id: SnapshotArchivePart;
-    readonly title: string;
-    readonly what: string;
-    readonly size: string;
+  function describePart(
+    part: SnapshotArchivePart,
+    plan: SnapshotPlanView,
+  ): { detail: string; bytes?: number } {
+    if (part === 'logs') {
+      const counts = { partitions: plan.partitions.length, files: plan.fileCount };
+      return { detail: text.t('snapshots.part.logsWhat', counts), bytes: plan.logBytes };
+    }
+    if (part === 'scenario') {
+      if (run === null) return { detail: text.t('snapshots.part.scenarioNone') };
+      return { detail: scenarios.findScenarioText(text.language, run.scenario)?.title ?? run.scenario };
+    }
+    if (isRangeInvalid) return { detail: text.t('snapshots.span.unclear') };
+    return part === 'frames'
+      ? { detail: text.t('snapshots.part.framesWhat', { count: plan.frameCount }), bytes: plan.frameBytes }
+      : { detail: text.t('snapshots.part.timelineWhat', { count: plan.timelineEvents }) };
   }
 
-  const parts: readonly ArchivePartRow[] = $derived(
-    plan === null
-      ? []
-      : [
-          {
-            id: 'logs',
-            title: text.t('snapshots.part.logs'),
-            what: text.t('snapshots.part.logsWhat', {
-              partitions: plan.partitions.length,
-              files: plan.fileCount,
-            }),
-            size: formatBytes(plan.logBytes),
-          },
-          {
-            id: 'frames',
-            title: text.t('snapshots.part.frames'),
-            what: isRangeInvalid
-              ? invalidRangeLabel
-              : text.t('snapshots.part.framesWhat', { count: plan.frameCount }),
-            size: isRangeInvalid ? '' : formatBytes(plan.frameBytes),
-          },
-          {
-            id: 'timeline',
-            title: text.t('snapshots.part.timeline'),
-            what: isRangeInvalid
-              ? invalidRangeLabel
-              : text.t('snapshots.part.timelineWhat', { count: plan.timelineEvents }),
-            size: '',
-          },
-          {
-            id: 'scenario',
-            title: text.t('snapshots.part.scenario'),
-            what:
-              run === null
-                ? text.t('snapshots.part.scenarioNone')
-                : (scenarios.findScenarioText(text.language, run.scenario)?.title ?? run.scenario),
-            size: '',
-          },
-        ],
-  );
+  const PARTS = ['logs', 'frames', 'timeline', 'scenario'] as const;
+  const parts = $derived(plan === null ? [] : PARTS.map((id) => ({ id, ...describePart(id, plan) })));
 </script>
 
 <Panel title={text.t('snapshots.contents')} isFilled isLoading={!snapshots.plan.isLoaded}>
@@ -102,14 +75,15 @@
     <ul class="parts">
       {#each parts as part (part.id)}
         {@const isIncluded = snapshots.parts.includes(part.id)}
+        {@const size = part.bytes === undefined ? '' : formatBytes(part.bytes)}
         <li>
           <label class={{ out: !isIncluded }} for="{id}-{part.id}">
             <Switch id="{id}-{part.id}" isOn={isIncluded} onTurn={() => snapshots.togglePart(part.id)} />
             <span class="part">
-              <b>{part.title}</b>
-              <span class="detail">{part.what}</span>
+              <b>{text.t(`snapshots.part.${part.id}`)}</b>
+              <span class="detail">{part.detail}</span>
             </span>
-            <span class="mono">{isIncluded ? part.size : text.t('snapshots.excluded')}</span>
+            <span class="mono">{isIncluded ? size : text.t('snapshots.excluded')}</span>
           </label>
         </li>
       {/each}
@@ -124,10 +98,7 @@
       <ErrorBlock
         isBar
         title={text.t('snapshots.notWritten')}
-        text={snapshots.writing.failure.localizable.hint === null
-          ? undefined
-          : text.format(snapshots.writing.failure.localizable.hint)}
-        machineText={text.format(snapshots.writing.failure.localizable.message)}
+        {...formatFailureDetails(snapshots.writing.failure, text)}
         onClose={() => snapshots.writing.clearResult()}
       />
     {:else if snapshots.writing.wasCancelled}

@@ -1,22 +1,18 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import type { ByteField } from '#core/inspect/views/byte-views.ts';
   /** Inspector panel for a request and its response, including their bytes. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { FrameView } from '#core/lab-api/views/lab-views.ts';
-  import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorHexView from '../../../app/inspector/InspectorHexView.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
-  import { formatFieldDescription } from '../../../drawings/hex-view/format-field.ts';
-  import HexView from '../../../drawings/hex-view/HexView.svelte';
   import { formatErrorCode } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  import { FrameBytesStore } from './frame-bytes-store.svelte.ts';
 
   interface Props {
     readonly frame: FrameView;
@@ -28,13 +24,10 @@
   const errorDescription = $derived(formatErrorCode(frame.errorCode, text));
   const hasResponse = $derived(frame.responseSize >= 0);
   const tone = $derived(hasResponse ? getErrorTone(frame.errorCode) : 'notRun');
-  const bytes = new FrameBytesStore(labWindow.session);
+  let side = $state<'request' | 'response'>('request');
 
-  $effect(() => {
-    const { frame: number } = frame;
-    if (!hasResponse) bytes.side = 'request';
-    const { side } = bytes;
-    untrack(() => void labWindow.attempt(() => bytes.read(number, side)));
+  $effect.pre(() => {
+    if (!hasResponse) side = 'request';
   });
 </script>
 
@@ -73,23 +66,11 @@
         disabled: !hasResponse,
       },
     ]}
-    value={bytes.side}
-    onChange={(side) => (bytes.side = side)}
+    value={side}
+    onChange={(next) => (side = next)}
   />
-  {#if bytes.view}
-    <div class="hex-view">
-      <HexView bytes={bytes.view} describeField={(field: ByteField) => formatFieldDescription(field, text)} />
-    </div>
-  {/if}
+  <InspectorHexView
+    target={{ frame: frame.frame, side }}
+    read={(target) => labWindow.session.call('requests.frameBytes', target)}
+  />
 </InspectorSection>
-
-<style>
-  .hex-view {
-    display: flex;
-    flex-direction: column;
-    height: 420px;
-    overflow: hidden;
-    border: 1px solid var(--line);
-    border-radius: var(--r-2);
-  }
-</style>

@@ -49,7 +49,7 @@ describe('file names', () => {
 
   test('of deleted directories stay within 255 characters', () => {
     const unique = Buffer.alloc(16, 0xab);
-    const name = deletedDirectoryName({ topic: 't'.repeat(249), partition: 12345 }, unique);
+    const name = deletedDirectoryName({ topic: 't'.repeat(249), partition: 12345 }, unique.toString('hex'));
     expect(name).toHaveLength(255);
     expect(isDeletedDirectoryName(name)).toBe(true);
     expect(isDeletedDirectoryName('orders-0')).toBe(false);

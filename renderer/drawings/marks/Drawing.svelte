@@ -1,0 +1,19 @@
+<script lang="ts">
+  /** Renders marks as SVG, or on a canvas if there are too many. */
+  import Hatches from './Hatches.svelte';
+  import MarkCanvas from './MarkCanvas.svelte';
+  import Marks from './Marks.svelte';
+  import { type Mark, SVG_MARKS_MAX } from './mark.ts';
+
+  const { marks, width, height }: { marks: readonly Mark[]; width: number; height: number } = $props();
+  const hatchId = $props.id();
+</script>
+
+{#if marks.length > SVG_MARKS_MAX}
+  <MarkCanvas {marks} {width} {height} />
+{:else}
+  <svg {width} {height} style:display="block" aria-hidden="true">
+    <Hatches {hatchId} />
+    <Marks {marks} {hatchId} />
+  </svg>
+{/if}
