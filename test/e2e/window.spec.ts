@@ -112,7 +112,7 @@ test('disables animations when reduced motion is preferred', { tag: '@long' }, a
 });
 
 const OPEN = matchEitherLanguage('open.action');
-const OFFSET_SUMMARY = matchEitherLanguage('offsetSummary.mode');
+const OFFSET_SUMMARY = matchEitherLanguage('offsetSummary.title');
 const COUNT = matchEitherLanguage('offsetSummary.start');
 const COUNT_AGAIN = matchEitherLanguage('offsetSummary.again');
 const RECORDS = matchEitherLanguage('logs.records');

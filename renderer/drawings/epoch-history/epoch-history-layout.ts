@@ -85,20 +85,12 @@ function collapseEarlierProducerIds(
   entries: readonly EpochHistoryEntry[],
   current: number | undefined,
 ): EpochHistoryRow[] {
-  const earlier = new Map<number, EpochHistoryEntry[]>();
-  for (const entry of entries) {
-    if (entry.producerId === current) continue;
-    const list = earlier.get(entry.producerId);
-    if (list) list.push(entry);
-    else earlier.set(entry.producerId, [entry]);
-  }
-  return [...earlier].reverse().map(([producerId, list]) => ({
-    kind: 'earlier' as const,
-    key: `earlier${producerId}`,
-    producerId,
-    count: list.length,
-    holders: list.flatMap((entry) => entry.holders.map((process) => ({ process, isStale: true }))),
-  }));
+  const earlier = new Set(entries.map(({ producerId }) => producerId).filter((id) => id !== current));
+  return [...earlier].reverse().map((producerId) => {
+    const list = entries.filter((entry) => entry.producerId === producerId);
+    const holders = list.flatMap((entry) => entry.holders.map((process) => ({ process, isStale: true })));
+    return { kind: 'earlier', key: `earlier${producerId}`, producerId, count: list.length, holders };
+  });
 }
 
 /** Returns the row height that fits all rows, clamped to 18–30 px. */

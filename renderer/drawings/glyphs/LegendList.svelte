@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { useText } from '../../i18n/use-text.svelte.ts';
   /** A legend of status glyphs. */
+  import { useText } from '../../i18n/use-text.svelte.ts';
   import Glyph from './Glyph.svelte';
   import type { GlyphName } from './glyph-name.ts';
 

@@ -1,9 +1,9 @@
+import type { GlyphName } from './glyph-name.ts';
+
 /**
  * One path of a glyph on a 12 × 12 grid, rendered as SVG or with Path2D. `ink` is the glyph's colour, and `cut` is the
  * contrasting colour drawn on a filled glyph.
  */
-import type { GlyphName } from './glyph-name.ts';
-
 export interface GlyphShape {
   readonly d: string;
   readonly fill?: 'ink';

@@ -1,3 +1,5 @@
+import type { GlyphName } from './glyph-name.ts';
+
 /** The colour and shape of a transaction coordinator state. */
 export interface StateStyle {
   /** Colour token. */
@@ -21,4 +23,12 @@ const UNKNOWN: StateStyle = { colour: 'text-3', shape: 'dash' };
 /** Returns the style for a Kafka transaction state name, or a neutral dash if the name is unknown. */
 export function getStateStyle(state: string): StateStyle {
   return STATE_STYLES[state] ?? UNKNOWN;
+}
+
+/** Returns the status glyph for a transaction coordinator state. */
+export function getStateGlyph(state: string): GlyphName {
+  if (state === 'Ongoing') return 'open';
+  if (state === 'PrepareCommit' || state === 'CompleteCommit') return 'committed';
+  if (state === 'PrepareAbort' || state === 'CompleteAbort') return 'aborted';
+  return state === 'PrepareEpochFence' ? 'fenced' : 'notRun';
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { useText } from '../../i18n/use-text.svelte.ts';
   /** A prompt for a file position in decimal or hex. */
+  import { useText } from '../../i18n/use-text.svelte.ts';
   import TextField from '../../ui/controls/TextField.svelte';
   import { parsePosition } from './hex-view-layout.ts';
 

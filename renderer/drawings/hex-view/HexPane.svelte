@@ -1,8 +1,7 @@
 <script lang="ts">
   /** A hex and ASCII dump in groups of eight bytes. It is a single tab stop with the ARIA slider role. */
   import { VirtualRows } from '../../ui/table/virtual-rows.svelte.ts';
-  import { buildHexLine, type HexPaneInput } from './hex-lines.ts';
-  import { countPositionDigits } from './hex-view-layout.ts';
+  import { buildHexLine, countPositionDigits, type HexPaneInput } from './hex-view-layout.ts';
 
   interface Props extends HexPaneInput {
     readonly cursorText: string;

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
   /** Shows the highlighted field's description and varint bits, or the reason decoding stopped, and the copy menu. */
+  import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
   import { parseVarintBits } from '#core/lab-api/varint-bits.ts';
   import { formatDecodeError } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -89,13 +89,11 @@
   .mono {
     flex: none;
     max-width: 50%;
-    font-family: var(--font-mono);
     font-size: var(--fs-base);
     overflow-wrap: anywhere;
   }
   b {
     color: var(--accent);
-    font-weight: var(--fw-strong);
   }
   p {
     min-width: 0;

@@ -1,6 +1,7 @@
-/** A clipboard format of the hex view. */
 import type { ByteField, ByteView, VarintBits } from '#core/inspect/views/byte-views.ts';
+import { BYTES_PER_LINE } from './hex-view-layout.ts';
 
+/** A clipboard format of the hex view. */
 export type CopyFormat = 'hex' | 'json' | 'text';
 
 /** The content to copy: one field or all shown bytes. */
@@ -11,8 +12,6 @@ export interface CopySource {
   /** Returns the localised description of a field. */
   readonly describeField: (field: ByteField) => string;
 }
-
-const BYTES_PER_LINE = 16;
 
 /** Formats bytes for the clipboard. Positions are relative to the start of the file. */
 export function formatForClipboard(source: CopySource, format: CopyFormat): string {

@@ -1,4 +1,5 @@
 /** Byte-to-field mapping, formatting and keyboard navigation for the hex view. */
+
 import type { ByteField, ByteView } from '#core/inspect/views/byte-views.ts';
 import { formatBytes } from '../../i18n/format-units.ts';
 import { findRowForKey } from '../../ui/table/table-keys.ts';
@@ -178,4 +179,95 @@ export function parsePosition(text: string): number | undefined {
   if (/^\d+$/.test(trimmed)) return Number(trimmed);
   if (/^(0x)?[0-9a-f]+$/.test(trimmed)) return Number.parseInt(trimmed.replace('0x', ''), 16);
   return undefined;
+}
+
+/** One byte of the hex pane, precomputed as plain values so that it is cheap to render. */
+export interface HexCell {
+  /** Index into the shown bytes. Undefined for padding after the last byte. */
+  readonly at: number | undefined;
+  readonly hex: string;
+  readonly char: string;
+  readonly tint: number | undefined;
+  /** Space-separated CSS classes. */
+  readonly className: string;
+  readonly isHighlighted: boolean;
+}
+
+export interface HexLine {
+  readonly offset: string;
+  readonly cells: readonly HexCell[];
+}
+
+/** The bytes and highlight state from which lines are computed. */
+export interface HexPaneInput {
+  readonly data: Uint8Array;
+  readonly owners: Int32Array;
+  readonly tints: Uint8Array;
+  readonly highlighted: number | null;
+  readonly highlightedField: ByteField | undefined;
+  readonly cursor: number;
+  /** File position of the first byte. */
+  readonly position: number;
+  readonly stopAt: number | null;
+  /** Bytes per line. */
+  readonly perLine: number;
+}
+
+/** The last byte of the first group of eight. */
+const GROUP_END = 7;
+
+/** Builds the line with a zero-based row index. */
+export function buildHexLine(row: number, input: HexPaneInput): HexLine {
+  const { position, perLine } = input;
+  const start = row * perLine;
+  const cells = Array.from({ length: perLine }, (_, column) => buildHexCell(start + column, column, input));
+  return { offset: formatHexPosition(position + start), cells };
+}
+
+function buildHexCell(at: number, column: number, input: HexPaneInput): HexCell {
+  const { data, owners, tints, highlighted, highlightedField, cursor, stopAt } = input;
+  const byte = data[at];
+  const gap = column === GROUP_END ? 'gap' : '';
+  if (byte === undefined)
+    return { at: undefined, hex: '', char: '', tint: undefined, className: gap, isHighlighted: false };
+  const owner = owners[at] ?? -1;
+  const isCovered =
+    highlightedField !== undefined &&
+    at >= highlightedField.at &&
+    at < highlightedField.at + highlightedField.size;
+  const isHighlighted = highlighted !== null && (owner === highlighted || isCovered);
+  const classes = [
+    gap,
+    isHighlighted ? 'on' : '',
+    stopAt !== null && at >= stopAt ? 'broken' : '',
+    at === stopAt ? 'first' : '',
+    at === cursor ? 'cursor' : '',
+  ];
+  return {
+    at,
+    hex: formatHexByte(byte),
+    char: toPrintableChar(byte),
+    tint: tints[owner] || undefined,
+    className: classes.filter((name) => name !== '').join(' '),
+    isHighlighted,
+  };
+}
+
+const FIRST_RECORD = 'records[0]';
+
+/** Field name suffixes, most relevant first. */
+const PREFERRED_SUFFIXES = ['key.type', 'producerEpoch', 'lastOffset', 'currentTxnFirstOffset'] as const;
+
+/**
+ * Returns the index of the field to select initially, or null if none is relevant. If `offset` is a record after the
+ * batch's first, this is that record's first field.
+ */
+export function findInitialField({ fields }: ByteView, offset: number | null): number | null {
+  const record = offset === null ? undefined : findRecordField(fields, offset);
+  if (record !== undefined && !fields[record]?.name.startsWith(FIRST_RECORD)) return record;
+  for (const name of PREFERRED_SUFFIXES) {
+    const index = fields.findIndex((field) => field.isDeciding && field.name.endsWith(name));
+    if (index >= 0) return index;
+  }
+  return null;
 }

@@ -5,7 +5,7 @@
   import Marks from '../marks/Marks.svelte';
   import { SVG_MARKS_MAX } from '../marks/mark.ts';
   import type { LaneAnimator } from './lane-animator.ts';
-  import { flattenMarks, type VisiblePart } from './visible-part.ts';
+  import { flattenMarks, type VisiblePart } from './lane-scene.ts';
 
   interface Props {
     readonly part: VisiblePart;

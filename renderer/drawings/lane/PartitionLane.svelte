@@ -16,8 +16,7 @@
   import { LaneAnimator } from './lane-animator.ts';
   import type { LaneSize } from './lane-geometry.ts';
   import { layoutLane } from './lane-layout.ts';
-  import type { IncomingBatch, LaneCell, LaneTarget } from './lane-scene.ts';
-  import { getVisiblePart } from './visible-part.ts';
+  import { getVisiblePart, type IncomingBatch, type LaneCell, type LaneTarget } from './lane-scene.ts';
 
   interface Props {
     readonly lane: LaneView;
@@ -163,13 +162,7 @@
           onReveal={reveal}
         />
         {#each scene.flags as { key, hint } (key)}
-          <span
-            class="hint"
-            title={hint.text}
-            style:left="{hint.x}px"
-            style:top="{hint.y}px"
-            style:width="{hint.width}px"
-          ></span>
+          <span class="hint" title={hint.text} style:left="{hint.x}px" style:width="{hint.width}px"></span>
         {/each}
       </div>
     </div>
@@ -201,6 +194,7 @@
   }
   .hint {
     position: absolute;
+    top: 0;
     height: 15px;
     cursor: help;
   }

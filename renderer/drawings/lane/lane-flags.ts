@@ -45,20 +45,19 @@ export function layoutFlags(context: LaneContext, bottom: number): LaneFlag[] {
     const next = placed[index + 1];
     const room = (next ? next.x : context.trackWidth) - x;
     const fliesLeft = w > room && x - w >= 0;
-    const y = context.geometry.flagY;
     const text = plan.terms.map((term) => context.t(`term.${term}`)).join('\n');
-    const hint = { x: fliesLeft ? x - w : x, y, width: w, text };
-    return { key: plan.key, x, hint, marks: drawFlag(plan, { w, fliesLeft, y, bottom }) };
+    const hint = { x: fliesLeft ? x - w : x, width: w, text };
+    return { key: plan.key, x, hint, marks: drawFlag(plan, { w, fliesLeft, bottom }) };
   });
 }
 
 function drawFlag(
   plan: FlagPlan,
-  bounds: { readonly w: number; readonly fliesLeft: boolean; readonly y: number; readonly bottom: number },
+  bounds: { readonly w: number; readonly fliesLeft: boolean; readonly bottom: number },
 ): Mark[] {
-  const { w, y, bottom, fliesLeft } = bounds;
+  const { w, bottom, fliesLeft } = bounds;
   const toward = fliesLeft ? -1 : 1;
-  const pole: Mark = drawLine([0, y], [0, bottom], {
+  const pole: Mark = drawLine([0, 0], [0, bottom], {
     stroke: plan.isPennant ? 'offset-lso' : 'offset-leo',
     width: plan.isPennant ? 1.8 : 1.2,
     ...(plan.isPennant ? {} : { dash: '1 3' }),
@@ -67,14 +66,14 @@ function drawFlag(
   const background: Mark = plan.isPennant
     ? {
         kind: 'path',
-        d: `M0 ${y}h${toward * w}l${-toward * 5} 7.5 ${toward * 5} 7.5h${-toward * w}z`,
+        d: `M0 0h${toward * w}l${-toward * 5} 7.5 ${toward * 5} 7.5h${-toward * w}z`,
         fill: 'offset-lso',
       }
-    : { kind: 'path', d: `M0 ${y + 0.5}h${toward * w}v${HEIGHT - 1}h${-toward * w}z`, fill: 'bg-4' };
+    : { kind: 'path', d: `M0 0.5h${toward * w}v${HEIGHT - 1}h${-toward * w}z`, fill: 'bg-4' };
   return [
     pole,
     background,
-    drawText(formatLabel(plan), [fliesLeft ? 6 - w : 6, y + 11], {
+    drawText(formatLabel(plan), [fliesLeft ? 6 - w : 6, 11], {
       fill: plan.isPennant ? 'status-on' : 'text-1',
       ...STYLE,
     }),

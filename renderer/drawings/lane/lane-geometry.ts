@@ -11,7 +11,6 @@
  *   129  end
  */
 export interface LaneGeometry {
-  readonly flagY: number;
   /** Baseline of a transaction's label. */
   readonly labelY: number;
   readonly railY: number;
@@ -32,7 +31,6 @@ export type LaneSize = 'compact' | 'normal' | 'large';
 
 export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
   compact: {
-    flagY: 0,
     labelY: 23,
     railY: 27,
     blockY: 34,
@@ -45,7 +43,6 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
     glyphSize: 11,
   },
   normal: {
-    flagY: 0,
     labelY: 27,
     railY: 31,
     blockY: 38,
@@ -58,7 +55,6 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
     glyphSize: 11,
   },
   large: {
-    flagY: 0,
     labelY: 32,
     railY: 38,
     blockY: 46,

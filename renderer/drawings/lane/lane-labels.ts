@@ -52,15 +52,14 @@ export function formatCellName(partition: string, column: LaneColumn, t: Transla
       coordinatorEpoch: batch.marker.coordinatorEpoch,
     });
   }
-  const status = record === null ? 'gap' : (batch?.verdict ?? 'gap');
   const offset = column.last > column.first ? `${column.first}..${column.last}` : column.first;
   if (batch === null || record === null) {
-    return `${t('lane.cellName', { partition, offset, verdict: t('glyph.gap'), hasKey: 'no', hasWriter: 'no' })}`;
+    return t('lane.cellName', { partition, offset, verdict: t('glyph.gap'), hasKey: 'no', hasWriter: 'no' });
   }
   return t('lane.cellName', {
     partition,
     offset,
-    verdict: t(`glyph.${status}`),
+    verdict: t(`glyph.${batch.verdict}`),
     hasKey: record.key === null ? 'no' : 'yes',
     key: record.key ?? '',
     hasWriter: batch.producerId < 0 ? 'no' : 'yes',

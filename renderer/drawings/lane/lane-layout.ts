@@ -27,8 +27,7 @@ import {
   ISOLATION_LEVELS,
 } from './lane-rows.ts';
 import type { IncomingBatch, LaneContext, LaneScene } from './lane-scene.ts';
-import { drawTransactionSpans } from './lane-transaction-spans.ts';
-import { groupTransactions } from './lane-transactions.ts';
+import { drawTransactionSpans, groupTransactions } from './lane-transactions.ts';
 
 export interface LaneLayoutOptions {
   readonly size: LaneSize;

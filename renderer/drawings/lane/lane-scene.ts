@@ -1,4 +1,5 @@
 /** Input and output types of the lane layout. They do not depend on the DOM or Svelte. */
+
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -46,7 +47,7 @@ export interface LaneFlag {
   readonly x: number;
   readonly marks: readonly Mark[];
   /** The area of the label, in track coordinates, and the definitions shown when it is hovered. */
-  readonly hint: { readonly x: number; readonly y: number; readonly width: number; readonly text: string };
+  readonly hint: { readonly x: number; readonly width: number; readonly text: string };
 }
 
 /** A selectable item in a lane. */
@@ -101,4 +102,54 @@ export function createLazyGroup(
       return marks;
     },
   };
+}
+
+/** The groups of a lane that intersect the viewport. */
+export interface VisiblePart {
+  readonly scene: LaneScene;
+  readonly spans: readonly MarkGroup[];
+  readonly blocks: readonly LaneBlock[];
+  readonly rows: readonly MarkGroup[];
+  readonly markCount: number;
+}
+
+/** Returns the groups that overlap the pixel range `from`..`to` of the track. */
+export function getVisiblePart(
+  scene: LaneScene,
+  view: { readonly from: number; readonly to: number },
+): VisiblePart {
+  const isVisible = (group: MarkGroup) => group.x <= view.to && group.x + group.width >= view.from;
+  const spans = scene.spans.filter(isVisible);
+  const blocks = scene.blocks.filter(isVisible);
+  const rows = scene.rows.filter(isVisible);
+  const lists = [...spans, ...blocks, ...rows, ...scene.flags, ...scene.rejections];
+  const markCount = lists.reduce(
+    (sum, group) => sum + group.marks.length,
+    scene.background.length + scene.barrier.length + scene.incoming.length,
+  );
+  return { scene, spans, blocks, rows, markCount };
+}
+
+/** Returns all visible marks in paint order and in track coordinates. */
+export function flattenMarks(part: VisiblePart): Mark[] {
+  const { scene } = part;
+  return [
+    ...scene.background,
+    ...part.spans.flatMap((group) => group.marks),
+    ...part.blocks.flatMap((block) => block.marks),
+    ...part.rows.flatMap((group) => group.marks),
+    ...scene.flags.flatMap(translateFlag),
+    ...scene.barrier,
+    ...scene.rejections.flatMap((group) => group.marks),
+    ...scene.incoming,
+  ];
+}
+
+/** Translates a flag's marks to track coordinates. Requires flag paths to start with `M0`. */
+function translateFlag(flag: LaneFlag): Mark[] {
+  return flag.marks.map((mark): Mark => {
+    if (mark.kind === 'line') return { ...mark, x1: mark.x1 + flag.x, x2: mark.x2 + flag.x };
+    if (mark.kind === 'path') return { ...mark, d: mark.d.replace('M0 ', `M${flag.x} `) };
+    return { ...mark, x: mark.x + flag.x };
+  });
 }

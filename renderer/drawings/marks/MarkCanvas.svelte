@@ -1,8 +1,7 @@
 <script lang="ts">
   /** Paints marks on a viewport-sized canvas, translated by the scroll position. */
   import type { Mark } from './mark.ts';
-  import { CanvasPalette, paintMarks } from './paint-marks.ts';
-  import { getThemeVersion } from './theme-version.svelte.ts';
+  import { CanvasPalette, getThemeVersion, paintMarks } from './paint-marks.ts';
 
   interface Props {
     readonly marks: readonly Mark[];

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Glyph from '../glyphs/Glyph.svelte';
   /** Renders marks as SVG elements. The enclosing `svg` must contain `Hatches` with the same `hatchId`. */
+  import Glyph from '../glyphs/Glyph.svelte';
   import { isHatch, type Mark, type Paint } from './mark.ts';
 
   interface Props {

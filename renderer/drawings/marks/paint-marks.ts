@@ -1,4 +1,6 @@
 /** Canvas rendering for drawings with too many marks for SVG. The geometry is identical in both. */
+
+import { createSubscriber } from 'svelte/reactivity';
 import { GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { GLYPH_SHAPES } from '../glyphs/glyph-shapes.ts';
 import { HATCHES, type HatchName, isHatch, type Mark, type Paint, type ShapeStyle } from './mark.ts';
@@ -141,4 +143,29 @@ function paintGlyph(
     paintShape(context, new Path2D(d), { ...line, ...paints, hasRoundCaps: !line.dash }, palette);
   }
   context.restore();
+}
+
+let version = 0;
+
+const subscribe = createSubscriber((update) => {
+  const onChange = () => {
+    version++;
+    update();
+  };
+  const observer = new MutationObserver(onChange);
+  observer.observe(document.documentElement, { attributeFilter: ['data-theme', 'style', 'class'] });
+  const system = matchMedia('(prefers-color-scheme: dark)');
+  system.addEventListener('change', onChange);
+  document.fonts.addEventListener('loadingdone', onChange);
+  return () => {
+    observer.disconnect();
+    system.removeEventListener('change', onChange);
+    document.fonts.removeEventListener('loadingdone', onChange);
+  };
+});
+
+/** Returns a reactive counter that increases when colours or fonts change and canvases must be repainted. */
+export function getThemeVersion(): number {
+  subscribe();
+  return version;
 }

@@ -38,7 +38,7 @@
   </dd>
 {/snippet}
 
-<ScreenHeader title={text.t('logs.title')} {subtitle} hint={source?.view.path} isMono>
+<ScreenHeader title={text.t('area.logs')} {subtitle} hint={source?.view.path} isMono>
   {#if partition}
     <JumpField {partition} />
     <dl>

@@ -1,6 +1,5 @@
 /** English text for the log viewer. */
 export const logsEn = {
-  'logs.title': 'Logs',
   'logs.partitions': 'Partitions',
   'logs.segments': 'Segments',
   'logs.segmentsSub': 'each block is one batch, scaled by size',
@@ -44,7 +43,6 @@ export const logsEn = {
   'logs.col.byte': 'byte',
   'logs.col.size': 'size',
   'logs.col.records': 'records',
-  'logs.col.codec': 'codec',
   'logs.tab.position': '.log  byte {byte}',
   'logs.tab.batch': '.log  @{offset}',
   'logs.tab.marker': '.log  @{offset} {type}',
@@ -196,7 +194,6 @@ export const logsEn = {
   'jump.none': 'No record at or after that time.',
   'jump.newest': 'Jump to latest',
 
-  'offsetSummary.mode': 'Offset summary',
   'offsetSummary.title': 'Offset summary',
   'offsetSummary.start': 'Scan all offsets',
   'offsetSummary.again': 'Scan again',
@@ -230,7 +227,7 @@ export const logsEn = {
   'offsetSummary.notPinnedButBehind': 'No open transaction. The LSO is limited by the high watermark, {hw}.',
   'offsetSummary.gaps': 'Offset gaps',
   'offsetSummary.noGaps': 'Every offset holds a record.',
-  'offsetSummary.gapsOmitted': '{count, plural, one {# more is} other {# more are}} not listed',
+  'offsetSummary.omitted': '{count, plural, one {# more is} other {# more are}} not listed',
   'offsetSummary.cause.commit-marker': 'COMMIT marker',
   'offsetSummary.cause.abort-marker': 'ABORT marker',
   'offsetSummary.cause.other-control': 'control record',
@@ -240,7 +237,6 @@ export const logsEn = {
   'offsetSummary.cause.deleted': 'deleted: DeleteRecords or retention',
   'offsetSummary.cause.damaged': 'in or after corrupt data',
   'offsetSummary.cause.missing': 'missing: cause unknown',
-  'offsetSummary.col.offsets': 'offsets',
   'offsetSummary.col.count': 'count',
   'offsetSummary.col.cause': 'cause',
   'offsetSummary.col.lastSeq': 'last seq',
@@ -250,7 +246,6 @@ export const logsEn = {
   'offsetSummary.col.batches': 'newest batches',
   'offsetSummary.producers': 'Producers',
   'offsetSummary.noProducers': 'No producer IDs found.',
-  'offsetSummary.producersOmitted': '{count, plural, one {# more is} other {# more are}} not listed',
   'offsetSummary.noSequence': 'none in this epoch',
 
   'markerCause.label': 'cause',

@@ -2,7 +2,6 @@ import type { logsEn } from './en.ts';
 
 /** Korean text for the log viewer. */
 export const logsKo: Record<keyof typeof logsEn, string> = {
-  'logs.title': '로그',
   'logs.partitions': '파티션',
   'logs.segments': '세그먼트',
   'logs.segmentsSub': '블록 하나가 배치 하나, 너비는 크기에 비례',
@@ -45,7 +44,6 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.col.byte': '바이트',
   'logs.col.size': '크기',
   'logs.col.records': '레코드',
-  'logs.col.codec': '압축',
   'logs.tab.position': '.log  {byte}번 바이트',
   'logs.tab.batch': '.log  @{offset}',
   'logs.tab.marker': '.log  @{offset} {type}',
@@ -197,7 +195,6 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'jump.none': '해당 시각 이후의 레코드가 없습니다.',
   'jump.newest': '최신 레코드로',
 
-  'offsetSummary.mode': '오프셋 요약',
   'offsetSummary.title': '오프셋 요약',
   'offsetSummary.start': '전체 오프셋 스캔',
   'offsetSummary.again': '다시 스캔',
@@ -232,7 +229,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
     '열린 트랜잭션이 없습니다. LSO는 하이 워터마크 {hw:을/를} 넘을 수 없습니다.',
   'offsetSummary.gaps': '오프셋 갭',
   'offsetSummary.noGaps': '모든 오프셋에 레코드가 있습니다.',
-  'offsetSummary.gapsOmitted': '{count, number}개는 목록에 없습니다',
+  'offsetSummary.omitted': '{count, number}개는 목록에 없습니다',
   'offsetSummary.cause.commit-marker': 'COMMIT 마커',
   'offsetSummary.cause.abort-marker': 'ABORT 마커',
   'offsetSummary.cause.other-control': '컨트롤 레코드',
@@ -242,7 +239,6 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'offsetSummary.cause.deleted': '삭제됨: DeleteRecords나 보존 기간',
   'offsetSummary.cause.damaged': '손상 구간 또는 그 이후',
   'offsetSummary.cause.missing': '누락: 원인 불명',
-  'offsetSummary.col.offsets': '오프셋',
   'offsetSummary.col.count': '개수',
   'offsetSummary.col.cause': '원인',
   'offsetSummary.col.lastSeq': '마지막 seq',
@@ -252,7 +248,6 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'offsetSummary.col.batches': '최근 배치',
   'offsetSummary.producers': '프로듀서',
   'offsetSummary.noProducers': '프로듀서 ID가 없습니다.',
-  'offsetSummary.producersOmitted': '{count, number}개는 목록에 없습니다',
   'offsetSummary.noSequence': '현재 에포크에 없음',
 
   'markerCause.label': '원인',

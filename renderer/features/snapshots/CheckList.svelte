@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
   /** Lists the results of a snapshot archive's checks. */
+  import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import type { CheckOutcome } from '../../drawings/glyphs/glyph-name.ts';
   import { formatSnapshotCheck } from '../../i18n/format-errors.ts';
@@ -41,7 +41,6 @@
     line-height: var(--lh-base);
   }
   li :global(svg) {
-    flex: none;
     transform: translateY(1px);
   }
   span {

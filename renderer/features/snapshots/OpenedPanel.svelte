@@ -28,8 +28,8 @@
     createMonoColumn(text.t('snapshots.col.name'), (row) => row.name),
     { title: text.t('snapshots.col.kind'), text: (row) => row.kind },
     { title: text.t('snapshots.col.from'), text: (row) => row.from, isDim: true },
-    createNumberColumn(text.t('snapshots.col.partitions'), (row) => row.partitions),
-    createNumberColumn(text.t('snapshots.col.size'), (row) => formatBytes(row.sizeBytes)),
+    createNumberColumn(text.t('inspector.partitions'), (row) => row.partitions),
+    createNumberColumn(text.t('logs.col.size'), (row) => formatBytes(row.sizeBytes)),
     { title: text.t('snapshots.col.state'), text: (row) => row.state.label, cell: state },
     { title: '', text: () => '', cell: close, width: '36px' },
   ]);
@@ -69,7 +69,7 @@
 {/snippet}
 
 <div class="opened fill-column">
-  <Panel title={text.t('snapshots.opened')} isFilled>
+  <Panel title={text.t('opened.title')} isFilled>
     {#snippet tools()}
       <Button size="small" kind="quiet" icon={FolderOpen} onclick={() => opener.showDialog()}>
         {text.t('open.action')}
@@ -87,7 +87,7 @@
       />
     {/if}
     <Table
-      label={text.t('snapshots.opened')}
+      label={text.t('opened.title')}
       {columns}
       {rows}
       keyOf={(row) => row.id}

@@ -1,5 +1,3 @@
-/** A table row for an open snapshot archive or log source. */
-
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import type { CheckOutcome } from '../../drawings/glyphs/glyph-name.ts';
@@ -7,6 +5,7 @@ import type { Translator } from '../../i18n/use-text.svelte.ts';
 import type { OpenedGroup } from '../logs/opened/opened-logs-store.svelte.ts';
 import { assignDisplayNames, findArchive } from '../logs/opened/opened-names.ts';
 
+/** A table row for an open snapshot archive or log source. */
 export interface OpenedRow {
   readonly id: string;
   /** The archive's ID, or null for a directory or file. */

@@ -8,9 +8,8 @@
   import TimelineHeader from './TimelineHeader.svelte';
   import TimelineList from './TimelineList.svelte';
   import { type AxisView, fitView, zoomView } from './timeline-axis.ts';
-  import { filterItems, type TimelineFilter } from './timeline-filter.ts';
+  import { filterItems, scopeTimeline, type TimelineFilter } from './timeline-filter.ts';
   import { buildTimelineRows, type TimelineProcess } from './timeline-rows.ts';
-  import { scopeTimeline } from './timeline-scope.ts';
   import { findSelectedItem, toSelection } from './timeline-selection.ts';
 
   const labWindow = useLabWindow();

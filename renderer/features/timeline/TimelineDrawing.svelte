@@ -10,8 +10,8 @@
   import { type AxisView, panView, zoomView } from './timeline-axis.ts';
   import { formatTimelineItem } from './timeline-labels.ts';
   import { AXIS_HEIGHT, findHit, LABEL_WIDTH, layoutTimeline } from './timeline-layout.ts';
+  import type { HitArea } from './timeline-marks.ts';
   import type { TimelineRow } from './timeline-rows.ts';
-  import type { HitArea } from './timeline-scene.ts';
 
   interface Props {
     readonly rows: readonly TimelineRow[];

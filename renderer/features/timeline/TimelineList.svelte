@@ -20,7 +20,7 @@
   const text = useText();
   const newestFirst = $derived([...items].reverse());
   const columns: readonly TableColumn<TimelineItem>[] = $derived([
-    createMonoColumn(text.t('timeline.time'), (item) => formatRunTime(item.atMs - startedAtMs), {
+    createMonoColumn(text.t('inspector.time'), (item) => formatRunTime(item.atMs - startedAtMs), {
       isDim: true,
       width: '92px',
     }),

@@ -26,7 +26,6 @@ export const timelineEn = {
   'timeline.paused': 'paused {seconds} s',
   'timeline.seconds': '{n} s',
   'timeline.empty': 'No events yet.',
-  'timeline.time': 'time',
   'timeline.kind': 'kind',
   'timeline.where': 'source',
   'timeline.what': 'description',

@@ -27,7 +27,6 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
   'timeline.paused': '일시 정지 {seconds}초',
   'timeline.seconds': '{n} s',
   'timeline.empty': '아직 이벤트가 없습니다.',
-  'timeline.time': '시각',
   'timeline.kind': '종류',
   'timeline.where': '발생 위치',
   'timeline.what': '내용',

@@ -1,7 +1,8 @@
 /** Predicates for the events that match a filter. */
 
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ProcessView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { OwnedName, OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
 
 /** A filter that restricts the timeline to one entity's events, or shows all events. */
 export type TimelineFilter =
@@ -57,4 +58,39 @@ function createFramePredicate(filter: TimelineFilter): (item: TimelineItem & { k
     case 'process':
       return ({ frame }) => frame.process === filter.process;
   }
+}
+
+/** The resources that currently exist in the lab. */
+interface LabResources extends OwnershipView {
+  readonly processes: readonly Pick<ProcessView, 'id' | 'workspace'>[];
+}
+
+/**
+ * Returns the timeline items of existing processes, topics and transactional IDs, so that removed ones have no rows.
+ * Requests from clients other than lab processes have no owner and are always included.
+ *
+ * @param workspace The only workspace to include, or null for all workspaces and the internal topics.
+ */
+export function scopeTimeline(
+  items: readonly TimelineItem[],
+  resources: LabResources,
+  workspace: Workspace | null,
+): readonly TimelineItem[] {
+  const select = (owned: readonly OwnedName[]): ReadonlySet<string> =>
+    new Set(
+      owned
+        .filter((resource) => workspace === null || resource.workspace === workspace)
+        .map(({ name }) => name),
+    );
+  const processes = select(
+    resources.processes.map((resource) => ({ name: resource.id, workspace: resource.workspace })),
+  );
+  const topics = select(resources.topics);
+  const transactionalIds = select(resources.transactionalIds);
+  return items.filter((item) => {
+    if (item.kind === 'process') return processes.has(item.process);
+    if (item.kind === 'frame') return item.frame.process === null || processes.has(item.frame.process);
+    if (item.kind === 'state') return transactionalIds.has(item.transactionalId);
+    return topics.has(item.topic) || (workspace === null && item.topic.startsWith('__'));
+  });
 }

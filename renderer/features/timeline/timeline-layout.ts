@@ -4,9 +4,8 @@ import { drawLine, drawText, type Mark } from '../../drawings/marks/mark.ts';
 import { fitMiddle } from '../../drawings/marks/text-width.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { type AxisTick, type AxisView, computeTicks, formatTick } from './timeline-axis.ts';
-import { drawRow, sliceVisible } from './timeline-marks.ts';
+import { drawRow, type HitArea, sliceVisible } from './timeline-marks.ts';
 import { fitRows, type TimelineRow } from './timeline-rows.ts';
-import type { HitArea } from './timeline-scene.ts';
 
 export const LABEL_WIDTH = 120;
 const RIGHT_MARGIN = 14;

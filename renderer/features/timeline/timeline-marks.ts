@@ -1,11 +1,12 @@
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
+import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { getErrorColour } from '../../drawings/error-labels.ts';
 import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
 import { getStateStyle } from '../../drawings/glyphs/state-style.ts';
 import { drawLine, drawRect, drawText, type Mark } from '../../drawings/marks/mark.ts';
 import { measureText } from '../../drawings/marks/text-width.ts';
 import { formatSeconds } from '../../i18n/format-units.ts';
-import { drawMerged } from './timeline-merged.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type {
   FrameItem,
   ProcessItem,
@@ -14,7 +15,34 @@ import type {
   TimelineAppend,
   TimelineRow,
 } from './timeline-rows.ts';
-import type { HitArea, RowContext, RowDrawing } from './timeline-scene.ts';
+
+/** Inputs for drawing a row. `x` maps Unix time in milliseconds to body pixels, and `y` is the row's centre. */
+export interface RowContext {
+  readonly x: (atMs: number) => number;
+  readonly y: number;
+  readonly width: number;
+  /** The time at which ongoing spans end, as Unix time in milliseconds. */
+  readonly nowMs: number;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Neighbours merge into bars with a count. */
+  readonly isMerged: boolean;
+  readonly t: Translate;
+}
+
+/** The clickable area of an event. */
+export interface HitArea {
+  readonly x: number;
+  readonly y: number;
+  readonly w: number;
+  readonly h: number;
+  readonly item: TimelineItem;
+}
+
+export interface RowDrawing {
+  readonly marks: Mark[];
+  readonly hits: HitArea[];
+}
 
 const SMALL = 10;
 
@@ -216,4 +244,45 @@ function drawAppend(status: RecordStatus, x: number, y: number): Mark[] {
       return [block, drawLine([x - 4.5, y + 6], [x + 4.5, y - 3], { stroke, width: 1.3 })];
     }
   }
+}
+
+/** Maximum distance in pixels between events in one bar. */
+const MERGE_DISTANCE = 5;
+
+/** Draws clusters of events as bars, with the event count if it fits. */
+function drawMerged<T extends { readonly atMs: number }>(
+  items: readonly T[],
+  context: RowContext,
+  toTimelineItem: (item: T) => TimelineItem,
+): RowDrawing {
+  const marks: Mark[] = [];
+  const hits: HitArea[] = [];
+  const { y } = context;
+  let index = 0;
+  while (index < items.length) {
+    const first = items[index];
+    if (first === undefined) break;
+    const start = context.x(first.atMs);
+    let end = start;
+    let count = 0;
+    while (index < items.length) {
+      const next = items[index];
+      const x = next === undefined ? start : context.x(next.atMs);
+      if (count > 0 && (x - end > MERGE_DISTANCE || x - start > 60)) break;
+      end = x;
+      count++;
+      index++;
+    }
+    const w = Math.max(2, end - start);
+    const height = Math.min(12, 4 + Math.log2(count + 1));
+    marks.push(drawRect([start, y - height / 2], [w, height], { radius: 1, fill: 'text-3' }));
+    hits.push({ x: start - 1, y: y - 7, w: w + 2, h: 14, item: toTimelineItem(first) });
+    const text = String(count);
+    if (count > 1 && measureText(text, { size: 10 }) + 6 < w) {
+      marks.push(
+        drawText(text, [start + w / 2, y + 3.5], { size: 10, fill: 'bg-0', anchor: 'middle', weight: 600 }),
+      );
+    }
+  }
+  return { marks, hits };
 }

@@ -1,9 +1,9 @@
-/** All ticks of one colour in the collapsed timeline. */
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { getErrorColour } from '../../drawings/error-labels.ts';
 import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
 import type { AxisView } from './timeline-axis.ts';
 
+/** All ticks of one colour in the collapsed timeline. */
 export interface StripPath {
   /** Colour token. */
   readonly colour: string;

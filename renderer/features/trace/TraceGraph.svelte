@@ -248,9 +248,6 @@
     line-height: var(--lh-base);
     white-space: pre;
   }
-  b {
-    font-weight: var(--fw-strong);
-  }
   .node {
     position: absolute;
     display: flex;
@@ -261,13 +258,10 @@
     border-radius: var(--r-2);
     background: var(--bg-3);
     text-align: left;
-    cursor: pointer;
     /* Leave space for the sticky column headers. */
     scroll-margin: 96px 0 12px;
   }
   .node :global(svg) {
-    position: static;
-    flex: none;
     margin-top: 2px;
   }
   .node:hover {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Binary from '@lucide/svelte/icons/binary';
   /** Inspector panel for a trace node: its description, time, causes, effects and bytes. */
+  import Binary from '@lucide/svelte/icons/binary';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { TraceBytesRef, TraceNode } from '#core/lab-api/views/trace-views.ts';
   import InspectorHeader from '../../app/inspector/InspectorHeader.svelte';
@@ -71,7 +71,7 @@
     <p class="prose">{formatTraceNode(node, text)}</p>
     <KeyValueList
       rows={[
-        createMonoRow(text.t('traceView.when'), formatTime(node.atMs), {
+        createMonoRow(text.t('inspector.time'), formatTime(node.atMs), {
           reason: text.t('traceView.noTime'),
         }),
         node.count > 1 && createMonoRow(text.t('traceView.count'), node.count),

@@ -72,7 +72,6 @@ export const traceEn = {
   'trace.missing.noTransactionYet': 'This coordinator record is not part of a transaction.',
 
   'traceView.title': 'Transaction trace',
-  'traceView.open': 'Transaction trace',
   'traceView.back': 'Back to the previous view',
   'traceView.again': 'Refresh',
   'traceView.of': '{id, select, none {} other {{id}, }}PID {pid}, epoch {epoch}',
@@ -95,7 +94,6 @@ export const traceEn = {
   'traceView.empty': 'No trace data',
   'traceView.empty.body': 'These logs contain no data about this transaction.',
   'traceView.export': 'Export snapshot',
-  'traceView.when': 'time',
   'traceView.last': 'last seen',
   'traceView.count': 'count',
   'traceView.process': 'process',

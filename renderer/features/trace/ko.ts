@@ -73,7 +73,6 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.missing.noTransactionYet': '코디네이터의 이 레코드에 해당하는 트랜잭션이 없습니다.',
 
   'traceView.title': '트랜잭션 추적',
-  'traceView.open': '트랜잭션 추적',
   'traceView.back': '이전 화면으로 돌아가기',
   'traceView.again': '새로 고침',
   'traceView.of': '{id, select, none {} other {{id}, }}PID {pid}, 에포크 {epoch}',
@@ -96,7 +95,6 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'traceView.empty': '추적할 데이터가 없습니다',
   'traceView.empty.body': '이 로그에는 해당 트랜잭션의 정보가 없습니다.',
   'traceView.export': '스냅샷 내보내기',
-  'traceView.when': '시각',
   'traceView.last': '마지막 발생',
   'traceView.count': '횟수',
   'traceView.process': '프로세스',

@@ -1,8 +1,8 @@
-/** Glyphs of trace nodes by message key. */
 import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 
+/** Glyphs of trace nodes by message key. */
 const GLYPHS: { readonly [key: string]: GlyphName } = {
   'process.started': 'running',
   'process.frozen': 'frozen',

@@ -1,9 +1,9 @@
-/** The state needed to resolve a selection to a trace target. */
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { TraceTarget } from '#core/lab-api/views/trace-views.ts';
 import type { SelectedItem } from '../../app/selection/selection-store.svelte.ts';
 
+/** The state needed to resolve a selection to a trace target. */
 interface TraceTargetContext {
   /** The selected batch, if any. */
   readonly batch: BatchView | null;

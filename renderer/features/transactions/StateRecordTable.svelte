@@ -28,10 +28,6 @@
     return text.t('transactions.version', { version, protocol: value.clientTransactionVersion });
   }
 
-  function select({ partition, offset }: TransactionRecordView): void {
-    selection.select({ kind: 'batch', topic: TOPIC, partition, baseOffset: offset, offset });
-  }
-
   function isSelected({ partition, offset }: TransactionRecordView): boolean {
     const selected = selection.current;
     return (
@@ -43,28 +39,25 @@
   }
 
   const columns: readonly TableColumn<TransactionRecordView>[] = $derived([
-    createNumberColumn(text.t('transactions.col.offset'), (record) => record.offset, { width: '64px' }),
+    createNumberColumn(text.t('logs.col.offset'), (record) => record.offset, { width: '64px' }),
     createMonoColumn(
-      text.t('transactions.col.time'),
+      text.t('inspector.time'),
       (record) => formatRelativeTime(record.timestampMs, labWindow.runStartMs),
       { isDim: true, width: hasDates ? '188px' : '92px' },
     ),
-    createMonoColumn(text.t('transactions.col.key'), (record) => record.transactionalId),
+    createMonoColumn(text.t('logs.col.key'), (record) => record.transactionalId),
     {
       title: text.t('transactions.col.state'),
       text: (record) => record.value?.state ?? text.t('transactions.tombstone'),
       cell: stateCell,
     },
-    createNumberColumn(text.t('transactions.col.pid'), (record) => record.value?.producerId ?? '', {
+    createNumberColumn(text.t('logs.col.pid'), (record) => record.value?.producerId ?? '', {
       width: '64px',
     }),
-    createNumberColumn(text.t('transactions.col.epoch'), (record) => record.value?.producerEpoch ?? '', {
+    createNumberColumn(text.t('logs.col.epoch'), (record) => record.value?.producerEpoch ?? '', {
       width: '60px',
     }),
-    createMonoColumn(
-      text.t('transactions.col.partitions'),
-      (record) => record.value?.partitions.join(', ') || '–',
-    ),
+    createMonoColumn(text.t('inspector.partitions'), (record) => record.value?.partitions.join(', ') || '–'),
     createMonoColumn(text.t('transactions.col.version'), formatVersion, { isDim: true }),
   ]);
 </script>
@@ -88,7 +81,7 @@
       {rows}
       keyOf={(record) => `${record.partition}@${record.offset}`}
       {isSelected}
-      onSelect={select}
+      onSelect={({ partition, offset }) => selection.selectBatch({ topic: TOPIC, partition }, offset)}
       onOpen={(record) =>
         void labWindow.openBatch({ topic: TOPIC, partition: record.partition }, record.offset)}
       tail="top"

@@ -42,7 +42,7 @@
   }
 
   const columns: readonly TableColumn<TransactionView>[] = $derived([
-    createMonoColumn(text.t('transactions.col.id'), (transaction) => transaction.transactionalId, {
+    createMonoColumn(text.t('logs.col.txn'), (transaction) => transaction.transactionalId, {
       cell: idCell,
     }),
     {
@@ -51,18 +51,18 @@
       cell: stateCell,
       width: '136px',
     },
-    createNumberColumn(text.t('transactions.col.pid'), (transaction) => transaction.producerId, {
+    createNumberColumn(text.t('logs.col.pid'), (transaction) => transaction.producerId, {
       width: '60px',
     }),
-    createNumberColumn(text.t('transactions.col.epoch'), (transaction) => transaction.producerEpoch, {
+    createNumberColumn(text.t('logs.col.epoch'), (transaction) => transaction.producerEpoch, {
       width: '56px',
     }),
     { title: text.t('transactions.col.openFor'), text: formatAge, cell: ageCell, width: '148px' },
     createMonoColumn(
-      text.t('transactions.col.partitions'),
+      text.t('inspector.partitions'),
       (transaction) => transaction.partitions.join(', ') || '–',
     ),
-    createMonoColumn(text.t('transactions.col.producer'), formatProducers),
+    createMonoColumn(text.t('inspector.producer'), formatProducers),
     {
       title: text.t('transactions.col.note'),
       text: (transaction) =>
@@ -110,9 +110,6 @@
   .table {
     max-height: 230px;
     overflow: auto;
-  }
-  b {
-    font-weight: var(--fw-strong);
   }
   .age {
     display: grid;

@@ -34,7 +34,7 @@
 </script>
 
 <ScreenHeader
-  title={text.t('transactions.title')}
+  title={text.t('area.transactions')}
   subtitle={list.length > 0 ? text.t('transactions.summary', { ids: list.length, partitions }) : undefined}
 />
 {#if list.length === 0}

@@ -1,11 +1,11 @@
+import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
+
 /**
  * A state's box in the diagram. Each transition to the right is one record in `__transaction_state`.
  *
  *   Empty → Ongoing ┬ PrepareCommit → CompleteCommit
  *                   └ PrepareAbort  → CompleteAbort
  */
-import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
-
 export interface StateBox {
   readonly state: string;
   readonly x: number;

@@ -48,10 +48,10 @@ export function formatTransactionNote(
     case 'PrepareAbort':
       return text.t('transactions.note.prepare');
     case 'CompleteCommit':
-      return text.t('transactions.note.committed');
+      return text.t('glyph.committed');
     case 'CompleteAbort':
       if (cause === 'timeout') return text.t('transactions.note.abortedByTimeout');
-      return text.t(cause === 'fence' ? 'transactions.note.abortedByFence' : 'transactions.note.aborted');
+      return text.t(cause === 'fence' ? 'transactions.note.abortedByFence' : 'glyph.aborted');
     default:
       return '';
   }

@@ -1,8 +1,8 @@
-/** Holds the coordinator's state for every transactional ID, and the state records of the selected one. */
 import type { TransactionRecordView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 
+/** Holds the coordinator's state for every transactional ID, and the state records of the selected one. */
 export class TransactionsStore {
   readonly list: LiveView<readonly TransactionView[]>;
   /** The `__transaction_state` records for `shownId`, oldest first. */

@@ -1,10 +1,10 @@
 <script lang="ts">
+  /** Inspector panel for a batch or marker: its status, file position, transaction and records. */
   import Binary from '@lucide/svelte/icons/binary';
   import Merge from '@lucide/svelte/icons/merge';
   import Play from '@lucide/svelte/icons/play';
   import Scan from '@lucide/svelte/icons/scan-line';
   import { segmentFileName } from '#core/format/file-names.ts';
-  /** Inspector panel for a batch or marker: its status, file position, transaction and records. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
@@ -101,7 +101,7 @@
         {text.t('inspector.openBytes')}
       </Button>
       <Button size="small" icon={Scan} keyHint="X" onclick={() => void labWindow.openTrace()}>
-        {text.t('traceView.open')}
+        {text.t('traceView.title')}
       </Button>
       {#if writer?.can.includes('resume')}
         <Button size="small" icon={Play} onclick={() => void labWindow.runProcessAction(writer.id, 'resume')}>

@@ -1,7 +1,7 @@
 <script lang="ts">
+  /** The selected record's key, value and headers. Large contents load on demand. */
   import { untrack } from 'svelte';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
-  /** The selected record's key, value and headers. Large contents load on demand. */
   import type { ContentView, RecordContentsView } from '#core/inspect/views/record-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { BatchView } from '#core/inspect/views/log-views.ts';
   /** The transaction status of a batch, and the consumers that receive one of its offsets now. */
+  import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { determineVisibility } from '#core/lab-api/record-visibility.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';

@@ -151,15 +151,11 @@
     background: var(--status-aborted-tint);
   }
   .banner > :global(svg) {
-    flex: none;
     margin-top: 1px;
   }
   .message {
     flex: 1;
     min-width: 0;
-  }
-  b {
-    font-weight: var(--fw-strong);
   }
   p {
     color: var(--text-2);

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   /** Shown if an opened partition was too large to check automatically. Offers a full scan. */
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';

@@ -1,6 +1,5 @@
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
-import { getDistinctNames } from './distinct-names.ts';
 
 /** The open snapshot archives and log sources. */
 export interface OpenedSources {
@@ -8,7 +7,7 @@ export interface OpenedSources {
   readonly groups: readonly { readonly view: Pick<LogSourceView, 'id' | 'path' | 'name'> }[];
 }
 
-export interface OpenedNames {
+interface OpenedNames {
   /** Names by archive ID. Duplicates are numbered: `name (2)`. */
   readonly archives: ReadonlyMap<string, string>;
   /** Names by source ID: the archive's name for an archive's logs, otherwise the shortest distinct path suffix. */
@@ -43,4 +42,19 @@ export function assignDisplayNames({ archives, groups }: OpenedSources): OpenedN
       }),
     ),
   };
+}
+
+/** Maps each slash-separated path to the shortest suffix of path components that distinguishes it from the others. */
+export function getDistinctNames(paths: readonly string[]): ReadonlyMap<string, string> {
+  const uniquePaths = [...new Set(paths)];
+  return new Map(uniquePaths.map((path) => [path, findDistinctSuffix(path, uniquePaths)]));
+}
+
+function findDistinctSuffix(path: string, all: readonly string[]): string {
+  const parts = path.split('/');
+  for (let count = 1; count < parts.length; count++) {
+    const name = parts.slice(-count).join('/');
+    if (name !== '' && !all.some((other) => other !== path && `/${other}`.endsWith(`/${name}`))) return name;
+  }
+  return path;
 }

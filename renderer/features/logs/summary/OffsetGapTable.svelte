@@ -29,11 +29,9 @@
   });
 
   const columns: readonly TableColumn<OffsetGap>[] = $derived([
-    createNumberColumn(
-      text.t('offsetSummary.col.offsets'),
-      (gap) => formatOffsets(gap.fromOffset, gap.toOffset),
-      { width: '110px' },
-    ),
+    createNumberColumn(text.t('logs.col.offsets'), (gap) => formatOffsets(gap.fromOffset, gap.toOffset), {
+      width: '110px',
+    }),
     createNumberColumn(
       text.t('offsetSummary.col.count'),
       (gap) => formatCount(gap.toOffset - gap.fromOffset + 1),

@@ -87,7 +87,7 @@
         <h3>{text.t('offsetSummary.gaps')}</h3>
         <OffsetGapTable holes={summary.holes} {partition} />
         {#if summary.holesLeftOut > 0}
-          <p class="omitted faint">{text.t('offsetSummary.gapsOmitted', { count: summary.holesLeftOut })}</p>
+          <p class="omitted faint">{text.t('offsetSummary.omitted', { count: summary.holesLeftOut })}</p>
         {/if}
       </section>
       <section class="fill-column" aria-label={text.t('offsetSummary.producers')}>
@@ -97,7 +97,7 @@
         <ProducerTable producers={summary.producers} {partition} />
         {#if summary.producersLeftOut > 0}
           <p class="omitted faint">
-            {text.t('offsetSummary.producersOmitted', { count: summary.producersLeftOut })}
+            {text.t('offsetSummary.omitted', { count: summary.producersLeftOut })}
           </p>
         {/if}
       </section>

@@ -1,7 +1,7 @@
-/** A category of offsets in the offset summary. */
 import type { OffsetCounts, OffsetGapCause } from '#core/inspect/views/summary-views.ts';
 import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
 
+/** A category of offsets in the offset summary. */
 export type OffsetKind = keyof OffsetCounts;
 
 interface OffsetKindStyle {

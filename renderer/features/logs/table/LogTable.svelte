@@ -286,6 +286,5 @@
   }
   b {
     color: var(--offset-lso);
-    font-weight: var(--fw-strong);
   }
 </style>

@@ -104,7 +104,7 @@
         options={[
           { value: 'records', label: text.t('logs.records') },
           { value: 'batches', label: text.t('logs.batches') },
-          { value: 'summary', label: text.t('offsetSummary.mode') },
+          { value: 'summary', label: text.t('offsetSummary.title') },
         ]}
         value={logs.mode}
         onChange={(mode) => (logs.mode = mode)}

@@ -47,7 +47,9 @@ export function listBatchColumns(text: Translator, statusCell: Snippet<[DataRow]
   const formatRange = ({ batch }: DataRow) => formatOffsets(batch.baseOffset, batch.lastOffset);
   const offsets = createNumberColumn(text.t('logs.col.offsets'), formatRange, { width: '88px' });
   const count: Column = createNumberColumn(text.t('logs.col.records'), ({ batch }) => batch.recordCount);
-  const codec: Column = createMonoColumn(text.t('logs.col.codec'), (row) => row.batch.codec, { isDim: true });
+  const codec: Column = createMonoColumn(text.t('inspector.codec'), (row) => row.batch.codec, {
+    isDim: true,
+  });
   return [offsets, status, count, pid, epoch, sequence, id, codec, position, size];
 }
 

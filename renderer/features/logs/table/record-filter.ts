@@ -32,7 +32,7 @@ const STATUSES_BY_NAME: { readonly [word: string]: readonly RecordStatus[] } = {
   gap: ['gap'],
 };
 
-/** The values accepted by the `verdict:` term. */
+/** The values accepted by the `status:` term. */
 export const STATUS_FILTER_VALUES: readonly string[] = Object.keys(STATUSES_BY_NAME);
 
 /**

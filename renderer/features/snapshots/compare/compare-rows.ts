@@ -1,4 +1,3 @@
-/** One row of the snapshot comparison table. */
 import type {
   ComparisonView,
   PartitionDifference,
@@ -9,6 +8,7 @@ import { formatOffsets } from '../../../i18n/format-units.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import { formatPartitionName } from '../../logs/partition-reader.ts';
 
+/** One row of the snapshot comparison table. */
 export interface CompareRow {
   readonly id: string;
   readonly label: string;

@@ -53,7 +53,7 @@
   <InspectorSection title={text.t('snapshots.details.facts')}>
     <KeyValueList
       rows={[
-        createMonoRow(text.t('snapshots.col.size'), formatBytes(archive.sizeBytes)),
+        createMonoRow(text.t('logs.col.size'), formatBytes(archive.sizeBytes)),
         createMonoRow(text.t('snapshots.details.writtenBy'), archive.writtenBy),
         {
           label: text.t('snapshots.details.point'),
@@ -76,7 +76,7 @@
         {text.t('snapshots.showLogs')}
       </Button>
       <Button size="small" icon={X} onclick={() => void labWindow.attempt(close)}>
-        {text.t('snapshots.close')}
+        {text.t('ui.close')}
       </Button>
     </div>
   </InspectorSection>
@@ -86,7 +86,7 @@
   <InspectorSection title={text.t('snapshots.verified')}>
     <CheckList checks={archive.checks} />
   </InspectorSection>
-  <InspectorSection title={text.t('snapshots.details.partitions')}>
+  <InspectorSection title={text.t('logs.partitions')}>
     <KeyValueList
       rows={archive.partitions.map((partition) =>
         createMonoRow(

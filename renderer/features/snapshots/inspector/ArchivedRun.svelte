@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { parseStoredOutcomes, parseStoredVariant } from '#core/lab-api/stored-run.ts';
   /** The scenario run stored in a snapshot archive, with each claim's result and checks. */
+  import { parseStoredOutcomes, parseStoredVariant } from '#core/lab-api/stored-run.ts';
   import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';

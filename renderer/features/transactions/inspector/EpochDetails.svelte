@@ -1,4 +1,5 @@
 <script lang="ts">
+  /** One epoch: its cause and the processes that last used it. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
@@ -9,7 +10,6 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  /** One epoch: its cause and the processes that last used it. */
   import ProcessStatus from '../../lab/inspector/ProcessStatus.svelte';
 
   interface Props {

@@ -1,16 +1,16 @@
 <script lang="ts">
+  /** Inspector panel for a transaction state change on the timeline. */
   import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
-  /** Inspector panel for a transaction state change on the timeline. */
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { StateChangeItem } from '../../../app/selection/selection-store.svelte.ts';
   import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
+  import { getStateGlyph } from '../../../drawings/glyphs/state-style.ts';
   import { hasMessage } from '../../../i18n/messages.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  import { getStateGlyph } from './state-glyph.ts';
 
   interface Props {
     readonly state: StateChangeItem;

@@ -1,11 +1,12 @@
 <script lang="ts">
+  /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
   import EpochHistory from '../../../drawings/epoch-history/EpochHistory.svelte';
   import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
+  import { getStateGlyph } from '../../../drawings/glyphs/state-style.ts';
   import { formatRelativeTime, toWholeSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import CommandBlock from '../../../ui/CommandBlock.svelte';
@@ -13,7 +14,6 @@
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import { computeJavaHash, formatDescribeCommand } from './kafka-commands.ts';
   import OpenTransactionTimer from './OpenTransactionTimer.svelte';
-  import { getStateGlyph } from './state-glyph.ts';
 
   interface Props {
     readonly transactionalId: string;

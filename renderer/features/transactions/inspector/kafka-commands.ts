@@ -1,5 +1,4 @@
 /** Returns the common prefix of the `kafka-transactions.sh` commands. */
-
 function formatCommandPrefix(bootstrap: string): string {
   return `kafka-transactions.sh --bootstrap-server ${bootstrap} \\\n  `;
 }

@@ -4,9 +4,12 @@ import { findCellForKey } from '../../../../renderer/drawings/lane/lane-cells.ts
 import { LaneColumns } from '../../../../renderer/drawings/lane/lane-columns.ts';
 import { fitCellWidth, getLabelWidth } from '../../../../renderer/drawings/lane/lane-geometry.ts';
 import { layoutLane } from '../../../../renderer/drawings/lane/lane-layout.ts';
-import type { LaneScene } from '../../../../renderer/drawings/lane/lane-scene.ts';
+import {
+  flattenMarks,
+  getVisiblePart,
+  type LaneScene,
+} from '../../../../renderer/drawings/lane/lane-scene.ts';
 import { groupTransactions } from '../../../../renderer/drawings/lane/lane-transactions.ts';
-import { flattenMarks, getVisiblePart } from '../../../../renderer/drawings/lane/visible-part.ts';
 import type { Mark } from '../../../../renderer/drawings/marks/mark.ts';
 import { measureText } from '../../../../renderer/drawings/marks/text-width.ts';
 import {

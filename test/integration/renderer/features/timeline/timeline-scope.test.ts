@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { scopeTimeline } from '../../../../../renderer/features/timeline/timeline-filter.ts';
 import { buildTimelineRows } from '../../../../../renderer/features/timeline/timeline-rows.ts';
-import { scopeTimeline } from '../../../../../renderer/features/timeline/timeline-scope.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 
 it('omits timeline rows of other workspaces and of cleared resources', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getDistinctNames } from '../../../../../renderer/features/logs/opened/distinct-names.ts';
+import { getDistinctNames } from '../../../../../renderer/features/logs/opened/opened-names.ts';
 
 const listNames = (...paths: readonly string[]) => [...getDistinctNames(paths).values()];
 
