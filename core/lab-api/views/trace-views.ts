@@ -35,7 +35,7 @@ export type TraceBytesRef =
       readonly topic: string;
       readonly partition: number;
       readonly segment: number;
-      readonly file: FileKind;
+      readonly file: Extract<FileKind, 'log' | 'txnindex' | 'snapshot'>;
       readonly position: number;
       readonly size: number;
       /** First offset of the batch, when the file is a `.log`; null otherwise. */

@@ -1,7 +1,7 @@
 <script lang="ts" generics="T">
   /** A fixed-height hex view that loads its bytes. */
   import { untrack } from 'svelte';
-  import type { ByteView } from '#core/lab-api/views/lab-views.ts';
+  import type { ByteView } from '#core/inspect/views/byte-views.ts';
   import HexView from '../../drawings/hex-view/HexView.svelte';
   import { useLabWindow } from '../lab-window.svelte.ts';
 

@@ -6,6 +6,7 @@
    * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
    */
   import { untrack } from 'svelte';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -52,7 +53,7 @@
   let isBurst = $state(false);
   let hasNewMarker = $state(false);
 
-  const name = $derived(`${lane.topic}-${lane.partition}`);
+  const name = $derived(partitionName(lane));
   const scene = $derived(layoutLane(lane, { size, width, t: text.t, cellCount, incoming }));
   const consumerNames = $derived(
     lane.consumers.map(({ isolation, deliveredCount, countedFrom, waitsAt }) =>

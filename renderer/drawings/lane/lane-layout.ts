@@ -1,3 +1,4 @@
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { ConsumerView, LaneView } from '#core/lab-api/views/lab-views.ts';
 import { formatBytes } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -64,7 +65,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const needed = columns.endX + (cells - columns.columns.length) * cellWidth + TRACK_END;
   const context: LaneContext = {
     lane,
-    name: `${lane.topic}-${lane.partition}`,
+    name: partitionName(lane),
     columns,
     geometry,
     cellWidth,

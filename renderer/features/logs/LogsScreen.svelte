@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The Logs area: browses partitions, segments, batches, records and bytes. */
   import { untrack } from 'svelte';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -11,7 +12,6 @@
   import CorruptionBanner from './opened/CorruptionBanner.svelte';
   import PartialCheckNotice from './opened/PartialCheckNotice.svelte';
   import PartitionTree from './PartitionTree.svelte';
-  import { formatPartitionName } from './partition-reader.ts';
   import SegmentsPanel from './segments/SegmentsPanel.svelte';
   import RecordsPanel from './table/RecordsPanel.svelte';
 
@@ -59,7 +59,7 @@
   <div class="main fill-column">
     {#if partition}
       {#if logs.openedPartition && corruptions.length > 0}
-        {#key `${partition.opened} ${formatPartitionName(partition)}`}
+        {#key `${partition.opened} ${partitionName(partition)}`}
           <CorruptionBanner partition={logs.openedPartition} {corruptions} />
         {/key}
       {/if}

@@ -3,13 +3,14 @@
    * Lists the lab's partitions by topic. Internal partitions come last and appear only if they have been written to.
    */
   import Folder from '@lucide/svelte/icons/folder';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import OpenedTree from './opened/OpenedTree.svelte';
-  import { formatPartitionName, isSamePartition } from './partition-reader.ts';
+  import { isSamePartition } from './partition-reader.ts';
 
   const labWindow = useLabWindow();
   const { logs, selection } = labWindow;
@@ -53,11 +54,11 @@
             type="button"
             class="tree-item mono"
             aria-current={isOpen(partition) ? 'true' : undefined}
-            aria-label={formatPartitionName(partition)}
+            aria-label={partitionName(partition)}
             onclick={() => open(partition)}
           >
-            <span class="truncate" title={formatPartitionName(partition)}
-              >{partition.isInternal ? `-${partition.partition}` : formatPartitionName(partition)}</span
+            <span class="truncate" title={partitionName(partition)}
+              >{partition.isInternal ? `-${partition.partition}` : partitionName(partition)}</span
             >
             <span class="faint">{partition.logEndOffset}</span>
           </button>

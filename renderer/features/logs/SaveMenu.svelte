@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A menu that saves the partition, one segment, or its records to a file. */
   import FileDown from '@lucide/svelte/icons/file-down';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import { segmentFileName } from '#core/format/file-names.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import type { ExportedFileView, ExportScope } from '#core/lab-api/views/snapshot-views.ts';
@@ -10,7 +11,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import Popover from '../../ui/overlays/Popover.svelte';
-  import { formatPartitionName, type PartitionRef } from './partition-reader.ts';
+  import type { PartitionRef } from './partition-reader.ts';
 
   interface Props {
     readonly partition: PartitionView & PartitionRef;
@@ -63,7 +64,7 @@
 
   function getFileName(part: ExportScope): string {
     if (part.kind === 'segment') return segmentFileName(part.baseOffset, 'log');
-    return `${formatPartitionName(partition)}.${part.kind === 'records' ? part.format : 'zip'}`;
+    return `${partitionName(partition)}.${part.kind === 'records' ? part.format : 'zip'}`;
   }
 
   async function save(part: ExportScope): Promise<void> {

@@ -1,6 +1,7 @@
 import Binary from '@lucide/svelte/icons/binary';
 import FolderOpen from '@lucide/svelte/icons/folder-open';
 import Logs from '@lucide/svelte/icons/logs';
+import { partitionName } from '#core/base/topic-partition.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import BatchDetails from './inspector/BatchDetails.svelte';
 import LogsScreen from './LogsScreen.svelte';
@@ -15,7 +16,7 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
   function searchOffsets(query: string) {
     const [, name = '', digits] = /^([^:]*)(?::(\d*))?$/.exec(query) ?? [];
     return logs.partitions.value.flatMap((view) => {
-      const partition = `${view.topic}-${view.partition}`;
+      const partition = partitionName(view);
       if (!partition.toLowerCase().startsWith(name) || view.logEndOffset <= 0) return [];
       const offset = digits ? Number(digits) : view.logEndOffset - 1;
       return {

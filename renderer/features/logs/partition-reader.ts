@@ -1,3 +1,4 @@
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 
@@ -17,17 +18,12 @@ export interface BatchRangeQuery {
   readonly unit?: 'records' | 'batches';
 }
 
-/** Formats a partition as `topic-partition`, like its Kafka directory. */
-export function formatPartitionName(ref: { readonly topic: string; readonly partition: number }): string {
-  return `${ref.topic}-${ref.partition}`;
-}
-
 /** Matches the file name used as the topic of a segment opened outside a partition directory. */
 const STANDALONE_SEGMENT = /^[0-9]{20}\.log$/;
 
 /** Returns the display name of a partition or standalone segment. */
 export function formatPartitionLabel({ topic, partition }: PartitionRef): string {
-  return STANDALONE_SEGMENT.test(topic) ? topic : formatPartitionName({ topic, partition });
+  return STANDALONE_SEGMENT.test(topic) ? topic : partitionName({ topic, partition });
 }
 
 /** Removes the leading zeros from a segment file name. */

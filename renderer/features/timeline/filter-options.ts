@@ -1,5 +1,6 @@
 /** The filters that the timeline offers for the current selection and workspace. */
 
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { TimelineFilter } from './timeline-filter.ts';
 
@@ -20,9 +21,9 @@ function listSelectionFilters(labWindow: LabWindow): readonly TimelineFilter[] {
     case 'batch':
       // Opened files have no timeline events.
       if (selected.opened !== undefined) return [];
-      return [{ kind: 'partition', partition: `${selected.topic}-${selected.partition}` }];
+      return [{ kind: 'partition', partition: partitionName(selected) }];
     case 'rejectedWrite':
-      return [{ kind: 'partition', partition: `${selected.topic}-${selected.partition}` }];
+      return [{ kind: 'partition', partition: partitionName(selected) }];
     default:
       return [];
   }

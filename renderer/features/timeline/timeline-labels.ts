@@ -1,3 +1,4 @@
+import { partitionName } from '#core/base/topic-partition.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { formatErrorLabel } from '../../drawings/error-labels.ts';
@@ -52,7 +53,7 @@ export function formatItemSource(item: TimelineItem): string {
     case 'state':
       return item.transactionalId;
     case 'append':
-      return `${item.topic}-${item.partition}`;
+      return partitionName(item);
   }
 }
 

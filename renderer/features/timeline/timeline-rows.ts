@@ -1,5 +1,6 @@
 /** Groups events into rows: one for requests, and one per process, transactional ID and partition. */
 
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import type { ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -69,7 +70,7 @@ export function buildTimelineRows(
     if (item.kind === 'process') push(byProcess, item.process, item);
     else if (item.kind === 'frame') frames.push(item);
     else if (item.kind === 'state') push(byId, item.transactionalId, item);
-    else push(byPartition, `${item.topic}-${item.partition}`, item);
+    else push(byPartition, partitionName(item), item);
   }
   const workspaces = new Map(processes.map(({ id, workspace }) => [id, workspace]));
   return [
@@ -163,7 +164,7 @@ export function isRelated(row: TimelineRow, selected: TimelineItem | undefined):
         : selected.kind === 'frame' && selected.frame.transactionalId === row.transactionalId;
     case 'appends':
       return selected.kind === 'append'
-        ? `${selected.topic}-${selected.partition}` === row.partition
+        ? partitionName(selected) === row.partition
         : selected.kind === 'frame' && selected.frame.partitions.includes(row.partition);
   }
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Inspector panel for a trace node: its description, time, causes, effects and bytes. */
   import Binary from '@lucide/svelte/icons/binary';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { TraceBytesRef, TraceNode } from '#core/lab-api/views/trace-views.ts';
   import InspectorHeader from '../../app/inspector/InspectorHeader.svelte';
@@ -14,7 +15,6 @@
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import KeyValueList from '../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../ui/key-value-row.ts';
-  import { formatPartitionName } from '../logs/partition-reader.ts';
   import { formatTraceNode, getNodeGlyph } from './trace-labels.ts';
 
   interface Props {
@@ -78,7 +78,7 @@
         node.count > 1 && createMonoRow(text.t('traceView.last'), formatTime(node.lastAtMs)),
         node.process !== null && createMonoRow(text.t('traceView.process'), toProcessLabel(node.process)),
         node.topicPartition !== null &&
-          createMonoRow(text.t('traceView.partition'), formatPartitionName(node.topicPartition)),
+          createMonoRow(text.t('traceView.partition'), partitionName(node.topicPartition)),
       ]}
     />
   </InspectorSection>

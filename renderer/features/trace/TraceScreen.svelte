@@ -4,9 +4,10 @@
   import Package from '@lucide/svelte/icons/package';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import { untrack } from 'svelte';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatFailureDetails } from '../../i18n/format-failure.ts';
+  import { formatFailureDetails } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Chip from '../../ui/Chip.svelte';
   import Button from '../../ui/controls/Button.svelte';
@@ -15,7 +16,6 @@
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
-  import { formatPartitionName } from '../logs/partition-reader.ts';
   import TraceGraph from './TraceGraph.svelte';
 
   const labWindow = useLabWindow();
@@ -26,7 +26,7 @@
     if (view === null) return '';
     if (view.outcome === 'plain' && view.record !== null) {
       return text.t('traceView.ofPlain', {
-        partition: formatPartitionName(view.record),
+        partition: partitionName(view.record),
         offset: view.record.offset,
       });
     }

@@ -1,3 +1,4 @@
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
@@ -110,7 +111,7 @@ export class TraceStore {
     const target = { source: opened, topic, partition };
     if (baseOffset !== null)
       return this.#session.call('logs.batchBytes', { ...target, baseOffset, segment, position });
-    const name = `${String(segment).padStart(20, '0')}.${file}`;
+    const name = segmentFileName(segment, file);
     return this.#session.call('logs.fileBytes', { ...target, file: name, position });
   }
 

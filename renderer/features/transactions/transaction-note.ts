@@ -1,3 +1,4 @@
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
@@ -32,7 +33,7 @@ export function formatTransactionNote(
   const blocked = findBlockedPartition(transaction, partitions);
   if (blocked !== null) {
     return text.t('transactions.note.pins', {
-      partition: `${blocked.topic}-${blocked.partition}`,
+      partition: partitionName(blocked),
       offset: blocked.lastStableOffset,
     });
   }

@@ -6,10 +6,10 @@
   import { findInitialField } from '../../../drawings/hex-view/hex-view-layout.ts';
   import { formatDecodeError } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Tabs from '../../../ui/controls/Tabs.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Panel from '../../../ui/Panel.svelte';
-  import Tabs from '../../../ui/controls/Tabs.svelte';
   import { applyPendingFocus, focusRows } from '../logs-focus.ts';
   import type { PartitionRef } from '../partition-reader.ts';
 

@@ -4,7 +4,7 @@
   import FolderOpen from '@lucide/svelte/icons/folder-open';
   import { desktop } from '../../../app/connection/desktop.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatFailure } from '../../../i18n/format-failure.ts';
+  import { formatFailure } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';

@@ -2,12 +2,13 @@
   /** Lists each opened log source with its partitions and standalone files. */
   import Download from '@lucide/svelte/icons/download';
   import X from '@lucide/svelte/icons/x';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { formatByteProgress } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import IconButton from '../../../ui/controls/IconButton.svelte';
-  import { formatPartitionLabel, formatPartitionName, shortenFileName } from '../partition-reader.ts';
+  import { formatPartitionLabel, shortenFileName } from '../partition-reader.ts';
   import type { OpenedGroup, OpenedPartition } from './opened-logs-store.svelte.ts';
   import { assignDisplayNames } from './opened-names.ts';
 
@@ -72,7 +73,7 @@
   {#if formatCheckStatus(group) !== null}
     <p>{formatCheckStatus(group)}</p>
   {/if}
-  {#each group.partitions as partition (formatPartitionName(partition))}
+  {#each group.partitions as partition (partitionName(partition))}
     {@const name = formatPartitionLabel(partition)}
     {@const isStandalone = name === partition.topic}
     <button

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { partitionName } from '#core/base/topic-partition.ts';
   /** The segment map of the open partition. */
   import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
   import type { PartitionView, SegmentView } from '#core/inspect/views/log-views.ts';
@@ -6,7 +7,7 @@
   import LegendList from '../../../drawings/glyphs/LegendList.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Panel from '../../../ui/Panel.svelte';
-  import { formatPartitionName, type PartitionRef } from '../partition-reader.ts';
+  import type { PartitionRef } from '../partition-reader.ts';
   import SegmentMap from './SegmentMap.svelte';
 
   interface Props {
@@ -43,7 +44,7 @@
     <LegendList items={['plain', 'open', 'committed', 'aborted', 'marker-commit', 'marker-abort']} />
   {/snippet}
   <SegmentMap
-    partition={formatPartitionName(partition)}
+    partition={partitionName(partition)}
     segments={partition.segments}
     batches={oldestFirst}
     {corruptions}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Shows the rows that match the filter, or otherwise the whole log, loaded as it scrolls. */
   import { type Snippet, untrack } from 'svelte';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -8,7 +9,7 @@
   import Table from '../../../ui/table/Table.svelte';
   import { focusFields } from '../logs-focus.ts';
   import type { DataRow, GapRow } from '../paging/log-rows.ts';
-  import { formatPartitionName, isSamePartition, type PartitionRef } from '../partition-reader.ts';
+  import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
   import LogTable from './LogTable.svelte';
   import { listBatchColumns, listRecordColumns } from './log-columns.ts';
 
@@ -29,7 +30,7 @@
   const topic = $derived(partition.topic);
   const showsBatches = $derived(logs.mode === 'batches');
   const label = $derived(
-    text.t(showsBatches ? 'logs.batchesOf' : 'logs.recordsOf', { partition: formatPartitionName(partition) }),
+    text.t(showsBatches ? 'logs.batchesOf' : 'logs.recordsOf', { partition: partitionName(partition) }),
   );
   const columns = $derived(
     showsBatches
@@ -51,7 +52,7 @@
   /** Changes when the background check finishes or the opened log's end moves, which reloads the gaps. */
   const checkedEndOffset = $derived(logs.openedPartition?.isChecked === true ? partition.logEndOffset : null);
   const checkedPartitionKey = $derived(
-    checkedEndOffset === null ? '' : `${partition.opened} ${formatPartitionName(partition)}`,
+    checkedEndOffset === null ? '' : `${partition.opened} ${partitionName(partition)}`,
   );
   $effect(() => {
     if (checkedEndOffset === null || checkedPartitionKey === '') return;

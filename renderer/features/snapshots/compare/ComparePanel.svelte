@@ -3,7 +3,7 @@
   import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatFailureDetails } from '../../../i18n/format-failure.ts';
+  import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import Select from '../../../ui/controls/Select.svelte';

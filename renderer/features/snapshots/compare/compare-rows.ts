@@ -1,3 +1,4 @@
+import { partitionName } from '#core/base/topic-partition.ts';
 import type {
   ComparisonView,
   PartitionDifference,
@@ -6,7 +7,6 @@ import type {
 import { formatCount } from '../../../i18n/format.ts';
 import { formatOffsets } from '../../../i18n/format-units.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
-import { formatPartitionName } from '../../logs/partition-reader.ts';
 
 /** One row of the snapshot comparison table. */
 export interface CompareRow {
@@ -33,7 +33,7 @@ function row(id: string, label: string, sides: { readonly a: string; readonly b:
 }
 
 function buildPartitionRows(difference: PartitionDifference, text: Translator): readonly CompareRow[] {
-  const partition = formatPartitionName(difference);
+  const partition = partitionName(difference);
   const { a, b } = difference;
   const compare = (
     name: 'records' | 'end' | 'lso' | 'start' | 'segments',
@@ -55,7 +55,7 @@ function buildPartitionRows(difference: PartitionDifference, text: Translator): 
 
 /** Returns rows for altered records, changed transaction statuses and epoch bumps. */
 function buildChangeRows(difference: PartitionDifference, text: Translator): readonly CompareRow[] {
-  const partition = formatPartitionName(difference);
+  const partition = partitionName(difference);
   const statuses = difference.verdicts.map(({ producerId: pid, epoch, firstOffset, lastOffset, from, to }) =>
     row(
       `${partition} verdict ${firstOffset} ${pid} ${epoch}`,

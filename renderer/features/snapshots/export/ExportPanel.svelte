@@ -3,7 +3,7 @@
   import type { SnapshotArchivePart, SnapshotPlanView } from '#core/lab-api/views/snapshot-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatFailureDetails } from '../../../i18n/format-failure.ts';
+  import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import MultiSelect from '../../../ui/controls/MultiSelect.svelte';

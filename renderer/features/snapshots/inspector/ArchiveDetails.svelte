@@ -2,6 +2,7 @@
   /** Inspector panel for an open snapshot archive: its contents, its checks, and how to read it with Kafka. */
   import Logs from '@lucide/svelte/icons/logs';
   import X from '@lucide/svelte/icons/x';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
@@ -12,7 +13,6 @@
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  import { formatPartitionName } from '../../logs/partition-reader.ts';
   import CheckList from '../CheckList.svelte';
   import ArchivedRun from './ArchivedRun.svelte';
 
@@ -90,7 +90,7 @@
     <KeyValueList
       rows={archive.partitions.map((partition) =>
         createMonoRow(
-          formatPartitionName(partition),
+          partitionName(partition),
           `LSO ${partition.lastStableOffset}  LEO ${partition.logEndOffset}`,
         ),
       )}
@@ -99,7 +99,7 @@
   {#if examplePartition && hasLogs}
     <InspectorSection title={text.t('snapshots.details.tool')}>
       <CommandBlock
-        command={`kafka-dump-log.sh --deep-iteration --print-data-log --files "$(ls logs/${formatPartitionName(examplePartition)}/*.log | paste -sd, -)"`}
+        command={`kafka-dump-log.sh --deep-iteration --print-data-log --files "$(ls logs/${partitionName(examplePartition)}/*.log | paste -sd, -)"`}
       />
     </InspectorSection>
   {/if}

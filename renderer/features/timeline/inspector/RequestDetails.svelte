@@ -2,16 +2,16 @@
   /** Inspector panel for a request and its response, including their bytes. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { FrameView } from '#core/lab-api/views/lab-views.ts';
+  import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorHexView from '../../../app/inspector/InspectorHexView.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
-  import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
   import { formatErrorCode } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import KeyValueList from '../../../ui/KeyValueList.svelte';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
 
   interface Props {
