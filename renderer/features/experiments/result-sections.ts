@@ -11,6 +11,8 @@ import type {
   TaggedExperimentResult,
 } from '#core/lab-api/views/experiment-views.ts';
 
+type ChartMetric = 'recordsPerSecond' | 'p50Ms' | 'p99Ms' | 'cpuMs' | 'recordsPerBatch';
+
 /** One chart. */
 export interface ResultSection {
   readonly id:
@@ -22,7 +24,7 @@ export interface ResultSection {
     | 'ratio'
     | 'compress'
     | 'decompress';
-  readonly figure: MetricName | 'slowShare' | 'blockRatio' | 'micros';
+  readonly figure: ChartMetric | 'slowShare' | 'blockRatio' | 'micros';
   readonly bars: readonly ResultBar[];
   /** The number of brokers that the lab's one broker was advertised as, if any. */
   readonly emulatedBrokers?: number;
@@ -70,7 +72,7 @@ export function buildSections(measured: TaggedExperimentResult): readonly Result
         ...cell,
         label: `${cell.batchSize} B, ${cell.lingerMs} ms`,
       }));
-      const createBars = (side: 'throughput' | 'latency', figure: MetricName): readonly ResultBar[] =>
+      const createBars = (side: 'throughput' | 'latency', figure: ChartMetric): readonly ResultBar[] =>
         cells.map((cell) => ({ label: cell.label, spread: cell[side].summary[figure] }));
       return [
         { id: 'throughput', figure: 'recordsPerSecond', bars: createBars('throughput', 'recordsPerSecond') },
@@ -144,7 +146,7 @@ function toPercentages(share: SummaryStats | undefined): SummaryStats {
 
 function createSection(
   id: ResultSection['id'],
-  figure: MetricName,
+  figure: ChartMetric,
   variants: readonly BenchmarkVariantView[],
 ): ResultSection {
   return {
@@ -161,7 +163,7 @@ function toRunRows(name: string, variants: readonly BenchmarkVariantView[]): rea
 }
 
 /** The metric columns of the runs table and the CSV export. */
-export const RUN_METRICS: readonly MetricName[] = [
+export const RUN_METRICS = [
   'acknowledged',
   'recordsPerSecond',
   'megabytesPerSecond',
@@ -173,7 +175,7 @@ export const RUN_METRICS: readonly MetricName[] = [
   'recordsPerBatch',
   'bytesOnDisk',
   'ratio',
-];
+] as const satisfies readonly MetricName[];
 
 /** Formats runs as CSV with a header line. */
 export function formatRunsCsv(runs: readonly RunRow[]): string {
