@@ -20,8 +20,7 @@ import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
-import type { VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
-import { openArchive } from '#core/snapshot/archive/read-archive.ts';
+import { openArchive, type VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import {
   assertOutsideKafkaDirectory,

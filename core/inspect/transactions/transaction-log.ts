@@ -6,8 +6,7 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
@@ -16,10 +15,8 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/transaction-log.ts';
-import type { LogPosition } from '../pages/walk-batches.ts';
-import { walkBatches } from '../pages/walk-batches.ts';
-import type { PartitionFiles } from '../read/partition-files.ts';
-import { sumSegmentBytes } from '../read/partition-files.ts';
+import { type LogPosition, walkBatches } from '../pages/walk-batches.ts';
+import { type PartitionFiles, sumSegmentBytes } from '../read/partition-files.ts';
 import { formatTransactionState } from '../stored/state-names.ts';
 
 const IDS_MAX = 200_000;

@@ -2,8 +2,7 @@ import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Platform } from '#core/base/platform.ts';
 import type { Task } from '#core/base/task.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -11,10 +10,8 @@ import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-vi
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { trackProgress, writeFile, writeZip } from '#core/snapshot/save/write-file.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
-import type { SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
-import { readPrefix, referenceFileIfExists } from '#core/snapshot/source/log-snapshot.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { requireCapability } from '../cluster/cluster.ts';
+import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
+import { type Cluster, requireCapability } from '../cluster/cluster.ts';
 import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
 
 /** Identifies the partition, segment or record range to export. */

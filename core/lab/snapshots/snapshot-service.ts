@@ -28,8 +28,7 @@ import {
 import { requireCapability } from '../cluster/cluster.ts';
 import type { FrameStore } from '../frames/frame-store.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
-import type { LogExportContext } from './export-log-part.ts';
-import { exportLogPart, type LogPartSelection } from './export-log-part.ts';
+import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { OpenedArchive } from './opened-archive.ts';

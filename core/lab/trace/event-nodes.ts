@@ -20,6 +20,9 @@ import {
 import { createTraceMessage, type TraceGraph } from './trace-graph.ts';
 import type { TraceEvents } from './trace-source.ts';
 
+/** Maximum output lines in a trace. Later lines are omitted. */
+const LINES_MAX = 40;
+
 /**
  * More than this many consecutive requests with the same API, process, epoch and error code are collapsed into one
  * node.
@@ -266,9 +269,6 @@ function findEffect(
       return undefined;
   }
 }
-
-/** Maximum output lines in a trace. Later lines are omitted. */
-const LINES_MAX = 40;
 
 /** The nodes of each process in event order, by process ID. */
 type ProcessNodes = ReadonlyMap<string, readonly { readonly seq: number; readonly id: string }[]>;

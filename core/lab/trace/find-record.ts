@@ -10,8 +10,7 @@ import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
-import type { TracedBatch } from './find-transaction.ts';
-import { toTracedBatch } from './find-transaction.ts';
+import { type TracedBatch, toTracedBatch } from './find-transaction.ts';
 import { scanBatchesFrom, type TraceSource } from './trace-source.ts';
 
 /** Number of records to decode between checks for whether to yield. */

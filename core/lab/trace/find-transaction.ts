@@ -18,6 +18,9 @@ import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { scanBatchesFrom, type TraceScanSource } from './trace-source.ts';
 
+/** Number of batches retained per transaction and partition. Further batches are only counted. */
+const BATCHES_MAX = 3;
+
 /** The initial number of offsets to search backwards. Each further attempt multiplies it by `LOOK_BACK_FACTOR`. */
 const LOOK_BACK_OFFSETS = 2_000;
 const LOOK_BACK_FACTOR = 8;
@@ -138,9 +141,6 @@ function readSnapshotState(
   }
   return undefined;
 }
-
-/** Number of batches retained per transaction and partition. Further batches are only counted. */
-const BATCHES_MAX = 3;
 
 /** The header fields and location of a batch. */
 export interface TracedBatch extends BatchLocation {

@@ -1,7 +1,6 @@
 /** Trace nodes for a transaction's entries in the transaction index and the producer snapshot. */
 
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { findProducerSnapshotOffsets, segmentFileName } from '#core/format/file-names.ts';
 import { iterateTransactionIndex, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
 import { getProducerEntryPosition, PRODUCER_SNAPSHOT_ENTRY } from '#core/format/producer-snapshot.ts';

@@ -1,7 +1,6 @@
 /** Trace nodes derived from log files: coordinator states, data batches, markers and committed offsets. */
 
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import type { BatchLocation } from '#core/inspect/transactions/transaction-log.ts';
 import type { TraceBytesRef } from '#core/lab-api/views/trace-views.ts';
@@ -10,8 +9,7 @@ import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
 import { addConsumers } from './consumer-nodes.ts';
 import type { TracedRecord } from './find-record.ts';
-import type { PartitionTransaction } from './find-transaction.ts';
-import { toTracedBatch } from './find-transaction.ts';
+import { type PartitionTransaction, toTracedBatch } from './find-transaction.ts';
 import { addAbortedIndex, addProducerState, toAbortIndexNodeId } from './index-nodes.ts';
 import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
 import { scanBatchesFrom, type TraceSource } from './trace-source.ts';

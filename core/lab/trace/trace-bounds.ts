@@ -5,6 +5,24 @@ import type { TracePhase } from '#core/lab-api/views/trace-views.ts';
 import { toStateNodeId } from './log-nodes.ts';
 import type { TraceEvents } from './trace-source.ts';
 
+/**
+ * How long after its end events still belong to a transaction, such as the EndTxn response and rejected zombie
+ * requests.
+ */
+const TRAILING_WINDOW_MS = 5_000;
+
+/** The identity and log locations of a transaction, used to match its events. */
+interface TransactionEventFilter {
+  readonly transactionalId: string | null;
+  readonly producerId: number;
+  /** The epoch of the data batches. */
+  readonly epoch: number;
+  /** The offset range of the batches and marker, by partition. */
+  readonly batches: ReadonlyMap<string, { readonly from: number; readonly to: number }>;
+  /** The node IDs of the state records. */
+  readonly states: ReadonlySet<string>;
+}
+
 /** The range of journal events that belongs to a trace, and the boundaries of its phases. */
 export interface TraceBounds extends TransactionEventFilter {
   /** The sequence numbers of the first and last event, inclusive. */
@@ -18,6 +36,7 @@ export interface TraceBounds extends TransactionEventFilter {
   readonly lastStaleEpochSeq: number;
 }
 
+/** A recorded request and its response. */
 export type FrameEvent = LabEvent<'frame.exchanged'>;
 
 /** Returns true if an event is in the trace's sequence range. */
@@ -46,24 +65,6 @@ export function getPhaseAt(seq: number, { firstWriteSeq, endSeq }: TraceBounds):
 /** Returns a response's top-level error code, or else its first partition error code, or 0. */
 export function getFrameErrorCode({ data }: FrameEvent): number {
   return data.errorCode !== 0 ? data.errorCode : (data.partitionErrors[0]?.errorCode ?? 0);
-}
-
-/**
- * How long after its end events still belong to a transaction, such as the EndTxn response and rejected zombie
- * requests.
- */
-const TRAILING_WINDOW_MS = 5_000;
-
-/** The identity and log locations of a transaction, used to match its events. */
-interface TransactionEventFilter {
-  readonly transactionalId: string | null;
-  readonly producerId: number;
-  /** The epoch of the data batches. */
-  readonly epoch: number;
-  /** The offset range of the batches and marker, by partition. */
-  readonly batches: ReadonlyMap<string, { readonly from: number; readonly to: number }>;
-  /** The node IDs of the state records. */
-  readonly states: ReadonlySet<string>;
 }
 
 /**

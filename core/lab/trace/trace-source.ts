@@ -8,6 +8,7 @@ import { type LogPosition, type WalkedBatch, walkBatches } from '#core/inspect/p
 import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import type { CapturedLogs, CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 
+/** The history recorded by the running lab or stored in a snapshot. */
 export interface TraceEvents {
   /** Oldest first. */
   readonly events: readonly AnyEvent[];
@@ -26,6 +27,7 @@ export interface TraceSource {
   readonly task: Pick<Task, 'setRemaining' | 'yieldIfDue'>;
 }
 
+/** The inputs that a scan of log files needs. */
 export type TraceScanSource = Pick<TraceSource, 'disk' | 'task'>;
 
 /**

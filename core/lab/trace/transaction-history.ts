@@ -1,3 +1,5 @@
+/** Reads a transactional ID's records from `__transaction_state` and groups them by transaction. */
+
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import {

@@ -1,16 +1,16 @@
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import type { Task } from '#core/base/task.ts';
 import type { Json } from '#core/events/events.ts';
 import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
+import { countPackets } from '../capture/packet-capture.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import type { ArchiveFile } from '../save/write-file.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
-import { sumSizeBytes } from '../source/log-snapshot.ts';
+import { readPrefix, sumSizeBytes } from '../source/log-snapshot.ts';
 import { type ZipEntry, ZipReader } from '../zip/zip-reader.ts';
 import { ARCHIVE_FILES, parseManifest, type SnapshotManifest } from './manifest.ts';
-import { verifyHistory } from './verify-history.ts';
-import type { VerifiedLogs } from './verify-logs.ts';
-import { verifyExtractedLogs } from './verify-logs.ts';
+import { type VerifiedLogs, verifyExtractedLogs } from './verify-logs.ts';
 
 /** Bounds memory: zip.js keeps several KiB per entry while the headers are validated. */
 const ENTRIES_MAX = 100_000;
@@ -21,6 +21,7 @@ const RATIO_MAX = 200;
 const SMALL_FILE_MAX = 64 * 1024 * 1024;
 /** Typical file system block size, in bytes. */
 const BLOCK_SIZE = 4096;
+const NEWLINE = 0x0a;
 const CHECKSUM_LINE = /^([0-9a-f]{64}) [ *](.+)$/;
 
 interface ArchiveSource extends ArchiveFile {
@@ -222,4 +223,33 @@ function readScenario(disk: Disk, folder: string): SnapshotScenario | null {
   } catch {
     return null;
   }
+}
+
+/**
+ * Verifies the number of timeline events and captured packets in the snapshot extracted to `folder`.
+ * @throws {InvalidSnapshotError} If a count differs from the manifest.
+ * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
+ */
+export async function verifyHistory(
+  disk: Disk,
+  folder: string,
+  { facts, task }: { readonly facts: SnapshotManifest; readonly task: Task },
+): Promise<void> {
+  for (const [key, file, declared, count] of [
+    ['snapshot.eventCount', ARCHIVE_FILES.timeline, facts.timeline.events, countLines],
+    ['snapshot.packetCount', ARCHIVE_FILES.frames, facts.frames.packets, countPackets],
+  ] as const) {
+    const path = `${folder}/${file}`;
+    const found = disk.exists(path) ? await count(disk, path, task) : 0;
+    if (found !== declared) throw new InvalidSnapshotError(snapshotMessage(key, { declared, file, found }));
+  }
+}
+
+async function countLines(disk: Disk, path: string, task: Task): Promise<number> {
+  let lines = 0;
+  for (const chunk of readPrefix(disk, path, disk.stat(path)?.size ?? 0)) {
+    for (let at = chunk.indexOf(NEWLINE); at >= 0; at = chunk.indexOf(NEWLINE, at + 1)) lines++;
+    await task.yieldIfDue();
+  }
+  return lines;
 }

@@ -6,16 +6,16 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts';
-import type { ArchiveFile } from '../save/write-file.ts';
-import { trackProgress, writeAtomically } from '../save/write-file.ts';
-import type { LogSnapshot } from '../source/log-snapshot.ts';
-import { sumSizeBytes } from '../source/log-snapshot.ts';
+import { type ArchiveFile, trackProgress, writeAtomically } from '../save/write-file.ts';
+import { type LogSnapshot, sumSizeBytes } from '../source/log-snapshot.ts';
 import { hasPart } from '../source/resolve-selection.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
 import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
 import { formatTimelineLine, isEventSelected } from './timeline.ts';
+
+const CHUNK_SIZE_MIN = 64 * 1024;
 
 /** The events and request frames that the lab recorded. */
 export interface SnapshotHistory {
@@ -224,8 +224,6 @@ function formatIsoTime(ms: number): string {
   // biome-ignore lint/style/noRestrictedGlobals: formats a timestamp without reading the clock.
   return new Date(ms).toISOString();
 }
-
-const CHUNK_SIZE_MIN = 64 * 1024;
 
 /**
  * Merges small chunks into chunks of at least 64 KiB (except the last), because each chunk costs one call to the

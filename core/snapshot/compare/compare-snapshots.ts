@@ -2,8 +2,10 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
 import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
-import type { StoredTransaction } from '#core/inspect/transactions/transaction-log.ts';
-import { readLatestTransactions } from '#core/inspect/transactions/transaction-log.ts';
+import {
+  readLatestTransactions,
+  type StoredTransaction,
+} from '#core/inspect/transactions/transaction-log.ts';
 import type {
   ComparisonView,
   PartitionDifference,

@@ -1,11 +1,9 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
-import type { SnapshotFile } from '../source/log-snapshot.ts';
-import { sumSizeBytes } from '../source/log-snapshot.ts';
+import { type SnapshotFile, sumSizeBytes } from '../source/log-snapshot.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
-import type { OutputKind } from './output-path.ts';
-import { assertSafeOutputPath } from './output-path.ts';
+import { assertSafeOutputPath, type OutputKind } from './output-path.ts';
 
 /** A ZIP file to read or write, and the task that does so. */
 export interface ArchiveFile {

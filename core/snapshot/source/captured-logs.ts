@@ -1,8 +1,7 @@
 import type { Cancel } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
-import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import { findPartitionsAsync } from '#core/inspect/read/partition-files.ts';
+import { findPartitionsAsync, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { readClusterId } from '#core/log/directory/meta-properties.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import { assertDirectoryReadable, assertPartitionReadable } from './assert-readable.ts';

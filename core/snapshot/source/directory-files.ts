@@ -1,8 +1,7 @@
 /** Generates a snapshot's checkpoint and cluster state files, restricted to the exported partitions. */
 
 import type { Disk } from '#core/base/disk.ts';
-import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import {
   CLEANER_CHECKPOINT,

@@ -6,10 +6,11 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { TransactionDescription } from '#core/coordinator/transaction/list-transactions.ts';
-import { isPrepared } from '#core/coordinator/transaction/transaction-state.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import { readLatestTransactions } from '#core/inspect/transactions/transaction-log.ts';
+import {
+  readLatestTransactions,
+  type StoredTransaction,
+} from '#core/inspect/transactions/transaction-log.ts';
 import type { PreparedTransactionView, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 
 /** Maximum number of transactional IDs named in the message. */
@@ -20,18 +21,24 @@ export interface ScannedLog extends PartitionFiles {
   readonly openProducers: readonly number[];
 }
 
-/** Returns the prepared transactions of a running coordinator. */
+/** The state of a transactional ID, with the partitions that still lack a marker. */
+interface CoordinatorEntry
+  extends Pick<StoredTransaction, 'state' | 'producerId' | 'producerEpoch' | 'partitions'> {
+  readonly transactionalId: string;
+}
+
+/** Returns the prepared transactions of a coordinator. */
 export function findPreparedTransactions(
-  transactions: readonly TransactionDescription[],
+  transactions: readonly CoordinatorEntry[],
 ): readonly PreparedTransactionView[] {
   return transactions
-    .filter(({ state }) => isPrepared(state))
+    .filter(({ state }) => state === 'PrepareCommit' || state === 'PrepareAbort')
     .map((transaction) => ({
       transactionalId: transaction.transactionalId,
       producerId: transaction.producerId,
       epoch: transaction.producerEpoch,
       outcome: transaction.state === 'PrepareCommit' ? 'committed' : 'aborted',
-      partitions: transaction.partitions.map(partitionName),
+      partitions: transaction.partitions,
     }));
 }
 
@@ -42,15 +49,12 @@ export async function readPreparedTransactions(
   task: YieldingTask,
 ): Promise<readonly PreparedTransactionView[]> {
   const open = new Map(logs.map((log) => [partitionName(log), new Set(log.openProducers)]));
-  return [...(await readLatestTransactions(disk, logs, task))]
-    .filter(([, { state }]) => state === 'PrepareCommit' || state === 'PrepareAbort')
-    .map(([transactionalId, { producerId, producerEpoch, state, partitions }]) => ({
-      transactionalId,
-      producerId,
-      epoch: producerEpoch,
-      outcome: state === 'PrepareCommit' ? 'committed' : 'aborted',
-      partitions: partitions.filter((name) => open.get(name)?.has(producerId) === true),
-    }));
+  const entries = [...(await readLatestTransactions(disk, logs, task))].map(([transactionalId, stored]) => ({
+    ...stored,
+    transactionalId,
+    partitions: stored.partitions.filter((name) => open.get(name)?.has(stored.producerId)),
+  }));
+  return findPreparedTransactions(entries);
 }
 
 /**

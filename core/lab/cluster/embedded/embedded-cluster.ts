@@ -1,5 +1,6 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import { Broker, HOST } from '#core/broker/broker.ts';
 import type { BrokerOptions } from '#core/broker/broker-options.ts';
 import { INITIAL_LEADER_EPOCH } from '#core/broker/topics/catalog-recovery.ts';
@@ -121,7 +122,12 @@ export class EmbeddedCluster implements Cluster {
     capture: () => captureLiveLogs(this.broker.logs),
     snapshot: (selects) => {
       const { logs, transactions } = this.broker;
-      const decided = () => findPreparedTransactions(transactions.transactions());
+      const decided = () =>
+        findPreparedTransactions(
+          transactions
+            .transactions()
+            .map((entry) => ({ ...entry, partitions: entry.partitions.map(partitionName) })),
+        );
       return snapshotLiveLogs({ disk: this.#disk, clock: this.#clock, logs, selects, decided });
     },
     warnings: () => this.broker.warnings,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
-import { verifyHistory } from '#core/snapshot/archive/verify-history.ts';
+import { verifyHistory } from '#core/snapshot/archive/read-archive.ts';
 import { PacketCapture } from '#core/snapshot/capture/packet-capture.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
 
