@@ -2,7 +2,6 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
-import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Delivery, Isolation } from '../consumers/lab-consumer.ts';
@@ -26,16 +25,14 @@ export interface LabContext {
   readonly bus: EventBus;
   readonly journal: Journal;
   readonly processes: ProcessManager;
-  /** Returns the logs of a topic in partition order. */
-  getLogs(topic: string): readonly PartitionLog[];
-  /** Writes records with a non-idempotent, non-transactional producer. */
-  writePlain(topic: string, records: readonly PartitionedRecord[]): Promise<void>;
-  /** Starts reading a topic with the lab's consumers. */
-  watch(topic: string): void;
   readonly state: StateStore;
   readonly workspaces: Workspaces;
   readonly history: ProducerHistory;
   readonly epochHistory: EpochHistory;
   readonly lanes: LaneViews;
+  /** Writes records with a non-idempotent, non-transactional producer. */
+  writePlain(topic: string, records: readonly PartitionedRecord[]): Promise<void>;
+  /** Starts reading a topic with the lab's consumers. */
+  watch(topic: string): void;
   delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined;
 }

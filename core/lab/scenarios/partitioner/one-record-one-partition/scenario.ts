@@ -1,4 +1,4 @@
-import { segmentFileName } from '#core/format/file-names.ts';
+import { requireNonNull } from '#core/base/assert.ts';
 import type { PlannedRecord } from '../../../producers/producer-messages.ts';
 import { send } from '../../../runs/producer-actions.ts';
 import { createFirstBatchRef } from '../../log-contents.ts';
@@ -45,11 +45,14 @@ function createUniqueValue(number: number): string {
 }
 
 /** Searches every partition's `.log` file for the bytes of each value, and checks that each occurs once. */
-function checkStoredOnce(context: ScenarioContext, topic: string): void {
-  const files = context.lab.getLogs(topic).map((log) => {
-    log.storeQuietly();
-    return context.lab.platform.disk.readFile(`${log.directory}/${segmentFileName(0, 'log')}`);
-  });
+async function checkStoredOnce(context: ScenarioContext, topic: string): Promise<void> {
+  const { cluster, platform } = context.lab;
+  const logFiles = requireNonNull(cluster.logs.files, 'access to the log files');
+  const files: Buffer[] = [];
+  for (let partition = 0; partition < PARTITIONS; partition++) {
+    const { segments } = await logFiles.findPartition({ topic, partition });
+    files.push(Buffer.concat(segments.map(({ path }) => platform.disk.readFile(path))));
+  }
   const partitionsByRecord = Array.from({ length: RECORDS }, (_, i) =>
     files.flatMap((file, partition) =>
       new Array<number>(countOccurrences(file, createUniqueValue(i))).fill(partition),

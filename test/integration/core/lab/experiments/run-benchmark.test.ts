@@ -81,3 +81,19 @@ test('measures the cost of idempotence in paired runs that differ only in enable
   expect(costPercent).toEqual({ median: middle, min: Math.min(...pairs), max: Math.max(...pairs) });
   expect(Number.isFinite(cpuPercent.median)).toBe(true);
 });
+
+test('an experiment reports its progress, and leaves no result, failure or data when cancelled', async () => {
+  const { lab } = running;
+  const progressed = new Promise((resolve) => {
+    lab.scope.add(
+      lab.bus.subscribe(({ type, data }) => {
+        if (type === 'experiment.progressed') resolve(data);
+      }),
+    );
+  });
+  lab.experiments.start('batching');
+  expect(await progressed).toEqual({ experiment: 'batching', done: 0, total: 27 });
+  await lab.experiments.cancel();
+  expect(lab.experiments.describe()).toMatchObject({ running: null, results: [], failure: null });
+  expect([lab.processes.all(), lab.workspaces.describe().topics]).toEqual([[], []]);
+});
