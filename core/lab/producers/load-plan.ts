@@ -1,21 +1,17 @@
-/** The parameters and result of a load that a producer process generates. Both are sent over IPC. */
+/** The parameters and result of a load of keyless records that a producer process generates. Both are sent over IPC. */
 import type { LatencySummary } from './latency-histogram.ts';
 
 export type LoadPlan = {
-  /** Defaults to the process's topic. */
-  readonly topic?: string;
   /** Number of records to send. */
   readonly count?: number;
   /** Time limit. At least one of `count` and `durationMs` must be set; the load stops at whichever is reached first. */
   readonly durationMs?: number;
   /** Records sent before the measurement starts, in addition to `count`. */
   readonly warmupCount?: number;
-  /** `sequential` gives each record a unique key. `distinct` cycles through that many keys. */
-  readonly keys: 'none' | 'sequential' | { readonly distinct: number };
   /** Size of each record value in bytes. */
   readonly valueSize: number;
-  /** `json`: realistically compressible orders. `random`: incompressible bytes. `repeated`: one repeated letter. */
-  readonly valueKind: 'json' | 'random' | 'repeated';
+  /** `json`: realistically compressible orders. `repeated`: one repeated letter. */
+  readonly valueKind: 'json' | 'repeated';
   /** Records per second; 0 means unthrottled. */
   readonly ratePerSecond: number;
   /** Maximum number of unacknowledged records. */
@@ -25,8 +21,6 @@ export type LoadPlan = {
    * `ratePerSecond`. Batching then depends only on the configuration, not on machine speed.
    */
   readonly burst?: number;
-  /** The target partition; chosen by the partitioner if omitted. */
-  readonly partition?: number;
 };
 
 /** The measurements of a load, excluding its warm-up. */
@@ -42,7 +36,7 @@ export type LoadResult = {
   readonly cpuSystemMs: number;
   /** From send() to the acknowledgement of the record. */
   readonly latencyMs: LatencySummary;
-  /** Total size of the acknowledged keys and values. */
+  /** Total size of the acknowledged values. */
   readonly bytes: number;
   /** Number of Produce requests sent. */
   readonly requests: number;

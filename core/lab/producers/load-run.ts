@@ -11,7 +11,7 @@ import type { CpuMeter } from '#core/base/cpu-meter.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 import type { LoadPlan, LoadResult } from './load-plan.ts';
-import { createLoadKey, type LoadRandom, LoadValues } from './load-values.ts';
+import { type LoadRandom, LoadValues } from './load-values.ts';
 
 /** Maximum records sent per event loop tick; more would delay response handling. */
 const BURST_MAX = 500;
@@ -49,7 +49,6 @@ class LoadRun {
   readonly #plan: LoadPlan;
   readonly #values: LoadValues;
   #counters = createCounters();
-  #recordIndex = 0;
   #outstanding = 0;
   #onCapacity: (() => void) | undefined;
 
@@ -125,17 +124,14 @@ class LoadRun {
 
   #sendOne(): void {
     const { producer, clock } = this.#context;
-    const key = createLoadKey(this.#plan.keys, this.#recordIndex);
     const value = this.#values.next();
-    this.#recordIndex++;
     this.#outstanding++;
     const counters = this.#counters;
     const sentMs = clock.monotonicMs();
-    const size = (key?.length ?? 0) + value.length;
-    producer.send({ topic: this.#topic, partition: this.#plan.partition, key, value }).then(
+    producer.send({ topic: this.#topic, key: null, value }).then(
       () => {
         counters.acknowledged++;
-        counters.bytes += size;
+        counters.bytes += value.length;
         counters.latency.record(clock.monotonicMs() - sentMs);
         this.#onSendCompleted();
       },

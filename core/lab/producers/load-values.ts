@@ -7,7 +7,7 @@ const CITIES = ['Berlin', 'Seoul', 'Oslo', 'Lima', 'Nairobi', 'Osaka', 'Porto', 
 const STATES = ['created', 'paid', 'packed', 'sent', 'delivered', 'returned'] as const;
 const REPEATED = 'x';
 
-export type LoadRandom = Pick<Random, 'nextInt' | 'nextBytes'>;
+export type LoadRandom = Pick<Random, 'nextInt'>;
 
 /** A cyclic pool of record values, generated in advance so that generating them is not measured. */
 export class LoadValues {
@@ -17,7 +17,7 @@ export class LoadValues {
   constructor(random: LoadRandom, kind: LoadPlan['valueKind'], size: number) {
     const length = Math.max(1, Math.min(POOL_MAX, Math.floor(POOL_BYTES_MAX / Math.max(size, 1))));
     this.#pool = Array.from({ length: kind === 'repeated' ? 1 : length }, (_, index) =>
-      createValue(random, kind, size, index),
+      kind === 'repeated' ? Buffer.alloc(size, REPEATED) : Buffer.from(createJsonValue(random, size, index)),
     );
   }
 
@@ -26,18 +26,6 @@ export class LoadValues {
     this.#next = (this.#next + 1) % this.#pool.length;
     return value;
   }
-}
-
-/** Returns the key of the record with a zero-based index, or null for a keyless load. */
-export function createLoadKey(keys: LoadPlan['keys'], index: number): string | null {
-  if (keys === 'none') return null;
-  return keys === 'sequential' ? `order-${index}` : `customer-${index % keys.distinct}`;
-}
-
-function createValue(random: LoadRandom, kind: LoadPlan['valueKind'], size: number, index: number): Buffer {
-  if (kind === 'random') return random.nextBytes(size);
-  if (kind === 'repeated') return Buffer.alloc(size, REPEATED);
-  return Buffer.from(createJsonValue(random, size, index));
 }
 
 /** Returns JSON orders truncated to exactly `size` ASCII characters. The result is usually not valid JSON. */

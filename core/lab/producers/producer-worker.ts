@@ -220,7 +220,7 @@ export class ProducerWorker {
 
   async #load(plan: LoadPlan): Promise<Json> {
     const { clock, random, cpu } = this.#context;
-    const topic = plan.topic ?? this.#settings?.topic ?? '';
+    const topic = this.#settings?.topic ?? '';
     const requests = () => this.#produceRequests;
     this.#print(`load to ${topic}`);
     const result = await runLoad(

@@ -41,7 +41,6 @@ export type Load = Partial<LoadPlan>;
 /** Generates a load and returns its measurements. */
 export async function sendLoad(process: LabProcess, overrides: Load): Promise<LoadResult> {
   const load: LoadPlan = {
-    keys: 'none',
     valueSize: 100,
     valueKind: 'json',
     ratePerSecond: 0,

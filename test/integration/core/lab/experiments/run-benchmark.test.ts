@@ -10,7 +10,6 @@ import { Run } from '#core/lab/runs/runner.ts';
 const LOAD: LoadPlan = {
   count: 300,
   warmupCount: 50,
-  keys: 'none',
   valueSize: 100,
   valueKind: 'json',
   ratePerSecond: 0,

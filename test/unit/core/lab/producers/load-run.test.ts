@@ -5,7 +5,6 @@ import { ClientHarness } from '../../../../support/client/client-harness.ts';
 
 const PLAN: LoadPlan = {
   count: 200,
-  keys: 'none',
   valueSize: 100,
   valueKind: 'json',
   ratePerSecond: 0,
@@ -33,9 +32,9 @@ function countRecords(harness: ClientHarness): number {
 describe('runLoad', () => {
   test('sends the planned number of records and counts acknowledgements', async () => {
     const harness = new ClientHarness();
-    const result = await simulateLoad(harness, { keys: 'sequential' });
+    const result = await simulateLoad(harness);
     expect(result).toMatchObject({ acknowledged: 200, failed: 0, errors: {}, cpuUserMs: 10, cpuSystemMs: 0 });
-    expect(result.bytes).toBeGreaterThan(200 * 100);
+    expect(result.bytes).toBe(200 * 100);
     expect(countRecords(harness)).toBe(200);
   });
 
@@ -84,12 +83,5 @@ describe('runLoad', () => {
       { 'max.request.size': '1000' },
     );
     expect(result).toMatchObject({ acknowledged: 0, failed: 3, errors: { RecordTooLargeException: 3 } });
-  });
-
-  test('sends only to the configured partition', async () => {
-    const harness = new ClientHarness();
-    await simulateLoad(harness, { partition: 2 });
-    expect(harness.broker.logs.get('t-0') ?? []).toEqual([]);
-    expect(countRecords(harness)).toBe(200);
   });
 });
