@@ -19,6 +19,21 @@ export default {
   forbidden: [
     ...layerRules,
     {
+      name: 'lab-uses-the-cluster-interface',
+      comment:
+        'Use Cluster (core/lab/cluster/cluster.ts). Only its embedded implementation may import the broker.',
+      severity: 'error',
+      from: { path: '^core/lab/', pathNot: '^core/lab/cluster/embedded/' },
+      to: { path: '^core/(broker|log|coordinator)/' },
+    },
+    {
+      name: 'embedded-cluster-is-private',
+      comment: 'Only the composition root selects the implementation of Cluster.',
+      severity: 'error',
+      from: { pathNot: '^core/lab/(cluster/embedded/|lab\\.ts$)' },
+      to: { path: '^core/lab/cluster/embedded/' },
+    },
+    {
       name: 'no-cycles',
       comment: 'Merge the files, or move the shared code into a third.',
       severity: 'error',

@@ -1,16 +1,12 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
-import type { Broker } from '#core/broker/broker.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
-import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
@@ -56,7 +52,7 @@ export interface LabOptions {
 }
 
 /**
- * The composition root of the lab: one broker, its producer processes and consumers, and their recorded history.
+ * The composition root of the lab: a cluster, its producer processes and consumers, and their recorded history.
  * Windows use it through the lab API (see `serveWindow`); the CLI and tests also call it directly.
  */
 export class Lab implements LabContext {
@@ -67,7 +63,6 @@ export class Lab implements LabContext {
   /** Lab state that survives a restart. */
   readonly state: StateStore;
   readonly cluster: Cluster;
-  readonly broker: Broker;
   readonly brokers: BrokerLauncher;
   readonly bus: EventBus;
   readonly journal: Journal;
@@ -133,27 +128,19 @@ export class Lab implements LabContext {
 
   private constructor(
     options: LabOptions,
-    parts: {
-      readonly bus: EventBus;
-      readonly journal: Journal;
-      readonly cluster: EmbeddedCluster;
-    },
+    { bus, journal, cluster }: Pick<Lab, 'bus' | 'journal' | 'cluster'>,
   ) {
     const { platform, launcher, directory } = options;
-    const { bus, cluster } = parts;
-    const { broker } = cluster;
-    const { clock } = options.platform;
-    const { disk } = platform;
+    const { clock, disk } = platform;
     const findProcessId = (clientId: string | null): string | null => this.processes.findProcessId(clientId);
     this.platform = platform;
     this.clock = clock;
     this.directory = directory;
     this.state = new StateStore(disk, directory);
     this.cluster = cluster;
-    this.broker = broker;
     this.brokers = options.brokers;
     this.bus = bus;
-    this.journal = parts.journal;
+    this.journal = journal;
     this.startedAtMs = clock.nowMs();
     this.#launcher = launcher;
     this.frames = new FrameStore();
@@ -177,7 +164,7 @@ export class Lab implements LabContext {
     this.logs = withHistory(cluster.logs, this.history);
     this.lanes = new LaneViews({
       bus,
-      clock: platform.clock,
+      clock,
       history: this.history,
       rejectedWrites: this.rejectedWrites,
       consumers: this.consumers,
@@ -232,27 +219,6 @@ export class Lab implements LabContext {
       .filter((topic) => !topic.isInternal)
       .map((topic) => topic.name)
       .sort();
-  }
-
-  /** Returns the partitions of a topic in order, without those that are still being created. */
-  getLogs(topic: string): readonly PartitionLog[] {
-    const count = this.broker.topics.get(topic)?.partitionCount ?? 0;
-    return Array.from(
-      { length: count },
-      (_, partition) => this.broker.topics.log({ topic, partition }) ?? [],
-    ).flat();
-  }
-
-  log(topic: string, partition: number): PartitionLog {
-    const log = this.broker.topics.log({ topic, partition });
-    if (log === undefined) {
-      throw labError(
-        'NO_SUCH_PARTITION',
-        labMessage('lab.noPartition', { partition: `${topic}-${partition}` }),
-        'hint.selectAnother',
-      );
-    }
-    return log;
   }
 
   createTopic(topic: string, partitions: number): Promise<void> {

@@ -19,9 +19,10 @@ async function start(): Promise<Lab> {
 }
 
 function append(lab: Lab, topic: string, count: number, partition = 0): void {
-  void lab
-    .log(topic, partition)
-    .append(buildValueBatch(Array(count).fill('v')), { origin: 'client', leaderEpoch: 0 });
+  void getPartitionLog(lab, topic, partition).append(buildValueBatch(Array(count).fill('v')), {
+    origin: 'client',
+    leaderEpoch: 0,
+  });
 }
 
 function createTopic(lab: Lab, name: string, count: number): void {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
+import { getPartitionLog } from '../../../support/lab/embedded-broker.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
 
 describe.each([1, 2] as const)('marker causes under TV%i', (version) => {
@@ -46,8 +47,10 @@ it('attributes a marker without a coordinator decision to an administrator', asy
     coordinatorEpoch: 0,
     timestamp: Date.now(),
   });
-  await sandbox.lab
-    .log('payments', 0)
-    .append(marker, { leaderEpoch: 0, origin: 'coordinator', transactionVersion: 1 });
+  await getPartitionLog(sandbox.lab, 'payments', 0).append(marker, {
+    leaderEpoch: 0,
+    origin: 'coordinator',
+    transactionVersion: 1,
+  });
   expect(await sandbox.waitForMarkerCauses('payments', 1)).toEqual(['admin']);
 });
