@@ -267,8 +267,8 @@ async function exportPartition(
           fromMs: args.from ?? null,
           toMs: args.to ?? null,
           task,
-          onCorruption: ({ file, position, reason }) => {
-            corruption = `${file}: byte ${position}: ${reason}`;
+          onCorruption: ({ message }) => {
+            corruption = message;
           },
         })
       : readPrefix(disk, segment.path, segment.size);

@@ -77,7 +77,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     expect((await fencepost('export', data, '--out', out, '--force')).out).toContain('archive verified\n');
   });
 
-  it('reports corrupt source logs in the first line', async () => {
+  it('reports corrupt source logs in the first line, and why a CSV export stopped', async () => {
     const corrupt = join(folder, 'corrupt');
     cpSync(data, corrupt, { recursive: true });
     const segment = join(corrupt, 'orders-0/00000000000000000000.log');
@@ -85,6 +85,9 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     expect((await fencepost('export', corrupt, '--out', `${corrupt}.fence`)).out).toMatch(
       /^.*source logs have problems/,
     );
+    const args = ['--data', corrupt, '--partition', 'orders-0', '--format', 'csv', '--json'];
+    const { out } = await fencepost('export', ...args, '--out', `${corrupt}.csv`);
+    expect(JSON.parse(out).damage).toContain('byte 0: checksum mismatch');
   });
 
   it('suggests the right command for a path and shows examples in the help', async () => {
