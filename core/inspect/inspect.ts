@@ -4,7 +4,7 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
-import { findPartitions } from './read/partition-files.ts';
+import { findPartitions, sumSegmentBytes } from './read/partition-files.ts';
 import type { PartitionReport } from './transactions/partition-report.ts';
 import { reportPartition } from './transactions/partition-report.ts';
 
@@ -22,9 +22,7 @@ export async function* inspect(
   task: Pick<Task, 'yieldIfDue' | 'setRemaining'> = NO_OP_TASK,
 ): AsyncGenerator<PartitionReport, void> {
   const partitions = findPartitions(disk, path);
-  task.setRemaining(
-    partitions.flatMap(({ segments }) => segments).reduce((bytes, { size }) => bytes + size, 0),
-  );
+  task.setRemaining(sumSegmentBytes(partitions));
   const checksAuxiliaryFiles = disk.stat(path)?.isDirectory === true;
   for (const files of partitions) yield await reportPartition(disk, files, task, { checksAuxiliaryFiles });
 }

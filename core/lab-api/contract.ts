@@ -30,7 +30,7 @@ import type { TaskControl } from '#core/base/task.ts';
 import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { BatchPositionView, BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
-import type { RecordContentsView } from '#core/inspect/views/record-views.ts';
+import type { RecordContentsView, TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { type Call, command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
@@ -46,7 +46,6 @@ import type {
   RejectedWriteView,
   Sequenced,
   TimelineItem,
-  TransactionRecordView,
   TransactionView,
 } from './views/lab-views.ts';
 import type { LogSourceView } from './views/log-source-views.ts';

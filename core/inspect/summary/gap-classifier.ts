@@ -1,3 +1,4 @@
+import { findFirstIndex } from '#core/base/find-first-index.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { baseName, type SegmentFile } from '../read/partition-files.ts';
 import { toCorruptionView } from '../scan/corruption.ts';
@@ -63,7 +64,7 @@ export class GapClassifier {
       this.#offsets.addGap(from, to, 'missing', neighbor);
       return;
     }
-    const aborted = this.#findAbortedFrom(from);
+    const aborted = this.#aborted[findFirstIndex(this.#aborted, ({ firstOffset }) => firstOffset >= from)];
     if (aborted === undefined || aborted.firstOffset > to || aborted.lastOffset <= to) {
       this.#offsets.addGap(from, to, 'compacted', neighbor);
       return;
@@ -76,18 +77,6 @@ export class GapClassifier {
 
   #isCleanedAt(offset: number): boolean {
     return this.isCleaned || offset < this.#cleanedTo;
-  }
-
-  /** Returns the first aborted transaction that starts at or after an offset. */
-  #findAbortedFrom(offset: number): AbortedRange | undefined {
-    let low = 0;
-    let high = this.#aborted.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#aborted[middle] as AbortedRange).firstOffset < offset) low = middle + 1;
-      else high = middle;
-    }
-    return this.#aborted[low];
   }
 }
 

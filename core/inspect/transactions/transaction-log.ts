@@ -7,7 +7,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { recordTimestamp } from '#core/protocol/records/batch-reader.ts';
@@ -18,6 +17,7 @@ import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/tr
 import { type LogPosition, walkBatches } from '../pages/walk-batches.ts';
 import { type PartitionFiles, sumSegmentBytes } from '../read/partition-files.ts';
 import { formatTransactionState } from '../stored/state-names.ts';
+import type { TransactionRecordView } from '../views/record-views.ts';
 
 const IDS_MAX = 200_000;
 /** The size above which `readTransactionalIds` skips the topic. The IDs are only labels and do not affect the counts. */

@@ -204,28 +204,6 @@ export type TransactionView = {
   readonly epochHistory: readonly EpochHistoryEntry[];
 };
 
-/** One record of __transaction_state, decoded. */
-export type TransactionRecordView = {
-  readonly partition: number;
-  readonly offset: number;
-  readonly timestampMs: number;
-  readonly transactionalId: string;
-  readonly version: number;
-  /** Null for a tombstone. */
-  readonly value: {
-    readonly state: string;
-    readonly producerId: number;
-    readonly previousProducerId: number;
-    readonly nextProducerId: number;
-    readonly producerEpoch: number;
-    readonly timeoutMs: number;
-    readonly partitions: readonly string[];
-    readonly lastUpdateMs: number;
-    readonly startedAtMs: number;
-    readonly clientTransactionVersion: number;
-  } | null;
-};
-
 export type FrameView = {
   readonly frame: number;
   readonly atMs: number;

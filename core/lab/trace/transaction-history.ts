@@ -8,7 +8,7 @@ import {
   readTransactionLog,
   type StoredTransaction,
 } from '#core/inspect/transactions/transaction-log.ts';
-import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
+import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { beginPartitionSearch, type TraceScanSource } from './trace-source.ts';
 
 /** Number of recent matching records that are always retained. Up to twice as many are buffered. */

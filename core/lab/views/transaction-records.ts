@@ -1,6 +1,6 @@
 import type { YieldingTask } from '#core/base/task.ts';
 import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
-import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
+import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';

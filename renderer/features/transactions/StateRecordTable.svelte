@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The decoded `__transaction_state` records of one transactional ID, newest first. */
-  import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
+  import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import StateGlyph from '../../drawings/glyphs/StateGlyph.svelte';
   import { formatRelativeTime } from '../../i18n/format-units.ts';

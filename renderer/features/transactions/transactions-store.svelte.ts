@@ -1,4 +1,5 @@
-import type { TransactionRecordView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
+import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 

@@ -3,7 +3,7 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
 import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
-import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
+import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { openRecords } from '#core/protocol/records/batch-reader.ts';

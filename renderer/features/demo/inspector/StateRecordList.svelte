@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A compact list of `__transaction_state` records. */
-  import type { TransactionRecordView } from '#core/lab-api/views/lab-views.ts';
+  import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
   import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
 
