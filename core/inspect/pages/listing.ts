@@ -17,6 +17,7 @@ import {
   readOffsetCheckpoint,
   readPartitionDirectory,
   statUserPath,
+  sumSegmentBytes,
   toSingleSegmentPartition,
 } from '../read/partition-files.ts';
 import { pathMessage } from '../read/path-messages.ts';
@@ -87,7 +88,7 @@ export async function listPath(disk: Disk, path: string, task: Task): Promise<Pa
       path: trimmed,
       kind: 'partition',
       partitions: [partition],
-      sizeBytes: sumSegmentBytes([partition]),
+      sizeBytes: sumSegmentBytes([partition.files]),
     };
   }
   return listLogDirectory(disk, trimmed, task);
@@ -125,7 +126,7 @@ async function listLogDirectory(disk: Disk, path: string, task: Task): Promise<P
     files,
     isCleanlyStopped: detectCleanShutdown(files),
     clusterId: readClusterId(disk, `${path}/meta.properties`),
-    sizeBytes: sumSegmentBytes(partitions),
+    sizeBytes: sumSegmentBytes(partitions.map((listed) => listed.files)),
   };
 }
 
@@ -279,13 +280,6 @@ function groupFiles(disk: Disk, directory: string, { entries }: PartitionDirecto
     else byBase.set(base, [...(byBase.get(base) ?? []), view]);
   }
   return { byBase, shared, corruptions, signature };
-}
-
-function sumSegmentBytes(partitions: readonly ListedPartition[]): number {
-  return partitions.reduce(
-    (sum, { files }) => sum + files.segments.reduce((bytes, { size }) => bytes + size, 0),
-    0,
-  );
 }
 
 function readClusterId(disk: Disk, path: string): string | null {

@@ -3,6 +3,7 @@ import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
 import type { ListedPartition, PathListing } from '#core/inspect/pages/listing.ts';
+import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
@@ -103,10 +104,7 @@ export class BackgroundCheck {
   }
 
   view(): IntegrityCheckView {
-    const remainingBytes = [...this.#unread.values()].reduce(
-      (sum, listed) => sum + sumSegmentSizes(listed),
-      0,
-    );
+    const remainingBytes = sumSegmentBytes([...this.#unread.values()].map(({ files }) => files));
     return {
       state: this.#state(),
       doneBytes: this.#doneBytes + this.#scanBytes,
@@ -264,7 +262,7 @@ export class BackgroundCheck {
       corruptions: [...kept, ...found.corruptions],
     });
     this.#scanBytes = 0;
-    if (known === undefined) this.#doneBytes += sumSegmentSizes(listed);
+    if (known === undefined) this.#doneBytes += sumSegmentBytes([listed.files]);
     else {
       const nowMs = clock.monotonicMs();
       this.#recheckAtMs = nowMs + Math.max(RECHECK_DELAY_MIN_MS, (nowMs - startMs) * RECHECK_DELAY_FACTOR);
@@ -286,10 +284,6 @@ export class BackgroundCheck {
       if (state === 'running') onProgress({ phase: 'verify', ...progress });
     });
   }
-}
-
-function sumSegmentSizes({ files }: ListedPartition): number {
-  return files.segments.reduce((sum, { size }) => sum + size, 0);
 }
 
 /** Returns true if a corruption is in a segment before `from`. Always false for files without a base offset. */
