@@ -2,8 +2,8 @@
   /** The effective configuration, with each value's source and its default in each client version. */
   import type { AnalyzedSetting, ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import Panel from '../../ui/Panel.svelte';
   import Button from '../../ui/controls/Button.svelte';
+  import Panel from '../../ui/Panel.svelte';
   import Table from '../../ui/table/Table.svelte';
   import { createMonoColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import { useDoctor } from './doctor-store.svelte.ts';

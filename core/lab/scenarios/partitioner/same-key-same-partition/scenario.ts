@@ -3,8 +3,8 @@ import { partitionKeys } from '../../../keys/partition-keys.ts';
 import { send } from '../../../runs/producer-actions.ts';
 import { createFirstBatchRef, readStoredRecords } from '../../log-contents.ts';
 import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
-import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { RECORDED_PARTITIONS } from '../recorded-partitions.ts';
 import { text } from './text.ts';
 
