@@ -78,9 +78,9 @@ export interface RequestContext {
  * Handler results that send no response.
  * - `noResponse`: continue with the next request, as for acks=0.
  * - `close`: close the connection, as for acks=0 with an error.
- * - `never`: stall the connection, as Kafka does when a request crashes its handler.
+ * - `stall`: stall the connection, as Kafka does when a request crashes its handler.
  */
-export type NoResponseAction = 'noResponse' | 'close' | 'never';
+export type NoResponseAction = 'noResponse' | 'close' | 'stall';
 
 export type HandlerResult<A> = EncodableResponse<A> | NoResponseAction;
 

@@ -16,7 +16,7 @@ export type StoredCheck = Omit<ScenarioCheckView, 'claim' | 'refs'> & { readonly
 /** A stored outcome with its checks. */
 export type StoredClaimOutcome = ClaimOutcome & { readonly checks: readonly StoredCheck[] };
 
-const text = v.pipe(v.union([v.string(), v.number()]), v.transform(String));
+const COERCED_STRING = v.pipe(v.union([v.string(), v.number()]), v.transform(String));
 
 /** The schema of a stored `ClaimOutcome`. */
 export const CLAIM_OUTCOME = v.object({
@@ -26,8 +26,8 @@ export const CLAIM_OUTCOME = v.object({
   sources: v.optional(v.array(v.picklist(RESULT_SOURCES)), []),
   verdict: v.variant('kind', [
     v.object({ kind: v.picklist(['holds', 'doesNotHold', 'inconclusive']) }),
-    v.object({ kind: v.picklist(['since', 'until']), version: text }),
-    v.object({ kind: v.literal('measured'), value: text }),
+    v.object({ kind: v.picklist(['since', 'until']), version: COERCED_STRING }),
+    v.object({ kind: v.literal('measured'), value: COERCED_STRING }),
   ]),
 });
 
@@ -38,10 +38,10 @@ const OUTCOME = v.object({
 });
 const CHECK = v.object({
   ...v.pick(OUTCOME, ['ok', 'result', 'sources']).entries,
-  step: text,
-  id: text,
-  expected: text,
-  observed: text,
+  step: COERCED_STRING,
+  id: COERCED_STRING,
+  expected: COERCED_STRING,
+  observed: COERCED_STRING,
 });
 const VARIANT = v.object({
   profile: v.picklist(['2.x', '3.x', '4.x']),

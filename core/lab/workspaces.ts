@@ -16,7 +16,7 @@ import type { StateStore } from './state-store.ts';
 const TEMPORARY_WORKSPACES = ['demo', 'scenario', 'experiment'] as const;
 const STATE_KEY = 'workspaces';
 
-const CLAIM = v.object({
+const OWNERSHIP_CLAIM = v.object({
   workspace: v.picklist(TEMPORARY_WORKSPACES),
   kind: v.picklist(['topicId', 'transactionalId', 'groupId']),
   id: v.string(),
@@ -24,8 +24,8 @@ const CLAIM = v.object({
   hasExternalWrites: v.exactOptional(v.boolean()),
 });
 
-type Claim = v.InferOutput<typeof CLAIM>;
-type TemporaryWorkspace = Claim['workspace'];
+type OwnershipClaim = v.InferOutput<typeof OWNERSHIP_CLAIM>;
+type TemporaryWorkspace = OwnershipClaim['workspace'];
 type ProducerResources = Pick<ProducerSettings, 'topic' | 'transactionalId'>;
 
 interface WorkspacesOptions {
@@ -44,11 +44,11 @@ interface WorkspacesOptions {
 export class Workspaces {
   readonly #options: WorkspacesOptions;
   readonly #clientIds = new Set([SEED_CLIENT_ID]);
-  #claims: readonly Claim[];
+  #claims: readonly OwnershipClaim[];
 
   constructor(options: WorkspacesOptions) {
     this.#options = options;
-    this.#claims = options.state.read(STATE_KEY, v.array(CLAIM)) ?? [];
+    this.#claims = options.state.read(STATE_KEY, v.array(OWNERSHIP_CLAIM)) ?? [];
     options.cluster.brokerEvents?.observeArrival((exchange) => this.#recordExternalUse(exchange));
   }
 
@@ -155,7 +155,7 @@ export class Workspaces {
     );
     const claims = this.#claims.filter((claim) => claim.workspace === workspace);
     if (claims.length === 0) return;
-    const listIds = (kind: Claim['kind']): string[] =>
+    const listIds = (kind: OwnershipClaim['kind']): string[] =>
       claims.filter((claim) => claim.kind === kind).map(({ id }) => id);
     const { metadata, admin } = cluster;
     const topics = metadata.topics().filter(({ id }) => listIds('topicId').includes(id));
@@ -189,7 +189,10 @@ export class Workspaces {
     this.#release(claims);
   }
 
-  /** Runs before a request is handled, so that no crash can leave an acknowledged record in a topic that is due for deletion. */
+  /**
+   * Exempts a topic or transactional ID from deletion when another client uses it. Runs before the request is handled, so that the
+   * exemption is stored before any record is acknowledged.
+   */
   #recordExternalUse({ api, clientId, request }: Exchange): void {
     if ((api !== Produce && api !== InitProducerId) || this.isTemporaryClient(clientId)) return;
     if (api === InitProducerId) {
@@ -218,27 +221,30 @@ export class Workspaces {
       .some((process) => process.clientId === clientId && process.workspace === 'sandbox');
   }
 
-  /** Also detects records written without the lab, as under `fencepost broker`. A workspace writes only until the next start. */
-  #hasExternalRecords({ kind, id, hasExternalWrites }: Claim): boolean {
+  /**
+   * Returns whether another client wrote to a claimed topic. A temporary workspace never writes after a restart, so records from a
+   * later broker run (such as `fencepost broker`) count as external.
+   */
+  #hasExternalRecords({ kind, id, hasExternalWrites }: OwnershipClaim): boolean {
     return (
       kind === 'topicId' &&
       (hasExternalWrites || this.#options.cluster.files?.hasRecordsFromLaterRun(id)) === true
     );
   }
 
-  #findClaim(kind: Claim['kind'], id: string | undefined): Claim | undefined {
+  #findClaim(kind: OwnershipClaim['kind'], id: string | undefined): OwnershipClaim | undefined {
     return this.#claims.find((claim) => claim.kind === kind && claim.id === id);
   }
 
-  #claim(claim: Claim): void {
+  #claim(claim: OwnershipClaim): void {
     this.#store([...this.#claims, claim]);
   }
 
-  #release(released: readonly Claim[]): void {
+  #release(released: readonly OwnershipClaim[]): void {
     if (released.length > 0) this.#store(this.#claims.filter((claim) => !released.includes(claim)));
   }
 
-  #store(claims: readonly Claim[]): void {
+  #store(claims: readonly OwnershipClaim[]): void {
     this.#options.state.write(STATE_KEY, claims);
     this.#claims = claims;
   }

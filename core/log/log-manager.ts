@@ -343,9 +343,9 @@ export class LogManager {
     return createLogSweep(this.#environment.clock, {
       logs: () => this.partitions(),
       // The log may have been deleted, or the manager closed, while the task yielded.
-      isServed: (log) => this.#closing === undefined && this.get(log.topicPartition) === log,
+      isOpen: (log) => this.#closing === undefined && this.get(log.topicPartition) === log,
       visit,
-      rest: () => {
+      onComplete: () => {
         if (this.#closing === undefined) onComplete?.();
       },
     });

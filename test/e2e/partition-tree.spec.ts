@@ -18,7 +18,7 @@ test('the partition tree shows the current log source, supports the keyboard and
   const current = tree.locator('[aria-current="true"]');
 
   await test.step('show the opened partition with its source name and scroll to it', async () => {
-    await expect(page.locator('h1 + p')).toHaveText('orders-0 in data, opened');
+    await expect(page.locator('h1 + p')).toHaveText('orders-0 in data, read-only');
     // The lab's own partitions are inserted above the opened directory.
     await expect(tree.getByRole('heading', { name: 'demo-orders', exact: true })).toBeVisible();
     await expect(current).toHaveCount(1);

@@ -64,7 +64,7 @@ function handle(
           records,
           checks,
         });
-        if (slot === 'never') return 'never';
+        if (slot === 'stall') return 'stall';
         row.push(slot);
       }
     }
@@ -114,13 +114,13 @@ function validatePartition(
     readonly records: Buffer | null;
     readonly checks: CheckRecorder | undefined;
   },
-): PartitionSlot | 'never' {
+): PartitionSlot | 'stall' {
   const { topic, partition, records, checks } = input;
   const exists = topic !== undefined && services.topics.log({ topic, partition }) !== undefined;
   checks?.record('partitionExists', exists, { topic, partition });
   if (!exists)
     return createAppendError(topic === undefined ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION');
-  if (records === null) return 'never';
+  if (records === null) return 'stall';
   const batch = readSingleBatch(records, version);
   checks?.record(
     'batchFormat',

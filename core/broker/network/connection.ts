@@ -5,13 +5,13 @@ import { FrameError, FrameSplitter } from '#core/protocol/frame.ts';
 
 /**
  * The action to take after handling a request: send a response, send nothing, close the connection (with a reason if
- * the client is at fault), or stall it forever (`never`), as Kafka does when a request handler crashes.
+ * the client is at fault), or stall it forever (`stall`), as Kafka does when a request handler crashes.
  */
 export type ResponseAction =
   | { readonly kind: 'send'; readonly chunks: readonly Buffer[] }
-  | { readonly kind: 'nothing' }
+  | { readonly kind: 'noResponse' }
   | { readonly kind: 'close'; readonly reason?: string }
-  | { readonly kind: 'never' };
+  | { readonly kind: 'stall' };
 
 /** Handles one request frame. Must not throw. */
 export type FrameHandler = (
@@ -156,13 +156,13 @@ export class Connection {
         }
         if (this.#sendBufferBytes >= FLUSH_BYTES) this.#flush();
         return;
-      case 'nothing':
+      case 'noResponse':
         return;
       case 'close':
         if (action.reason === undefined) this.close();
         else this.#reject(action.reason);
         return;
-      case 'never':
+      case 'stall':
         // Queued requests are never processed, and reading pauses at the next complete frame.
         this.#isRequestInFlight = true;
         this.#isStalled = true;

@@ -23,9 +23,9 @@ import { toExchangeEvent } from './exchange-event.ts';
 type Message = { readonly [field: string]: unknown };
 type DispatchResult = Message | NoResponseAction;
 
-const NO_RESPONSE: ResponseAction = { kind: 'nothing' };
+const NO_RESPONSE: ResponseAction = { kind: 'noResponse' };
 const CLOSE: ResponseAction = { kind: 'close' };
-const STALL: ResponseAction = { kind: 'never' };
+const STALL: ResponseAction = { kind: 'stall' };
 
 interface DecodedRequest {
   readonly header: RequestHeader;
@@ -248,7 +248,7 @@ export class Dispatcher {
       case 'respond':
         return action.response;
       case 'drop':
-        return 'never';
+        return 'stall';
       case 'close':
         return 'close';
     }
@@ -288,7 +288,7 @@ function toResponseAction(result: NoResponseAction): ResponseAction {
       return NO_RESPONSE;
     case 'close':
       return CLOSE;
-    case 'never':
+    case 'stall':
       return STALL;
   }
 }

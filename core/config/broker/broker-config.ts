@@ -230,7 +230,7 @@ export const BROKER_CONFIG = defineConfig({
     default: '0.5',
     min: 0,
     max: 1,
-    hasWholeLimits: true,
+    hasIntegerLimits: true,
     dynamic: true,
     about: 'Default for the topic config min.cleanable.dirty.ratio.',
   },

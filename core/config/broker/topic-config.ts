@@ -130,7 +130,7 @@ export const TOPIC_CONFIG = defineConfig({
     default: '0.5',
     min: 0,
     max: 1,
-    hasWholeLimits: true,
+    hasIntegerLimits: true,
     about: 'Minimum ratio of uncompacted bytes that makes a log eligible for compaction.',
   },
   'min.compaction.lag.ms': {

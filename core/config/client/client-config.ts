@@ -109,7 +109,7 @@ export const CLIENT_CONFIG = defineConfig({
     type: 'string',
     default: 'PLAINTEXT',
     oneOf: ['SASL_SSL', 'PLAINTEXT', 'SSL', 'SASL_PLAINTEXT'],
-    isAnyCase: true,
+    isCaseInsensitive: true,
     about: 'Whether connections are encrypted and authenticated.',
   },
   'security.providers': { type: 'string', default: null, about: 'Classes that provide security algorithms.' },
@@ -117,7 +117,7 @@ export const CLIENT_CONFIG = defineConfig({
     type: 'string',
     default: 'rebootstrap',
     oneOf: ['REBOOTSTRAP', 'NONE'],
-    isAnyCase: true,
+    isCaseInsensitive: true,
     about: 'Whether the client bootstraps again when no known broker is available.',
   },
   'metadata.recovery.rebootstrap.trigger.ms': {

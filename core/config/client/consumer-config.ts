@@ -174,7 +174,7 @@ export const CONSUMER_CONFIG = defineConfig({
     type: 'string',
     default: 'classic',
     oneOf: ['CONSUMER', 'CLASSIC'],
-    isAnyCase: true,
+    isCaseInsensitive: true,
     about: 'Group rebalance protocol: classic or consumer.',
   },
   'group.remote.assignor': {

@@ -112,7 +112,7 @@ export const SASL_CONFIG = defineConfig({
     type: 'string',
     default: 'RS256',
     oneOf: ['ES256', 'RS256'],
-    isAnyCase: true,
+    isCaseInsensitive: true,
     about: 'Algorithm used to sign the assertion.',
   },
   'sasl.oauthbearer.assertion.claim.aud': {

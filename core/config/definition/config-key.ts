@@ -31,11 +31,11 @@ export interface ConfigKey {
   readonly min?: number;
   readonly max?: number;
   /** Whether error messages print the bounds of a double as integers, as Java does for this key. */
-  readonly hasWholeLimits?: boolean;
+  readonly hasIntegerLimits?: boolean;
   /** The allowed values. */
   readonly oneOf?: readonly string[];
   /** Whether `oneOf` is case-insensitive. Its entries must then be upper case. */
-  readonly isAnyCase?: boolean;
+  readonly isCaseInsensitive?: boolean;
   /** Whether an empty string is rejected. */
   readonly isNonEmpty?: boolean;
   /**

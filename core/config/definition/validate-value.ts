@@ -28,11 +28,11 @@ export function validateValue(key: string, definition: ConfigKey, { value, text 
 
 function validateRange(
   key: string,
-  { min, max, type, hasWholeLimits }: ConfigKey,
+  { min, max, type, hasIntegerLimits }: ConfigKey,
   value: number | null,
   text: string | undefined,
 ): void {
-  const formatLimit = (limit: number) => (hasWholeLimits ? String(limit) : formatNumber(limit, type));
+  const formatLimit = (limit: number) => (hasIntegerLimits ? String(limit) : formatNumber(limit, type));
   if (value === null) throw ConfigException.invalidValue(key, null, 'Value must be non-null');
   const invalid = (rule: string, limit: number) =>
     ConfigException.invalidValue(
@@ -49,9 +49,13 @@ function formatNumber(value: number, type: ConfigType): string {
   return type === 'double' ? formatJavaDouble(value) : String(value);
 }
 
-function validateChoice(key: string, { oneOf = [], isAnyCase }: ConfigKey, value: string | null): void {
-  if (value !== null && oneOf.includes(isAnyCase ? value.toUpperCase() : value)) return;
-  const rule = isAnyCase ? 'String must be one of (case insensitive)' : 'String must be one of';
+function validateChoice(
+  key: string,
+  { oneOf = [], isCaseInsensitive }: ConfigKey,
+  value: string | null,
+): void {
+  if (value !== null && oneOf.includes(isCaseInsensitive ? value.toUpperCase() : value)) return;
+  const rule = isCaseInsensitive ? 'String must be one of (case insensitive)' : 'String must be one of';
   throw ConfigException.invalidValue(key, value, `${rule}: ${oneOf.join(', ')}`);
 }
 

@@ -18,7 +18,7 @@ export interface GapRange {
  */
 export class GapClassifier {
   readonly #offsets: OffsetCounter;
-  readonly #cleanedTo: number;
+  readonly #cleanerCheckpointOffset: number;
   /** Sorted by first offset. */
   readonly #aborted: readonly AbortedRange[];
   #deferredGap: GapRange | null = null;
@@ -29,13 +29,12 @@ export class GapClassifier {
   /** True once a batch has shown signs of compaction. */
   isCleaned = false;
 
-  /** `cleanedTo` is the partition's offset in the cleaner checkpoint. */
   constructor(
     offsets: OffsetCounter,
-    options: { readonly cleanedTo: number; readonly aborted: readonly AbortedRange[] },
+    options: { readonly cleanerCheckpointOffset: number; readonly aborted: readonly AbortedRange[] },
   ) {
     this.#offsets = offsets;
-    this.#cleanedTo = options.cleanedTo;
+    this.#cleanerCheckpointOffset = options.cleanerCheckpointOffset;
     this.#aborted = [...options.aborted].sort((a, b) => a.firstOffset - b.firstOffset);
   }
 
@@ -76,7 +75,7 @@ export class GapClassifier {
   }
 
   #isCleanedAt(offset: number): boolean {
-    return this.isCleaned || offset < this.#cleanedTo;
+    return this.isCleaned || offset < this.#cleanerCheckpointOffset;
   }
 }
 
@@ -89,7 +88,7 @@ const GAPS_MAX = 100;
 export class MissingSegmentDetector {
   readonly #gaps: { readonly gap: GapRange; readonly segment: SegmentFile }[] = [];
   /** True if the log may have been compacted. */
-  hasOtherGaps = false;
+  mayBeCompacted = false;
 
   /** Records a gap that ends just before `segment`. */
   addGap(gap: GapRange, segment: SegmentFile): void {
@@ -102,7 +101,7 @@ export class MissingSegmentDetector {
   }
 
   collectCorruptions(): readonly CorruptionView[] {
-    if (this.hasOtherGaps) return [];
+    if (this.mayBeCompacted) return [];
     return this.#gaps.map(({ gap, segment: { baseOffset, path } }) =>
       toCorruptionView(
         {

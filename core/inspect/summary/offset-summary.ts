@@ -145,6 +145,6 @@ function resolveOffsets(
     logStartOffset: live?.logStartOffset ?? Math.max(files.checkpointedLogStart, base),
     highWatermark: live?.highWatermark ?? checkpoints.getOffset(files, 'replication-offset-checkpoint'),
     recoveryPoint: checkpoints.getOffset(files, 'recovery-point-offset-checkpoint') ?? 0,
-    cleanedTo: checkpoints.getOffset(files, 'cleaner-offset-checkpoint') ?? 0,
+    cleanerCheckpointOffset: checkpoints.getOffset(files, 'cleaner-offset-checkpoint') ?? 0,
   };
 }

@@ -36,7 +36,7 @@ export interface PartitionScanContext {
   /** Crash recovery starts at the segment that contains this offset. 0 if unknown. */
   readonly recoveryPoint: number;
   /** Offset up to which the log has been compacted. 0 if unknown. */
-  readonly cleanedTo: number;
+  readonly cleanerCheckpointOffset: number;
   /** The first offset that is counted. */
   readonly fromOffset: number;
   readonly transactionalIds: ReadonlyMap<number, string>;
@@ -77,7 +77,10 @@ export class PartitionSummarizer {
     this.#nextOffset = files.segments[0]?.baseOffset ?? context.logStartOffset;
     const aborted = readAbortedRanges(disk, files);
     this.#indexValidator = new TransactionIndexValidator(disk, files, aborted);
-    this.#gaps = new GapClassifier(this.#offsets, { cleanedTo: context.cleanedTo, aborted });
+    this.#gaps = new GapClassifier(this.#offsets, {
+      cleanerCheckpointOffset: context.cleanerCheckpointOffset,
+      aborted,
+    });
   }
 
   async summarize(task: YieldingTask): Promise<PartitionSummaryView> {
@@ -174,7 +177,7 @@ export class PartitionSummarizer {
       if (head.isControl && head.count > 0) this.#gaps.deferUntilMarker(gap, this.#toBatchReference(head));
       else this.#gaps.add(gap, this.#toBatchReference(head));
       if (!this.#gaps.isAfterCorruption && !this.#gaps.isSegmentDeleted)
-        this.#missingSegments.hasOtherGaps = true;
+        this.#missingSegments.mayBeCompacted = true;
     }
     this.#gaps.isAfterCorruption = false;
     this.#nextOffset = head.lastOffset + 1;
@@ -318,8 +321,8 @@ export class PartitionSummarizer {
   }
 
   #validateTransactionIndexes(): void {
-    const { logStartOffset, cleanedTo } = this.#context;
-    const isCleaned = this.#gaps.isCleaned || cleanedTo > 0;
+    const { logStartOffset, cleanerCheckpointOffset } = this.#context;
+    const isCleaned = this.#gaps.isCleaned || cleanerCheckpointOffset > 0;
     const isLogComplete =
       this.#isIntactSoFar && !isCleaned && logStartOffset <= (this.#files.segments[0]?.baseOffset ?? 0);
     for (const corruption of this.#indexValidator.collectCorruptions(this.#nextOffset, isLogComplete))
@@ -339,7 +342,8 @@ export class PartitionSummarizer {
     const { topic, partition } = this.#files;
     const { logStartOffset, highWatermark, transactionalIds, fromOffset, recoveryPoint } = this.#context;
     const logEndOffset = Math.max(this.#nextOffset, logStartOffset);
-    if (this.#gaps.isCleaned || this.#context.cleanedTo > 0) this.#missingSegments.hasOtherGaps = true;
+    if (this.#gaps.isCleaned || this.#context.cleanerCheckpointOffset > 0)
+      this.#missingSegments.mayBeCompacted = true;
     for (const corruption of this.#missingSegments.collectCorruptions()) this.#corruptions.add(corruption);
     if (this.#gaps.isCleaned) this.#offsets.reclassifyMissingAsCompacted();
     const { counts, holes, leftOut } = this.#offsets.finish();

@@ -16,11 +16,11 @@ export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
 
 function computeKeyPartitions({ keys, partitions, partitionsAfter }: PartitionKeysInput): KeyPartitionsView {
   const bytes = keys.map(encodeKey);
-  const { places, sums } = partitionKeys(bytes, partitions, partitionsAfter);
+  const { places, hashSummaries } = partitionKeys(bytes, partitions, partitionsAfter);
   return {
     partitions,
     partitionsAfter,
-    hashes: sums,
+    hashes: hashSummaries,
     keys: keys.map((key, index) => ({
       key,
       hex: bytes[index]?.toString('hex') ?? null,

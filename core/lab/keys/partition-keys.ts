@@ -4,7 +4,7 @@ import { hashKey, hashToPartition, KEY_HASH_NAMES } from './key-hashes.ts';
 export interface KeyPartitions {
   /** Indexed by key, then by algorithm in the order of `KEY_HASH_NAMES`. */
   readonly places: readonly (readonly KeyPartitionView[])[];
-  readonly sums: readonly KeyHashView[];
+  readonly hashSummaries: readonly KeyHashView[];
 }
 
 /**
@@ -30,7 +30,7 @@ export function partitionKeys(
       };
     }),
   );
-  return { places: rows, sums: KEY_HASH_NAMES.map((hash, index) => summarize(hash, index, rows)) };
+  return { places: rows, hashSummaries: KEY_HASH_NAMES.map((hash, index) => summarize(hash, index, rows)) };
 }
 
 function summarize(

@@ -18,7 +18,7 @@ import { onceAndAgain } from './delivery/once-and-again/scenario.ts';
 import { orderKept } from './delivery/order-kept/scenario.ts';
 import { orderLost } from './delivery/order-lost/scenario.ts';
 import { producerIdLife } from './delivery/producer-id-life/scenario.ts';
-import { keylessInTurn } from './partitioner/keyless-in-turn/scenario.ts';
+import { keylessRoundRobin } from './partitioner/keyless-in-turn/scenario.ts';
 import { morePartitions } from './partitioner/more-partitions/scenario.ts';
 import { oneRecordOnePartition } from './partitioner/one-record-one-partition/scenario.ts';
 import { sameKeySamePartition } from './partitioner/same-key-same-partition/scenario.ts';
@@ -35,7 +35,7 @@ import { epochsOfASession } from './transactions/epochs-of-a-session/scenario.ts
 import { firstRecordAddsPartition } from './transactions/first-record-adds-partition/scenario.ts';
 import { killedMidTransaction } from './transactions/killed-mid-transaction/scenario.ts';
 import { markersTakeOffsets } from './transactions/markers-take-offsets/scenario.ts';
-import { olderEpochIsIgnored } from './transactions/older-epoch-is-ignored/scenario.ts';
+import { olderEpochIsRejected } from './transactions/older-epoch-is-ignored/scenario.ts';
 import { prepareAndComplete } from './transactions/prepare-and-complete/scenario.ts';
 import { readersSideBySide } from './transactions/readers-side-by-side/scenario.ts';
 import { transactionTimesOut } from './transactions/transaction-times-out/scenario.ts';
@@ -47,7 +47,7 @@ export const CATALOGUE: readonly Scenario[] = [
   oneRecordOnePartition,
   sameKeySamePartition,
   morePartitions,
-  keylessInTurn,
+  keylessRoundRobin,
   smallBatches,
   stickyFillsBatches,
   stickyLatency,
@@ -75,7 +75,7 @@ export const CATALOGUE: readonly Scenario[] = [
   onceAndAgain,
 
   coordinatorOfAnId,
-  olderEpochIsIgnored,
+  olderEpochIsRejected,
   beginIsLocal,
   firstRecordAddsPartition,
   transactionTimesOut,

@@ -6,10 +6,10 @@ import { ignoreDiskErrors } from './delayed-tasks.ts';
 export interface LogSweepOptions {
   readonly logs: () => Iterable<PartitionLog>;
   /** Returns whether the log is still open. Checked just before each visit. */
-  readonly isServed: (log: PartitionLog) => boolean;
+  readonly isOpen: (log: PartitionLog) => boolean;
   readonly visit: (log: PartitionLog) => void;
   /** Called after the last log. */
-  readonly rest: () => void;
+  readonly onComplete: () => void;
 }
 
 /**
@@ -18,7 +18,7 @@ export interface LogSweepOptions {
  */
 export function createLogSweep(
   clock: Clock,
-  { logs, isServed: isOpen, visit, rest: onComplete }: LogSweepOptions,
+  { logs, isOpen, visit, onComplete }: LogSweepOptions,
 ): () => void {
   let isRunning = false;
   const sweep = async (): Promise<void> => {

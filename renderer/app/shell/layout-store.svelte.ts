@@ -9,7 +9,7 @@ const TIMELINE_HEIGHT_MIN = 96;
 const TIMELINE_HEIGHTS = { compact: 136, normal: 168, roomy: 208 };
 /** Below this width the inspector overlays the main area and the navigation rail shows only icons. */
 const NARROW_WIDTH = 1100;
-const TIMELINE_FOLDED = 32;
+const TIMELINE_FOLDED_HEIGHT = 32;
 const TIMELINE_SHARE_MAX = 0.5;
 const PRESENTER_ZOOM_MAX = 1.5;
 /** The smallest layout that holds the whole demo in presenter mode, in CSS pixels. */
@@ -31,7 +31,7 @@ export class LayoutStore {
     this.#settings = settings;
   }
 
-  /** Presenter mode enlarges everything as far as the demo still fits. */
+  /** The zoom factor: in presenter mode, the largest at which the demo fits the window; otherwise 1. */
   readonly zoom = $derived.by(() => {
     if (!this.isPresenting) return 1;
     const { width, height } = PRESENTER_LAYOUT;
@@ -57,7 +57,7 @@ export class LayoutStore {
   /** Returns the timeline's height in pixels, including its header. */
   getTimelineHeight(area: Area): number {
     if (this.isPresenting) return 0;
-    if (this.isTimelineFolded) return TIMELINE_FOLDED;
+    if (this.isTimelineFolded) return TIMELINE_FOLDED_HEIGHT;
     return this.#settings.getSize('timelineHeight', area) ?? TIMELINE_HEIGHTS[this.density];
   }
 

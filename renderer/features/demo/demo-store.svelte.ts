@@ -19,7 +19,7 @@ const PLAY_STEP_MS = 2500;
 export type Prediction = 'append' | 'appendAbort' | '47' | '90';
 
 /** The action of the demo's main button, Space and a presentation remote. */
-export type DemoNext =
+export type DemoPrimaryAction =
   | { readonly kind: 'act'; readonly action: DemoAction }
   | { readonly kind: 'inspect'; readonly target: SelectedItem }
   | { readonly kind: 'forward' | 'wait' | 'startOver' };
@@ -36,7 +36,7 @@ export class DemoStore {
   readonly live: LiveView<DemoView | null>;
   /** The error of the last call, such as a process that could not be spawned. */
   failure: LabFailure | null = $state.raw(null);
-  /** The choice that Space and automatic play make while A's transaction is open. */
+  /** The default action on producer A while its transaction is open, used by the Space key and automatic play. */
   path: DemoPath = $state('pause');
   isPlaying = $state(false);
   prediction: Prediction | null = $state(null);
@@ -99,7 +99,7 @@ export class DemoStore {
     return this.#pendingCalls > 0;
   }
 
-  get next(): DemoNext {
+  get next(): DemoPrimaryAction {
     const { view } = this;
     if (this.#checkpoint !== null) return { kind: 'forward' };
     if (view === null || isInProgress(view.situation)) return { kind: 'wait' };
@@ -128,7 +128,7 @@ export class DemoStore {
     return this.#command((session) => session.call('demo.reset', null));
   }
 
-  /** Starts a new run and stops at the choice, with `path` as the default. */
+  /** Restarts the demo and runs it until producer A has an open transaction, with `path` as the default next action. */
   tryPath(path: DemoPath): Promise<void> {
     this.path = path;
     return this.#command(async (session) => {

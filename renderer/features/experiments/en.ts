@@ -77,5 +77,5 @@ export const experimentsEn = {
   'experiments.emulated':
     'Emulated: {brokers} brokers served in sequence by one; sticky follows the rules of client 3.2.',
   'experiments.partitionerResult':
-    'With emulated brokers, median p50 against round robin: sticky {sticky} % lower, built-in {builtIn} % lower; CPU time {stickyCpu} % and {builtInCpu} % lower.',
+    'With emulated brokers, p50 latency (median across rounds) is {sticky} % lower with the sticky partitioner and {builtIn} % lower with the built-in one than with round robin. CPU time is {stickyCpu} % and {builtInCpu} % lower, respectively.',
 };

@@ -33,7 +33,7 @@ export const experimentsKo: Record<keyof typeof experimentsEn, string> = {
   'experiments.copyJson': 'JSON 복사',
   'experiments.cores': '코어 {cores}개',
   'experiments.numbers': '측정값',
-  'experiments.variant': '대상',
+  'experiments.variant': '비교 대상',
   'experiments.round': '회차',
   'experiments.section.throughput': '최고 속도',
   'experiments.section.latency': '일정한 속도',

@@ -24,7 +24,8 @@ export const labEn = {
   'rejection.check.topicWritable': 'The topic must accept client writes',
   'rejection.check.acks': 'acks must be 0, 1 or -1 (all)',
   'rejection.check.singleProducer': 'One PID and epoch per request',
-  'rejection.check.epochBeforeVerification': 'The epoch must not be older than the partition’s',
+  'rejection.check.epochBeforeVerification':
+    'The producer epoch must not be older than the one stored for the partition',
   'rejection.check.coordinatorVerify':
     'The coordinator must confirm that the partition is in the transaction',
   'rejection.check.coordinatorAdd': 'The coordinator must add the partition to the transaction',

@@ -17,19 +17,21 @@
     assignDisplayNames({ archives: snapshots.archives.value, groups: opened.groups.value }).groups,
   );
   const source = $derived(opened.find(logs.open?.opened ?? logs.standaloneFile?.opened ?? ''));
-  /** Includes the source when logs are open, because several sources can have the same partition name. */
+  /** The partition or file name, with its source if an external log is open, because sources can share a partition name. */
   const subtitle = $derived.by(() => {
     const name = partition ? formatPartitionLabel(partition) : logs.standaloneFile?.file;
     if (name === undefined) return undefined;
     if (source !== null) {
-      const place = names.get(source.view.id) ?? source.view.name;
-      return place === name ? text.t('opened.alone', { name }) : text.t('opened.in', { name, place });
+      const sourceName = names.get(source.view.id) ?? source.view.name;
+      return sourceName === name
+        ? text.t('opened.alone', { name })
+        : text.t('opened.in', { name, source: sourceName });
     }
     return opened.groups.value.length > 0 ? text.t('opened.ofLab', { name }) : name;
   });
   /** An opened log's offsets load in the background. */
   const isEndKnown = $derived(logs.openedPartition?.isEndKnown ?? true);
-  const isStableKnown = $derived(logs.openedPartition?.isSurveyed ?? true);
+  const isLsoKnown = $derived(logs.openedPartition?.isSurveyed ?? true);
 </script>
 
 {#snippet offsetValue(offset: number, isKnown: boolean)}
@@ -44,7 +46,7 @@
     <dl>
       <div>
         <dt class="lso" title={text.t('term.LSO')}>LSO</dt>
-        {@render offsetValue(partition.lastStableOffset, isStableKnown)}
+        {@render offsetValue(partition.lastStableOffset, isLsoKnown)}
       </div>
       <div>
         <dt title={text.t('term.HW')}>HW</dt>

@@ -115,7 +115,8 @@ export const snapshotsEn = {
   'snapshots.totals':
     '{added, plural, one {# record or marker} other {# records and markers}} added, {verdicts, plural, one {# status} other {# statuses}} changed, {epochs, plural, one {# epoch} other {# epochs}} raised, {segments, plural, one {# segment} other {# segments}} removed',
   'snapshots.none': 'No logs opened',
-  'snapshots.none.body': 'Drop a log directory, a .log or a snapshot anywhere on the window.',
+  'snapshots.none.body':
+    'Drop a log directory, a .log file or a log snapshot (.fence) anywhere on the window.',
   'snapshots.col.name': 'name',
   'snapshots.col.kind': 'kind',
   'snapshots.col.from': 'source',

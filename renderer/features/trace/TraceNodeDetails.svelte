@@ -26,8 +26,8 @@
   const { trace, selection } = labWindow;
   const text = useText();
   const node = $derived(trace.find(id));
-  let chosen = $derived<number>(id === '' ? -1 : 0);
-  const bytes = $derived<TraceBytesRef | undefined>(node?.bytes[chosen]);
+  let bytesIndex = $derived<number>(id === '' ? -1 : 0);
+  const bytes = $derived<TraceBytesRef | undefined>(node?.bytes[bytesIndex]);
   const effects = $derived(trace.view?.nodes.filter((item) => item.causes.includes(id)) ?? []);
   const causes = $derived((node?.causes ?? []).flatMap((cause) => trace.find(cause) ?? []));
 
@@ -98,8 +98,8 @@
         options={node.bytes
           .slice(0, 3)
           .map((item, index) => ({ value: String(index), label: formatBytesLabel(item) }))}
-        value={String(chosen)}
-        onChange={(index) => (chosen = Number(index))}
+        value={String(bytesIndex)}
+        onChange={(index) => (bytesIndex = Number(index))}
       />
       {#if bytes}
         <InspectorHexView target={bytes} read={(target) => trace.readBytes(target)} />

@@ -10,7 +10,7 @@
   const text = useText();
   const KINDS = ['all', '1', '5', '30', 'between'] as const;
   type Kind = (typeof KINDS)[number];
-  const texts = $derived(snapshots.spanTexts);
+  const rangeInputs = $derived(snapshots.spanTexts);
 
   const kind: Kind = $derived.by(() => {
     const { span } = snapshots;
@@ -29,7 +29,7 @@
   }
 
   function applyCustomRange(): void {
-    const [fromMs, toMs] = [parseTimeBound(texts.from), parseTimeBound(texts.to)];
+    const [fromMs, toMs] = [parseTimeBound(rangeInputs.from), parseTimeBound(rangeInputs.to)];
     // Do not reload the export plan while a bound is invalid.
     if (fromMs === undefined || toMs === undefined)
       snapshots.span = { kind: 'between', fromMs: null, toMs: null };
@@ -39,7 +39,9 @@
   const validateInput = (input: string) =>
     parseTimeBound(input) === undefined ? text.t('snapshots.span.bad', { text: input }) : undefined;
   const endError = $derived(
-    validateTimeRange(texts) === 'reversed' ? text.t('snapshots.span.reversed') : validateInput(texts.to),
+    validateTimeRange(rangeInputs) === 'reversed'
+      ? text.t('snapshots.span.reversed')
+      : validateInput(rangeInputs.to),
   );
 </script>
 
@@ -56,19 +58,19 @@
     <TextField
       label={text.t('snapshots.span.from')}
       placeholder={text.t('snapshots.span.hint')}
-      value={texts.from}
+      value={rangeInputs.from}
       isMono
-      error={validateInput(texts.from)}
-      onInput={(from) => (snapshots.spanTexts = { ...texts, from })}
+      error={validateInput(rangeInputs.from)}
+      onInput={(from) => (snapshots.spanTexts = { ...rangeInputs, from })}
       onCommit={applyCustomRange}
     />
     <TextField
       label={text.t('snapshots.span.to')}
       placeholder={text.t('snapshots.span.hint')}
-      value={texts.to}
+      value={rangeInputs.to}
       isMono
       error={endError}
-      onInput={(to) => (snapshots.spanTexts = { ...texts, to })}
+      onInput={(to) => (snapshots.spanTexts = { ...rangeInputs, to })}
       onCommit={applyCustomRange}
     />
   </div>

@@ -21,24 +21,24 @@ const LAST_ROUND_ROBIN_RELEASE = '2.3.1';
 interface ExpectedDistribution {
   readonly batches: string;
   readonly order: string;
-  readonly disk: string;
+  readonly storedValues: string;
 }
 const ROUND_ROBIN: ExpectedDistribution = {
   batches: '2 2 1',
   order: '+1 +1 +1 +1',
-  disk: 'record1 record4, record2 record5, record3',
+  storedValues: 'record1 record4, record2 record5, record3',
 };
 const SINGLE_PARTITION: ExpectedDistribution = {
   batches: '5',
   order: '+0 +0 +0 +0',
-  disk: 'record1 record2 record3 record4 record5',
+  storedValues: 'record1 record2 record3 record4 record5',
 };
 
 /**
  * Claim C04: keyless records are distributed round robin by default until 2.3, and afterwards only with
  * RoundRobinPartitioner.
  */
-export const keylessInTurn: Scenario = {
+export const keylessRoundRobin: Scenario = {
   id: 'keyless-in-turn',
   chapter: 'partitioner',
   claims: ['C04'],
@@ -104,7 +104,7 @@ interface ObservedDistribution {
   /** The record count of each closed batch, largest first. */
   readonly batches: readonly number[];
   /** The stored values per partition, in order of first use: `record1 record4, record2 record5, record3`. */
-  readonly disk: string;
+  readonly storedValues: string;
 }
 
 async function sendFive(
@@ -121,7 +121,7 @@ async function sendFive(
   return {
     partitions,
     batches: batches.toSorted((a, b) => b - a),
-    disk: formatStoredValues(context, topic, partitions),
+    storedValues: formatStoredValues(context, topic, partitions),
   };
 }
 
@@ -145,7 +145,7 @@ function checkDistribution(
   const refs = [...new Set(observed.partitions)].map((partition) => createFirstBatchRef(topic, partition));
   context.check(`${step}Batches`, { expected: expected.batches, observed: observed.batches, refs });
   context.check(`${step}Order`, { expected: expected.order, observed: formatPartitionChanges(observed) });
-  context.check(`${step}Disk`, { expected: expected.disk, observed: observed.disk, refs });
+  context.check(`${step}Disk`, { expected: expected.storedValues, observed: observed.storedValues, refs });
   context.textParams[`${step}Partitions`] = observed.partitions.map((partition) => `P${partition}`).join(' ');
 }
 

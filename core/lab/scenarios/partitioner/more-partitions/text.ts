@@ -53,7 +53,7 @@ const ko: typeof en = {
     before: '키 1,000개를 파티션 3개에 보냅니다.',
     add: 'CreatePartitions로 파티션을 5개로 늘립니다.',
     after:
-      '같은 키를 다시 보내면 {moved}개의 파티션이 바뀝니다. 예: {key}, {oldPlace} → {newPlace}(파티션 @오프셋).',
+      '같은 키를 다시 보내면 키 {moved}개가 다른 파티션으로 갑니다. 예: {key}, {oldPlace} → {newPlace}(파티션 @오프셋).',
   },
   checks: {
     count: '파티션 수',
@@ -62,7 +62,7 @@ const ko: typeof en = {
     order: '파티션이 바뀐 키의 나중 레코드 오프셋(이전 레코드와 비교)',
   },
   question: {
-    prompt: '키 1,000개 중 몇 개의 파티션이 바뀔까요?',
+    prompt: '키 1,000개 중 몇 개가 다른 파티션으로 갈까요?',
     options: {
       none: { label: '하나도 없음', reason: '이제 해시를 3이 아닌 5로 나눈 나머지가 파티션이 됩니다.' },
       some: {

@@ -18,7 +18,7 @@ import { text } from './text.ts';
  * Claim C31: initTransactions() stores the producer ID of a transactional ID and bumps its epoch. Writes with an older
  * epoch are rejected.
  */
-export const olderEpochIsIgnored: Scenario = {
+export const olderEpochIsRejected: Scenario = {
   id: 'older-epoch-is-ignored',
   chapter: 'transactions',
   claims: ['C31'],
@@ -92,18 +92,18 @@ async function startSecondInstance(
  */
 async function sendWithStaleEpoch(context: ScenarioContext, older: LabProcess): Promise<void> {
   const mark = context.mark();
-  const isImplicit = context.variant.transactionVersion === 2;
+  const isTv2 = context.variant.transactionVersion === 2;
   const keysBefore = formatStoredKeys(context, older.settings.topic);
   await older.command({ kind: 'begin' });
   const outcome = await awaitOutcome(send(older, createOrders(0, 'o-2')));
   const frame = findLastFrame(context, mark, {
     process: older,
-    api: isImplicit ? 'Produce' : 'AddPartitionsToTxn',
+    api: isTv2 ? 'Produce' : 'AddPartitionsToTxn',
   });
   context.textParams['answered'] = frame?.api ?? 'null';
-  checkResponse(context, 'refused', frame, isImplicit ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED');
+  checkResponse(context, 'refused', frame, isTv2 ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED');
   context.check('thrown', {
-    expected: isImplicit ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED',
+    expected: isTv2 ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED',
     observed: outcome,
   });
   context.check('kept', { expected: keysBefore, observed: formatStoredKeys(context, older.settings.topic) });

@@ -14,7 +14,7 @@ const en = {
   steps: {
     produce: 'A producer sends two records with Produce v{version} and commits.',
     frame: 'In the request, {id} starts at byte {at} and the batch at byte {batchAt}.',
-    batch: 'The stored batch is searched.',
+    batch: 'The stored batch is searched for the transactional.id.',
   },
   checks: {
     version: 'Produce version (12 and later add the partition)',
@@ -39,7 +39,7 @@ const ko: typeof en = {
   steps: {
     produce: 'Produce v{version} 요청으로 레코드 2개를 보내고 커밋합니다.',
     frame: '요청에서 ID({id})는 {at}번 바이트, 배치는 {batchAt}번 바이트에서 시작합니다.',
-    batch: '저장된 배치를 검색합니다.',
+    batch: '저장된 배치에서 transactional.id를 찾습니다.',
   },
   checks: {
     version: 'Produce 버전(12부터 파티션 자동 추가)',

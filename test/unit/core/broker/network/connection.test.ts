@@ -126,7 +126,7 @@ describe('broker connection', () => {
 
   test('stays open but handles no more requests after one that never completes', async () => {
     const { clock, client, handled, text, events } = await openConnection((body) =>
-      body === 'kill' ? { kind: 'never' } : send(body),
+      body === 'kill' ? { kind: 'stall' } : send(body),
     );
     client.write([encodeFrame('a'), encodeFrame('kill'), encodeFrame('b')]);
     await clock.advance(1000);
@@ -137,7 +137,7 @@ describe('broker connection', () => {
 
   test('handles the next request after one that needs no response', async () => {
     const { clock, client, text } = await openConnection((body) =>
-      body === 'quiet' ? { kind: 'nothing' } : send(body),
+      body === 'quiet' ? { kind: 'noResponse' } : send(body),
     );
     client.write([encodeFrame('quiet'), encodeFrame('loud')]);
     await clock.advance(0);
@@ -179,12 +179,12 @@ describe('broker connection', () => {
 
   test('counts a request in progress as activity, but not an abandoned one', async () => {
     const { clock, client, connection } = await openConnection((body) =>
-      body === 'slow' ? new Promise(() => undefined) : { kind: 'never' },
+      body === 'slow' ? new Promise(() => undefined) : { kind: 'stall' },
     );
     client.write([encodeFrame('slow')]);
     await clock.advance(5000);
     expect(connection.lastActiveMs).toBe(5000);
-    const other = await openConnection(() => ({ kind: 'never' }));
+    const other = await openConnection(() => ({ kind: 'stall' }));
     other.client.write([encodeFrame('x')]);
     await other.clock.advance(5000);
     expect(other.connection.lastActiveMs).toBe(0);

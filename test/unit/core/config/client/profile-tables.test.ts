@@ -20,7 +20,7 @@ function formatValidator(row: ConfigKey): string {
     return row.max === undefined ? `[${number(row.min)},...]` : `[${number(row.min)},...,${number(row.max)}]`;
   }
   if (row.oneOf !== undefined)
-    return `${row.isAnyCase ? '(case insensitive) ' : ''}[${row.oneOf.join(', ')}]`;
+    return `${row.isCaseInsensitive ? '(case insensitive) ' : ''}[${row.oneOf.join(', ')}]`;
   if (row.isNonEmpty) return 'non-empty string';
   return row.check === undefined ? '' : '<own>';
 }

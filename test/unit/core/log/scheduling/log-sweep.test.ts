@@ -13,7 +13,7 @@ class BusyClock extends SimClock {
 
 /** Placeholder objects, because the sweep never accesses the logs itself. */
 const LOGS = Array.from({ length: 20 }, (_, index) => ({ index })) as unknown as PartitionLog[];
-const all = { logs: () => LOGS, isServed: () => true, rest: () => undefined };
+const all = { logs: () => LOGS, isOpen: () => true, onComplete: () => undefined };
 
 describe('a sweep over all logs', () => {
   test('yields to the event loop, visits each log once and then runs its final step', async () => {
@@ -22,7 +22,7 @@ describe('a sweep over all logs', () => {
     const sweep = createLogSweep(clock, {
       ...all,
       visit: (log) => visited.push(log),
-      rest: () => visited.push('rest'),
+      onComplete: () => visited.push('rest'),
     });
     sweep();
     expect(visited.length).toBeGreaterThan(0);
@@ -50,7 +50,7 @@ describe('a sweep over all logs', () => {
     const visited: PartitionLog[] = [];
     const sweep = createLogSweep(clock, {
       ...all,
-      isServed: (log) => log !== LOGS[1],
+      isOpen: (log) => log !== LOGS[1],
       visit(log) {
         if (log === LOGS[0]) throw Object.assign(new Error('full'), { code: 'ENOSPC' });
         visited.push(log);
