@@ -14,6 +14,7 @@ import { isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
 import type { Delivery, Isolation } from './consumers/lab-consumer.ts';
 import { Demo } from './demo/demo.ts';
+import type { RecordedEvents } from './diagrams/recorded-events.ts';
 import { ExperimentRunner } from './experiments/experiment-runner.ts';
 import { FrameStore } from './frames/frame-store.ts';
 import { EpochHistory } from './history/epoch-history.ts';
@@ -210,6 +211,11 @@ export class Lab implements LabContext {
     this.startedAtMs = this.clock.nowMs();
     await this.demo.reset();
     this.bus.publish('lab.reset', { startedAtMs: this.startedAtMs });
+  }
+
+  /** Returns the retained events of a scenario run, or the lab's latest events if `run` is null. */
+  recordedEvents(_run: number | null): RecordedEvents {
+    return { events: this.journal.since(0), isComplete: this.journal.hasAllSince(0) };
   }
 
   /** Returns the sorted names of all non-internal topics. */

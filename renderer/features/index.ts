@@ -1,6 +1,7 @@
 import type { FeatureFactory } from '../app/feature.ts';
 import { createNavigationFeature, createShellFeature } from '../app/shell/feature.ts';
 import { createDemoFeature } from './demo/feature.ts';
+import { createDiagramsFeature } from './diagrams/feature.ts';
 import { createDoctorFeature } from './doctor/feature.ts';
 import { createExperimentsFeature } from './experiments/feature.ts';
 import { createLabFeature } from './lab/feature.ts';
@@ -18,6 +19,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createDemoFeature,
   createLabFeature,
   createSandboxFeature,
+  createDiagramsFeature,
   createLogsFeature,
   createTransactionsFeature,
   createScenariosFeature,

@@ -2,6 +2,7 @@ import { appEn } from '../app/en.ts';
 import { drawingsEn } from '../drawings/en.ts';
 import { hexViewEn } from '../drawings/hex-view/en.ts';
 import { demoEn } from '../features/demo/en.ts';
+import { diagramsEn } from '../features/diagrams/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
 import { experimentsEn } from '../features/experiments/en.ts';
 import { labEn } from '../features/lab/en.ts';
@@ -21,6 +22,7 @@ export const en = {
   ...drawingsEn,
   ...hexViewEn,
   ...demoEn,
+  ...diagramsEn,
   ...doctorEn,
   ...experimentsEn,
   ...labEn,

@@ -2,6 +2,7 @@ import { appKo } from '../app/ko.ts';
 import { hexViewKo } from '../drawings/hex-view/ko.ts';
 import { drawingsKo } from '../drawings/ko.ts';
 import { demoKo } from '../features/demo/ko.ts';
+import { diagramsKo } from '../features/diagrams/ko.ts';
 import { doctorKo } from '../features/doctor/ko.ts';
 import { experimentsKo } from '../features/experiments/ko.ts';
 import { labKo } from '../features/lab/ko.ts';
@@ -22,6 +23,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...drawingsKo,
   ...hexViewKo,
   ...demoKo,
+  ...diagramsKo,
   ...doctorKo,
   ...experimentsKo,
   ...labKo,

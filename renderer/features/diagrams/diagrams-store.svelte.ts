@@ -1,0 +1,46 @@
+import { createContext, untrack } from 'svelte';
+import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { refreshFailures } from '../../app/connection/refresh-failures.ts';
+
+const REFRESH_INTERVAL_MS = 250;
+
+/** Keeps the mounted diagrams up to date. Diagrams that are not on screen cost nothing. */
+export class DiagramsStore {
+  /** Whether diagrams are shown as tables. */
+  isTable = $state(false);
+  readonly #mounted = new Map<LiveView<unknown>, DiagramScope>();
+
+  get hasDiagram(): boolean {
+    return this.#mounted.size > 0;
+  }
+
+  /**
+   * Returns a view that reloads when its scope changes or new events arrive. Its value is null until the first load.
+   * Call it during component initialisation.
+   */
+  watch<T>(getScope: () => DiagramScope, load: (scope: DiagramScope) => Promise<T>): LiveView<T | null> {
+    // Parents create equal scope objects on every update, so scopes are compared by value.
+    const key = $derived(JSON.stringify(getScope()));
+    let scope: DiagramScope;
+    const view = new LiveView<T | null>(null, () => load(scope), REFRESH_INTERVAL_MS);
+    $effect(() => {
+      scope = JSON.parse(key);
+      this.#mounted.set(view, scope);
+      untrack(() => void view.reload());
+      return () => {
+        this.#mounted.delete(view);
+        refreshFailures.delete(view);
+      };
+    });
+    return view;
+  }
+
+  /** Schedules a reload of the diagrams that follow the latest events. */
+  invalidate(): void {
+    for (const [view, scope] of this.#mounted) if (scope.untilSeq === null) view.invalidate();
+  }
+}
+
+/** Gets and sets the `DiagramsStore` in the Svelte context. */
+export const [useDiagrams, setDiagrams] = createContext<DiagramsStore>();

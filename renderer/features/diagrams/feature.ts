@@ -1,0 +1,18 @@
+import type { FeatureFactory } from '../../app/feature.ts';
+import { DiagramsStore, setDiagrams } from './diagrams-store.svelte.ts';
+
+/** Registers the producer and sequence diagrams, which lessons and the sandbox embed. */
+export const createDiagramsFeature: FeatureFactory = () => {
+  const diagrams = setDiagrams(new DiagramsStore());
+  return {
+    onLoaded: () => diagrams.invalidate(),
+    onEvents: () => diagrams.invalidate(),
+    shortcuts: [
+      {
+        description: 'keys.diagramTable',
+        keys: { L: () => (diagrams.isTable = !diagrams.isTable) },
+        when: () => diagrams.hasDiagram,
+      },
+    ],
+  };
+};
