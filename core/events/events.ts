@@ -102,6 +102,22 @@ export const EVENTS = {
     readonly checks: readonly ProduceCheck[];
   }>('The batch for one partition of a Produce request was rejected and not appended.', 'high'),
 
+  'fault.added': event<{ readonly rule: Json }>('A fault rule became active.'),
+  'fault.removed': event<{ readonly rule: Json }>('A fault rule was used up or cleared.'),
+  'fault.applied': event<{
+    readonly rule: Json;
+    /** Number of the request. Its `frame.exchanged` event follows, for a held message only after `fault.released`. */
+    readonly frame: number;
+    readonly clientId: string | null;
+    readonly api: string;
+    readonly action: 'loseRequest' | 'loseResponse' | 'hold' | 'disconnect' | 'delay' | 'error';
+    /** `request` if the broker has not handled the request, `response` if it has. */
+    readonly phase: 'request' | 'response';
+  }>('A fault was injected into a request or its response.'),
+  'fault.released': event<{ readonly frame: number; readonly outcome: 'released' | 'dropped' }>(
+    'A held request or response was delivered, or dropped by closing its connection.',
+  ),
+
   'topic.created': event<{ readonly topic: string; readonly topicId: string; readonly partitions: number }>(
     'A topic was created.',
   ),

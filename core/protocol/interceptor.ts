@@ -24,6 +24,8 @@ export interface CompletedExchange extends Exchange {
   readonly response: { readonly [field: string]: unknown } | null;
   /** The chunks of the encoded response without the size prefix, or null if none was sent. */
   readonly responseFrame: readonly Buffer[] | null;
+  /** The encoded response of the handler, if a hook kept it from the client without replacing it. */
+  readonly lostResponseFrame?: readonly Buffer[] | null;
   /** Time from arrival to the end of handling. */
   readonly tookMs: number;
 }

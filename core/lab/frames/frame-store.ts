@@ -16,6 +16,8 @@ export interface StoredFrame {
   readonly request: Buffer;
   /** Null if no response was sent. */
   readonly response: Buffer | null;
+  /** The response that an injected fault kept from the client. */
+  readonly lostResponse?: Buffer | undefined;
 }
 
 /**
@@ -55,12 +57,25 @@ export class FrameStore {
     const response = responseFrame === null ? null : Buffer.concat(responseFrame);
     const { connection, receivedAtMs: atMs, tookMs } = exchange;
     const metadata = { frame, connection, atMs, tookMs, apiKey: api.key, version };
-    this.#frames.set(frame, { ...metadata, request: requestFrame, response });
-    this.#bytes += requestFrame.length + (response?.length ?? 0);
-    for (const [oldest, stored] of this.#frames) {
+    const lostResponse = exchange.lostResponseFrame ? Buffer.concat(exchange.lostResponseFrame) : undefined;
+    const added = { ...metadata, request: requestFrame, response, lostResponse };
+    // A held request is stored again when it completes.
+    this.#delete(frame);
+    this.#frames.set(frame, added);
+    this.#bytes += countBytes(added);
+    for (const oldest of this.#frames.keys()) {
       if (this.#bytes <= this.#bytesMax && this.#frames.size <= FRAMES_MAX) break;
-      this.#frames.delete(oldest);
-      this.#bytes -= stored.request.length + (stored.response?.length ?? 0);
+      this.#delete(oldest);
     }
   }
+
+  #delete(frame: number): void {
+    const stored = this.#frames.get(frame);
+    if (stored !== undefined) this.#bytes -= countBytes(stored);
+    this.#frames.delete(frame);
+  }
+}
+
+function countBytes({ request, response, lostResponse }: StoredFrame): number {
+  return request.length + ((response ?? lostResponse)?.length ?? 0);
 }
