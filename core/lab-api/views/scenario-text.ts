@@ -20,6 +20,23 @@ export type ScenarioText = {
   readonly title: string;
   /** The set-up. It is shown before the question and must not reveal the answer. */
   readonly intro: string;
+  /** The result in one sentence. An ICU message like `steps`, shown only if the run's checks support it. */
+  readonly result?: string;
+  /** The reason for the result, also an ICU message. */
+  readonly cause?: string;
+  /** Search terms from the course that the other text lacks. */
+  readonly keywords?: readonly string[];
+  /** One to three words per step. They are visible before the question and must not reveal the answer. */
+  readonly stepLabels?: { readonly [step: string]: string };
+  readonly panels?: { readonly [panel: string]: { readonly title: string; readonly subtitle?: string } };
+  readonly charts?: {
+    readonly [chart: string]: {
+      readonly title: string;
+      readonly unit: string;
+      /** Translations of the bar labels that are not Kafka identifiers. */
+      readonly bars?: { readonly [label: string]: string };
+    };
+  };
   /** ICU messages whose arguments are the values recorded during the run. */
   readonly steps: { readonly [step: string]: string };
   /** Labels that explain each check's values and units. */

@@ -3,6 +3,7 @@
  * expected and observed values for each.
  */
 import type { TransactionVersion } from './lab-views.ts';
+import type { LessonChart, LessonPanel, StepPosition } from './lesson-views.ts';
 
 /** The claims in course order. IDs must not change: tests, translations and saved runs refer to them. */
 export const CLAIM_IDS = [
@@ -131,6 +132,9 @@ export type ScenarioRunView = ScenarioVariant & {
   /** The topics to display for this run. */
   readonly topics: readonly string[];
   readonly processes: readonly string[];
+  readonly panels: readonly LessonPanel[];
+  readonly charts: readonly LessonChart[];
+  readonly positions: readonly StepPosition[];
   /** The error that stopped the run, or null. */
   readonly failure: string | null;
 };

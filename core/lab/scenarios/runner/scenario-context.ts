@@ -5,6 +5,7 @@ import type { ClientObserver } from '#core/client/client-observer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { LessonChart, LessonPanel, LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type {
   CheckLink,
   ClaimConclusion,
@@ -55,6 +56,11 @@ interface CheckFields extends CheckLinks {
   readonly observed: CheckValue;
 }
 
+interface PanelFields extends Partial<Pick<LessonPanel, 'topics' | 'settings' | 'steps'>> {
+  /** Processes or client IDs. */
+  readonly clients: readonly (LabProcess | string)[];
+}
+
 interface ScenarioContextOptions {
   readonly run: Run;
   readonly scenario: ScenarioOutline;
@@ -89,6 +95,30 @@ export class ScenarioContext {
   /** Values to interpolate into the scenario's localised text. */
   get textParams(): { [name: string]: number | string } {
     return this.#options.scenarioRun.facts;
+  }
+
+  /** The lesson's settings, including the user's edits. */
+  get settings(): LessonSettings {
+    return { ...this.#options.scenario.lesson?.settings };
+  }
+
+  /** Adds a diagram of some clients. Two panels stand side by side and more become tabs. Without any, one shows the whole run. */
+  addPanel(id: string, { clients, topics = [], settings = {}, steps = [] }: PanelFields): void {
+    const clientIds = clients.map((client) => (typeof client === 'string' ? client : client.clientId));
+    this.#options.scenarioRun.panels.push({ id, clientIds, topics, settings, steps });
+  }
+
+  /** Adds a bar chart, which replaces the diagram from the running step on. */
+  addChart(id: string, bars: LessonChart['bars']): void {
+    this.#options.scenarioRun.addChart(id, bars);
+  }
+
+  /**
+   * Makes a step's diagram end at the event `untilSeq` instead of at the end of the step's code, in one panel or in all.
+   * This lets a lesson stop where a client cannot, for example between a lost ACK and the retry.
+   */
+  setStepPosition(step: string, untilSeq: number, panel: string | null = null): void {
+    this.#options.scenarioRun.positions.push({ step, panel, untilSeq });
   }
 
   /** Runs an experiment in the experiment workspace, which keeps its processes and topics out of the scenario's. */

@@ -1,6 +1,12 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Mutable } from '#core/base/mutable.ts';
 import type { Task } from '#core/base/task.ts';
+import type {
+  LessonChart,
+  LessonOutline,
+  LessonPanel,
+  StepPosition,
+} from '#core/lab-api/views/lesson-views.ts';
 import {
   type Chapter,
   type ClaimConclusion,
@@ -27,6 +33,7 @@ export interface ScenarioOutline {
   readonly variants: readonly ScenarioVariant[];
   /** The step IDs, in order. Each has a description in the scenario's localised text. */
   readonly steps: readonly string[];
+  readonly lesson?: LessonOutline;
   /** The emulation that its checks rest on in every variant, if any. */
   readonly sources?: readonly ResultSource[];
   /** The two to four options of the quiz question that is shown before the key step. */
@@ -53,6 +60,10 @@ interface ScenarioRunOptions {
 /** The state of one scenario run: its steps, checks, quiz question and claim outcomes. */
 export class ScenarioRun {
   readonly facts: { [name: string]: number | string } = {};
+  readonly panels: LessonPanel[] = [];
+  /** A later entry for the same step and panel replaces an earlier one. */
+  readonly positions: StepPosition[] = [];
+  readonly #charts: LessonChart[] = [];
   readonly #options: ScenarioRunOptions;
   readonly #startedAtMs: number;
   readonly #steps: Mutable<StepView>[];
@@ -148,11 +159,20 @@ export class ScenarioRun {
   }
 
   check(check: ScenarioCheckView): void {
-    this.#options.task.throwIfCancelled();
-    const step = this.#steps.find(({ state }) => state === 'running');
-    if (step === undefined) throw new Error(`Check ${check.id} belongs to no step.`);
+    const step = this.#getRunningStep(`Check ${check.id}`);
     step.checks = [...step.checks, check];
     this.#options.onChange();
+  }
+
+  addChart(id: string, bars: LessonChart['bars']): void {
+    this.#charts.push({ id, step: this.#getRunningStep(`Chart ${id}`).id, bars });
+  }
+
+  #getRunningStep(subject: string): Mutable<StepView> {
+    this.#options.task.throwIfCancelled();
+    const step = this.#steps.find(({ state }) => state === 'running');
+    if (step === undefined) throw new Error(`${subject} belongs to no step.`);
+    return step;
   }
 
   setConclusion(claim: ClaimId, conclusion: ClaimConclusion): void {
@@ -201,6 +221,9 @@ export class ScenarioRun {
       hasData: this.#state !== 'cancelled',
       topics: [...this.#topics],
       processes: [...this.#processes],
+      panels: [...this.panels],
+      charts: [...this.#charts],
+      positions: [...this.positions],
       failure: this.#failure,
     };
   }

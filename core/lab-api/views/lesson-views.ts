@@ -1,0 +1,47 @@
+/** View types for lessons. A lesson replays the recording of a finished scenario run step by step. */
+
+/** Producer configs by name. */
+export type LessonSettings = { readonly [config: string]: string };
+
+/** The diagram that a lesson draws. `lanes` has the sequence diagram as its second tab. */
+export type LessonDiagram = 'producer' | 'sequence' | 'lanes' | 'none';
+
+/** The presentation of a scenario. */
+export type LessonOutline = {
+  readonly diagram: LessonDiagram;
+  /** The settings that the user can edit, with the values that the scenario uses. An edit applies to every producer. */
+  readonly settings: LessonSettings;
+};
+
+/** The part of a run that one diagram shows. */
+export type LessonPanel = {
+  /** Key in `ScenarioText.panels`. */
+  readonly id: string;
+  readonly clientIds: readonly string[];
+  readonly topics: readonly string[];
+  /** The settings that distinguish this panel from the others. */
+  readonly settings: LessonSettings;
+  /** The steps during which the panel is in front. Empty for all steps. */
+  readonly steps: readonly string[];
+};
+
+/** The end of a step in the recording. */
+export type StepPosition = {
+  readonly step: string;
+  /** Null for all panels without a position of their own. */
+  readonly panel: string | null;
+  /** Sequence number of the last event that the step shows. */
+  readonly untilSeq: number;
+};
+
+/** A measured bar chart. */
+export type LessonChart = {
+  /** Key in `ScenarioText.charts`. */
+  readonly id: string;
+  /** The step that measured it. */
+  readonly step: string;
+  readonly bars: readonly {
+    readonly label: string;
+    readonly spread: { readonly median: number; readonly min: number; readonly max: number };
+  }[];
+};
