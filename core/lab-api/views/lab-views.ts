@@ -12,6 +12,7 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import type { LabErrorCode } from '../lab-error-code.ts';
 import type { WindowSettings } from '../window-settings.ts';
 import type { Workspace } from '../workspace.ts';
+import type { ClientRole, ConsumerSettings, ConsumptionView } from './client-views.ts';
 
 /** A query result with the sequence number of the latest event that it reflects. */
 export type Sequenced<T> = { readonly seq: number; readonly value: T };
@@ -57,6 +58,8 @@ export type OutputLine = {
 };
 
 export type ProducerSettings = {
+  /** Makes the process a consumer, or a processor that writes to `topic`. */
+  readonly consumer?: ConsumerSettings | undefined;
   readonly name: string;
   readonly transactionalId: string | null;
   readonly topic: string;
@@ -95,6 +98,10 @@ export type ProcessView = {
   readonly id: string;
   readonly workspace: Workspace;
   readonly name: string;
+  readonly role: ClientRole;
+  readonly clientId: string;
+  /** Absent for a producer. */
+  readonly consumption?: ConsumptionView | undefined;
   readonly osPid: number | null;
   readonly state: ProcessState;
   readonly sinceMs: number;

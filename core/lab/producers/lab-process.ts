@@ -294,6 +294,8 @@ export class LabProcess implements ProcessListener {
       id: this.id,
       workspace: this.workspace,
       name: this.settings.name,
+      role: this.settings.consumer?.role ?? 'producer',
+      clientId: this.clientId,
       osPid: this.osPid,
       state: this.#state,
       fatalException: this.#state === 'fenced' ? this.#fatalException : undefined,

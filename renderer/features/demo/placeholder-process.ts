@@ -27,6 +27,8 @@ export function createPlaceholder(role: DemoRole, values: DemoValues): ProcessVi
     coordinatorState: null,
     openTransaction: null,
     workspace: 'demo',
+    role: 'producer',
+    clientId: '',
     pauseMethod: 'signal',
     output: [],
     can: [],

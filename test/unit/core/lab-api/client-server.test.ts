@@ -170,6 +170,8 @@ function createProcessView(id: string): Awaited<ReturnType<LabHandlers['producer
     coordinatorState: null,
     openTransaction: null,
     workspace: 'sandbox',
+    role: 'producer',
+    clientId: 'orders-A',
     pauseMethod: 'signal',
     output: [],
     can: [],

@@ -1,0 +1,76 @@
+/** Views of the sandbox's consumers and processors, and of clients that run outside the lab. */
+
+/** The kind of a client. A processor consumes, transforms and produces. */
+export type ClientRole = 'producer' | 'consumer' | 'processor';
+
+/** The settings of a process that reads a topic as a group member. */
+export type ConsumerSettings = {
+  readonly role: Exclude<ClientRole, 'producer'>;
+  /** The input topic. */
+  readonly topic: string;
+  readonly groupId: string;
+  readonly isolation: 'read_committed' | 'read_uncommitted';
+  /** `auto` commits after every poll. `manual` waits for the user, so a processor's transaction stays open. */
+  readonly commitMode: 'auto' | 'manual';
+};
+
+/** A record that `poll()` returned. Its key and value are previews. */
+export type ReceivedRecord = {
+  readonly partition: number;
+  readonly offset: number;
+  readonly key: string | null;
+  readonly value: string | null;
+};
+
+/** A consumer's progress in one partition of its input topic. */
+export type PartitionProgress = {
+  readonly partition: number;
+  readonly isAssigned: boolean;
+  /** The next offset to fetch; null unless the partition is assigned. */
+  readonly position: number | null;
+  /** The group's offset; null before its first commit. */
+  readonly committedOffset: number | null;
+  /** The high watermark minus `committedOffset`; null before the first commit. */
+  readonly lag: number | null;
+  /** The last stable offset, if it is blocking the consumer. */
+  readonly waitsAt: number | null;
+};
+
+/** What a consumer or processor has read, across its restarts. */
+export type ConsumptionView = {
+  /** False while the process is joining its group, and after it has ended. */
+  readonly hasJoined: boolean;
+  /** Empty if the input topic does not exist. */
+  readonly partitions: readonly PartitionProgress[];
+  /** The sum of the partitions' lags; null if none has a committed offset. */
+  readonly lag: number | null;
+  readonly receivedCount: number;
+  /** The latest records, oldest first. `isRedelivered` marks one that this process had received before. */
+  readonly records: readonly (ReceivedRecord & { readonly isRedelivered: boolean })[];
+};
+
+/** The end of a producer's epoch by something other than its own request. Clients are given as process IDs. */
+export type FencingView = {
+  readonly cause: 'newInstance' | 'timeout';
+  readonly fenced: string;
+  /** The client that called InitProducerId; null for a timeout or an unidentified client. */
+  readonly by: string | null;
+};
+
+/** A client outside the lab, as observed in its requests. Instances that share a client.id are one entry. */
+export type ExternalClientView = {
+  readonly clientId: string;
+  /** Null if it has neither produced nor consumed, like an admin client. */
+  readonly role: ClientRole | null;
+  /** The library name and version from ApiVersions v3 or later (KIP-511); null if the client sent none. */
+  readonly software: string | null;
+  readonly isConnected: boolean;
+  readonly producer: { readonly producerId: number; readonly epoch: number } | null;
+  readonly transactionalId: string | null;
+  readonly groupId: string | null;
+  readonly topics: readonly string[];
+  /** Why its latest epoch is no longer valid, or else how it fenced its predecessor. */
+  readonly fencing: FencingView | null;
+  /** Whether `fencing` applies to its own latest epoch. */
+  readonly isFenced: boolean;
+};
