@@ -14,6 +14,7 @@ import { timelineEn } from '../features/timeline/en.ts';
 import { traceEn } from '../features/trace/en.ts';
 import { transactionsEn } from '../features/transactions/en.ts';
 import { uiEn } from '../ui/en.ts';
+import { termsEn } from '../ui/terms/en.ts';
 
 /** The English catalogues of all features. See `formatMessage` for the syntax. */
 export const en = {
@@ -25,6 +26,7 @@ export const en = {
   ...diagramsEn,
   ...doctorEn,
   ...experimentsEn,
+  ...termsEn,
   ...labEn,
   ...logsEn,
   ...sandboxEn,

@@ -14,6 +14,7 @@ import { timelineKo } from '../features/timeline/ko.ts';
 import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
 import { uiKo } from '../ui/ko.ts';
+import { termsKo } from '../ui/terms/ko.ts';
 import type { MessageKey } from './en.ts';
 
 /** The Korean catalogues of all features. Kafka's state, setting, error and API names are not translated. */
@@ -26,6 +27,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...diagramsKo,
   ...doctorKo,
   ...experimentsKo,
+  ...termsKo,
   ...labKo,
   ...logsKo,
   ...sandboxKo,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Shows a control's name after 350 ms. It must not be the only source of any information. */
+  /** Shows a control's name or a term's definition on keyboard focus, and after 350 ms of hovering. */
   import { Tooltip } from 'bits-ui';
   import type { Snippet } from 'svelte';
   import { formatShortcut } from '../shortcuts.ts';
@@ -20,12 +20,11 @@
       {#snippet child({ props })}
         {@render trigger(props)}
       {/snippet}
-    </Tooltip.Trigger>
-    <Tooltip.Portal>
+    </Tooltip.Trigger><!-- A space here would follow an inline trigger. --><Tooltip.Portal>
       <Tooltip.Content side="bottom" sideOffset={6} collisionPadding={8}>
         {#snippet child({ props, wrapperProps })}
           <div {...wrapperProps}>
-            <div {...props} class="tooltip">
+            <div {...props} class="tooltip" role="tooltip">
               {text}
               {#if keyHint}
                 <kbd>{formatShortcut(keyHint)}</kbd>

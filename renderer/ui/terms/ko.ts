@@ -1,0 +1,64 @@
+import type { termsEn } from './en.ts';
+
+/** Korean text for the definitions of Kafka's terms. */
+export const termsKo: Record<keyof typeof termsEn, string> = {
+  'term.lso':
+    '마지막 안정 오프셋(LSO): 진행 중인 가장 오래된 트랜잭션의 첫 오프셋이며, 없으면 하이 워터마크와 같습니다. read_committed 컨슈머는 그 직전까지만 읽습니다.',
+  'term.hw':
+    '하이 워터마크(HW): 이 오프셋 직전까지는 ISR의 모든 레플리카에 복제되었습니다. 컨슈머는 그 범위만 읽을 수 있습니다.',
+  'term.leo': '로그 끝 오프셋(LEO): 파티션에 다음으로 기록될 레코드의 오프셋입니다.',
+  'term.isr': 'ISR(In-Sync Replicas): 리더와, 리더에 뒤처지지 않고 복제 중인 팔로워의 집합입니다.',
+  'term.pid':
+    '프로듀서 ID(PID): 브로커가 멱등성 프로듀서나 트랜잭션 프로듀서에 부여하는 번호입니다. OS 프로세스 ID와는 다릅니다.',
+  'term.epoch':
+    '프로듀서 에포크: PID의 현재 소유자를 구분하는 번호입니다. 브로커는 이전 에포크의 쓰기를 거부합니다.',
+  'term.leaderEpoch': '리더 에포크: 파티션의 리더를 선출할 때마다 증가하는 번호입니다.',
+  'term.coordinatorEpoch':
+    '코디네이터 에포크: 이전 트랜잭션 코디네이터가 보낸 마커를 파티션이 거부하는 데 쓰는 번호입니다.',
+  'term.sequence':
+    '시퀀스 번호: PID, 에포크, 파티션별로 레코드에 매기는 번호입니다. 브로커는 이 번호로 중복과 누락을 감지합니다.',
+  'term.transactionalId':
+    'transactional.id: 재시작 후에도 프로듀서를 식별하는 이름입니다. 같은 이름의 새 프로듀서는 이전 프로듀서를 펜싱합니다.',
+  'term.fencing': '펜싱: 이전 에포크를 쓰는 프로듀서의 요청을 거부하는 것입니다.',
+  'term.zombie': '좀비: 새 인스턴스가 transactional.id를 넘겨받은 뒤에도 실행 중인 프로듀서입니다.',
+  'term.coordinator':
+    '코디네이터: transactional.id의 상태와 마커, 또는 컨슈머 그룹의 멤버와 오프셋을 관리하는 브로커입니다.',
+  'term.marker':
+    '마커(컨트롤 메시지): 한 파티션에서 트랜잭션을 끝내는 COMMIT 또는 ABORT 레코드입니다. 오프셋을 차지하지만 애플리케이션에는 전달되지 않습니다.',
+  'term.transactionVersion':
+    'transaction.version: 트랜잭션 프로토콜의 버전입니다. TV2(KIP-890, Kafka 4.0)는 트랜잭션이 끝날 때마다 에포크를 올리고, TV1은 올리지 않습니다.',
+  'term.readCommitted':
+    'read_committed: 컨슈머가 마지막 안정 오프셋 직전까지 읽고, 중단된 레코드는 건너뜁니다.',
+  'term.readUncommitted':
+    'read_uncommitted: 컨슈머가 진행 중이거나 중단된 트랜잭션의 레코드까지 포함해 하이 워터마크 직전까지 읽습니다.',
+  'term.idempotence':
+    '멱등성: 브로커가 PID, 에포크, 시퀀스 번호로 재전송된 배치를 식별해 다시 기록하지 않습니다.',
+  'term.ack': 'ACK: 배치를 기록했음을 알리는 브로커의 응답입니다.',
+  'term.acks':
+    'acks: 프로듀서가 기다리는 확인의 범위입니다. 0은 기다리지 않고, 1은 리더만, all은 ISR 전체를 기다립니다.',
+  'term.atMostOnce': '최대 한 번 전송: 레코드가 유실될 수 있지만 중복되지는 않습니다.',
+  'term.atLeastOnce': '적어도 한 번 전송: ACK를 받을 때까지 재전송하므로 레코드가 중복될 수 있습니다.',
+  'term.exactlyOnce': '정확히 한 번 전송: 출력 레코드와 읽은 오프셋을 하나의 트랜잭션으로 커밋합니다.',
+  'term.partitioner': '파티셔너: 프로듀서에서 각 레코드를 보낼 파티션을 정하는 구성 요소입니다.',
+  'term.sticky':
+    '스티키 파티셔닝: 키가 없는 레코드를 배치 하나 분량만큼 한 파티션에 보낸 뒤 파티션을 바꿉니다.',
+  'term.batchSize': 'batch.size: 파티션별 배치의 크기(바이트)입니다. 이만큼 차면 전송할 수 있습니다.',
+  'term.lingerMs': 'linger.ms: 가득 차지 않은 배치가 레코드를 더 기다리는 시간입니다.',
+  'term.bufferMemory':
+    'buffer.memory: 전송이 끝나지 않은 배치를 보관하는 메모리(바이트)입니다. 부족하면 send()가 최대 max.block.ms 동안 대기합니다.',
+  'term.lag':
+    '랙(lag): 하이 워터마크에서 커밋된 오프셋을 뺀 값입니다. 오프셋의 개수이므로 마커와 중단된 레코드도 포함합니다.',
+  'term.committedOffset': '커밋된 오프셋: 재시작이나 리밸런스 후에 그룹이 이어서 읽기 시작하는 오프셋입니다.',
+  'term.pendingOffset':
+    '커밋 대기 오프셋: 진행 중인 트랜잭션에 포함된 오프셋입니다. 트랜잭션이 커밋되어야 반영됩니다.',
+  'term.rebalance': '리밸런스: 그룹의 멤버나 구독이 바뀌었을 때 파티션을 다시 할당하는 과정입니다.',
+  'term.consumerProtocol':
+    'KIP-848(group.protocol=consumer): 브로커가 할당을 계산하고, 그룹 전체를 멈추지 않고 파티션을 옮깁니다.',
+  'term.correlationId':
+    '상관관계 ID(correlation ID): 클라이언트가 요청과 응답을 짝지을 수 있도록 브로커가 응답에 그대로 돌려주는 번호입니다.',
+  'term.segment': '세그먼트: 파티션 로그를 이루는 파일입니다. 시작 오프셋이 파일 이름이 됩니다.',
+  'term.compaction':
+    '컴팩션: 키마다 최신 레코드만 남기는 정리 방식입니다. 남은 레코드의 오프셋은 바뀌지 않습니다.',
+  'term.tombstone': '툼스톤: 값이 null인 레코드입니다. 컴팩션 토픽에서는 해당 키의 삭제를 뜻합니다.',
+  'term.crc': 'CRC(순환 중복 검사): 배치의 손상을 감지하는 체크섬입니다.',
+};

@@ -1,0 +1,76 @@
+/** The English and Korean spellings of each term. Its definition is the message `term.<id>`. */
+const SPELLINGS = {
+  lso: ['LSO', 'last stable offset', '마지막 안정 오프셋'],
+  hw: ['HW', 'high watermark', '하이 워터마크'],
+  leo: ['LEO', 'log end offset', '로그 끝 오프셋'],
+  isr: ['ISR'],
+  pid: ['PID', 'producer ID', '프로듀서 ID'],
+  epoch: ['epoch', '에포크'],
+  leaderEpoch: ['leader epoch', '리더 에포크'],
+  coordinatorEpoch: ['coordinator epoch', '코디네이터 에포크'],
+  sequence: ['sequence number', 'sequence', 'seq', '시퀀스 번호', '시퀀스'],
+  transactionalId: ['transactional.id', 'transactional ID', '트랜잭션 ID'],
+  fencing: ['fencing', 'fenced', '펜싱'],
+  zombie: ['zombie', '좀비'],
+  coordinator: ['coordinator', '코디네이터'],
+  marker: ['marker', 'control record', '마커', '컨트롤 메시지'],
+  transactionVersion: ['transaction.version', 'TV1', 'TV2'],
+  readCommitted: ['read_committed'],
+  readUncommitted: ['read_uncommitted'],
+  idempotence: ['enable.idempotence', 'idempotence', 'idempotent', '멱등성', '중복 없는 전송'],
+  ack: ['ACK'],
+  acks: ['acks'],
+  atMostOnce: ['at most once', '최대 한 번 전송'],
+  atLeastOnce: ['at least once', '적어도 한 번 전송'],
+  exactlyOnce: ['exactly once', '정확히 한 번 전송'],
+  partitioner: ['partitioner', '파티셔너'],
+  sticky: ['sticky', '스티키'],
+  batchSize: ['batch.size'],
+  lingerMs: ['linger.ms'],
+  bufferMemory: ['buffer.memory'],
+  lag: ['lag', '랙'],
+  committedOffset: ['committed offset', '커밋된 오프셋'],
+  pendingOffset: ['pending offset', '커밋 대기 오프셋'],
+  rebalance: ['rebalance', '리밸런스'],
+  consumerProtocol: ['KIP-848'],
+  correlationId: ['correlation ID', '상관관계 ID'],
+  segment: ['segment', '세그먼트'],
+  compaction: ['compaction', '컴팩션'],
+  tombstone: ['tombstone', '툼스톤'],
+  crc: ['CRC', 'CRC-32C'],
+};
+
+/** A Kafka term that has a definition. */
+export type TermId = keyof typeof SPELLINGS;
+
+/** A run of text, which is either one term or contains none to mark. */
+interface TextPart {
+  readonly text: string;
+  readonly term?: TermId;
+}
+
+const TERMS = new Map(
+  (Object.keys(SPELLINGS) as TermId[]).flatMap((id) =>
+    SPELLINGS[id].map((spelling) => [spelling.toLowerCase(), id] as const),
+  ),
+);
+const LONGEST_FIRST = [...TERMS.keys()]
+  .sort((a, b) => b.length - a.length)
+  .join('|')
+  .replaceAll('.', '\\.');
+/** Matches no part of a name such as `zombie-1` or `segment.bytes`. A plural ending or a Korean particle may follow. */
+const TERM_PATTERN = new RegExp(`(?<![\\p{L}\\d_./-])(${LONGEST_FIRST})s?(?![.-]?\\w)`, 'giu');
+
+/** Splits text at the first occurrence of each term. The parts add up to the original text. */
+export function splitTerms(text: string): readonly TextPart[] {
+  const parts: TextPart[] = [];
+  let end = 0;
+  for (const { 0: match, 1: spelling = '', index } of text.matchAll(TERM_PATTERN)) {
+    // Only its case distinguishes the plural of ACK from the setting.
+    const term = match === 'ACKs' ? 'ack' : TERMS.get(spelling.toLowerCase());
+    if (term === undefined || parts.some((part) => part.term === term)) continue;
+    parts.push({ text: text.slice(end, index) }, { text: match, term });
+    end = index + match.length;
+  }
+  return [...parts, { text: text.slice(end) }].filter((part) => part.text !== '');
+}

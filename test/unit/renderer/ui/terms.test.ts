@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { splitTerms } from '../../../../renderer/ui/terms/terms.ts';
+
+test.each([
+  ['The LSO is below the HW.', 'The [lso LSO] is below the [hw HW].'],
+  ['Markers follow the marker', '[marker Markers] follow the marker'],
+  ['leader epoch 1, epoch 2', '[leaderEpoch leader epoch] 1, [epoch epoch] 2'],
+  ['acks=0 sends no ACKs', '[acks acks]=0 sends no [ack ACKs]'],
+  ['LSO는 마커를 기다립니다', '[lso LSO]는 [marker 마커]를 기다립니다'],
+  ['also zombie-1 segment.bytes PRODUCER_FENCED 트랙', 'also zombie-1 segment.bytes PRODUCER_FENCED 트랙'],
+])('marks the terms in "%s"', (sentence, expected) => {
+  const parts = splitTerms(sentence).map(({ text, term }) => (term ? `[${term} ${text}]` : text));
+  expect(parts.join('')).toBe(expected);
+});
