@@ -223,6 +223,15 @@ export class GroupCoordinator {
     return outcome.error === 'NONE' ? outcome.response : { error: outcome.error, offsets: [] };
   }
 
+  /** Returns a group's committed and pending offsets, or undefined while it is loading. No Kafka API exposes pending offsets. */
+  describeOffsets(groupId: string) {
+    const outcome = this.#read(groupId, ({ offsets }) => ({
+      committed: [...offsets.all(groupId)],
+      pending: [...offsets.allPending(groupId)],
+    }));
+    return outcome.error === 'NONE' ? outcome.response : undefined;
+  }
+
   /**
    * Writes a marker to a __consumer_offsets partition and atomically commits or discards the transaction's pending
    * offsets.

@@ -1,6 +1,7 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import type { TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -53,6 +54,8 @@ export interface ClusterMetadata {
   findTransactionalId(producerId: number): string | undefined;
   /** Returns the `__transaction_state` partition that owns a transactional ID. */
   coordinatorPartition(transactionalId: string): number;
+  /** Returns the consumer groups with their members and offsets, sorted by group ID. */
+  groups(): readonly GroupView[];
 }
 
 /** Operations that every Kafka cluster offers through its admin API. */

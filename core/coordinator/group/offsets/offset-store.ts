@@ -8,6 +8,11 @@ interface StoredOffset extends TopicPartition {
   readonly recordOffset: number;
 }
 
+/** An offset that belongs to a producer's open transaction. */
+export interface PendingOffset extends StoredOffset {
+  readonly producerId: number;
+}
+
 type Offsets = Map<string, StoredOffset>;
 
 /**
@@ -32,8 +37,10 @@ export class OffsetStore {
   }
 
   /** Yields the group's pending transactional offsets. A partition can appear more than once. */
-  *allPending(group: string): Generator<TopicPartition & { readonly entry: OffsetEntry }> {
-    for (const groups of this.#pending.values()) yield* groups.get(group)?.values() ?? [];
+  *allPending(group: string): Generator<PendingOffset> {
+    for (const [producerId, groups] of this.#pending) {
+      for (const stored of groups.get(group)?.values() ?? []) yield { ...stored, producerId };
+    }
   }
 
   /** Returns true if an open transaction has a pending offset for the partition. */

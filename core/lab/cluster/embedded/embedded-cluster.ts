@@ -18,6 +18,7 @@ import type {
   ClusterFiles,
   ClusterMetadata,
 } from '../cluster.ts';
+import { describeGroups } from './embedded-groups.ts';
 import { createEmbeddedLogs } from './embedded-logs.ts';
 
 const MARKER_POLL_MS = 5;
@@ -93,6 +94,7 @@ export class EmbeddedCluster implements Cluster {
     transaction: (id) => this.broker.transactions.describe(id).transaction,
     findTransactionalId: (producerId) => this.broker.transactions.findTransactionalId(producerId),
     coordinatorPartition: (id) => this.broker.transactions.partitionFor(id),
+    groups: () => describeGroups(this.broker),
   };
 
   /** Calls the broker directly, so that the lab's housekeeping does not appear among the recorded requests. */

@@ -1,0 +1,39 @@
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+
+/** A consumer group as its coordinator reports it. */
+export interface GroupView {
+  readonly groupId: string;
+  /** The value of `group.protocol`; `consumer` is KIP-848. */
+  readonly type: 'classic' | 'consumer';
+  /** Kafka's name for the state, such as Stable or Reconciling. */
+  readonly state: string;
+  /** Null unless a classic group is Stable. Always set for a KIP-848 group. */
+  readonly assignor: string | null;
+  readonly members: readonly GroupMemberView[];
+  /** The partitions that are assigned or have an offset, sorted by topic and number. */
+  readonly partitions: readonly GroupPartitionView[];
+}
+
+/** A member of a consumer group. */
+export interface GroupMemberView {
+  readonly memberId: string;
+  /** The `group.instance.id` of a static member. */
+  readonly instanceId: string | null;
+  readonly clientId: string;
+  /** Null if the assignment is not in the consumer protocol's format, as in a Kafka Connect group. */
+  readonly assignment: readonly TopicPartition[] | null;
+  /** The assignment that the member is converging to. Null in a classic group. */
+  readonly targetAssignment: readonly TopicPartition[] | null;
+}
+
+/** A group's progress in one partition. */
+export interface GroupPartitionView extends TopicPartition {
+  /** Null if the group has not committed an offset. */
+  readonly committedOffset: number | null;
+  /** Offsets sent with TxnOffsetCommit whose transactions have not ended. */
+  readonly pendingOffsets: readonly { readonly offset: number; readonly producerId: number }[];
+  /** Null if the partition does not exist. */
+  readonly highWatermark: number | null;
+  /** High watermark minus committed offset, or null if either is unknown. Negative if the offset is beyond the log. */
+  readonly lag: number | null;
+}
