@@ -1,3 +1,4 @@
+import type { BatchCloseReason, PartitionRule } from '#core/events/batching.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 
 /** Identifies a producer batch. */
@@ -14,6 +15,12 @@ export interface RecordAppendedNotice extends ProducerBatchId {
   readonly recordIndex: number;
   /** Batch size including this record. Estimated if the batch is compressed. */
   readonly batchSizeBytes: number;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly timestamp: number;
+  readonly rule: PartitionRule;
+  /** The topic's partition count in the producer's metadata. */
+  readonly partitionCount: number;
 }
 
 /** Reports a new batch. */
@@ -25,27 +32,6 @@ export interface BatchCreatedNotice extends ProducerBatchId {
   /** The number of the oversized batch that this one was split from. */
   readonly partOf: number | undefined;
 }
-
-/** The reason why a batch was closed for appends. */
-export type BatchCloseReason =
-  /** The batch reached `batch.size`. */
-  | 'full'
-  /** The next record did not fit. */
-  | 'noRoom'
-  /** `linger.ms` elapsed. */
-  | 'linger'
-  /** A flush is in progress. */
-  | 'flush'
-  /** The transaction is committing or aborting. */
-  | 'transactionEnd'
-  /** A send is waiting for buffer memory. */
-  | 'memory'
-  /** The producer is closing. */
-  | 'closing'
-  /** The batch was drained along with another partition's ready batch for the same broker. */
-  | 'nodeReady'
-  /** The batch was created by a split. */
-  | 'split';
 
 /** Reports that a batch was closed for appends. */
 export interface BatchClosedNotice extends ProducerBatchId {

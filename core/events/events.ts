@@ -5,6 +5,7 @@
  * Payloads are plain JSON so that they can be sent to the window unchanged. Events with rate `high` may be dropped for
  * a slow window; `state` events are never dropped silently.
  */
+import type { BatchCloseReason, PartitionRule } from './batching.ts';
 import type { ProduceCheck } from './produce-checks.ts';
 
 export type Json =
@@ -31,6 +32,17 @@ function event<P extends { readonly [key: string]: Json | undefined }>(
 
 /** A partition-level error in a response. */
 type PartitionError = { readonly topic: string; readonly partition: number; readonly errorCode: number };
+
+/** The producer that reported an event. */
+type ProducerOrigin = { readonly process: string; readonly clientId: string };
+
+/** The producer batch that an event is about. */
+type BatchOrigin = ProducerOrigin & {
+  readonly topic: string;
+  readonly partition: number;
+  /** The batch number within this producer, starting at 1. */
+  readonly batch: number;
+};
 
 export const EVENTS = {
   'broker.started': event<{
@@ -333,61 +345,95 @@ export const EVENTS = {
     'A lab process printed a line.',
     'high',
   ),
-  'producer.batchCreated': event<{
-    readonly process: string;
-    readonly topic: string;
-    readonly partition: number;
-    /** The batch number within this producer, starting at 1. */
-    readonly batch: number;
-    readonly reservedBytes: number;
-  }>("A batch was created in a producer's accumulator.", 'high'),
-  'producer.batchClosed': event<{
-    readonly process: string;
-    readonly topic: string;
-    readonly partition: number;
-    readonly batch: number;
-    /** `full`, `noRoom`, `linger`, `flush`, `memory`, … */
-    readonly reason: string;
-    readonly recordCount: number;
-    /** The size including the header. An estimate for a compressed batch. */
-    readonly sizeBytes: number;
-    /** Time since the batch was created. */
-    readonly waitedMs: number;
-  }>('A batch was closed for appends.', 'high'),
-  'producer.batchSent': event<{
-    readonly process: string;
-    readonly topic: string;
-    readonly partition: number;
-    readonly batch: number;
-    /** The attempt number, starting at 1. */
-    readonly attempt: number;
-    /** Shared by batches that were sent in the same request. */
-    readonly correlationId: number;
-    readonly recordCount: number;
-    readonly sizeBytes: number;
-  }>('A producer sent a batch.', 'high'),
-  'producer.batchCompleted': event<{
-    readonly process: string;
-    readonly topic: string;
-    readonly partition: number;
-    readonly batch: number;
-    /** The error name, or NONE on success. */
-    readonly error: string;
-    /** −1 if the broker returned no offset. */
-    readonly baseOffset: number;
-    /** 0 if the batch was never sent. */
-    readonly attempts: number;
-  }>('A batch was acknowledged or failed.', 'high'),
-  'producer.memoryWaited': event<{
-    readonly process: string;
-    /** The allocation status: `waiting` for buffer.memory, `granted`, or `exhausted` after max.block.ms. */
-    readonly what: string;
-    readonly bytes: number;
-    /** The wait time measured by the producer. 0 when the wait starts. */
-    readonly waitedMs: number;
-    readonly availableBytes: number;
-    readonly waitingCount: number;
-  }>('send() of a producer had to wait for buffer memory.', 'high'),
+  'producer.accumulatorChanged': event<
+    ProducerOrigin & {
+      readonly batchSize: number;
+      readonly lingerMs: number;
+      readonly bufferMemory: number;
+      readonly maxBlockMs: number;
+      /** The part of buffer.memory that incomplete batches hold. */
+      readonly reservedBytes: number;
+      readonly appendedRecords: number;
+      /** Records that have been neither sent nor failed. */
+      readonly waitingRecords: number;
+      readonly sentRecords: number;
+    }
+  >(
+    'A producer reported its limits and totals, which include the records and batches omitted under load.',
+    'high',
+  ),
+  'producer.recordAppended': event<
+    BatchOrigin & {
+      /** The record number within this producer, starting at 1. */
+      readonly record: number;
+      /** The position in the batch, from 0. */
+      readonly recordIndex: number;
+      /** The batch size including this record. An estimate for a compressed batch. */
+      readonly batchSizeBytes: number;
+      /** Previews of the start of the key and the value. */
+      readonly key: string | null;
+      readonly value: string | null;
+      readonly timestamp: number;
+      readonly rule: PartitionRule;
+      /** The topic's partition count in the producer's metadata. */
+      readonly partitionCount: number;
+    }
+  >('A record was assigned a partition and appended to a batch.', 'high'),
+  'producer.batchCreated': event<
+    BatchOrigin & {
+      readonly reservedBytes: number;
+    }
+  >("A batch was created in a producer's accumulator.", 'high'),
+  'producer.batchClosed': event<
+    BatchOrigin & {
+      readonly reason: BatchCloseReason;
+      readonly recordCount: number;
+      /** The size including the header. An estimate for a compressed batch. */
+      readonly sizeBytes: number;
+      /** Time since the batch was created. */
+      readonly waitedMs: number;
+    }
+  >('A batch was closed for appends.', 'high'),
+  'producer.batchSent': event<
+    BatchOrigin & {
+      /** The attempt number, starting at 1. */
+      readonly attempt: number;
+      /** Shared by batches that were sent in the same request. */
+      readonly correlationId: number;
+      readonly nodeId: number;
+      readonly recordCount: number;
+      readonly sizeBytes: number;
+    }
+  >('A producer sent a batch.', 'high'),
+  'producer.batchRetried': event<BatchOrigin & { readonly error: string }>(
+    'A batch was queued for a retry after an error or a lost response.',
+    'high',
+  ),
+  'producer.batchSplit': event<BatchOrigin>(
+    'A batch was replaced by smaller ones after MESSAGE_TOO_LARGE.',
+    'high',
+  ),
+  'producer.batchCompleted': event<
+    BatchOrigin & {
+      /** The error name, or NONE on success. */
+      readonly error: string;
+      /** −1 if the broker returned no offset. */
+      readonly baseOffset: number;
+      /** 0 if the batch was never sent. */
+      readonly attempts: number;
+    }
+  >('A batch was acknowledged or failed.', 'high'),
+  'producer.memoryWaited': event<
+    ProducerOrigin & {
+      /** The allocation status: `waiting` for buffer.memory, `granted`, or `exhausted` after max.block.ms. */
+      readonly what: string;
+      readonly bytes: number;
+      /** The wait time measured by the producer. 0 when the wait starts. */
+      readonly waitedMs: number;
+      readonly availableBytes: number;
+      readonly waitingCount: number;
+    }
+  >('send() of a producer had to wait for buffer memory.', 'high'),
 
   'process.belief': event<{
     readonly process: string;

@@ -37,7 +37,7 @@ export interface KafkaProducerOptions {
 
 export interface ProducerComponents {
   readonly configNotes: readonly string[];
-  readonly maxBlockMs: number;
+  readonly config: ProducerConfig;
   readonly client: NetworkClient;
   readonly metadata: Metadata;
   readonly accumulator: RecordAccumulator;
@@ -108,7 +108,7 @@ export function createProducerComponents(options: KafkaProducerOptions): Produce
   core.metadata.updated.subscribe(context.wake);
   return {
     configNotes: checked.notes,
-    maxBlockMs: values['max.block.ms'],
+    config: values,
     client: core.client,
     metadata: core.metadata,
     accumulator,

@@ -1,4 +1,5 @@
 import type { Clock } from '#core/base/clock.ts';
+import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 import { ClientError } from '../client-error.ts';
 import type { PartitionInfo } from '../network/cluster.ts';
@@ -55,6 +56,10 @@ export class KafkaProducer {
     this.#callbacks = components.callbacks;
   }
 
+  /** The effective configuration, including defaults. */
+  get config(): ProducerConfig {
+    return this.#components.config;
+  }
   get producerIdAndEpoch(): ProducerIdAndEpoch {
     return this.#manager?.producer ?? NO_PRODUCER_ID;
   }
@@ -253,7 +258,7 @@ export class KafkaProducer {
 
   async #awaitResult(result: TransactionalRequestResult, timeoutHint: string): Promise<void> {
     this.#sender.wakeup();
-    await result.await(this.#clock, this.#components.maxBlockMs, timeoutHint);
+    await result.await(this.#clock, this.config['max.block.ms'], timeoutHint);
   }
 }
 

@@ -1,11 +1,13 @@
 import type { Clock } from '#core/base/clock.ts';
 import { encodeJavaUtf8 } from '#core/base/utf8.ts';
+import type { PartitionRule } from '#core/events/batching.ts';
 import { type AppendableRecord, batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
 import { computeContentSize } from '#core/protocol/records/record.ts';
 import { createKafkaError, isApiException } from '../client-error.ts';
 import type { ProducerBehavior } from '../client-release.ts';
 import type { TopicInfo } from '../network/cluster.ts';
 import type { Metadata } from '../network/metadata.ts';
+import { toBatchId } from './batching/batch-factory.ts';
 import type { BufferPool } from './batching/buffer-pool.ts';
 import type { RecordAccumulator, RecordAppendResult } from './batching/record-accumulator.ts';
 import { type CallbackInvoker, createFailureMetadata } from './callback-invoker.ts';
@@ -235,6 +237,16 @@ export class SendQueue {
       send.appendable = appendable;
       return accumulator.reservationFor(appendable);
     }
+    accumulator.options.observer.onRecordAppended?.({
+      ...toBatchId(result.batch),
+      recordIndex: result.batch.recordCount - 1,
+      batchSizeBytes: result.batch.size,
+      key: appendable.key,
+      value: appendable.value,
+      timestamp: appendable.timestamp,
+      rule: this.#getRule(record, appendable, partition),
+      partitionCount: topic.partitions.length,
+    });
     // The record stays in its batch even if the check below throws. It is sent once its partition joins a transaction.
     send.record = undefined;
     send.partition = result.queue.partition;
@@ -283,6 +295,12 @@ export class SendQueue {
       return key === null || ignoresKeys ? -1 : partitionForKey(key, topic.partitions.length);
     }
     return partitioner.partition(topic.name, key, value, this.#deps.metadata);
+  }
+
+  /** Returns the rule by which `#choosePartition` returned `chosen`. */
+  #getRule({ partition }: ProducerRecord, { key }: AppendableRecord, chosen: number): PartitionRule {
+    if (partition !== undefined) return 'explicit';
+    return this.#options.partitioner?.getRule(key) ?? (chosen < 0 ? 'stickyBytes' : 'keyHash');
   }
 
   /** @throws {KafkaError} MESSAGE_TOO_LARGE if the size exceeds `max.request.size` or `buffer.memory`. */

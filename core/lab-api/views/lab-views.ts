@@ -73,7 +73,7 @@ export type ProducerSettings = {
   readonly profile?: '2.x' | '3.x' | '4.x' | undefined;
   /** An exact Java client release, such as `2.3`, instead of the profile's latest. */
   readonly release?: string | undefined;
-  /** Whether the process reports each batch in its accumulator. Defaults to false. */
+  /** Whether the process reports its records and batches. Defaults to true; measurements turn it off. */
   readonly tellsOfBatches?: boolean | undefined;
 };
 

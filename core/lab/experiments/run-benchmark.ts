@@ -71,7 +71,14 @@ export async function withVariants<T>(
     const { id, config, release } = plan;
     const name = `${experiment}-${id}`;
     const topic = await run.createTopic(`experiment-${name}`, partitions);
-    const { process, ready } = await run.startProducer({ name, topic, config, profile: '4.x', release });
+    const { process, ready } = await run.startProducer({
+      name,
+      topic,
+      config,
+      profile: '4.x',
+      release,
+      tellsOfBatches: false,
+    });
     await run.task.race(ready);
     clientIds.add(process.clientId);
     return { plan, measure: (load) => run.task.race(measureLoad(run, process, partitions, load)) };

@@ -13,7 +13,6 @@ import type {
   ProducerSettings,
 } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import { publishNotice } from './batch-notices.ts';
 import type { LaunchedProcess, ProcessExit, ProcessLauncher, ProcessListener } from './launcher.ts';
 import { LINE_CHARACTERS_MAX } from './launcher.ts';
 import type {
@@ -263,8 +262,10 @@ export class LabProcess implements ProcessListener {
         this.#options.bus.publish('process.belief', { process: this.id, producerId, producerEpoch, state });
         return;
       }
-      case 'noticed':
-        publishNotice(this.#options.bus, this.id, report.notice);
+      case 'batches':
+        for (const { type, data } of report.notices) {
+          this.#options.bus.publish(type, { process: this.id, clientId: this.clientId, ...data });
+        }
         return;
       case 'paused':
         this.#onPaused();

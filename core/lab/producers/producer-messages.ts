@@ -2,7 +2,7 @@
 
 import type { Json } from '#core/events/events.ts';
 import type { LabFailure, OutputLine, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import type { BatchNotice } from './batch-notices.ts';
+import type { BatchNotice } from './batch-reporter.ts';
 import type { LoadPlan } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';
 
@@ -66,8 +66,8 @@ export type ProducerReport =
       readonly producerEpoch: number;
       readonly state: string;
     }
-  /** An accumulator event. */
-  | { readonly kind: 'noticed'; readonly notice: BatchNotice }
+  /** Accumulator events, in order. */
+  | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }
   /** The process is about to block on its pipe, to pause without signals. */
   | { readonly kind: 'paused' }
   /** The process has resumed. */

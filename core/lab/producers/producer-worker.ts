@@ -12,7 +12,7 @@ import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 import { describeFailure } from '../describe-failure.ts';
-import { createBatchObserver } from './batch-notices.ts';
+import { BatchReporter } from './batch-reporter.ts';
 import type { LoadPlan } from './load-plan.ts';
 import { runLoad } from './load-run.ts';
 import { createPipelineConsumerConfig, Pipeline, type PipelinePlan } from './pipeline.ts';
@@ -54,6 +54,7 @@ const CLOSE_TIMEOUT_MS = 5_000;
  */
 export class ProducerWorker {
   readonly #context: ProducerWorkerContext;
+  readonly #batchReporter: BatchReporter;
   #producer: KafkaProducer | undefined;
   #startCommand: StartCommand | undefined;
   #pipeline: Pipeline | undefined;
@@ -71,6 +72,9 @@ export class ProducerWorker {
 
   constructor(context: ProducerWorkerContext) {
     this.#context = context;
+    this.#batchReporter = new BatchReporter(context.clock, (notices) =>
+      context.report({ kind: 'batches', notices }),
+    );
   }
 
   receive(command: ProducerCommand): void {
@@ -84,6 +88,7 @@ export class ProducerWorker {
     const failure = await this.#attempt(async () => {
       result = await this.#execute(command, acknowledged);
     });
+    this.#batchReporter.flush();
     this.#context.report({ kind: 'done', id: command.id, failure, acknowledged, result });
     if (command.kind === 'start' && failure !== null) this.#context.exit(1);
     if (command.kind === 'close') this.#context.exit(failure === null ? 0 : 1);
@@ -166,11 +171,8 @@ export class ProducerWorker {
     const { transactionalId } = settings;
     this.#startCommand = command;
     this.#print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
-    const { report } = this.#context;
     const observer: ClientObserver = {
-      ...(settings.tellsOfBatches === true
-        ? createBatchObserver((notice) => report({ kind: 'noticed', notice }))
-        : {}),
+      ...(settings.tellsOfBatches === false ? {} : this.#batchReporter.observer),
       onRequest: ({ api }) => {
         if (api === 'Produce') this.#produceRequests++;
       },
@@ -179,6 +181,7 @@ export class ProducerWorker {
     };
     const clientVersion = settings.release ?? settings.profile;
     this.#producer = this.#context.connect(buildProducerConfig(command), observer, clientVersion);
+    this.#batchReporter.config = this.#producer.config;
     if (transactionalId !== null) {
       await this.#producer.initTransactions();
       const { producerId, epoch } = this.#producer.producerIdAndEpoch;

@@ -1,4 +1,4 @@
-import type { BatchCloseReason } from '../../client-observer.ts';
+import type { BatchCloseReason } from '#core/events/batching.ts';
 import type { Node } from '../../network/cluster.ts';
 import type { Metadata } from '../../network/metadata.ts';
 import type { TransactionManager } from '../transactions/transaction-manager.ts';

@@ -1,6 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
+import type { BatchCloseReason } from '#core/events/batching.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { BatchCloseReason, ClientObserver, ProducerBatchId } from '../../client-observer.ts';
+import type { ClientObserver, ProducerBatchId } from '../../client-observer.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { ProducerBatch } from './producer-batch.ts';
 
@@ -55,15 +56,6 @@ export class BatchFactory {
       partOf: splitFrom?.number,
     });
     return batch;
-  }
-
-  /** Notifies the observer of the most recently appended record. */
-  notifyRecordAppended(batch: ProducerBatch): void {
-    this.#options.observer.onRecordAppended?.({
-      ...toBatchId(batch),
-      recordIndex: batch.recordCount - 1,
-      batchSizeBytes: batch.size,
-    });
   }
 
   /** Notifies the observer that a batch succeeded or failed permanently. */

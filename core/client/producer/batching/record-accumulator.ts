@@ -1,10 +1,10 @@
 import { partitionName } from '#core/base/topic-partition.ts';
+import type { BatchCloseReason } from '#core/events/batching.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { type AppendableRecord, batchSizeUpperBound } from '#core/protocol/records/batch-builder.ts';
 import { readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
 import { addSequence, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { ClientError } from '../../client-error.ts';
-import type { BatchCloseReason } from '../../client-observer.ts';
 import type { ClientPlatform } from '../../client-platform.ts';
 import type { Backoff } from '../../network/backoff.ts';
 import type { Node, TopicInfo } from '../../network/cluster.ts';
@@ -131,7 +131,6 @@ export class RecordAccumulator {
       if (reservedBytes > 0) this.#memory.release(reservedBytes);
       const { isFull } = last;
       if (isSticky) queues.sticky.addBytes(topic, last.size - sizeBefore, isFull);
-      this.factory.notifyRecordAppended(last);
       return { queue, batch: last, isNewBatch: false, wakesSender: isFull || queue.length > 1 };
     }
     if (last !== undefined) this.factory.close(last, 'noRoom');
@@ -141,7 +140,6 @@ export class RecordAccumulator {
     this.#incomplete.add(batch);
     batch.tryAppend(record, callback);
     queue.push(batch);
-    this.factory.notifyRecordAppended(batch);
     if (isSticky) queues.sticky.addBytes(topic, batch.size, queue.isEveryBatchFull);
     return { queue, batch, isNewBatch: true, wakesSender: true };
   }

@@ -9,8 +9,10 @@
  * `RoundRobinPartitioner` skip every other partition (KAFKA-9965).
  * @see Kafka's `RoundRobinPartitioner`, `DefaultPartitioner`, `UniformStickyPartitioner`, `StickyPartitionCache`
  */
+
 import type { Random } from '#core/base/random.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
+import type { PartitionRule } from '#core/events/batching.ts';
 import type { ProducerBehavior } from '../../client-release.ts';
 import type { PartitionInfo, TopicInfo } from '../../network/cluster.ts';
 import { type Cluster, type Partitioner, partitionForKey } from './partitioner.ts';
@@ -25,6 +27,10 @@ export class RoundRobinPartitioner implements Partitioner {
   /** @param initialCounter Returns the starting counter for a topic. */
   constructor(initialCounter: () => number = () => 0) {
     this.#initialCounter = initialCounter;
+  }
+
+  getRule(): PartitionRule {
+    return 'roundRobin';
   }
 
   partition(topic: string, _key: Uint8Array | null, _value: Uint8Array | null, cluster: Cluster): number {
@@ -42,6 +48,10 @@ export class UniformStickyPartitioner implements Partitioner {
 
   constructor(random: Random) {
     this.#random = random;
+  }
+
+  getRule(): PartitionRule {
+    return 'stickyBatch';
   }
 
   partition(topic: string, _key: Uint8Array | null, _value: Uint8Array | null, cluster: Cluster): number {
@@ -72,6 +82,10 @@ export class DefaultPartitioner implements Partitioner {
 
   constructor(keyless: Partitioner) {
     this.#keyless = keyless;
+  }
+
+  getRule(key: Uint8Array | null): PartitionRule {
+    return key === null ? this.#keyless.getRule(key) : 'keyHash';
   }
 
   partition(topic: string, key: Uint8Array | null, value: Uint8Array | null, cluster: Cluster): number {

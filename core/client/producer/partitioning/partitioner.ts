@@ -6,7 +6,9 @@
  * `partitioner-classes.ts` for older defaults.
  * @see Kafka's `BuiltInPartitioner`, `Utils.murmur2`, KIP-794
  */
+
 import type { Random } from '#core/base/random.ts';
+import type { PartitionRule } from '#core/events/batching.ts';
 import type { TopicInfo } from '../../network/cluster.ts';
 
 const SEED = 0x9747b28c | 0;
@@ -58,6 +60,8 @@ export interface Partitioner {
    * Returns a non-negative partition number. The key and value are serialised, and the topic's metadata is available.
    */
   partition(topic: string, key: Uint8Array | null, value: Uint8Array | null, cluster: Cluster): number;
+  /** Returns the rule that `partition` applies to a record with this key. */
+  getRule(key: Uint8Array | null): PartitionRule;
   /**
    * Called by producers from 2.4 to 3.9 when the chosen partition needs a new batch. `partition` is then called again
    * for the same record.

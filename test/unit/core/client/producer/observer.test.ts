@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { BatchCloseReason, ClientObserver } from '#core/client/client-observer.ts';
+import type { ClientObserver } from '#core/client/client-observer.ts';
+import type { BatchCloseReason } from '#core/events/batching.ts';
 import { ClientHarness, startTransactionalProducer } from '../../../../support/client/client-harness.ts';
 
 /** Returns an observer that records one line per notification of the given kinds. */
