@@ -44,6 +44,7 @@ import type {
   ProcessView,
   RejectedWriteDetails,
   RejectedWriteView,
+  SandboxTopicView,
   Sequenced,
   TimelineItem,
   TransactionView,
@@ -61,15 +62,28 @@ const noInput = null_();
 const processRef = object({ process: pipe(string(), minLength(1), maxLength(16)) });
 const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });
 
+const recordText = pipe(string(), maxLength(65_536));
+const recordTemplate = object({
+  key: nullable(recordText),
+  value: recordText,
+  headers: pipe(array(object({ key: recordText, value: recordText })), maxLength(100), readonly()),
+});
+/** Without a template, the producer generates sample orders. */
+const records = { count: integerBetween(1, 10_000), template: optional(recordTemplate) };
+const rate = pipe(number(), minValue(0), maxValue(1000));
+const partitionCount = integerBetween(1, 1000);
+
 const producerSettings = object({
   name: pipe(string(), maxLength(200)),
   transactionalId: nullable(transactionalId),
   topic,
   recordsPerTransaction: integerBetween(1, 10_000),
-  transactionsPerSecond: pipe(number(), minValue(0), maxValue(1000)),
+  transactionsPerSecond: rate,
+  template: optional(recordTemplate),
   transactionTimeoutMs: integerBetween(1, 900_000),
   config: record(string(), string()),
   profile: optional(picklist(['2.x', '3.x', '4.x'])),
+  release: optional(pipe(string(), maxLength(20))),
 });
 
 const scenarioId = pipe(string(), maxLength(100));
@@ -165,8 +179,19 @@ export const labContract = {
   /** Runs a dead producer again in a new OS process, with the same process ID and settings. */
   'producers.restart': command(processRef).returns<ProcessView>(),
   'producers.begin': command(processRef).returns<ProcessView>(),
-  'producers.send': command(
-    object({ ...processRef.entries, count: integerBetween(1, 10_000) }),
+  /** Responds once the records are passed to `send()`, without flushing. Their results appear in the process output. */
+  'producers.send': command(object({ ...processRef.entries, ...records })).returns<ProcessView>(),
+  'producers.flush': command(processRef).returns<ProcessView>(),
+  /** Sends the records `perSecond` times per second, each time in a transaction if the producer is transactional. */
+  'producers.startAuto': command(
+    object({ ...processRef.entries, ...records, perSecond: rate }),
+  ).returns<null>(),
+  'producers.stopAuto': command(processRef).returns<null>(),
+  /** Kills the process after the records of its next auto-mode transaction are acknowledged, before the commit. */
+  'producers.killInTransaction': command(processRef).returns<ProcessView>(),
+  /** Kills the process and restarts it with new settings, because a Kafka producer's configuration is immutable. */
+  'producers.configure': command(
+    object({ ...processRef.entries, settings: producerSettings }),
   ).returns<ProcessView>(),
   'producers.commit': command(processRef).returns<ProcessView>(),
   'producers.abort': command(processRef).returns<ProcessView>(),
@@ -174,7 +199,20 @@ export const labContract = {
   /** Removes an exited process from the list. */
   'producers.dismiss': command(processRef).returns<null>(),
 
-  'topics.create': command(object({ topic, partitions: integerBetween(1, 1000) })).returns<null>(),
+  'topics.list': query(noInput).returns<readonly SandboxTopicView[]>(),
+  /** Creates a sandbox topic with size-based retention. */
+  'topics.create': command(object({ topic, partitions: partitionCount })).returns<null>(),
+  /** Raises the partition count of a sandbox topic to `partitions`. */
+  'topics.grow': command(object({ topic, partitions: partitionCount })).returns<null>(),
+  /** Deletes a sandbox topic and the lab processes that use it. The caller must have obtained confirmation. */
+  'topics.delete': command(object({ topic })).returns<null>(),
+  /** Creates topics and producers in the sandbox. Topic names and transactional IDs that are taken get a numeric suffix. */
+  'sandbox.load': command(
+    object({
+      topics: pipe(array(object({ name: topic, partitions: partitionCount })), readonly()),
+      producers: pipe(array(producerSettings), readonly()),
+    }),
+  ).returns<readonly ProcessView[]>(),
 
   /**
    * Returns the latest `recordsMax` records and the consumers of each partition. Empty `topics` selects all

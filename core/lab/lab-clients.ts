@@ -1,6 +1,6 @@
 /** Operations that the lab performs on its own broker as an ordinary Kafka client. */
 
-import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
+import { KafkaAdmin, type NewTopic } from '#core/client/admin/kafka-admin.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { Cluster } from './cluster/cluster.ts';
@@ -21,17 +21,32 @@ export interface LabClientOptions {
 }
 
 /** Creates a topic with replication factor 1 through the admin client, so that the request is validated and recorded. */
-export async function createTopic(
-  { platform, cluster }: LabClientOptions,
-  topic: string,
+export function createTopic(
+  options: LabClientOptions,
+  name: string,
   partitions: number,
+  configs?: NewTopic['configs'],
+): Promise<void> {
+  return withAdmin(options, (admin) =>
+    admin.createTopics([{ name, partitions, replicationFactor: 1, configs }]),
+  );
+}
+
+/** Raises a topic's partition count through the admin client. */
+export function growTopic(options: LabClientOptions, name: string, partitions: number): Promise<void> {
+  return withAdmin(options, (admin) => admin.createPartitions(name, partitions));
+}
+
+async function withAdmin(
+  { platform, cluster }: LabClientOptions,
+  run: (admin: KafkaAdmin) => Promise<void>,
 ): Promise<void> {
   const admin = new KafkaAdmin({
     platform,
     config: { 'bootstrap.servers': cluster.bootstrap, 'client.id': 'fencepost-admin' },
   });
   try {
-    await admin.createTopics([{ name: topic, partitions, replicationFactor: 1 }]);
+    await run(admin);
   } finally {
     await admin.close();
   }

@@ -8,6 +8,7 @@ import { Metadata as MetadataApi } from '#core/protocol/messages/03-metadata.ts'
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { DeleteTopics } from '#core/protocol/messages/20-delete-topics.ts';
+import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
 import { DescribeProducers } from '#core/protocol/messages/61-describe-producers.ts';
 import { DescribeTransactions } from '#core/protocol/messages/65-describe-transactions.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
@@ -122,6 +123,19 @@ export class KafkaAdmin {
     await this.#withRetries(async () => {
       const response = await this.#request(this.#controller(), { api: CreateTopics, body });
       for (const { errorCode, errorMessage } of response.topics) throwIfError(errorCode, errorMessage);
+    });
+  }
+
+  /** Raises the partition count of a topic to `count`. */
+  async createPartitions(name: string, count: number): Promise<void> {
+    const body = {
+      topics: [{ name, count, assignments: null }],
+      validateOnly: false,
+      timeoutMs: this.#config['request.timeout.ms'],
+    };
+    await this.#withRetries(async () => {
+      const response = await this.#request(this.#controller(), { api: CreatePartitions, body });
+      for (const { errorCode, errorMessage } of response.results) throwIfError(errorCode, errorMessage);
     });
   }
 

@@ -57,6 +57,13 @@ export type OutputLine = {
   readonly frame: number | null;
 };
 
+/** The contents of the records to send. `{n}` is replaced with the process's record number, which counts from 1. */
+export type RecordTemplate = {
+  readonly key: string | null;
+  readonly value: string;
+  readonly headers: readonly { readonly key: string; readonly value: string }[];
+};
+
 export type ProducerSettings = {
   /** Makes the process a consumer, or a processor that writes to `topic`. */
   readonly consumer?: ConsumerSettings | undefined;
@@ -66,6 +73,8 @@ export type ProducerSettings = {
   readonly recordsPerTransaction: number;
   /** Rate of automatic transactions. 0 disables them. */
   readonly transactionsPerSecond: number;
+  /** The records of auto mode. Defaults to sample orders. */
+  readonly template?: RecordTemplate | undefined;
   readonly transactionTimeoutMs: number;
   /** Additional producer properties. */
   readonly config: { readonly [key: string]: string };
@@ -111,6 +120,8 @@ export type ProcessView = {
   readonly fatalException?: string | undefined;
   readonly exit: { readonly code: number | null; readonly signal: string | null } | null;
   readonly settings: ProducerSettings;
+  /** Records passed to `send()` that are neither acknowledged nor failed. In a dead process, the last reported count. */
+  readonly pendingRecords: number;
   readonly clientState: ProducerStatusView | null;
   readonly coordinatorState: ProducerStatusView | null;
   /** The transaction that this process started, while the coordinator holds it open. It outlives a killed process. */
@@ -130,6 +141,14 @@ export type ProcessView = {
     | 'close'
     | 'startSecondInstance'
   )[];
+};
+
+/** A topic of the sandbox. */
+export type SandboxTopicView = {
+  readonly name: string;
+  readonly partitionCount: number;
+  /** The topic's own `retention.bytes`, which applies per partition; null if it sets no limit. */
+  readonly retentionBytes: number | null;
 };
 
 /** A batch that the broker rejected, drawn to the right of the log end. */

@@ -7,6 +7,7 @@ import { createLogCalls } from './log-calls.ts';
 import { createProducerCalls } from './producer-calls.ts';
 import { createRequestCalls } from './request-calls.ts';
 import { createRunCalls } from './run-calls.ts';
+import { createSandboxCalls } from './sandbox-calls.ts';
 import { createSnapshotCalls } from './snapshot-calls.ts';
 import { createTraceCalls } from './trace-calls.ts';
 import { createTransactionCalls } from './transaction-calls.ts';
@@ -17,6 +18,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createLabCalls(lab),
     ...createRunCalls(lab),
     ...createProducerCalls(lab),
+    ...createSandboxCalls(lab),
     ...createLogCalls(lab),
     ...createLaneCalls(lab),
     ...createTransactionCalls(lab),

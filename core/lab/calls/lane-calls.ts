@@ -1,21 +1,12 @@
-import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
 import { type NamespaceHandlers, readWithSequence } from './handler-support.ts';
 
-/** Returns the handlers that create topics and show their partitions as lanes. */
-export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejectedWrites' | 'topics'> {
+/** Returns the handlers that show partitions as lanes. */
+export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejectedWrites'> {
   const { bus } = lab;
   const { metadata } = lab.cluster;
   return {
-    'topics.create': async ({ topic, partitions }) => {
-      if (isInternalTopic(topic)) {
-        throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
-      }
-      lab.workspaces.checkAccess('sandbox', { topic, transactionalId: null });
-      await lab.createTopic(topic, partitions);
-    },
     'lanes.list': ({ topics, recordsMax }) =>
       readWithSequence(bus, () => {
         const topicNames = topics.length === 0 ? lab.topicNames() : topics;

@@ -5,28 +5,16 @@ import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Lab } from '../lab.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import { validateProducer } from '../producers/validate-producer.ts';
+import { ensureTopic } from '../sandbox/sandbox-topics.ts';
 import { toProcessView } from '../views/transaction-views.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
-
-/** Partition count of a topic that is created automatically for a new producer. */
-const DEFAULT_PARTITIONS = 2;
 
 type ProcessAction = ProcessView['can'][number];
 
 /** Returns the handlers of the `producers.*` calls. */
 export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
   const { processes, bus } = lab;
-  const toView = (process: LabProcess): ProcessView =>
-    toProcessView(process, lab.history, (id) => lab.cluster.metadata.transaction(id));
-  const start = async (settings: ProducerSettings, workspace: Workspace): Promise<ProcessView> => {
-    // Checked first, so that no topic is created for a rejected producer.
-    lab.workspaces.checkAccess(workspace, settings);
-    if (lab.cluster.metadata.topic(settings.topic) === undefined) {
-      await lab.createTopic(settings.topic, DEFAULT_PARTITIONS);
-    }
-    const { process } = await processes.start(settings, { workspace });
-    return toView(process);
-  };
+  const toView = (process: LabProcess): ProcessView => describeProcess(lab, process);
   const act = async (id: string, action: ProcessAction, run: (process: LabProcess) => Promise<unknown>) => {
     const process = processes.get(id);
     if (!process.availableCommands().includes(action)) throw createUnavailableError(process, action);
@@ -39,10 +27,10 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       lab.workspaces.checkAccess('sandbox', settings);
       return validateProducer(lab, settings);
     },
-    'producers.start': (settings) => start(settings, 'sandbox'),
+    'producers.start': (settings) => startProcess(lab, settings, 'sandbox'),
     'producers.startSecondInstance': ({ process }) => {
       const { settings, workspace } = processes.get(process);
-      return start(settings, workspace);
+      return startProcess(lab, settings, workspace);
     },
     'producers.restart': async ({ process: id }) =>
       toView((await processes.restart(processes.get(id))).process),
@@ -54,10 +42,54 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       act(id, 'commit', (process) => process.command({ kind: 'commit' })),
     'producers.abort': ({ process: id }) => act(id, 'abort', (process) => process.command({ kind: 'abort' })),
     'producers.close': ({ process: id }) => act(id, 'close', (process) => process.command({ kind: 'close' })),
-    'producers.send': ({ process: id, count }) =>
-      act(id, 'send', (process) => process.command({ kind: 'send', count, records: null })),
+    'producers.send': ({ process: id, count, template }) =>
+      act(id, 'send', (process) => process.command({ kind: 'sendAsync', count, template })),
+    'producers.flush': ({ process: id }) => act(id, 'send', (process) => process.command({ kind: 'flush' })),
+    'producers.startAuto': ({ process, perSecond, count, template }) =>
+      processes
+        .get(process)
+        .setAuto({ transactionsPerSecond: perSecond, recordsPerTransaction: count, template }),
+    'producers.stopAuto': ({ process }) => processes.get(process).setAuto({ transactionsPerSecond: 0 }),
+    'producers.killInTransaction': ({ process: id }) =>
+      act(id, 'kill', async (process) => {
+        await process.command({ kind: 'haltInTransaction' });
+        await process.kill();
+      }),
+    'producers.configure': async ({ process: id, settings }) => {
+      const process = processes.get(id);
+      const prepared = await prepareLaunch(lab, settings, process.workspace);
+      await process.kill();
+      process.settings = prepared;
+      await processes.restart(process);
+      return toView(process);
+    },
     'producers.dismiss': ({ process }) => processes.dismiss(process),
   };
+}
+
+/** Starts a process for the user, creating its topic if necessary. It may still be initialising when this resolves. */
+export async function startProcess(
+  lab: Lab,
+  settings: ProducerSettings,
+  workspace: Workspace,
+): Promise<ProcessView> {
+  const { process } = await lab.processes.start(await prepareLaunch(lab, settings, workspace), { workspace });
+  return describeProcess(lab, process);
+}
+
+async function prepareLaunch(
+  lab: Lab,
+  settings: ProducerSettings,
+  workspace: Workspace,
+): Promise<ProducerSettings> {
+  // Checked first, so that no topic is created for a rejected producer.
+  lab.workspaces.checkAccess(workspace, settings);
+  await ensureTopic(lab, settings.topic);
+  return { ...settings, tellsOfBatches: true };
+}
+
+function describeProcess(lab: Lab, process: LabProcess): ProcessView {
+  return toProcessView(process, lab.history, (id) => lab.cluster.metadata.transaction(id));
 }
 
 function createUnavailableError(process: LabProcess, action: string): Error {

@@ -110,6 +110,7 @@ export interface ClusterTopic {
   readonly name: string;
   readonly id: string;
   readonly partitionCount: number;
+  readonly overrides: TopicSpec['overrides'];
   readonly isInternal: boolean;
 }
 

@@ -5,22 +5,10 @@ import type { Json } from '#core/events/events.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type {
-  LabFailure,
-  OutputLine,
-  ProcessState,
-  ProcessView,
-  ProducerSettings,
-} from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, OutputLine, ProcessState, ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import type { LaunchedProcess, ProcessExit, ProcessLauncher, ProcessListener } from './launcher.ts';
-import { LINE_CHARACTERS_MAX } from './launcher.ts';
-import type {
-  AcknowledgedRecord,
-  OutputDetails,
-  ProducerCommand,
-  ProducerReport,
-} from './producer-messages.ts';
+import { type LaunchedProcess, LINE_CHARACTERS_MAX, type ProcessExit, type ProcessLauncher, type ProcessListener } from './launcher.ts';
+import type { AcknowledgedRecord, AutoSettings, OutputDetails, ProducerCommand, ProducerReport } from './producer-messages.ts';
 
 /** Output lines retained; the oldest are dropped. */
 const LINES_MAX = 300;
@@ -65,7 +53,8 @@ export class LabProcess implements ProcessListener {
   readonly label: string;
   readonly workspace: Workspace;
   readonly clientId: string;
-  readonly settings: ProducerSettings;
+  /** Changes take effect at the next launch. */
+  settings: ProducerSettings;
   /** Time of the first launch. */
   readonly startedAtMs: number;
   /** The state letter that the OS reported at the last pause, such as `T`; null if it reports none. */
@@ -78,6 +67,8 @@ export class LabProcess implements ProcessListener {
   >();
   readonly #output: OutputLine[] = [];
   #nextCommandId = 1;
+  #generatedCount = 0;
+  #pendingRecords = 0;
   #launched: LaunchedProcess | undefined;
   #pauseMethod: 'signal' | 'pipe' = 'signal';
   #configNotes: string[] = [];
@@ -143,8 +134,10 @@ export class LabProcess implements ProcessListener {
       name: this.settings.name,
       transactionalId: this.settings.transactionalId,
     });
-    const { bootstrap, clientId, settings } = this.#options;
-    const ready = this.command({ kind: 'start', bootstrap, clientId, settings }).then(() => {
+    const { bootstrap, clientId } = this.#options;
+    const { settings } = this;
+    const generatedCount = this.#generatedCount;
+    const ready = this.command({ kind: 'start', bootstrap, clientId, settings, generatedCount }).then(() => {
       if (this.#state === 'starting') this.#transitionTo('running');
       this.#stateBeforePause = 'running';
     });
@@ -163,6 +156,7 @@ export class LabProcess implements ProcessListener {
     this.#exit = null;
     this.#endedAtMs = null;
     this.#configNotes = [];
+    this.#pendingRecords = 0;
     this.#isKillRequested = false;
     this.#ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
@@ -177,6 +171,14 @@ export class LabProcess implements ProcessListener {
   /** Sends a command, such as `load`, and returns its result. */
   async request(command: Command): Promise<Json> {
     return (await this.#send(command)).result;
+  }
+
+  /** Changes auto mode without waiting: a paused or busy process applies the change later, and a dead one at its restart. */
+  setAuto(changes: Partial<AutoSettings>): void {
+    this.settings = { ...this.settings, ...changes };
+    this.command({ kind: 'setAuto', auto: this.settings }).catch(() => undefined);
+    const rate = this.settings.transactionsPerSecond;
+    this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
   }
 
   #send(command: Command): Promise<CommandResult> {
@@ -262,6 +264,10 @@ export class LabProcess implements ProcessListener {
         this.#options.bus.publish('process.belief', { process: this.id, producerId, producerEpoch, state });
         return;
       }
+      case 'recordCounts':
+        this.#generatedCount = report.generated;
+        this.#pendingRecords = report.pending;
+        return;
       case 'batches':
         for (const { type, data } of report.notices) {
           this.#options.bus.publish(type, { process: this.id, clientId: this.clientId, ...data });
@@ -305,6 +311,7 @@ export class LabProcess implements ProcessListener {
       endedAtMs: this.#endedAtMs,
       exit: this.#exit === null ? null : { code: this.#exit.code, signal: this.#exit.signal },
       settings: this.settings,
+      pendingRecords: this.#pendingRecords,
       clientState:
         reported === undefined || reported.producerId < 0
           ? null

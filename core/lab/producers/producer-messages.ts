@@ -1,7 +1,7 @@
 /** The IPC messages between the lab and a producer process. */
 
 import type { Json } from '#core/events/events.ts';
-import type { LabFailure, OutputLine, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, OutputLine, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import type { BatchNotice } from './batch-reporter.ts';
 import type { LoadPlan } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';
@@ -11,7 +11,14 @@ export type PlannedRecord = {
   readonly partition: number | null;
   readonly key: string | null;
   readonly value: string;
+  readonly headers?: RecordTemplate['headers'];
 };
+
+/** The settings of auto mode, which can change while the producer runs. */
+export type AutoSettings = Pick<
+  ProducerSettings,
+  'transactionsPerSecond' | 'recordsPerTransaction' | 'template'
+>;
 
 export type ProducerCommand =
   | {
@@ -20,6 +27,8 @@ export type ProducerCommand =
       readonly bootstrap: string;
       readonly clientId: string;
       readonly settings: ProducerSettings;
+      /** Records generated before a restart, so that their numbers are not reused. */
+      readonly generatedCount: number;
     }
   | { readonly kind: 'begin' | 'commit' | 'abort' | 'close'; readonly id: number }
   /** Bypasses the command queue, so that it can flush the records of a pending `send`. */
@@ -33,6 +42,16 @@ export type ProducerCommand =
       readonly count: number;
       readonly records: readonly PlannedRecord[] | null;
     }
+  /** Sends `count` generated records without waiting for their acknowledgement. */
+  | {
+      readonly kind: 'sendAsync';
+      readonly id: number;
+      readonly count: number;
+      readonly template: RecordTemplate | undefined;
+    }
+  | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }
+  /** Writes the records of one more auto-mode transaction, leaves it open and stops auto mode. */
+  | { readonly kind: 'haltInTransaction'; readonly id: number }
   /** Runs a load and returns a `LoadResult`. */
   | { readonly kind: 'load'; readonly id: number; readonly load: LoadPlan }
   /** Runs one pipeline round and returns a `PipelineResult`. */
@@ -66,6 +85,7 @@ export type ProducerReport =
       readonly producerEpoch: number;
       readonly state: string;
     }
+  | { readonly kind: 'recordCounts'; readonly generated: number; readonly pending: number }
   /** Accumulator events, in order. */
   | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }
   /** The process is about to block on its pipe, to pause without signals. */

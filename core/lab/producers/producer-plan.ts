@@ -1,3 +1,4 @@
+import type { RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import type { PlannedRecord, ProducerCommand } from './producer-messages.ts';
 
 const AMOUNTS = [40, 9, 5, 88, 3, 64, 17, 2, 31, 12, 7, 52] as const;
@@ -8,6 +9,17 @@ export function createSampleOrder(orderNumber: number): PlannedRecord {
     partition: null,
     key: `o-${orderNumber}`,
     value: `{"eur":${AMOUNTS[orderNumber % AMOUNTS.length]}}`,
+  };
+}
+
+/** Creates a record from a template, replacing every `{n}` with `recordNumber`. */
+export function expandTemplate({ key, value, headers }: RecordTemplate, recordNumber: number): PlannedRecord {
+  const expand = (text: string): string => text.replaceAll('{n}', String(recordNumber));
+  return {
+    partition: null,
+    key: key === null ? null : expand(key),
+    value: expand(value),
+    headers: headers.map((header) => ({ key: expand(header.key), value: expand(header.value) })),
   };
 }
 

@@ -8,7 +8,7 @@ import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RecordMetadata } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
-import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 import { describeFailure } from '../describe-failure.ts';
@@ -18,12 +18,13 @@ import { runLoad } from './load-run.ts';
 import { createPipelineConsumerConfig, Pipeline, type PipelinePlan } from './pipeline.ts';
 import type {
   AcknowledgedRecord,
+  AutoSettings,
   OutputDetails,
   PlannedRecord,
   ProducerCommand,
   ProducerReport,
 } from './producer-messages.ts';
-import { buildProducerConfig, createSampleOrder } from './producer-plan.ts';
+import { buildProducerConfig, createSampleOrder, expandTemplate } from './producer-plan.ts';
 
 export interface ProducerWorkerContext {
   readonly clock: Clock;
@@ -45,6 +46,8 @@ export interface ProducerWorkerContext {
 type StartCommand = Extract<ProducerCommand, { kind: 'start' }>;
 
 const CLOSE_TIMEOUT_MS = 5_000;
+/** Auto mode skips its ticks above this backlog, which bounds memory while the broker is down. */
+const PENDING_RECORDS_MAX = 10_000;
 
 /**
  * The command-driven application inside a producer process. The lab displays its output unchanged.
@@ -64,6 +67,9 @@ export class ProducerWorker {
   #transactionNumber = 0;
   #sentInTransaction = 0;
   #generatedCount = 0;
+  #pendingRecords = 0;
+  #isCountReportDue = false;
+  #auto: AutoSettings = { transactionsPerSecond: 0, recordsPerTransaction: 1 };
   #stopAuto: Cancel = () => undefined;
   #lastStateKey = '';
   #produceRequests = 0;
@@ -151,6 +157,15 @@ export class ProducerWorker {
         return this.#begin();
       case 'send':
         return this.#send(command.records ?? this.#generateRecords(command.count), acknowledged);
+      case 'sendAsync':
+        this.#sendAsync(command.count, command.template);
+        return this.#print(`send(): ${pluralize(command.count, 'record')}`);
+      case 'setAuto':
+        return this.#setAuto(command.auto);
+      case 'haltInTransaction':
+        await this.#sendAutoRecords();
+        await this.#requireProducer().flush();
+        return this.#stopAuto();
       case 'commit':
         return this.#endTransaction('commit');
       case 'abort':
@@ -170,6 +185,7 @@ export class ProducerWorker {
     const { settings } = command;
     const { transactionalId } = settings;
     this.#startCommand = command;
+    this.#generatedCount = command.generatedCount;
     this.#print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
     const observer: ClientObserver = {
       ...(settings.tellsOfBatches === false ? {} : this.#batchReporter.observer),
@@ -189,7 +205,7 @@ export class ProducerWorker {
         response: { api: 'InitProducerId', errorCode: 0 },
       });
     }
-    this.#setRate(settings.transactionsPerSecond);
+    this.#setAuto(settings);
   }
 
   async #begin(): Promise<void> {
@@ -202,23 +218,46 @@ export class ProducerWorker {
   async #send(records: readonly PlannedRecord[], acknowledged: AcknowledgedRecord[]): Promise<void> {
     const producer = this.#requireProducer();
     const topic = this.#settings?.topic ?? '';
-    if (this.#sentInTransaction > 0) {
+    if (this.#transactionNumber > 0 && this.#sentInTransaction > 0) {
       this.#print(`txn ${this.#transactionNumber}: sending ${pluralize(records.length, 'more record')}`);
     }
     this.#sentInTransaction += records.length;
+    const sends = records.map((record) =>
+      producer.send({ ...record, topic, partition: record.partition ?? undefined }),
+    );
+    this.#addPendingRecords(sends.length);
     const outcomes = await Promise.allSettled(
-      records.map(({ partition, key, value }) =>
-        producer.send({ topic, partition: partition ?? undefined, key, value }),
-      ),
+      sends.map((send) => send.finally(() => this.#addPendingRecords(-1))),
     );
     const metadata = outcomes.filter((outcome) => outcome.status === 'fulfilled').map(({ value }) => value);
     for (const { partition, offset } of metadata) acknowledged.push({ partition, offset });
-    if (metadata.length > 0)
+    if (metadata.some(({ offset }) => offset < 0))
+      this.#print(`sent ${pluralize(metadata.length, 'record')}, offset unknown`);
+    else if (metadata.length > 0)
       this.#print(`acked ${formatAcknowledgedOffsets(metadata)}`, {
         response: { api: 'Produce', errorCode: 0 },
       });
     const rejected = outcomes.find((outcome) => outcome.status === 'rejected');
     if (rejected !== undefined) throw rejected.reason;
+  }
+
+  #sendAsync(count: number, template: RecordTemplate | undefined): void {
+    void this.#attempt(() => this.#send(this.#generateRecords(count, template), []));
+  }
+
+  /** Reports the counts in a microtask, so that a completed batch causes one report instead of one per record. */
+  #addPendingRecords(change: number): void {
+    this.#pendingRecords += change;
+    if (this.#isCountReportDue) return;
+    this.#isCountReportDue = true;
+    queueMicrotask(() => {
+      this.#isCountReportDue = false;
+      this.#context.report({
+        kind: 'recordCounts',
+        generated: this.#generatedCount,
+        pending: this.#pendingRecords,
+      });
+    });
   }
 
   async #load(plan: LoadPlan): Promise<Json> {
@@ -279,17 +318,29 @@ export class ProducerWorker {
     return this.#producer;
   }
 
-  #generateRecords(count: number): PlannedRecord[] {
-    return Array.from({ length: count }, () => createSampleOrder(++this.#generatedCount));
+  #generateRecords(count: number, template?: RecordTemplate): PlannedRecord[] {
+    return Array.from({ length: count }, () => {
+      const number = ++this.#generatedCount;
+      return template === undefined ? createSampleOrder(number) : expandTemplate(template, number);
+    });
   }
 
-  #setRate(perSecond: number): void {
+  #setAuto(auto: AutoSettings): void {
     this.#stopAuto();
-    if (perSecond <= 0) return;
-    this.#stopAuto = repeat(this.#context.clock, 1000 / perSecond, () => {
+    this.#auto = auto;
+    if (auto.transactionsPerSecond <= 0) return;
+    this.#stopAuto = repeat(this.#context.clock, 1000 / auto.transactionsPerSecond, () => {
       // Skip the tick while busy, so that transactions do not queue up when the broker is slower than the rate.
-      if (this.#pendingCount === 0) this.#enqueue(() => this.#runAutoTransaction());
+      if (this.#pendingCount > 0 || this.#pendingRecords >= PENDING_RECORDS_MAX) return;
+      this.#enqueue(() => this.#runAutoTransaction());
     });
+  }
+
+  /** Begins a transaction if necessary, so that one left open by the user is continued. */
+  async #sendAutoRecords(): Promise<void> {
+    if (this.#settings?.transactionalId !== null && this.#producer?.transactionState === 'READY')
+      await this.#begin();
+    this.#sendAsync(this.#auto.recordsPerTransaction, this.#auto.template);
   }
 
   /**
@@ -301,9 +352,7 @@ export class ProducerWorker {
     if (settings === undefined || this.#producer === undefined) return;
     const isTransactional = settings.transactionalId !== null;
     const failure = await this.#attempt(async () => {
-      // Continue a transaction that the user left open.
-      if (isTransactional && this.#producer?.transactionState === 'READY') await this.#begin();
-      await this.#send(this.#generateRecords(settings.recordsPerTransaction), []);
+      await this.#sendAutoRecords();
       if (isTransactional) await this.#endTransaction('commit');
     });
     if (failure !== null && this.#producer?.transactionState === 'ABORTABLE_ERROR') {

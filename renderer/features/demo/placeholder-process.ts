@@ -23,6 +23,7 @@ export function createPlaceholder(role: DemoRole, values: DemoValues): ProcessVi
       transactionTimeoutMs: 60_000,
       config: {},
     },
+    pendingRecords: 0,
     clientState: null,
     coordinatorState: null,
     openTransaction: null,

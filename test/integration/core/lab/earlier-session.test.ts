@@ -29,6 +29,7 @@ describe('a lab restarted on an existing data directory', () => {
     await waitForProcess(client, 'A', (view) => view.state === 'running');
     await client.call('producers.begin', { process: 'A' });
     await client.call('producers.send', { process: 'A', count: 2 });
+    await waitForProcess(client, 'A', (view) => view.output.at(-1)?.text.startsWith('acked') === true);
     await client.call('producers.abort', { process: 'A' });
     await running.stop();
     await startAndConnect();

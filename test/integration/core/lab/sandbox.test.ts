@@ -28,9 +28,11 @@ describe('a sandbox producer', () => {
       failure: { code: 'COMMAND_UNAVAILABLE', message: 'A cannot begin: it is running, IN_TRANSACTION.' },
     });
     await client.call('producers.send', { process: 'A', count: 3 });
+    await waitForProcess(client, 'A', (view) => view.output.at(-1)?.text.startsWith('acked') === true);
     await client.call('producers.commit', { process: 'A' });
     await client.call('producers.begin', { process: 'A' });
     await client.call('producers.send', { process: 'A', count: 1 });
+    await waitForProcess(client, 'A', (view) => view.output.at(-1)?.text.startsWith('acked') === true);
     const aborted = await client.call('producers.abort', { process: 'A' });
     expect(aborted.output).toEqual(
       expect.arrayContaining([
@@ -78,7 +80,12 @@ describe('a sandbox producer', () => {
 
   it('sends without a transactional.id and closes with exit code 0', async () => {
     await waitForProcess(client, 'B', (view) => view.state === 'running');
-    const sent = await client.call('producers.send', { process: 'B', count: 2 });
+    await client.call('producers.send', { process: 'B', count: 2 });
+    const sent = await waitForProcess(
+      client,
+      'B',
+      (view) => view.output.at(-1)?.text.startsWith('acked') === true,
+    );
     expect(sent.output.at(-1)?.text).toMatch(/^acked orders-/);
     await client.call('producers.close', { process: 'B' });
     const closed = await waitForProcess(client, 'B', (view) => view.state === 'dead');

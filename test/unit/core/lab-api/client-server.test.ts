@@ -166,6 +166,7 @@ function createProcessView(id: string): Awaited<ReturnType<LabHandlers['producer
       transactionTimeoutMs: 60_000,
       config: {},
     },
+    pendingRecords: 0,
     clientState: null,
     coordinatorState: null,
     openTransaction: null,

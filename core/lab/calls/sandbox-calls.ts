@@ -1,0 +1,44 @@
+import type { InputOf } from '#core/lab-api/contract.ts';
+import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+import { findFreeName } from '../free-name.ts';
+import type { Lab } from '../lab.ts';
+import { growTopic } from '../lab-clients.ts';
+import {
+  checkSandboxTopic,
+  createSandboxTopic,
+  deleteSandboxTopic,
+  listSandboxTopics,
+} from '../sandbox/sandbox-topics.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
+import { startProcess } from './producer-calls.ts';
+
+/** Returns the handlers of the `sandbox.*` and `topics.*` calls. */
+export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'topics'> {
+  return {
+    'topics.list': () => listSandboxTopics(lab),
+    'topics.create': ({ topic, partitions }) => createSandboxTopic(lab, topic, partitions),
+    'topics.grow': async ({ topic, partitions }) => {
+      checkSandboxTopic(lab, topic);
+      await growTopic(lab, topic, partitions);
+    },
+    'topics.delete': ({ topic }) => deleteSandboxTopic(lab, topic),
+    'sandbox.load': (setup) => loadSetup(lab, setup),
+  };
+}
+
+async function loadSetup(lab: Lab, { topics, producers }: InputOf<'sandbox.load'>): Promise<ProcessView[]> {
+  const topicNames = new Map<string, string>();
+  for (const { name, partitions } of topics) {
+    const freeName = findFreeName(name, (candidate) => lab.cluster.metadata.isTopicNameTaken(candidate));
+    topicNames.set(name, freeName);
+    await createSandboxTopic(lab, freeName, partitions);
+  }
+  const isIdTaken = (id: string): boolean => lab.workspaces.findTransactionalIdOwner(id) !== undefined;
+  const views: ProcessView[] = [];
+  for (const settings of producers) {
+    const topic = topicNames.get(settings.topic) ?? settings.topic;
+    const transactionalId = settings.transactionalId && findFreeName(settings.transactionalId, isIdTaken);
+    views.push(await startProcess(lab, { ...settings, topic, transactionalId }, 'sandbox'));
+  }
+  return views;
+}

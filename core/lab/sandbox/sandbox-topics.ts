@@ -1,0 +1,56 @@
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import type { Lab } from '../lab.ts';
+import { createTopic } from '../lab-clients.ts';
+
+const MIB = 1024 * 1024;
+/** Bounds the disk use of auto mode. Retention deletes whole segments, so they must be smaller than the limit. */
+const RETENTION = { 'retention.bytes': String(16 * MIB), 'segment.bytes': String(4 * MIB) };
+const DEFAULT_PARTITIONS = 2;
+
+/** @throws {LabError} BAD_INPUT for an internal topic, OTHER_WORKSPACE for a topic of a temporary workspace. */
+export function checkSandboxTopic(lab: Lab, topic: string): void {
+  if (isInternalTopic(topic)) {
+    throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
+  }
+  lab.workspaces.checkAccess('sandbox', { topic, transactionalId: null });
+}
+
+/** Creates a topic with size-based retention. */
+export async function createSandboxTopic(lab: Lab, topic: string, partitions: number): Promise<void> {
+  checkSandboxTopic(lab, topic);
+  await createTopic(lab, topic, partitions, RETENTION);
+}
+
+/** Creates a sandbox topic for a new client, unless the topic exists. */
+export async function ensureTopic(lab: Lab, topic: string): Promise<void> {
+  if (lab.cluster.metadata.topic(topic) === undefined)
+    await createSandboxTopic(lab, topic, DEFAULT_PARTITIONS);
+}
+
+/** Deletes a topic after removing its lab processes, whose next Metadata request would create it again. */
+export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void> {
+  checkSandboxTopic(lab, topic);
+  const users = lab.processes
+    .all()
+    .filter(
+      ({ workspace, settings }) =>
+        workspace === 'sandbox' && [settings.topic, settings.consumer?.topic].includes(topic),
+    );
+  await Promise.all(users.map((process) => lab.processes.remove(process)));
+  await lab.cluster.admin.deleteTopics([topic]);
+}
+
+/** Returns the sandbox's topics, sorted by name. */
+export function listSandboxTopics({ cluster, workspaces }: Lab): readonly SandboxTopicView[] {
+  return cluster.metadata
+    .topics()
+    .filter(({ name, isInternal }) => !isInternal && workspaces.findOwner(name) === 'sandbox')
+    .map(({ name, partitionCount, overrides }) => {
+      const limit = Number(overrides['retention.bytes'] ?? -1);
+      return { name, partitionCount, retentionBytes: limit < 0 ? null : limit };
+    })
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
