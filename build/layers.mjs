@@ -10,6 +10,7 @@ export const LAYERS = {
   'core/log': [...protocolAndBelow, 'core/format'],
   'core/inspect': ['core/base', 'core/protocol', 'core/format'],
   'core/coordinator': protocolAndBelow,
+  'core/faults': protocolAndBelow,
   'core/snapshot': [...protocolAndBelow, 'core/format', 'core/log', 'core/inspect', 'core/lab-api'],
   'core/broker': [...protocolAndBelow, 'core/log', 'core/coordinator'],
   'core/client': protocolAndBelow,
@@ -17,6 +18,7 @@ export const LAYERS = {
   'core/platform': ['core/base'],
   'core/lab': [
     ...protocolAndBelow,
+    'core/faults',
     'core/format',
     'core/log',
     'core/coordinator',
@@ -40,6 +42,7 @@ export const LAYERS = {
   ],
   'core/cli': [
     ...protocolAndBelow,
+    'core/faults',
     'core/format',
     'core/platform',
     'core/log',

@@ -15,6 +15,7 @@ import { VERSION_PROFILES } from '#core/broker/version-profile.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
+import { FaultInjector } from '#core/faults/fault-injector.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -30,6 +31,8 @@ export interface BrokerArguments {
   readonly transactionVersion?: `${TransactionVersion}` | undefined;
   /** Kafka release to emulate: 2.x, 3.x or 4.x. */
   readonly profile?: ProfileName | undefined;
+  /** Path of a JSON file with fault rules. */
+  readonly faults?: string | undefined;
   /** Broker configs as `key=value` pairs. */
   readonly set: readonly string[];
 }
@@ -45,6 +48,8 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   let broker: Broker;
   try {
     const options = toBrokerOptions(args);
+    const rules =
+      args.faults === undefined ? [] : (await import('./read-fault-rules.ts')).readFaultRules(args.faults);
     const progress = new ProgressLine(process.stderr);
     const report = new StartupReporter(options.bus, options.directory, {
       print: (line) => {
@@ -54,6 +59,12 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
       show: (line) => progress.show(line),
     });
     broker = await Broker.start(options).finally(() => progress.clear());
+    const faults = new FaultInjector({
+      interceptor: broker.interceptor,
+      bus: options.bus,
+      topics: broker.topics,
+    });
+    for (const rule of rules) faults.add(rule);
     report.awaitLoads(
       [...broker.logs.partitions()]
         .map((log) => log.topicPartition)

@@ -32,12 +32,14 @@ import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { BatchPositionView, BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { RecordContentsView, TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
 import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
+import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
 import type {
   LabView,
   LaneView,
@@ -162,6 +164,17 @@ export const labContract = {
   }>(),
   /** Cancels the current run and all queued runs. */
   'scenarios.cancel': command(noInput).returns<null>(),
+
+  'faults.list': query(noInput).returns<Sequenced<FaultsView>>(),
+  'faults.choices': query(noInput).returns<FaultChoicesView>(),
+  /** Activates a rule for sandbox and external clients. */
+  'faults.add': command(FAULT_RULE).returns<null>(),
+  /** Removes a rule. Does nothing if it is no longer active. */
+  'faults.remove': command(object({ id: integerBetween(1, OFFSET_MAX) })).returns<null>(),
+  /** Delivers or drops a held message. Does nothing if it is no longer held. */
+  'faults.release': command(
+    object({ frame: integerBetween(1, OFFSET_MAX), outcome: picklist(['released', 'dropped']) }),
+  ).returns<null>(),
 
   'experiments.describe': query(noInput).returns<Sequenced<ExperimentsView>>(),
   /** Starts an experiment in the background. */

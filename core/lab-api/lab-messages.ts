@@ -20,6 +20,7 @@ export const labMessage = defineMessages({
   'lab.noPartition': 'Partition {partition} does not exist.',
   'lab.missingCapability':
     'This operation needs the "{capability}" capability, which the cluster at {bootstrap} does not have.',
+  'lab.tooManyFaults': 'At most {max} faults can be active. Clear one first.',
   'lab.abortFailed': 'The coordinator could not abort the transaction of {transactionalId} ({error}).',
   'lab.sourceNotOpen': 'Log source {id} is not open.',
   'lab.relativePath': '{path} is not an absolute path.',

@@ -4,15 +4,17 @@ import { Scope } from '#core/base/scope.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
+import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
-import { isUserVisibleEvent } from './consumers/consumer-client-id.ts';
+import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
 import type { Delivery, Isolation } from './consumers/lab-consumer.ts';
+import { createFaultInjector } from './create-fault-injector.ts';
 import { Demo } from './demo/demo.ts';
 import type { RecordedEvents } from './diagrams/recorded-events.ts';
 import { ExperimentRunner } from './experiments/experiment-runner.ts';
@@ -68,6 +70,8 @@ export class Lab implements LabContext {
   readonly bus: EventBus;
   readonly journal: Journal;
   readonly frames: FrameStore;
+  /** The user's faults. They apply to sandbox and external clients only. */
+  readonly faults: FaultInjector;
   readonly snapshots: SnapshotService | undefined;
   readonly rejectedWrites: RejectedWrites;
   readonly history: ProducerHistory;
@@ -145,6 +149,10 @@ export class Lab implements LabContext {
     this.startedAtMs = clock.nowMs();
     this.#launcher = launcher;
     this.frames = new FrameStore();
+    this.faults = createFaultInjector(
+      this,
+      (clientId) => isLabConsumer(clientId) || this.workspaces.isTemporaryClient(clientId),
+    );
     this.snapshots =
       options.snapshotPlatform === undefined
         ? undefined
@@ -205,6 +213,7 @@ export class Lab implements LabContext {
   /** Cancels all runs and deletes every process, topic, transactional ID and group, and the recorded history. */
   async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
     await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
+    this.faults.clear();
     await this.workspaces.clearAll();
     for (const store of [this.journal, this.frames, this.epochHistory, this.rejectedWrites]) store.clear();
     this.launchTarget = null;

@@ -37,6 +37,9 @@ export interface CompletedExchange extends Exchange {
  * - `respond`: send this response instead. From a request hook, this skips the handler.
  * - `drop`: never respond but keep the connection open, like a lost ACK.
  * - `close`: close the connection.
+ *
+ * A client expects no response with acks=0. There, `drop` continues with the next request and `respond` closes the connection, which
+ * is how Kafka signals an error.
  */
 export type InterceptAction =
   | { readonly kind: 'pass' }

@@ -35,7 +35,11 @@ interface DecodedRequest {
 }
 
 /** An exchange tracked for hooks or observers, with its monotonic start time. */
-type TrackedExchange = Exchange & { readonly startedMs: number };
+type TrackedExchange = Exchange & {
+  readonly startedMs: number;
+  /** The handler's response before the hooks ran. */
+  handlerResponse?: Message;
+};
 
 export interface DispatcherOptions {
   readonly clock: Clock;
@@ -85,7 +89,7 @@ export class Dispatcher {
     return result.then((resolved) => this.#complete(request, resolved, exchange));
   }
 
-  #runObserved(request: DecodedRequest, exchange: Exchange): DispatchResult | Promise<DispatchResult> {
+  #runObserved(request: DecodedRequest, exchange: TrackedExchange): DispatchResult | Promise<DispatchResult> {
     try {
       this.#interceptor.notifyArrival(exchange);
     } catch (error) {
@@ -144,18 +148,21 @@ export class Dispatcher {
   }
 
   #publishExchange(
-    { context }: DecodedRequest,
+    request: DecodedRequest,
     exchange: TrackedExchange,
     response: Message | null,
     responseFrame: readonly Buffer[] | null,
   ): void {
     const tookMs = this.#clock.monotonicMs() - exchange.startedMs;
-    const completed = { ...exchange, response, responseFrame, tookMs };
+    const lost = response === null ? exchange.handlerResponse : undefined;
+    const lostResponseFrame = lost === undefined ? null : this.#encode(request, lost);
+    const completed = { ...exchange, response, responseFrame, lostResponseFrame, tookMs };
     this.#interceptor.notifyObservers(completed);
     if (this.#bus.isObserved) {
       this.#bus.publish('frame.exchanged', toExchangeEvent(completed, this.#services.topics));
     }
-    for (const rejection of context.produceTrace?.findRejections(completed, this.#services.topics) ?? []) {
+    for (const rejection of request.context.produceTrace?.findRejections(completed, this.#services.topics) ??
+      []) {
       this.#bus.publish('produce.rejected', rejection);
     }
   }
@@ -225,12 +232,16 @@ export class Dispatcher {
   /**
    * Runs the request hooks, the handler and the response hooks. An exception in a hook is treated as a handler failure.
    */
-  async #runWithHooks(request: DecodedRequest, exchange: Exchange): Promise<DispatchResult> {
+  async #runWithHooks(request: DecodedRequest, exchange: TrackedExchange): Promise<DispatchResult> {
     try {
       const injected = await this.#applyAction(await this.#interceptor.interceptRequest(exchange));
-      if (injected !== undefined) return injected;
+      if (injected !== undefined) {
+        if (exchange.api !== Produce || exchange.request['acks'] !== 0) return injected;
+        return injected === 'stall' ? 'noResponse' : 'close';
+      }
       const result = await this.#runHandler(request);
       if (typeof result === 'string') return result;
+      exchange.handlerResponse = result;
       return (await this.#applyAction(await this.#interceptor.interceptResponse(exchange, result))) ?? result;
     } catch (error) {
       return this.#handleFailure(request, error);

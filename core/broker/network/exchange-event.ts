@@ -1,14 +1,15 @@
 /** Summarizes a request and its response, of any API, for the timeline. */
+
 import type { EventPayload } from '#core/events/events.ts';
 import type { CompletedExchange } from '#core/protocol/interceptor.ts';
-import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import {
+  findTopicName,
+  listTransactionalIds,
+  type TopicNameResolver,
+} from '#core/protocol/request-resources.ts';
 
 type Message = { readonly [field: string]: unknown };
-/** Resolves topic IDs, which newer API versions send instead of names. */
-export interface TopicNameResolver {
-  findName(topicId: string): string | undefined;
-}
 
 const PARTITIONS_MAX = 20;
 /** Maximum nesting depth of topics and partitions in a message. */
@@ -42,7 +43,7 @@ export function toExchangeEvent(
     tookMs: exchange.tookMs,
     errorCode: response === null ? 0 : findErrorCode(response),
     partitionErrors,
-    transactionalId: findTransactionalId(exchange),
+    transactionalId: listTransactionalIds(exchange)[0] ?? null,
     ...findProducer(exchange),
     partitions,
   };
@@ -59,21 +60,6 @@ function findErrorCode(response: Message): number {
     }
   }
   return 0;
-}
-
-function findTransactionalId({ api, request }: CompletedExchange): string | null {
-  if (api.key === FindCoordinator.key) {
-    if (request['keyType'] !== 1) return null;
-    return textOrNull(request['key'] || (request['coordinatorKeys'] as readonly string[])[0]);
-  }
-  const first = (request['transactions'] as readonly Message[] | undefined)?.[0];
-  return textOrNull(
-    request['transactionalId'] || request['v3AndBelowTransactionalId'] || first?.['transactionalId'],
-  );
-}
-
-function textOrNull(value: unknown): string | null {
-  return typeof value === 'string' && value !== '' ? value : null;
 }
 
 interface ProducerIdAndEpoch {
@@ -139,11 +125,4 @@ function visitPartitions(
       }
     }
   }
-}
-
-function findTopicName(message: Message, topics: TopicNameResolver): string | undefined {
-  const name = message['name'] || message['topic'];
-  if (typeof name === 'string') return name;
-  const id = message['topicId'];
-  return typeof id === 'string' ? topics.findName(id) : undefined;
 }

@@ -9,8 +9,8 @@ import type { CompletedExchange } from '#core/protocol/interceptor.ts';
 import type { Produce } from '#core/protocol/messages/00-produce.ts';
 import { canReadSync, openRecords } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
-import type { TopicNameResolver } from '../network/exchange-event.ts';
 
 type Rejection = EventPayload<'produce.rejected'>;
 

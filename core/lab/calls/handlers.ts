@@ -1,6 +1,7 @@
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
 import { createConfigCalls } from './config-calls.ts';
+import { createFaultCalls } from './fault-calls.ts';
 import { createLabCalls } from './lab-calls.ts';
 import { createLaneCalls } from './lane-calls.ts';
 import { createLogCalls } from './log-calls.ts';
@@ -16,6 +17,7 @@ import { createTransactionCalls } from './transaction-calls.ts';
 export function createLabHandlers(lab: Lab): LabHandlers {
   return {
     ...createLabCalls(lab),
+    ...createFaultCalls(lab),
     ...createRunCalls(lab),
     ...createProducerCalls(lab),
     ...createSandboxCalls(lab),

@@ -1,8 +1,6 @@
 /** Helpers that create records and follow them through the accumulator. */
 
 import type { EventPayload, EventType } from '#core/events/events.ts';
-import { PASS } from '#core/protocol/interceptor.ts';
-import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { PlannedRecord } from '../producers/producer-messages.ts';
 import type { ScenarioContext } from './runner/scenario-context.ts';
 
@@ -61,17 +59,18 @@ export function holdProduceRequests(
   context: ScenarioContext,
   clientId: string,
 ): { readonly held: () => number; readonly free: () => void } {
-  let free: () => void = () => undefined;
-  const freed = new Promise<void>((resolve) => {
-    free = resolve;
+  const { faults } = context;
+  const id = context.addFault({
+    match: { api: 'Produce', clientId },
+    action: { kind: 'hold' },
+    when: { kind: 'always' },
   });
-  let held = 0;
-  context.onRequest(Produce, clientId, async () => {
-    held++;
-    await freed;
-    return PASS;
-  });
-  return { held: () => held, free };
+  const listHeld = () => faults.held.filter(({ faultId }) => faultId === id);
+  const free = (): void => {
+    faults.remove(id);
+    for (const { exchange } of listHeld()) faults.release(exchange.frame, 'released');
+  };
+  return { held: () => listHeld().length, free };
 }
 
 /** The record that the delivery scenarios duplicate or lose. */

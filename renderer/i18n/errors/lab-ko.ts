@@ -21,6 +21,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.noPartitionIn': '{path}에 {partition} 파티션이 없습니다.',
   'lab.noPartition': '{partition} 파티션이 없습니다.',
   'lab.missingCapability': '{bootstrap} 클러스터는 이 작업에 필요한 "{capability}" 기능을 지원하지 않습니다.',
+  'lab.tooManyFaults': '장애는 최대 {max}개까지 설정할 수 있습니다. 먼저 하나를 해제하세요.',
   'lab.abortFailed': '코디네이터가 {transactionalId}의 트랜잭션을 중단하지 못했습니다({error}).',
   'lab.sourceNotOpen': '로그({id})가 열려 있지 않습니다.',
   'lab.relativePath': '절대 경로가 아닙니다: {path}',

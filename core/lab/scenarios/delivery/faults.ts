@@ -1,9 +1,7 @@
-/** Injects lost requests, lost ACKs and error responses through the broker's interceptor. */
+/** The fault rules of the delivery scenarios. They lose a message by disconnecting, so no run waits for request.timeout.ms. */
 
-import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
-import { type Exchange, PASS } from '#core/protocol/interceptor.ts';
-import { Produce } from '#core/protocol/messages/00-produce.ts';
-import type { RequestData } from '#core/protocol/schema/api.ts';
+import type { ErrorName } from '#core/protocol/errors.ts';
+import { markHandled } from '../producer-helpers.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';
 
 /**
@@ -27,22 +25,26 @@ type ProduceOffsets = {
 export function loseNextAck(
   context: ScenarioContext,
   clientId: string,
-  beforeDisconnect: (baseOffset: number) => Promise<void> | void = () => undefined,
+  beforeDisconnect?: (baseOffset: number) => Promise<void> | void,
 ): void {
-  const cancel = context.onResponse(Produce, clientId, async (_, response) => {
-    cancel();
-    const { responses } = response as ProduceOffsets;
-    await beforeDisconnect(responses[0]?.partitionResponses[0]?.baseOffset ?? -1);
-    return { kind: 'close' };
-  });
+  const kind = beforeDisconnect === undefined ? 'disconnect' : 'hold';
+  const id = context.addFault({ match: { api: 'Produce', clientId }, action: { kind, phase: 'response' } });
+  if (beforeDisconnect === undefined) return;
+  void markHandled(
+    context.waitForHeld(id).then(async ({ exchange, response }) => {
+      const { responses } = response as ProduceOffsets;
+      try {
+        await beforeDisconnect(responses[0]?.partitionResponses[0]?.baseOffset ?? -1);
+      } finally {
+        context.faults.release(exchange.frame, 'dropped');
+      }
+    }),
+  );
 }
 
 /** Closes the connection when the client's next Produce request arrives, without handling the request. */
 export function loseNextRequest(context: ScenarioContext, clientId: string): void {
-  const cancel = context.onRequest(Produce, clientId, () => {
-    cancel();
-    return { kind: 'close' };
-  });
+  context.addFault({ match: { api: 'Produce', clientId }, action: { kind: 'disconnect' } });
 }
 
 /** Responds with `error` to the client's nth Produce request from now, without handling it. `number` is one-based. */
@@ -51,25 +53,9 @@ export function rejectProduce(
   clientId: string,
   { number, error }: { readonly number: number; readonly error: ErrorName },
 ): void {
-  let count = 0;
-  const cancel = context.onRequest(Produce, clientId, (exchange) => {
-    if (++count < number) return PASS;
-    cancel();
-    return { kind: 'respond', response: createErrorResponse(exchange, error) };
+  context.addFault({
+    match: { api: 'Produce', clientId },
+    action: { kind: 'error', error },
+    when: { kind: 'nth', n: number },
   });
-}
-
-function createErrorResponse({ request }: Exchange, error: ErrorName): { readonly [field: string]: unknown } {
-  const { topicData } = request as RequestData<typeof Produce>;
-  return {
-    responses: topicData.map(({ name, topicId, partitionData }) => ({
-      name,
-      topicId,
-      partitionResponses: partitionData.map(({ index }) => ({
-        index,
-        errorCode: errorCode(error),
-        baseOffset: -1,
-      })),
-    })),
-  };
 }

@@ -1,10 +1,10 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import type { Cancel } from '#core/base/clock.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ClientObserver } from '#core/client/client-observer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { FaultInjector, HeldMessage } from '#core/faults/fault-injector.ts';
 import type { LessonChart, LessonPanel, LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type {
   CheckLink,
@@ -14,11 +14,12 @@ import type {
   ScenarioCheckView,
   ScenarioVariant,
 } from '#core/lab-api/views/scenario-views.ts';
-import { PASS, type RequestHook, type ResponseHook } from '#core/protocol/interceptor.ts';
+import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import type { BrokerDirectory } from '../../brokers/broker-launcher.ts';
 import { type ClusterPartition, requireCapability } from '../../cluster/cluster.ts';
+import { createFaultInjector } from '../../create-fault-injector.ts';
 import { emulateBrokers } from '../../experiments/emulate-brokers.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { StartedProcess } from '../../producers/process-manager.ts';
@@ -76,18 +77,20 @@ interface ScenarioContextOptions {
 }
 
 /**
- * The API that scenarios use to create topics, clients and hooks, and to record steps and checks. Everything started
+ * The API that scenarios use to create topics, clients and faults, and to record steps and checks. Everything started
  * through it is stopped when the run ends.
  */
 export class ScenarioContext {
   readonly lab: LabContext;
   readonly variant: ScenarioVariant;
   readonly #run: Run;
+  readonly #faults: FaultInjector;
   readonly #options: ScenarioContextOptions;
 
   constructor(options: ScenarioContextOptions) {
     this.lab = options.run.lab;
     this.#run = options.run;
+    this.#faults = createFaultInjector(this.lab);
     this.variant = options.variant;
     this.#options = options;
   }
@@ -281,17 +284,23 @@ export class ScenarioContext {
     return directory;
   }
 
-  /** Intercepts one client's requests before they are handled, until the returned function is called or the run ends. */
-  onRequest(api: ApiDefinition, clientId: string, hook: RequestHook): Cancel {
-    const scoped: RequestHook = (exchange) => (exchange.clientId === clientId ? hook(exchange) : PASS);
-    return this.#run.onStop(requireCapability(this.lab.cluster, 'faults').onRequest(api.key, scoped));
+  /** Activates a fault rule and returns its ID. The rule must name a client, so that it cannot affect the user's. */
+  addFault(rule: FaultRule & { readonly match: { readonly clientId: string } }): number {
+    this.#run.onStop(() => this.#faults.clear());
+    return this.#faults.add(rule);
   }
 
-  /** Intercepts the responses to one client after its requests have taken effect. */
-  onResponse(api: ApiDefinition, clientId: string, hook: ResponseHook): Cancel {
-    const scoped: ResponseHook = (exchange, response) =>
-      exchange.clientId === clientId ? hook(exchange, response) : PASS;
-    return this.#run.onStop(requireCapability(this.lab.cluster, 'faults').onResponse(api.key, scoped));
+  /** The run's fault rules and held messages. */
+  get faults(): Pick<FaultInjector, 'held' | 'release' | 'remove'> {
+    return this.#faults;
+  }
+
+  /** Waits until a `hold` rule has held a message, and returns it. */
+  waitForHeld(faultId: number): Promise<HeldMessage> {
+    return this.eventually(
+      () => this.#faults.held.find((held) => held.faultId === faultId),
+      'The request to hold was not sent.',
+    );
   }
 
   /** Advertises `count` brokers to one client until the run ends. */

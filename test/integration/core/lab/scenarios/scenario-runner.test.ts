@@ -10,8 +10,6 @@ import { ScenarioFailure } from '#core/lab/scenarios/runner/scenario-run.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
-import { Produce } from '#core/protocol/messages/00-produce.ts';
-import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { getBroker } from '../../../../support/lab/embedded-broker.ts';
 
 const NEVER = new Promise<never>(() => undefined);
@@ -135,9 +133,13 @@ describe('the scenario runner', () => {
     const definition = createScenario(async (context) => {
       const topic = await context.createTopic('t');
       process = await context.startReadyProducer({ name: 'held', topic });
-      context.onRequest(Produce as unknown as ApiDefinition, process.clientId, () => {
+      const id = context.addFault({
+        match: { api: 'Produce', clientId: process.clientId },
+        action: { kind: 'hold' },
+        when: { kind: 'always' },
+      });
+      void context.waitForHeld(id).then(() => {
         isHeld = true;
-        return NEVER;
       });
       await context.step('only', () => process?.command({ kind: 'send', count: 1, records: null }));
     });
@@ -202,7 +204,7 @@ describe('the scenario runner', () => {
         const cancelledContext = contexts[0] as ScenarioContext;
         await expect(cancelledContext.createTopic('t')).rejects.toThrow(TaskCancelledError);
         expect(() =>
-          cancelledContext.onRequest(Produce as unknown as ApiDefinition, 'late', () => NEVER),
+          cancelledContext.addFault({ match: { clientId: 'late' }, action: { kind: 'hold' } }),
         ).toThrow(TaskCancelledError);
         await expect(cancelledContext.startReadyProducer({ name: 'late', topic })).rejects.toThrow(
           TaskCancelledError,
@@ -301,7 +303,7 @@ describe('the scenario runner', () => {
   test("applies faults and emulated brokers only to the run's client", async () => {
     const definition = createScenario(async (context) => {
       const topic = await context.createTopic('t');
-      context.onRequest(Produce, 'scenario-client', () => NEVER);
+      context.addFault({ match: { clientId: 'scenario-client' }, action: { kind: 'hold' } });
       context.emulateBrokers('scenario-client', 3);
       await running.lab.writePlain(topic, [{ partition: 0, key: 'k', value: 'v' }]);
       expect(await context.createAdmin().describeTopics([topic])).toMatchObject([

@@ -1,0 +1,192 @@
+import { Scope } from '#core/base/scope.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import { createErrorResponse } from '#core/protocol/error-response.ts';
+import type { ActiveFault, FaultPhase, FaultRule } from '#core/protocol/fault-rule.ts';
+import { type Exchange, type InterceptAction, type Interceptor, PASS } from '#core/protocol/interceptor.ts';
+import {
+  listTopics,
+  listTransactionalIds,
+  type TopicNameResolver,
+} from '#core/protocol/request-resources.ts';
+
+/** A client that times out retries on a new connection, so held messages can accumulate. Beyond a limit, the oldest is dropped. */
+const HELD_MAX = 100;
+const HELD_REQUEST_BYTES_MAX = 128 * 1024 * 1024;
+
+type Message = Exchange['request'];
+type Outcome = 'released' | 'dropped';
+
+/** A request or response that waits for `FaultInjector.release`. */
+export interface HeldMessage {
+  /** The ID of the rule that held it. */
+  readonly faultId: number;
+  readonly exchange: Exchange;
+  /** Undefined if the request itself is held. */
+  readonly response: Message | undefined;
+}
+
+export interface FaultInjectorOptions {
+  readonly interceptor: Pick<Interceptor, 'onRequest' | 'onResponse'>;
+  readonly bus: EventBus;
+  readonly topics: TopicNameResolver;
+  /** Selects the clients that no rule applies to. */
+  readonly isExempt?: ((clientId: string | null) => boolean) | undefined;
+  /** Called before each `fault.applied` event. */
+  readonly onApplied?: (exchange: Exchange) => void;
+}
+
+type RuleState = Omit<ActiveFault, 'appliedCount'> & { matchedCount: number; appliedCount: number };
+
+/**
+ * Applies fault rules to a broker's requests and responses. If several rules are due in one phase, the oldest applies and the others
+ * wait for the next match. Without rules it registers no hooks, which keeps the broker on its fast path.
+ */
+export class FaultInjector {
+  readonly #options: FaultInjectorOptions;
+  readonly #rules = new Map<number, RuleState>();
+  /** By frame number, oldest first. */
+  readonly #held = new Map<number, HeldMessage & { readonly resume: (action: InterceptAction) => void }>();
+  #hooks = new Scope();
+  #lastId = 0;
+
+  constructor(options: FaultInjectorOptions) {
+    this.#options = options;
+  }
+
+  /** The active rules, oldest first. */
+  get rules(): readonly ActiveFault[] {
+    return [...this.#rules.values()].map(({ id, rule, phase, appliedCount }) => ({
+      id,
+      rule,
+      phase,
+      appliedCount,
+    }));
+  }
+
+  /** The held messages, oldest first. */
+  get held(): readonly HeldMessage[] {
+    return [...this.#held.values()];
+  }
+
+  /** Activates a rule and returns its ID. */
+  add(rule: FaultRule): number {
+    const { interceptor, bus } = this.#options;
+    if (this.#rules.size === 0) {
+      this.#hooks = new Scope();
+      this.#hooks.add(interceptor.onRequest(undefined, (exchange) => this.#intercept(exchange)));
+      this.#hooks.add(
+        interceptor.onResponse(undefined, (exchange, response) => this.#intercept(exchange, response)),
+      );
+    }
+    const id = ++this.#lastId;
+    this.#rules.set(id, { id, rule, phase: getPhase(rule), matchedCount: 0, appliedCount: 0 });
+    bus.publish('fault.added', { rule });
+    return id;
+  }
+
+  /** Removes a rule if it is still active. The messages that it held stay held. */
+  remove(id: number): void {
+    const state = this.#rules.get(id);
+    if (state === undefined) return;
+    this.#rules.delete(id);
+    if (this.#rules.size === 0) this.#hooks.close();
+    this.#options.bus.publish('fault.removed', { rule: state.rule });
+  }
+
+  /**
+   * Delivers a message that is still held, or drops it by closing its connection. The broker handles a released request even if its
+   * client has disconnected.
+   */
+  release(frame: number, outcome: Outcome): void {
+    const held = this.#held.get(frame);
+    if (held === undefined) return;
+    this.#held.delete(frame);
+    this.#options.bus.publish('fault.released', { frame, outcome });
+    held.resume(outcome === 'released' ? PASS : { kind: 'close' });
+  }
+
+  /** Drops every held message. */
+  dropHeld(): void {
+    for (const frame of this.#held.keys()) this.release(frame, 'dropped');
+  }
+
+  /** Removes every rule and drops every held message. */
+  clear(): void {
+    for (const id of this.#rules.keys()) this.remove(id);
+    this.dropHeld();
+  }
+
+  #intercept(exchange: Exchange, response?: Message): InterceptAction | Promise<InterceptAction> {
+    const { bus, topics, isExempt, onApplied } = this.#options;
+    const { frame, clientId, api } = exchange;
+    const phase = response === undefined ? 'request' : 'response';
+    const matching = [...this.#rules.values()].filter(
+      (state) => state.phase === phase && matches(state.rule, exchange, topics),
+    );
+    if (matching.length === 0 || isExempt?.(clientId)) return PASS;
+    for (const state of matching) state.matchedCount++;
+    const due = matching.find(isDue);
+    if (due === undefined) return PASS;
+    const { id, rule } = due;
+    due.appliedCount++;
+    onApplied?.(exchange);
+    bus.publish('fault.applied', { rule, frame, clientId, api: api.name, action: rule.action.kind, phase });
+    if (rule.when?.kind !== 'always' && rule.when?.kind !== 'probability') this.remove(id);
+    return this.#apply(rule, { faultId: id, exchange, response });
+  }
+
+  #apply({ action }: FaultRule, message: HeldMessage): InterceptAction | Promise<InterceptAction> {
+    switch (action.kind) {
+      case 'loseRequest':
+      case 'loseResponse':
+        return { kind: 'drop' };
+      case 'disconnect':
+        return { kind: 'close' };
+      case 'delay':
+        return { kind: 'delay', delayMs: action.delayMs };
+      case 'error':
+        return { kind: 'respond', response: createErrorResponse(message.exchange, action.error) };
+      case 'hold':
+        return new Promise((resume) => {
+          this.#held.set(message.exchange.frame, { ...message, resume });
+          this.#dropExcess();
+        });
+    }
+  }
+
+  #dropExcess(): void {
+    for (const frame of this.#held.keys()) {
+      const bytes = this.held.reduce((sum, { exchange }) => sum + exchange.requestFrame.length, 0);
+      if (this.#held.size <= HELD_MAX && bytes <= HELD_REQUEST_BYTES_MAX) return;
+      this.release(frame, 'dropped');
+    }
+  }
+}
+
+function getPhase({ action }: FaultRule): FaultPhase {
+  if (action.kind === 'loseResponse') return 'response';
+  return action.kind === 'loseRequest' ? 'request' : (action.phase ?? 'request');
+}
+
+function matches({ match }: FaultRule, exchange: Exchange, topics: TopicNameResolver): boolean {
+  const { api, clientId, topic, transactionalId } = match;
+  return (
+    (api === undefined || api === exchange.api.name) &&
+    (clientId === undefined || clientId === (exchange.clientId ?? '')) &&
+    (topic === undefined || listTopics(exchange.request, topics).includes(topic)) &&
+    (transactionalId === undefined || listTransactionalIds(exchange).includes(transactionalId))
+  );
+}
+
+function isDue({ rule: { when }, matchedCount }: RuleState): boolean {
+  if (when?.kind === 'nth') return matchedCount >= when.n;
+  return when?.kind !== 'probability' || drawRandom(when.seed, matchedCount) < when.probability;
+}
+
+/** Returns the nth number, in [0, 1), of the Mulberry32 sequence for a seed. */
+function drawRandom(seed: number, n: number): number {
+  let bits = (seed + Math.imul(n, 0x6d2b79f5)) | 0;
+  bits = Math.imul(bits ^ (bits >>> 15), bits | 1);
+  bits ^= bits + Math.imul(bits ^ (bits >>> 7), bits | 61);
+  return ((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32;
+}

@@ -1,0 +1,19 @@
+import type { ErrorName } from '#core/protocol/errors.ts';
+import type { ActiveFault, FaultPhase } from '#core/protocol/fault-rule.ts';
+
+/** A request or response that waits for `faults.release`. */
+export type HeldMessageView = {
+  readonly frame: number;
+  readonly clientId: string | null;
+  readonly api: string;
+  readonly phase: FaultPhase;
+};
+
+/** The user's active rules and held messages, oldest first. */
+export type FaultsView = {
+  readonly rules: readonly ActiveFault[];
+  readonly held: readonly HeldMessageView[];
+};
+
+/** The API and error names that a rule may contain. */
+export type FaultChoicesView = { readonly apis: readonly string[]; readonly errors: readonly ErrorName[] };

@@ -1,0 +1,32 @@
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { FAULT_APIS, FAULT_ERRORS } from '#core/protocol/fault-rule.ts';
+import type { Lab } from '../lab.ts';
+import { type NamespaceHandlers, withSequence } from './handler-support.ts';
+
+const RULES_MAX = 100;
+
+/** Returns the handlers of the `faults.*` calls. */
+export function createFaultCalls({ faults, bus }: Lab): NamespaceHandlers<'faults'> {
+  return {
+    'faults.list': () =>
+      withSequence(bus, {
+        rules: faults.rules,
+        held: faults.held.map(({ exchange: { frame, clientId, api }, response }) => ({
+          frame,
+          clientId,
+          api: api.name,
+          phase: response === undefined ? 'request' : 'response',
+        })),
+      }),
+    'faults.choices': () => ({ apis: FAULT_APIS.toSorted(), errors: FAULT_ERRORS.toSorted() }),
+    'faults.add': (rule) => {
+      if (faults.rules.length >= RULES_MAX) {
+        throw labError('TOO_MANY_FAULTS', labMessage('lab.tooManyFaults', { max: RULES_MAX }));
+      }
+      faults.add(rule);
+    },
+    'faults.remove': ({ id }) => faults.remove(id),
+    'faults.release': ({ frame, outcome }) => faults.release(frame, outcome),
+  };
+}

@@ -1,0 +1,21 @@
+import { FaultInjector, type FaultInjectorOptions } from '#core/faults/fault-injector.ts';
+import { requireCapability } from './cluster/cluster.ts';
+import type { LabContext } from './runs/lab-context.ts';
+
+/**
+ * Creates a fault injector for the lab's cluster. The sandbox and each scenario run have their own.
+ * @throws {LabError} MISSING_CAPABILITY
+ */
+export function createFaultInjector(
+  { cluster, bus, frames }: Pick<LabContext, 'cluster' | 'bus' | 'frames'>,
+  isExempt?: FaultInjectorOptions['isExempt'],
+): FaultInjector {
+  return new FaultInjector({
+    interceptor: requireCapability(cluster, 'faults'),
+    bus,
+    topics: { findName: (topicId) => cluster.metadata.topics().find(({ id }) => id === topicId)?.name },
+    isExempt,
+    // Makes a held or delayed request readable before it completes.
+    onApplied: (exchange) => frames.add({ ...exchange, response: null, responseFrame: null, tookMs: 0 }),
+  });
+}

@@ -1,0 +1,86 @@
+/** The serialisable fault rule that scenarios, the window and `broker --faults` share. See docs/faults.md. */
+
+import * as v from 'valibot';
+import { APIS } from './api-registry.ts';
+import { ERRORS, type ErrorName } from './errors.ts';
+
+/** The values of `match.api`. */
+export const FAULT_APIS = APIS.map(({ name }) => name);
+/** The values of `action.error`. */
+export const FAULT_ERRORS = Object.keys(ERRORS).filter((name) => name !== 'NONE') as ErrorName[];
+
+/** Rejects unknown fields: a misspelled condition would otherwise match every request. */
+function fields<Entries extends v.ObjectEntries>(entries: Entries) {
+  return v.strictObject(entries, ({ expected }) => {
+    if (expected === 'never') return `unknown field; expected ${Object.keys(entries).join(', ')}`;
+    return expected === 'Object' ? 'must be an object' : 'is required';
+  });
+}
+
+function integer(min: number, max: number) {
+  const message = `must be an integer from ${min} to ${max}`;
+  return v.pipe(v.number(message), v.integer(message), v.minValue(min, message), v.maxValue(max, message));
+}
+
+const name = v.optional(v.pipe(v.string(), v.maxLength(32_767)));
+const phase = v.optional(v.picklist(['request', 'response']));
+
+const MATCH = fields({
+  api: v.optional(
+    v.picklist(FAULT_APIS, ({ received }) => `unknown API ${received}; use a name such as "Produce"`),
+  ),
+  clientId: name,
+  topic: name,
+  transactionalId: name,
+});
+
+/** The schema of `FaultRule`. */
+export const FAULT_RULE = fields({
+  // To valibot, an empty array is an object without conditions.
+  match: v.pipe(
+    v.unknown(),
+    v.check((value) => !Array.isArray(value), 'must be an object'),
+    MATCH,
+  ),
+  action: v.variant('kind', [
+    fields({ kind: v.literal('loseRequest') }),
+    fields({ kind: v.literal('loseResponse') }),
+    fields({ kind: v.literal('hold'), phase }),
+    fields({ kind: v.literal('disconnect'), phase }),
+    fields({ kind: v.literal('delay'), delayMs: integer(1, 600_000), phase }),
+    fields({
+      kind: v.literal('error'),
+      error: v.picklist(
+        FAULT_ERRORS,
+        ({ received }) => `unknown error ${received}; use a name such as "NOT_ENOUGH_REPLICAS"`,
+      ),
+      phase,
+    }),
+  ]),
+  when: v.optional(
+    v.variant('kind', [
+      fields({ kind: v.literal('once') }),
+      fields({ kind: v.literal('always') }),
+      fields({ kind: v.literal('nth'), n: integer(1, 1_000_000) }),
+      fields({
+        kind: v.literal('probability'),
+        probability: v.pipe(v.number(), v.minValue(0), v.maxValue(1)),
+        seed: integer(0, 2 ** 32 - 1),
+      }),
+    ]),
+  ),
+});
+
+/** An action on the requests that meet every condition in `match`. `when` defaults to `once`, and `phase` to `request`. */
+export type FaultRule = v.InferOutput<typeof FAULT_RULE>;
+
+/** The point at which a fault applies: before the broker handles the request, or after. */
+export type FaultPhase = 'request' | 'response';
+
+/** A rule that has not been used up or removed. */
+export type ActiveFault = {
+  readonly id: number;
+  readonly rule: FaultRule;
+  readonly phase: FaultPhase;
+  readonly appliedCount: number;
+};
