@@ -69,4 +69,4 @@ export const NODE_FOLDERS = ['core/platform', 'core/host', 'core/cli', 'electron
 
 /** Files outside core/lab-api that the renderer may import: message catalogues, tasks, Kafka's names and errors. */
 export const RENDERER_SHARED_FILES =
-  /^core\/(base\/(message|task|topic-partition)|format\/file-names|protocol\/errors|.+-messages)\.ts$/;
+  /^core\/(base\/(java-hash|message|task|topic-partition)|format\/file-names|protocol\/errors|.+-messages)\.ts$/;

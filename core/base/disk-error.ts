@@ -45,3 +45,13 @@ export function describeDiskError({
   const key = code === 'ENOENT' && syscall === 'mkdir' ? 'disk.cannotCreate' : MESSAGE_KEYS[code];
   return key === undefined ? verbatim(message) : diskMessage(key);
 }
+
+/** Returns the result of an operation, or undefined if it fails with an I/O error. Other errors are rethrown. */
+export function ignoreDiskError<T>(operation: () => T): T | undefined {
+  try {
+    return operation();
+  } catch (error) {
+    if (isDiskError(error)) return undefined;
+    throw error;
+  }
+}

@@ -19,12 +19,6 @@ export function javaLongHash(value: number): number {
   return value ^ Math.floor(value / 2 ** 32);
 }
 
-/** Computes Kafka's `Uuid.hashCode` from the string form (base64url, 22 characters). */
-export function javaUuidHash(id: string): number {
-  const bytes = Buffer.from(id, 'base64url');
-  return bytes.readInt32BE(0) ^ bytes.readInt32BE(4) ^ bytes.readInt32BE(8) ^ bytes.readInt32BE(12);
-}
-
 /** Returns the bucket count of a Java HashMap after `size` individual insertions. */
 export function hashMapCapacity(size: number): number {
   let capacity = 16;

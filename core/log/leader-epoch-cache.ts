@@ -60,11 +60,6 @@ export class LeaderEpochCache {
     if (!this.#hasFile) this.store();
   }
 
-  /** Returns the epoch in which `offset` was written, or −1 if unknown. */
-  epochAt(offset: number): number {
-    return this.#entries.findLast((entry) => entry.startOffset <= offset)?.epoch ?? -1;
-  }
-
   /**
    * Returns the largest known epoch at or below `epoch` and its end offset. The latest epoch ends at `logEndOffset`.
    */

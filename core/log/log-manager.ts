@@ -2,7 +2,7 @@ import { assert } from '#core/base/assert.ts';
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import { repeat } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Random } from '#core/base/random.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
@@ -22,7 +22,7 @@ import type { LogEnvironment } from './log-state.ts';
 import { PartitionLog } from './partition-log.ts';
 import { loadLogs } from './recovery/directory-loader.ts';
 import { createLog } from './recovery/log-loader.ts';
-import { DelayedTasks, ignoreDiskErrors } from './scheduling/delayed-tasks.ts';
+import { DelayedTasks } from './scheduling/delayed-tasks.ts';
 import { createLogSweep } from './scheduling/log-sweep.ts';
 import { OpenFileCache } from './segment/open-file-cache.ts';
 
@@ -207,7 +207,7 @@ export class LogManager {
     }
     this.#cleaner.removeCheckpoint(topicPartition);
     // After a crash, a stale entry would hide the records of a new topic with the same name.
-    if (log.logStartOffset > 0) ignoreDiskErrors(() => this.checkpointLogStartOffsets());
+    if (log.logStartOffset > 0) ignoreDiskError(() => this.checkpointLogStartOffsets());
     return this.#deleter.delete(log);
   }
 
@@ -244,14 +244,6 @@ export class LogManager {
    */
   checkpointLogStartOffsets(): void {
     this.#checkpoints.writeLogStartOffsets(this.partitions());
-  }
-
-  /**
-   * Applies retention to all logs immediately.
-   * @throws On an I/O error.
-   */
-  applyRetention(): void {
-    for (const log of this.partitions()) log.applyRetention();
   }
 
   /**
@@ -317,7 +309,7 @@ export class LogManager {
     const { config } = this.#options;
     if (config['log.cleaner.enable']) this.#cleaner.start();
     const every = (intervalMs: number, task: () => void): void =>
-      this.#timers.add(repeat(this.#environment.clock, intervalMs, () => ignoreDiskErrors(task)));
+      this.#timers.add(repeat(this.#environment.clock, intervalMs, () => ignoreDiskError(task)));
     every(
       config['replica.high.watermark.checkpoint.interval.ms'],
       this.#createSweep(

@@ -7,7 +7,12 @@
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { CheckRecorder } from '#core/events/produce-checks.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { CODEC, type CodecName, canCompressSync } from '#core/protocol/compression/compression.ts';
+import {
+  CODEC,
+  type CodecName,
+  canCompressSync,
+  getCompressionLevel,
+} from '#core/protocol/compression/compression.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { type BatchInit, buildBatch, buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
@@ -202,11 +207,6 @@ function collectRecords(batch: RecordBatch, bytes: Buffer): BatchInit['records']
     records.push({ timestamp: recordTimestamp(batch, cursor), key, value, headers });
   }
   return records;
-}
-
-function getCompressionLevel(codec: number, config: LogConfig): number | undefined {
-  if (codec === CODEC.gzip) return config['compression.gzip.level'];
-  return codec === CODEC.zstd ? config['compression.zstd.level'] : undefined;
 }
 
 function invalidRecord(message: string): AppendRejection {

@@ -155,11 +155,6 @@ export class PartitionLog {
     return this.#state.epochs.endOffsetFor(epoch, this.#state.logEndOffset);
   }
 
-  /** Returns the leader epoch in which `offset` was written, or −1 if unknown. */
-  epochAt(offset: number): number {
-    return this.#state.epochs.epochAt(offset);
-  }
-
   /**
    * Advances the log start offset for DeleteRecords. −1 means the high watermark; an offset above it is out of range.
    */
@@ -178,11 +173,6 @@ export class PartitionLog {
 
   activeProducers(): readonly ActiveProducer[] {
     return this.#state.producers.activeProducers();
-  }
-
-  /** Returns whether the producer has an open transaction in this partition at exactly this epoch. */
-  hasOpenTransaction(producerId: number, producerEpoch: number): boolean {
-    return hasOngoingTransaction(this.#state.producers.lastEntry(producerId), producerEpoch);
   }
 
   /** Returns the producer ID's latest epoch in this partition, or undefined if the partition has no state for it. */

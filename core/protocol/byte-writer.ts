@@ -62,10 +62,6 @@ export class ByteWriter {
     const position = this.#reserve(4);
     this.#current.writeInt32BE(value, position);
   }
-  uint32(value: number): void {
-    const position = this.#reserve(4);
-    this.#current.writeUInt32BE(value, position);
-  }
   float64(value: number): void {
     const position = this.#reserve(8);
     this.#current.writeDoubleBE(value, position);

@@ -29,3 +29,9 @@ export function randomUuid(random: Random): string {
   const id = uuidFromBytes(bytes);
   return id.startsWith('-') ? randomUuid(random) : id;
 }
+
+/** Computes Kafka's `Uuid.hashCode` from the string form (base64url, 22 characters). */
+export function javaUuidHash(id: string): number {
+  const bytes = Buffer.from(id, 'base64url');
+  return bytes.readInt32BE(0) ^ bytes.readInt32BE(4) ^ bytes.readInt32BE(8) ^ bytes.readInt32BE(12);
+}

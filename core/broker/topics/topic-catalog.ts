@@ -246,11 +246,6 @@ export class TopicCatalog {
     return this.#deletions.wait(name);
   }
 
-  /** Deletes one topic. See `deleteAll`. */
-  delete(topic: Topic): void {
-    this.deleteAll([topic]);
-  }
-
   /**
    * Removes topics from the catalog immediately and deletes their partitions, asynchronously if there are many. The
    * names cannot be reused until that completes (see `whenRemoved`).

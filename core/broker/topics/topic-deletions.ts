@@ -1,8 +1,8 @@
 import type { Clock } from '#core/base/clock.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import type { ClusterFile } from '#core/log/directory/cluster-file.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
-import { ignoreDiskErrors } from '#core/log/scheduling/delayed-tasks.ts';
 
 /** Another process can keep a directory open indefinitely, so waiting for a deletion is bounded. */
 const WAIT_MS_MAX = 10_000;
@@ -75,6 +75,6 @@ export class TopicDeletions {
     const finished = new Set(ids);
     const deletedTopicIds = this.#file.state.deletedTopicIds.filter((id) => !finished.has(id));
     // A leftover ID is harmless, and the next start removes it.
-    ignoreDiskErrors(() => this.#file.update({ deletedTopicIds }));
+    ignoreDiskError(() => this.#file.update({ deletedTopicIds }));
   }
 }

@@ -1,7 +1,7 @@
 import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import { readProducerConfig } from '#core/config/client/read-client-config.ts';
 import type { RawConfig } from '#core/config/definition/raw-config.ts';
-import { CODEC, type CodecName } from '#core/protocol/compression/compression.ts';
+import { CODEC, type CodecName, getCompressionLevel } from '#core/protocol/compression/compression.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import {
@@ -154,12 +154,13 @@ function createAccumulator(
   { options, core, values, manager, callbacks, observer }: ProducerContext,
   memory: BufferPool,
 ): RecordAccumulator {
+  const codec = CODEC[values['compression.type'] as CodecName];
   return new RecordAccumulator(options.platform, core.metadata, memory, manager, {
     batchSize: values['batch.size'],
     lingerMs: values['linger.ms'],
     deliveryTimeoutMs: values['delivery.timeout.ms'],
-    codec: CODEC[values['compression.type'] as CodecName],
-    level: getCompressionLevel(values),
+    codec,
+    level: getCompressionLevel(codec, values),
     backoff: core.backoff,
     callbacks,
     observer,
@@ -235,15 +236,4 @@ let nextClientNumber = 1;
 function resolveClientId(config: ProducerConfig): string {
   if (config['client.id'] !== '') return config['client.id'];
   return `producer-${config['transactional.id'] ?? nextClientNumber++}`;
-}
-
-function getCompressionLevel(config: ProducerConfig): number | undefined {
-  switch (config['compression.type']) {
-    case 'gzip':
-      return config['compression.gzip.level'];
-    case 'zstd':
-      return config['compression.zstd.level'];
-    default:
-      return undefined;
-  }
 }

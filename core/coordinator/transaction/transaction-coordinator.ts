@@ -123,11 +123,6 @@ export class TransactionCoordinator {
     this.#stateManager.runtime.onResignation(partition);
   }
 
-  /** Returns NONE if this coordinator can serve the transactional ID, otherwise the coordinator error. */
-  checkAvailability(transactionalId: string): ErrorName {
-    return this.#stateManager.runtime.checkAvailability(this.partitionFor(transactionalId));
-  }
-
   initProducerId(request: InitProducerIdRequest): ProducerIdResult {
     const { transactionalId, producerId, producerEpoch } = request;
     // Kafka's request layer first rejects a producer ID without an epoch, or an epoch without a producer ID.

@@ -1,7 +1,7 @@
 /** Identifies, reads and validates auxiliary files. */
 
 import type { Disk, DiskEntry, DiskFile } from '#core/base/disk.ts';
-import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import {
@@ -12,7 +12,7 @@ import {
 } from '#core/format/file-names.ts';
 import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { AuxiliaryFileError } from '../dump/dump-context.ts';
-import { describeNonFile, ignoreDiskError, tryListDirectory } from '../read/file-access.ts';
+import { describeNonFile, tryListDirectory } from '../read/file-access.ts';
 import {
   type AuxiliaryEntries,
   readCheckpointEntries,

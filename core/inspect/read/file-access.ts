@@ -1,7 +1,7 @@
 /** Error-tolerant file access, and user-facing reasons why a file cannot be read. */
 
 import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
-import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { describeDiskError, ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import { pathMessage } from './path-messages.ts';
 import type { LogFile } from './preallocation.ts';
@@ -42,16 +42,6 @@ export function findOpenError(disk: Disk, path: string): Message | undefined {
   } catch (error) {
     if (!isDiskError(error)) throw error;
     return error.code === 'ENOENT' ? undefined : describeDiskError(error);
-  }
-}
-
-/** Returns the result of `read`, or undefined if it throws an I/O error. */
-export function ignoreDiskError<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (isDiskError(error)) return undefined;
-    throw error;
   }
 }
 

@@ -1,17 +1,10 @@
 /** Annotated bytes for the hex view. */
 import type { Message } from '#core/base/message.ts';
+import type { FieldSpan } from '#core/protocol/schema/annotate.ts';
 import type { ByteMessageKey } from './byte-messages.ts';
 
-/** One annotated field in the hex view. */
-export type ByteField = {
-  /** Position within `ByteView.hex`, in bytes. */
-  readonly at: number;
-  readonly size: number;
-  readonly depth: number;
-  readonly name: string;
-  /** `int64`, `varint`, `utf8` … */
-  readonly type: string;
-  readonly value: string;
+/** One annotated field in the hex view. `at` is a byte position within `ByteView.hex`. */
+export type ByteField = FieldSpan & {
   /** Whether the field is highlighted as significant: epoch, sequence number, attributes or marker type. */
   readonly isDeciding?: boolean;
   /** The translatable description of this value. `name`, `type` and `value` are implicit parameters. */

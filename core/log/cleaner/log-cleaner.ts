@@ -1,11 +1,10 @@
 import type { Cancel } from '#core/base/clock.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
 import { CLEANER_CHECKPOINT, formatOffsetCheckpoint } from '../directory/checkpoint-file.ts';
 import type { LogEnvironment } from '../log-state.ts';
 import type { PartitionLog } from '../partition-log.ts';
-import { ignoreDiskErrors } from '../scheduling/delayed-tasks.ts';
 import type { CleanableRange } from './cleanable-range.ts';
 
 export interface LogCleanerOptions {
@@ -92,7 +91,7 @@ export class LogCleaner {
   /** Removes a deleted partition's checkpoint, so that a new partition with the same name is cleaned from the start. */
   removeCheckpoint(partition: TopicPartition): void {
     if (this.#firstDirtyOffsets.delete(partitionName(partition)))
-      ignoreDiskErrors(() => this.#writeCheckpoint());
+      ignoreDiskError(() => this.#writeCheckpoint());
   }
 
   /** Cleans logs until none is due, then applies retention. */
@@ -102,7 +101,7 @@ export class LogCleaner {
       if (this.#abort.signal.aborted) return;
       if (!canContinue) break;
     }
-    for (const log of this.#listCompactedLogs()) ignoreDiskErrors(() => log.applyRetention());
+    for (const log of this.#listCompactedLogs()) ignoreDiskError(() => log.applyRetention());
   }
 
   #findDirtiestLog(): LogToClean | undefined {
@@ -150,7 +149,7 @@ export class LogCleaner {
 
   #updateCheckpoint(log: PartitionLog, offset: number): void {
     this.#firstDirtyOffsets.set(partitionName(log.topicPartition), offset);
-    ignoreDiskErrors(() => this.#writeCheckpoint());
+    ignoreDiskError(() => this.#writeCheckpoint());
   }
 
   /** Writes the cleaner checkpoint. Losing it only causes logs to be cleaned again. */

@@ -1,6 +1,6 @@
 /** A set of delayed tasks that are cancelled together on close. */
 import type { Cancel, Clock } from '#core/base/clock.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 
 export class DelayedTasks {
   readonly #clock: Clock;
@@ -14,7 +14,7 @@ export class DelayedTasks {
   schedule(delayMs: number, task: () => void): void {
     const cancel = this.#clock.schedule(delayMs, () => {
       this.#pending.delete(cancel);
-      ignoreDiskErrors(task);
+      ignoreDiskError(task);
     });
     this.#pending.add(cancel);
   }
@@ -23,14 +23,5 @@ export class DelayedTasks {
   close(): void {
     for (const cancel of this.#pending) cancel();
     this.#pending.clear();
-  }
-}
-
-/** Runs a task and ignores I/O errors. Intended for background work that is retried later. */
-export function ignoreDiskErrors(task: () => void): void {
-  try {
-    task();
-  } catch (error) {
-    if (!isDiskError(error)) throw error;
   }
 }

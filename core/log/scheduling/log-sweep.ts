@@ -1,7 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { Task } from '#core/base/task.ts';
 import type { PartitionLog } from '../partition-log.ts';
-import { ignoreDiskErrors } from './delayed-tasks.ts';
 
 export interface LogSweepOptions {
   readonly logs: () => Iterable<PartitionLog>;
@@ -24,11 +24,11 @@ export function createLogSweep(
   const sweep = async (): Promise<void> => {
     const task = new Task({ clock });
     for (const log of [...logs()]) {
-      if (isOpen(log)) ignoreDiskErrors(() => visit(log));
+      if (isOpen(log)) ignoreDiskError(() => visit(log));
       const pause = task.yieldIfDue();
       if (pause !== undefined) await pause;
     }
-    ignoreDiskErrors(onComplete);
+    ignoreDiskError(onComplete);
   };
   return () => {
     if (isRunning) return;

@@ -2,7 +2,7 @@
 import { lstatSync, mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { findLockHolder } from './lock-file.ts';
 import { isProcessAlive } from './process-info.ts';
 import { removeRecursively } from './remove.ts';
@@ -33,12 +33,4 @@ export function removeStaleTemporaryDirectories(): void {
 function removeIfUnused(path: string): void {
   const isOwnedByUser = process.getuid === undefined || lstatSync(path).uid === process.getuid();
   if (isOwnedByUser && findLockHolder(join(path, '.lock')) === undefined) removeRecursively(path);
-}
-
-function ignoreDiskError(cleanUp: () => void): void {
-  try {
-    cleanUp();
-  } catch (error) {
-    if (!isDiskError(error)) throw error;
-  }
 }

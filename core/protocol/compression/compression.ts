@@ -145,3 +145,11 @@ export async function decompressAsync(
 function unknownCodecError(codec: number): CompressionError {
   return new CompressionError('unknown-codec', decodeMessage('lab.decode.unknownCodec', { codec }));
 }
+
+type LevelConfig = Readonly<Record<`compression.${'gzip' | 'zstd'}.level`, number>>;
+
+/** Returns the level that a producer or topic config sets for a codec, if the codec supports levels. */
+export function getCompressionLevel(codec: number, config: LevelConfig): number | undefined {
+  if (codec === CODEC.gzip) return config['compression.gzip.level'];
+  return codec === CODEC.zstd ? config['compression.zstd.level'] : undefined;
+}

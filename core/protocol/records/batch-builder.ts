@@ -118,10 +118,6 @@ export class BatchBuilder {
   get isClosed(): boolean {
     return this.#isClosed;
   }
-  /** Greatest timestamp so far; −1 when no record has one. */
-  get maxTimestamp(): number {
-    return this.#maxTimestamp;
-  }
   /** Ratio of compressed to uncompressed size: estimated while the batch is open, actual after it is closed. */
   get compressionRatio(): number {
     return this.#compressionRatio;

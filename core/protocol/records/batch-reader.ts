@@ -120,12 +120,6 @@ export async function readRecordsAsync(batch: RecordBatch): Promise<DefaultRecor
   return records;
 }
 
-/** Calls `visit` for each record. */
-export function forEachRecord(batch: RecordBatch, visit: (record: DefaultRecord) => void): void {
-  const cursor = openRecords(batch);
-  while (cursor.next()) visit(cursor.record());
-}
-
 /** Returns the record's timestamp in ms, as delivered to a consumer, or −1 if it has none. */
 export function recordTimestamp(batch: RecordBatch, record: { readonly timestampDelta: number }): number {
   return batch.isLogAppendTime ? batch.maxTimestamp : batch.baseTimestamp + record.timestampDelta;

@@ -55,12 +55,6 @@ export class RecordCursor {
   get index(): number {
     return this.#index;
   }
-  get hasKey(): boolean {
-    return this.keySize >= 0;
-  }
-  get hasValue(): boolean {
-    return this.valueSize >= 0;
-  }
 
   /**
    * Advances to the next record. Returns false if there is none.

@@ -8,7 +8,7 @@ import { decodeMessage } from '../decode-messages.ts';
 import type { Field, Shape } from './field.ts';
 
 /** A field, length, tag or count with its byte range. */
-export interface FieldSpan {
+export type FieldSpan = {
   readonly at: number;
   readonly size: number;
   readonly depth: number;
@@ -16,7 +16,7 @@ export interface FieldSpan {
   readonly name: string;
   readonly type: string;
   readonly value: string;
-}
+};
 
 /** The decoded fields in wire order, and the position and reason of any decoding failure. */
 export interface AnnotatedMessage {

@@ -14,6 +14,7 @@ import {
   type LazyBatch,
   SegmentReadFailure,
 } from '#core/inspect/read/inspected-batch.ts';
+import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import { readControlStatus } from '#core/inspect/transactions/partition-report.ts';
 import { type PartitionSegments, summarizePartition } from '../summary/summarize-partition.ts';
 import { TransactionOutcomes } from '../summary/transaction-outcomes.ts';
@@ -91,14 +92,14 @@ export async function* exportRecords(options: RecordExportOptions): AsyncGenerat
   const { format, task } = options;
   const outcomes = new TransactionOutcomes();
   const selectedSegments = selectSegments(options);
-  task.beginPhase('read', sumSegmentBytes(options.files.segments));
+  task.beginPhase('read', sumSegmentBytes([options.files]));
   await summarizePartition(options.disk, options.files, {
     checksCrc: false,
     yieldIfDue: task.yieldIfDue,
     onBatch: ({ batch }) => task.advance(batch.size),
     onTransaction: (transaction) => outcomes.add(transaction),
   });
-  task.beginPhase('records', sumSegmentBytes(selectedSegments));
+  task.beginPhase('records', sumSegmentBytes([{ segments: selectedSegments }]));
   let lines = format === 'csv' ? `${BYTE_ORDER_MARK}${COLUMNS.join(',')}\r\n` : '[';
   let isFirst = true;
   let recordsSinceYield = 0;
@@ -131,10 +132,6 @@ function selectSegments({ files: { segments }, fromOffset, toOffset }: RecordExp
     const next = segments[i + 1]?.baseOffset ?? Infinity;
     return next > fromOffset && baseOffset < (toOffset ?? Infinity);
   });
-}
-
-function sumSegmentBytes(segments: Segments): number {
-  return segments.reduce((sum, { size }) => sum + size, 0);
 }
 
 async function* readBatches(

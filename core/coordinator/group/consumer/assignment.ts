@@ -1,6 +1,8 @@
 /** Partition assignments of consumer group members, with and without assignment epochs. */
-import { javaUuidHash, toHashMapOrder } from '#core/base/java-hash.ts';
+
+import { toHashMapOrder } from '#core/base/java-hash.ts';
 import { setsEqual } from '#core/base/sets-equal.ts';
+import { javaUuidHash } from '#core/protocol/uuid.ts';
 
 /** Partitions by topic ID (base64url). Topics without assigned partitions are omitted. */
 export type Assignment = ReadonlyMap<string, ReadonlySet<number>>;

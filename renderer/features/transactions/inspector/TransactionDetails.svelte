@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
+  import { javaStringHash } from '#core/base/java-hash.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
@@ -12,7 +13,7 @@
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  import { computeJavaHash, formatDescribeCommand } from './kafka-commands.ts';
+  import { formatDescribeCommand } from './kafka-commands.ts';
   import OpenTransactionTimer from './OpenTransactionTimer.svelte';
 
   interface Props {
@@ -53,10 +54,7 @@
           text.t('inspector.coordinator'),
           text.t('inspector.stateTail', { partition: transaction.coordinatorPartition }),
         ),
-        createMonoRow(
-          'hashCode',
-          `${computeJavaHash(transactionalId)} → ${transaction.coordinatorPartition}`,
-        ),
+        createMonoRow('hashCode', `${javaStringHash(transactionalId)} → ${transaction.coordinatorPartition}`),
         createMonoRow(
           text.t('inspector.transaction.pidEpoch'),
           `${transaction.producerId}, ${transaction.producerEpoch}`,

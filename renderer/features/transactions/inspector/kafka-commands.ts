@@ -23,10 +23,3 @@ export function formatAbortCommand(options: {
 export function formatDescribeProducersCommand(bootstrap: string, topic: string, partition: number): string {
   return `${formatCommandPrefix(bootstrap)}describe-producers --topic ${topic} --partition ${partition}`;
 }
-
-/** Computes Java's `String.hashCode`, which determines a transactional ID's coordinator partition. */
-export function computeJavaHash(text: string): number {
-  let hash = 0;
-  for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;
-  return hash;
-}

@@ -88,7 +88,7 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
     append(lab, 't', 2, 1);
     await expectCounts(lab, [1, 3, 2]);
     append(lab, 'other', 1);
-    topics.delete(requireNonNull(topics.get('t'), 't'));
+    topics.deleteAll([requireNonNull(topics.get('t'), 't')]);
     createTopic(lab, 't', 5);
     await expectCounts(lab, [2, 5]);
   });

@@ -3,10 +3,10 @@ import {
   coordinatorPartition,
   hashSetCopyCapacity,
   javaStringHash,
-  javaUuidHash,
   toHashMapOrder,
   toTimelineHashMapOrder,
 } from '#core/base/java-hash.ts';
+import { javaUuidHash } from '#core/protocol/uuid.ts';
 
 const memberIds = (count: number): string[] =>
   Array.from({ length: count }, (_, i) => `member-${(i * 7919) % 1000}`);

@@ -177,7 +177,6 @@ describe('leader epochs', () => {
     expect(log.endOffsetForEpoch(2)).toEqual({ leaderEpoch: 0, endOffset: 2 });
     expect(log.endOffsetForEpoch(3)).toEqual({ leaderEpoch: 3, endOffset: 3 });
     expect(log.endOffsetForEpoch(4)).toEqual({ leaderEpoch: -1, endOffset: -1 });
-    expect([log.epochAt(1), log.epochAt(2)]).toEqual([0, 3]);
   });
 });
 

@@ -17,10 +17,9 @@ describe('ByteWriter', () => {
         w.int16(-2);
         w.uint16(32768);
         w.int32(-2);
-        w.uint32(2147483648);
         w.float64(1.5);
       }, 1),
-    ).toBe('0100fffffe8000fffffffe800000003ff8000000000000');
+    ).toBe('0100fffffe8000fffffffe3ff8000000000000');
   });
 
   test.each([

@@ -12,7 +12,6 @@ import {
   ConsumerProtocolAssignment,
   ConsumerProtocolSubscription,
 } from '#core/protocol/stored/consumer-protocol.ts';
-import { EndTxnMarker } from '#core/protocol/stored/end-txn-marker.ts';
 import { GroupMetadataKey, GroupMetadataValue } from '#core/protocol/stored/group-metadata.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
 import { TransactionLogKey, TransactionLogValue } from '#core/protocol/stored/transaction-log.ts';
@@ -142,7 +141,6 @@ const MESSAGES = APIS.flatMap((api) => [
 const STORED: readonly StoredDefinition[] = [
   ConsumerProtocolAssignment,
   ConsumerProtocolSubscription,
-  EndTxnMarker,
   GroupMetadataValue,
   OffsetCommitValue,
   TransactionLogValue,

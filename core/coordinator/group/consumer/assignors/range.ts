@@ -1,4 +1,5 @@
-import { javaUuidHash, toHashMapOrder } from '#core/base/java-hash.ts';
+import { toHashMapOrder } from '#core/base/java-hash.ts';
+import { javaUuidHash } from '#core/protocol/uuid.ts';
 import type { Assignment } from '../assignment.ts';
 import type { GroupSpec, MemberSpec } from './assignor.ts';
 

@@ -1,6 +1,6 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import { hashSetCopyCapacity, javaUuidHash, toHashMapOrder } from '#core/base/java-hash.ts';
-import { uuidToBytes } from '#core/protocol/uuid.ts';
+import { hashSetCopyCapacity, toHashMapOrder } from '#core/base/java-hash.ts';
+import { javaUuidHash, uuidToBytes } from '#core/protocol/uuid.ts';
 import type { Assignment } from '../assignment.ts';
 import type { GroupSpec } from './assignor.ts';
 

@@ -78,7 +78,7 @@ describe('a delayed fetch', () => {
     await harness.roundTrip();
     expect(await client.next(0)).toBe('silent');
     const topic = harness.broker.topics.get('t');
-    if (topic !== undefined) harness.broker.topics.delete(topic);
+    if (topic !== undefined) harness.broker.topics.deleteAll([topic]);
     const { responses } = await client.receive(Fetch, 12);
     expect(responses[0]?.partitions[0]?.errorCode).toBe(3);
   });
@@ -154,7 +154,7 @@ describe('Fetch', () => {
     });
     const { sessionId } = await client.request(Fetch, 13, request);
     const topic = harness.broker.topics.get('t');
-    if (topic !== undefined) harness.broker.topics.delete(topic);
+    if (topic !== undefined) harness.broker.topics.deleteAll([topic]);
     await createTopic(client, 't');
     const next = { ...request, sessionId, sessionEpoch: 1, topics: [] };
     expect((await fetchOne(client, next, 13))?.errorCode).toBe(100);

@@ -50,7 +50,7 @@ async function serve(config: { readonly [key: string]: string } = {}): Promise<v
     port: 0,
     config,
   });
-  broker.logs.applyRetention();
+  for (const log of broker.logs.partitions()) log.applyRetention();
 }
 
 /** Exports the directory and continues with the extracted copy. */

@@ -31,7 +31,7 @@ async function start(options: BrokerHarnessOptions = {}) {
 
 function deleteWhileInUse(disk: FailingDisk): void {
   disk.fails = (operation) => (operation === 'rename' ? 'EPERM' : undefined);
-  harness.broker.topics.delete(requireNonNull(harness.broker.topics.get('orders'), 'topic'));
+  harness.broker.topics.deleteAll([requireNonNull(harness.broker.topics.get('orders'), 'topic')]);
 }
 
 test('rejects names that differ only in case where the file system ignores case', async () => {

@@ -172,6 +172,5 @@ describe('verifying partitions of a transaction', () => {
     const harness = await startWithProducer();
     harness.coordinator.onResignation(0);
     expect(verify(harness, [ORDERS_0])).toEqual(['NOT_COORDINATOR']);
-    expect(harness.coordinator.checkAvailability('tx')).toBe('NOT_COORDINATOR');
   });
 });

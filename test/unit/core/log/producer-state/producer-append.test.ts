@@ -184,7 +184,7 @@ describe('transaction verification', () => {
 
   test('needs no guard for later batches of an open transaction', () => {
     appendVerified(log, { producerId: PRODUCER_ID, sequence: 0 });
-    expect(log.hasOpenTransaction(PRODUCER_ID, 0)).toBe(true);
+    expect(log.lastStableOffset).toBeLessThan(log.logEndOffset);
     expect(
       append(log, buildTestBatch({ producerId: PRODUCER_ID, sequence: 1, isTransactional: true })).error,
     ).toBe('NONE');

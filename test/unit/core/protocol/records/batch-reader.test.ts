@@ -5,7 +5,6 @@ import { CompressionError } from '#core/protocol/compression/compression-error.t
 import { buildBatch, buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
 import {
   canReadSync,
-  forEachRecord,
   iterateBatches,
   openRecords,
   readRecords,
@@ -58,12 +57,6 @@ describe('reading the records of a batch', () => {
     ]);
     expect(records[0]?.value?.buffer).toBe(plain.bytes.buffer);
     expect([records[0]?.start, records[0]?.end, records[1]?.start, records[1]?.end]).toEqual([0, 15, 15, 24]);
-  });
-
-  test('visits records in order with a callback', () => {
-    const deltas: number[] = [];
-    forEachRecord(plain, (record) => deltas.push(record.offsetDelta));
-    expect(deltas).toEqual([0, 1]);
   });
 
   test.each(loadKafkaSegments('plain'))('matches Kafka for $name', async (segment) => {
@@ -168,16 +161,15 @@ describe('a record cursor', () => {
     const cursor = openRecords(plain);
     const seen: unknown[] = [];
     while (cursor.next()) {
-      const { index, offsetDelta, timestampDelta, hasKey, hasValue, headerCount, valueSize } = cursor;
-      seen.push({ index, offsetDelta, timestampDelta, hasKey, hasValue, headerCount, valueSize });
+      const { index, offsetDelta, timestampDelta, keySize, headerCount, valueSize } = cursor;
+      seen.push({ index, offsetDelta, timestampDelta, keySize, headerCount, valueSize });
     }
     expect(seen).toEqual([
       {
         index: 0,
         offsetDelta: 0,
         timestampDelta: 0,
-        hasKey: true,
-        hasValue: true,
+        keySize: 2,
         headerCount: 1,
         valueSize: 2,
       },
@@ -185,8 +177,7 @@ describe('a record cursor', () => {
         index: 1,
         offsetDelta: 1,
         timestampDelta: 5,
-        hasKey: false,
-        hasValue: true,
+        keySize: -1,
         headerCount: 0,
         valueSize: 2,
       },
