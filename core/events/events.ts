@@ -295,6 +295,10 @@ export const EVENTS = {
     readonly producerId: number;
   }>("A group's offset was written."),
 
+  'client.changed': event<{ readonly clientId: string }>(
+    'An external client connected or disconnected, or its role, producer ID, group or topics changed.',
+  ),
+
   'lab.reset': event<{ readonly startedAtMs: number }>('All data and history of the lab were deleted.'),
   'demo.changed': event<Record<string, never>>('The demo started a new run or finished a step.'),
 
@@ -341,6 +345,10 @@ export const EVENTS = {
     readonly signal: string | null;
   }>('A lab process was paused, resumed, fenced or killed, or it exited.'),
   'process.removed': event<{ readonly process: string }>('A dead process was removed from the lab.'),
+  'process.polled': event<{ readonly process: string; readonly recordCount: number }>(
+    'A consumer or processor received records, or its assignment or position changed.',
+    'high',
+  ),
   'process.output': event<{ readonly process: string; readonly text: string }>(
     'A lab process printed a line.',
     'high',

@@ -36,6 +36,7 @@ import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
 import { snapshotContract } from './snapshot-contract.ts';
+import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
 import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
@@ -86,6 +87,16 @@ const producerSettings = object({
   config: record(string(), string()),
   profile: optional(picklist(['2.x', '3.x', '4.x'])),
   release: optional(pipe(string(), maxLength(20))),
+});
+
+const commitMode = picklist(['auto', 'manual']);
+const consumerInput = object({
+  topic,
+  groupId: pipe(string(), minLength(1), maxLength(200)),
+  isolation: picklist(['read_committed', 'read_uncommitted']),
+  commitMode,
+  /** Makes the process a processor. */
+  output: nullable(object({ topic, transactionalId: nullable(transactionalId) })),
 });
 
 const scenarioId = pipe(string(), maxLength(100));
@@ -180,6 +191,12 @@ export const labContract = {
   /** Starts an experiment in the background. */
   'experiments.run': command(object({ experiment: picklist(EXPERIMENTS) })).returns<null>(),
   'experiments.cancel': command(noInput).returns<null>(),
+
+  /** Starts a consumer or processor, creating missing topics. The `producers.*` calls list and control it. */
+  'consumers.start': command(consumerInput).returns<ProcessView>(),
+  'consumers.setCommitMode': command(object({ ...processRef.entries, commitMode })).returns<null>(),
+  /** Lists the clients that do not belong to the lab, in order of appearance. */
+  'clients.external': query(noInput).returns<Sequenced<readonly ExternalClientView[]>>(),
 
   'producers.list': query(noInput).returns<Sequenced<readonly ProcessView[]>>(),
   /** Validates the input of `producers.start` without side effects. */

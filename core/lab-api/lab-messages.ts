@@ -47,6 +47,7 @@ export const labMessage = defineMessages({
   'lab.tooManySnapshots': 'Cannot open another log snapshot: {count} are already open.',
   'lab.corruptRecord': '{partition} is corrupt at offset {offset}.',
   'lab.noTransaction': 'No partition has records of producer ID {producerId} at epoch {epoch}.',
+  'lab.processorLoop': 'Records written to {topic} would return to the processor’s input in an endless loop.',
   'lab.internalTopic': 'Topic {topic} is internal to Kafka. The broker creates it when needed.',
   'lab.reservedTopic':
     'Topic {topic} belongs to the demo, a scenario or an experiment, and will be deleted with it.',

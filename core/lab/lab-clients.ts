@@ -7,6 +7,8 @@ import type { Cluster } from './cluster/cluster.ts';
 
 /** The client ID of `writePlain`. */
 export const SEED_CLIENT_ID = 'fencepost-seed';
+/** The client ID of the topic operations. */
+export const ADMIN_CLIENT_ID = 'fencepost-admin';
 
 /** A record with an explicit partition. */
 export interface PartitionedRecord {
@@ -43,7 +45,7 @@ async function withAdmin(
 ): Promise<void> {
   const admin = new KafkaAdmin({
     platform,
-    config: { 'bootstrap.servers': cluster.bootstrap, 'client.id': 'fencepost-admin' },
+    config: { 'bootstrap.servers': cluster.bootstrap, 'client.id': ADMIN_CLIENT_ID },
   });
   try {
     await run(admin);

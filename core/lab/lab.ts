@@ -20,6 +20,7 @@ import type { RecordedEvents } from './diagrams/recorded-events.ts';
 import { ExperimentRunner } from './experiments/experiment-runner.ts';
 import { FrameStore } from './frames/frame-store.ts';
 import { EpochHistory } from './history/epoch-history.ts';
+import { ExternalClients } from './history/external-clients.ts';
 import { ProducerHistory } from './history/producer-history.ts';
 import { createTopic, type PartitionedRecord, writePlain } from './lab-clients.ts';
 import { type ClusterLogs, withHistory } from './logs/log-source.ts';
@@ -77,6 +78,7 @@ export class Lab implements LabContext {
   readonly history: ProducerHistory;
   readonly epochHistory: EpochHistory;
   readonly processes: ProcessManager;
+  readonly externalClients: ExternalClients;
   readonly workspaces: Workspaces;
   readonly consumers: ConsumerPool;
   /** The cluster's logs, annotated with the lab's history. */
@@ -137,7 +139,7 @@ export class Lab implements LabContext {
   ) {
     const { platform, launcher, directory } = options;
     const { clock, disk } = platform;
-    const findProcessId = (clientId: string | null): string | null => this.processes.findProcessId(clientId);
+    const findProcessId = (clientId: string | null): string | null => this.findProcessId(clientId);
     this.platform = platform;
     this.clock = clock;
     this.directory = directory;
@@ -159,7 +161,7 @@ export class Lab implements LabContext {
         : new SnapshotService(this, options.snapshotPlatform);
     this.history = new ProducerHistory(bus, findProcessId, (id) => cluster.metadata.findTransactionalId(id));
     this.epochHistory = new EpochHistory(bus, findProcessId);
-    this.rejectedWrites = new RejectedWrites(bus, findProcessId);
+    this.rejectedWrites = new RejectedWrites(bus, findProcessId, this.epochHistory);
     this.processes = new ProcessManager({
       clock,
       bus,
@@ -169,6 +171,7 @@ export class Lab implements LabContext {
       admit: (workspace, settings) => this.workspaces.admit(workspace, settings),
     });
     this.workspaces = new Workspaces({ cluster, processes: this.processes, state: this.state });
+    this.externalClients = new ExternalClients(bus, cluster, (id) => this.workspaces.isLabClient(id));
     this.consumers = new ConsumerPool({ platform, bus, cluster });
     this.logs = withHistory(cluster.logs, this.history);
     this.lanes = new LaneViews({
@@ -185,7 +188,15 @@ export class Lab implements LabContext {
     this.demo = new Demo(this);
     this.scenarios = new ScenarioRunner(this);
     this.experiments = new ExperimentRunner(this, options.machine);
-    for (const listener of [this.journal, this.history, this.rejectedWrites, this.epochHistory, this.lanes])
+    for (const listener of [
+      this.journal,
+      this.history,
+      this.rejectedWrites,
+      this.epochHistory,
+      this.processes,
+      this.externalClients,
+      this.lanes,
+    ])
       this.scope.add(() => listener.close());
   }
 
@@ -215,7 +226,14 @@ export class Lab implements LabContext {
     await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
     this.faults.clear();
     await this.workspaces.clearAll();
-    for (const store of [this.journal, this.frames, this.epochHistory, this.rejectedWrites]) store.clear();
+    for (const store of [
+      this.journal,
+      this.frames,
+      this.epochHistory,
+      this.externalClients,
+      this.rejectedWrites,
+    ])
+      store.clear();
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
     await this.demo.reset();
@@ -225,6 +243,11 @@ export class Lab implements LabContext {
   /** Returns the retained events of a scenario run, or the lab's latest events if `run` is null. */
   recordedEvents(_run: number | null): RecordedEvents {
     return { events: this.journal.since(0), isComplete: this.journal.hasAllSince(0) };
+  }
+
+  /** Returns the process ID of a lab process or external client; null for the lab's internal clients. */
+  findProcessId(clientId: string | null): string | null {
+    return this.processes.findProcessId(clientId) ?? this.externalClients.findProcessId(clientId);
   }
 
   /** Returns the sorted names of all non-internal topics. */

@@ -8,8 +8,9 @@ import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';
 import type { Cluster, TopicSpec } from './cluster/cluster.ts';
+import { isLabConsumer } from './consumers/consumer-client-id.ts';
 import { findFreeName } from './free-name.ts';
-import { SEED_CLIENT_ID } from './lab-clients.ts';
+import { ADMIN_CLIENT_ID, SEED_CLIENT_ID } from './lab-clients.ts';
 import type { ProcessManager } from './producers/process-manager.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -210,6 +211,13 @@ export class Workspaces {
         this.#claims.map((claim) => (claim === written ? { ...claim, hasExternalWrites: true } : claim)),
       );
     }
+  }
+
+  /** Returns whether a client is a lab process or runs inside the lab. */
+  isLabClient(clientId: string): boolean {
+    const isInternal =
+      clientId === ADMIN_CLIENT_ID || isLabConsumer(clientId) || this.#clientIds.has(clientId);
+    return isInternal || this.#options.processes.findProcessId(clientId) !== null;
   }
 
   /** Returns whether a client belongs to the demo, a scenario or an experiment, or is a lab process that was removed. */

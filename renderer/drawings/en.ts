@@ -57,6 +57,10 @@ export const drawingsEn = {
     'HW (high watermark): the offset after the last fully replicated record. Consumers read only below it.',
   'term.LEO': 'LEO (log end offset): the offset that the next record will get.',
 
+  'fencing.newInstance': '{by} fenced {fenced}',
+  'fencing.sameName': '{by} fenced its previous instance',
+  'fencing.timeout': '{fenced}’s transaction timed out',
+
   'epochHistory.initTransactions': '{process} initTransactions',
   'epochHistory.endTxnCommit': '{process} EndTxn commit',
   'epochHistory.endTxnAbort': '{process} EndTxn abort',

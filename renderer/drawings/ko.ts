@@ -59,6 +59,10 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
     'HW(하이 워터마크): 복제가 끝난 마지막 레코드의 다음 오프셋입니다. 컨슈머는 그 직전까지만 읽습니다.',
   'term.LEO': 'LEO(로그 끝 오프셋): 다음 레코드가 기록될 오프셋입니다.',
 
+  'fencing.newInstance': '{by:이/가} {fenced:을/를} 펜싱했습니다',
+  'fencing.sameName': '{by:이/가} 이전 인스턴스를 펜싱했습니다',
+  'fencing.timeout': '{fenced}의 트랜잭션이 타임아웃되었습니다',
+
   'epochHistory.initTransactions': '{process} initTransactions',
   'epochHistory.endTxnCommit': '{process} EndTxn 커밋',
   'epochHistory.endTxnAbort': '{process} EndTxn 중단',

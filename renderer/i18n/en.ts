@@ -7,6 +7,7 @@ import { doctorEn } from '../features/doctor/en.ts';
 import { experimentsEn } from '../features/experiments/en.ts';
 import { labEn } from '../features/lab/en.ts';
 import { logsEn } from '../features/logs/en.ts';
+import { clientsEn } from '../features/sandbox/clients/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
 import { scenariosEn } from '../features/scenarios/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
@@ -29,6 +30,7 @@ export const en = {
   ...termsEn,
   ...labEn,
   ...logsEn,
+  ...clientsEn,
   ...sandboxEn,
   ...scenariosEn,
   ...snapshotsEn,

@@ -7,6 +7,7 @@ import { doctorKo } from '../features/doctor/ko.ts';
 import { experimentsKo } from '../features/experiments/ko.ts';
 import { labKo } from '../features/lab/ko.ts';
 import { logsKo } from '../features/logs/ko.ts';
+import { clientsKo } from '../features/sandbox/clients/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
 import { scenariosKo } from '../features/scenarios/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
@@ -30,6 +31,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...termsKo,
   ...labKo,
   ...logsKo,
+  ...clientsKo,
   ...sandboxKo,
   ...scenariosKo,
   ...snapshotsKo,

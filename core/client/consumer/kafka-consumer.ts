@@ -127,6 +127,11 @@ export class KafkaConsumer {
     throw createKafkaError('REQUEST_TIMED_OUT', message);
   }
 
+  /** Returns the positions that are already known, without waiting. These are the offsets to commit. */
+  consumedOffsets(): readonly PartitionOffset[] {
+    return getConsumedOffsets(this.#components.subscription);
+  }
+
   pause(partitions: readonly TopicPartition[]): void {
     for (const partition of partitions) this.#components.subscription.get(partition).isPaused = true;
   }
@@ -140,7 +145,7 @@ export class KafkaConsumer {
   async commitSync(offsets?: readonly PartitionOffset[]): Promise<void> {
     this.#ensureOpen();
     const { commits } = this.#requireGroup();
-    await commits.commit(offsets ?? getConsumedOffsets(this.#components.subscription), this.#apiDeadline());
+    await commits.commit(offsets ?? this.consumedOffsets(), this.#apiDeadline());
   }
 
   /**

@@ -36,7 +36,18 @@ export type PartitionProgress = {
   readonly waitsAt: number | null;
 };
 
-/** What a consumer or processor has read, across its restarts. */
+/** A consumer row of a lane. Outside the lab only the group's offsets are known, so `role` and `isolation` are null. */
+export type LaneMemberView = PartitionProgress & {
+  readonly role: ConsumerSettings['role'] | null;
+  /** The process label, the assigned member's client.id, or else the group ID. */
+  readonly name: string;
+  readonly groupId: string;
+  readonly isolation: ConsumerSettings['isolation'] | null;
+  /** The offsets that the process received. */
+  readonly delivered: readonly number[];
+};
+
+/** The records that a consumer or processor has read, across its restarts. */
 export type ConsumptionView = {
   /** False while the process is joining its group, and after it has ended. */
   readonly hasJoined: boolean;

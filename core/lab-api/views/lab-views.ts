@@ -12,7 +12,13 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import type { LabErrorCode } from '../lab-error-code.ts';
 import type { WindowSettings } from '../window-settings.ts';
 import type { Workspace } from '../workspace.ts';
-import type { ClientRole, ConsumerSettings, ConsumptionView } from './client-views.ts';
+import type {
+  ClientRole,
+  ConsumerSettings,
+  ConsumptionView,
+  FencingView,
+  LaneMemberView,
+} from './client-views.ts';
 
 /** A query result with the sequence number of the latest event that it reflects. */
 export type Sequenced<T> = { readonly seq: number; readonly value: T };
@@ -111,6 +117,8 @@ export type ProcessView = {
   readonly clientId: string;
   /** Absent for a producer. */
   readonly consumption?: ConsumptionView | undefined;
+  /** Why the epoch that the process holds is no longer valid. */
+  readonly fencing?: FencingView | undefined;
   readonly osPid: number | null;
   readonly state: ProcessState;
   readonly sinceMs: number;
@@ -163,6 +171,8 @@ export type RejectedWriteView = Pick<
   readonly atMs: number;
   /** The newer epoch that fenced the producer. Null if the rejection had another cause. */
   readonly currentEpoch: number | null;
+  /** Why the write's epoch had ended, if that was recorded. */
+  readonly fencing?: FencingView | undefined;
   /** Whether fault injection returned the error instead of the broker. */
   readonly isInjected: boolean;
   readonly process: string | null;
@@ -191,6 +201,8 @@ export type LaneView = PartitionView & {
   readonly batches: readonly BatchView[];
   readonly rejectedWrites: readonly RejectedWriteView[];
   readonly consumers: readonly ConsumerView[];
+  /** The user's consumers of a sandbox topic. If there are any, they are drawn instead of `consumers`. */
+  readonly members?: readonly LaneMemberView[];
 };
 
 /** One entry in the epoch history of a transactional ID. */
@@ -208,6 +220,8 @@ export type EpochHistoryEntry = {
     | 'producerIdRotated'
     | 'unknown';
   readonly process: string | null;
+  /** Set if this bump took the previous epoch away from its producer. */
+  readonly fencing?: FencingView | undefined;
   /** The processes that hold this epoch. */
   readonly holders: readonly string[];
 };

@@ -1,5 +1,6 @@
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
+import { createClientCalls } from './client-calls.ts';
 import { createConfigCalls } from './config-calls.ts';
 import { createFaultCalls } from './fault-calls.ts';
 import { createLabCalls } from './lab-calls.ts';
@@ -21,6 +22,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createRunCalls(lab),
     ...createProducerCalls(lab),
     ...createSandboxCalls(lab),
+    ...createClientCalls(lab),
     ...createLogCalls(lab),
     ...createLaneCalls(lab),
     ...createTransactionCalls(lab),

@@ -1,5 +1,6 @@
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
+import { listLaneMembers } from '../views/consumer-views.ts';
 import { type NamespaceHandlers, readWithSequence } from './handler-support.ts';
 
 /** Returns the handlers that show partitions as lanes. */
@@ -11,10 +12,15 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
       readWithSequence(bus, () => {
         const topicNames = topics.length === 0 ? lab.topicNames() : topics;
         for (const topic of topicNames) lab.watch(topic);
+        const groups = metadata.groups();
         return Promise.all(
           topicNames
             .flatMap((topic) => metadata.partitions(topic))
-            .map((log) => lab.lanes.read(log, recordsMax)),
+            .map(async (log) => {
+              const lane = await lab.lanes.read(log, recordsMax);
+              if (lab.workspaces.findOwner(lane.topic) !== 'sandbox') return lane;
+              return { ...lane, members: listLaneMembers(log, lane.fromOffset, lab.processes.all(), groups) };
+            }),
         );
       }),
     'rejectedWrites.find': ({ id }) => lab.rejectedWrites.find(id),

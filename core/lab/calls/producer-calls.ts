@@ -6,6 +6,7 @@ import type { Lab } from '../lab.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import { validateProducer } from '../producers/validate-producer.ts';
 import { ensureTopic } from '../sandbox/sandbox-topics.ts';
+import { toConsumptionView } from '../views/consumer-views.ts';
 import { toProcessView } from '../views/transaction-views.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
@@ -89,7 +90,13 @@ async function prepareLaunch(
 }
 
 function describeProcess(lab: Lab, process: LabProcess): ProcessView {
-  return toProcessView(process, lab.history, (id) => lab.cluster.metadata.transaction(id));
+  const { metadata } = lab.cluster;
+  const held = process.reportedState;
+  return {
+    ...toProcessView(process, lab.history, (id) => metadata.transaction(id)),
+    consumption: toConsumptionView(process, metadata),
+    fencing: held && lab.epochHistory.findFencing(held.producerId, held.producerEpoch),
+  };
 }
 
 function createUnavailableError(process: LabProcess, action: string): Error {

@@ -1,9 +1,11 @@
 import type { Cancel } from '#core/base/clock.ts';
 import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
+import type { FencingView } from '#core/lab-api/views/client-views.ts';
 import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
 
 /** Entries retained per transactional ID; the oldest are evicted. */
 const ENTRIES_MAX = 200;
+const FENCINGS_MAX = 1_000;
 
 interface RecordedEpoch extends Omit<EpochHistoryEntry, 'holders' | 'process'> {
   process: string | null;
@@ -26,6 +28,8 @@ export class EpochHistory {
   readonly #entriesById = new Map<string, RecordedEpoch[]>();
   /** Epochs whose request has been seen. One from an external client must not be attributed to a later request. */
   readonly #attributed = new WeakSet<RecordedEpoch>();
+  /** By the producer ID and epoch that ended, oldest first. These outlive the entries, which TV2 evicts quickly. */
+  readonly #fencings = new Map<string, FencingView>();
   readonly #findProcessId: (clientId: string | null) => string | null;
   readonly #unsubscribe: Cancel;
 
@@ -41,11 +45,30 @@ export class EpochHistory {
   /** Discards the epochs of all transactional IDs. */
   clear(): void {
     this.#entriesById.clear();
+    this.#fencings.clear();
   }
 
   /** Returns the epochs of a transactional ID, oldest first. */
   list(transactionalId: string): readonly Omit<EpochHistoryEntry, 'holders'>[] {
     return this.#entriesById.get(transactionalId) ?? [];
+  }
+
+  /** Returns how an epoch was taken from its producer, or undefined if it was not or the producer is unknown. */
+  findFencing(producerId: number, epoch: number): FencingView | undefined {
+    return this.#fencings.get(`${producerId} ${epoch}`);
+  }
+
+  /** Returns the latest fencing that a process caused. */
+  findFencingBy(process: string): FencingView | undefined {
+    return [...this.#fencings.values()].findLast(({ by }) => by === process);
+  }
+
+  #recordFencing(ended: RecordedEpoch | undefined, cause: FencingView['cause'], by: string | null): void {
+    // The epoch of a fencing abort belongs to no producer.
+    if (ended?.process == null || ended.cause === 'fence') return;
+    this.#fencings.set(`${ended.producerId} ${ended.epoch}`, { cause, fenced: ended.process, by });
+    const [oldest] = this.#fencings.keys();
+    if (this.#fencings.size > FENCINGS_MAX && oldest !== undefined) this.#fencings.delete(oldest);
   }
 
   #onEvent(event: AnyEvent): void {
@@ -68,6 +91,7 @@ export class EpochHistory {
     // EndTxn raises the epoch only under TV2, which cannot be detected without the previous epoch.
     const isUnknown = latest === undefined && data.cause === 'endTxn';
     const cause = hasRotated ? 'producerIdRotated' : isUnknown ? 'unknown' : toEpochCause(data);
+    if (cause === 'timeout') this.#recordFencing(latest, 'timeout', null);
     entries.push({ producerId, epoch, atMs, cause, process: null });
     if (entries.length > ENTRIES_MAX) entries.shift();
   }
@@ -76,7 +100,7 @@ export class EpochHistory {
    * Attributes the latest unattributed entries to this request's process. Requests for one transactional ID are handled
    * sequentially.
    */
-  #attribute({ transactionalId, api, clientId }: LabEvent<'frame.exchanged'>['data']): void {
+  #attribute({ transactionalId, api, clientId, producerEpoch }: LabEvent<'frame.exchanged'>['data']): void {
     if (transactionalId === null || (api !== 'InitProducerId' && api !== 'EndTxn')) return;
     const entries = this.#entriesById.get(transactionalId) ?? [];
     const process = this.#findProcessId(clientId);
@@ -84,6 +108,10 @@ export class EpochHistory {
       if (this.#attributed.has(entry) || API_BY_CAUSE[entry.cause] !== api) continue;
       this.#attributed.add(entry);
       entry.process = process;
+      const previous = entries[entries.indexOf(entry) - 1];
+      // A producer that sends its current epoch is recovering from an error (KIP-360), not replacing another.
+      if (api === 'InitProducerId' && producerEpoch !== previous?.epoch)
+        this.#recordFencing(previous, 'newInstance', process);
     }
   }
 }

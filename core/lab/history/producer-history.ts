@@ -1,6 +1,7 @@
 import type { Cancel } from '#core/base/clock.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
+import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import { MarkerCauses } from './marker-causes.ts';
@@ -56,7 +57,7 @@ export class ProducerHistory {
     return this.#revision;
   }
 
-  /** Returns the ID of the lab process that used a producer ID and epoch, or null for an external client. */
+  /** Returns the ID of the lab process or external client that used a producer ID and epoch, or null. */
   findProcessId(producerId: number, epoch: number): string | null {
     return this.#producers.get(producerId)?.processes.get(epoch) ?? null;
   }
@@ -107,9 +108,15 @@ export class ProducerHistory {
     const { clientId, api, errorCode, partitionErrors, transactionalId, producerId } = frame;
     const process = this.#findProcessId(clientId);
     if (clientId === null || process === null) return;
-    this.#lastFrames.set(toFrameKey(clientId, api), frame.frame);
-    for (const code of new Set([errorCode, ...partitionErrors.map((error) => error.errorCode)])) {
-      this.#lastFrames.set(toFrameKey(clientId, api, code), frame.frame);
+    // Only the output of lab processes links to frames, and the number of external client IDs is unbounded.
+    if (!isExternalProcess(process)) {
+      for (const code of new Set([
+        undefined,
+        errorCode,
+        ...partitionErrors.map((error) => error.errorCode),
+      ])) {
+        this.#lastFrames.set(toFrameKey(clientId, api, code), frame.frame);
+      }
     }
     if (producerId < 0) return;
     this.#attribute(producerId, frame.producerEpoch, process);

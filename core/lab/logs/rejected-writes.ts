@@ -2,6 +2,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus, LabEvent } from '#core/events/event-bus.ts';
 import type { RejectedWriteDetails, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
+import type { EpochHistory } from '../history/epoch-history.ts';
 
 const WRITES_PER_PARTITION_MAX = 50;
 /** Clients can name any number of partitions that do not exist. */
@@ -11,11 +12,17 @@ const PARTITIONS_MAX = 500;
 export class RejectedWrites {
   /** Stops collecting. */
   readonly close: () => void;
+  readonly #epochHistory: EpochHistory;
   /** Ordered by the time of the partition's latest rejection. */
   readonly #byPartition = new Map<string, readonly RejectedWriteDetails[]>();
 
   /** @param findProcess Returns the lab process that uses a client ID, or null. */
-  constructor(bus: EventBus, findProcess: (clientId: string | null) => string | null) {
+  constructor(
+    bus: EventBus,
+    findProcess: (clientId: string | null) => string | null,
+    epochHistory: EpochHistory,
+  ) {
+    this.#epochHistory = epochHistory;
     this.close = bus.subscribe((event) => {
       if (event.type === 'produce.rejected') this.#add(event, findProcess(event.data.clientId));
       if (event.type === 'topic.deleted' || event.type === 'topic.created')
@@ -53,6 +60,7 @@ export class RejectedWrites {
       process,
       ordinal: (earlier.at(-1)?.ordinal ?? 0) + 1,
       currentEpoch: findFencingEpoch(data),
+      fencing: this.#epochHistory.findFencing(data.producerId, data.producerEpoch),
       isInjected: data.checks.some(({ check }) => check === 'faultInjection'),
     };
     this.#byPartition.delete(key);

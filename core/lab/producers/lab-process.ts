@@ -5,10 +5,30 @@ import type { Json } from '#core/events/events.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { LabFailure, OutputLine, ProcessState, ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
+import type {
+  LabFailure,
+  OutputLine,
+  ProcessState,
+  ProcessView,
+  ProducerSettings,
+} from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import { type LaunchedProcess, LINE_CHARACTERS_MAX, type ProcessExit, type ProcessLauncher, type ProcessListener } from './launcher.ts';
-import type { AcknowledgedRecord, AutoSettings, OutputDetails, ProducerCommand, ProducerReport } from './producer-messages.ts';
+import { Consumption } from '../consumers/consumption.ts';
+import {
+  type LaunchedProcess,
+  LINE_CHARACTERS_MAX,
+  type ProcessExit,
+  type ProcessLauncher,
+  type ProcessListener,
+} from './launcher.ts';
+import type {
+  AcknowledgedRecord,
+  AutoSettings,
+  OutputDetails,
+  ProducerCommand,
+  ProducerReport,
+} from './producer-messages.ts';
 
 /** Output lines retained; the oldest are dropped. */
 const LINES_MAX = 300;
@@ -55,6 +75,8 @@ export class LabProcess implements ProcessListener {
   readonly clientId: string;
   /** Changes take effect at the next launch. */
   settings: ProducerSettings;
+  /** Stays empty in a producer. */
+  readonly consumption = new Consumption();
   /** Time of the first launch. */
   readonly startedAtMs: number;
   /** The state letter that the OS reported at the last pause, such as `T`; null if it reports none. */
@@ -181,6 +203,15 @@ export class LabProcess implements ProcessListener {
     this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
   }
 
+  /** Changes when a consumer or processor commits. Like `setAuto`, it does not wait for the process. */
+  setCommitMode(commitMode: ConsumerSettings['commitMode']): void {
+    const { consumer } = this.settings;
+    if (consumer === undefined) return;
+    this.settings = { ...this.settings, consumer: { ...consumer, commitMode } };
+    this.command({ kind: 'setCommitMode', commitMode }).catch(() => undefined);
+    this.#print(`commit mode: ${commitMode}`);
+  }
+
   #send(command: Command): Promise<CommandResult> {
     const launched = this.#requireAlive();
     const id = this.#nextCommandId++;
@@ -273,6 +304,11 @@ export class LabProcess implements ProcessListener {
           this.#options.bus.publish(type, { process: this.id, clientId: this.clientId, ...data });
         }
         return;
+      case 'polled':
+        this.consumption.status = report.status;
+        this.consumption.add(report.records);
+        this.#options.bus.publish('process.polled', { process: this.id, recordCount: report.records.length });
+        return;
       case 'paused':
         this.#onPaused();
         return;
@@ -337,6 +373,10 @@ export class LabProcess implements ProcessListener {
       case 'fenced':
         return ['pause', 'kill', ...secondInstance];
       case 'running':
+        if (this.settings.consumer !== undefined) {
+          const endings = isTransactional ? (['commit', 'abort'] as const) : (['commit'] as const);
+          return ['pause', 'kill', ...secondInstance, ...(this.consumption.status?.canCommit ? endings : [])];
+        }
         return [
           'pause',
           'kill',
@@ -363,6 +403,7 @@ export class LabProcess implements ProcessListener {
   #transitionTo(state: ProcessState): void {
     if (state === this.#state) return;
     this.#state = state;
+    if (state === 'dead' || state === 'fenced') this.consumption.status = undefined;
     this.#sinceMs = this.#options.clock.nowMs();
     this.#options.bus.publish('process.stateChanged', {
       process: this.id,

@@ -1,7 +1,5 @@
-import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
-import type { PartitionOffset } from '#core/client/offsets.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 
 const POLL_MS = 5_000;
@@ -35,7 +33,7 @@ export interface PipelineOptions {
 
 /** Returns the configuration of the pipeline's consumer. */
 export function createPipelineConsumerConfig(
-  { groupId, count }: PipelinePlan,
+  { groupId, count }: Pick<PipelinePlan, 'groupId' | 'count'>,
   { bootstrap, clientId }: { readonly bootstrap: string; readonly clientId: string },
 ): { readonly [key: string]: string } {
   return {
@@ -55,7 +53,6 @@ export function createPipelineConsumerConfig(
  */
 export class Pipeline {
   readonly #options: PipelineOptions;
-  #partitions: readonly TopicPartition[] = [];
 
   constructor(options: PipelineOptions) {
     this.#options = options;
@@ -63,23 +60,43 @@ export class Pipeline {
 
   /** Runs one round, which is empty if the input has no new records. Producer and consumer errors propagate. */
   async runRound({ input, commits }: PipelinePlan): Promise<PipelineResult> {
-    const { producer, consumer, isTransactional, print } = this.#options;
-    if (this.#partitions.length === 0) await this.#assign(input);
+    const { consumer, print } = this.#options;
+    if (consumer.assignment().length === 0) await this.#assign(input);
     const records = await consumer.poll(POLL_MS);
     print(`polled ${records.length} of ${input}: ${records.map(decodeKey).join(' ')}`);
-    if (isTransactional && records.length > 0) producer.beginTransaction();
-    await Promise.all(records.map((record) => this.#produce(record)));
-    const offsets = await this.#nextOffsets();
-    if (isTransactional && records.length > 0) {
-      await producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());
-      print('produced, offsets are in the transaction');
-      if (commits) await producer.commitTransaction();
-    } else if (records.length > 0) {
-      print('produced');
-      if (commits) await consumer.commitSync(offsets);
+    if (records.length > 0) {
+      await this.process(records);
+      if (commits) await this.commit();
     }
     print(commits ? 'committed' : 'not committed yet');
-    return { keys: records.map(decodeKey), nextOffsets: offsets.map(({ offset }) => offset) };
+    return {
+      keys: records.map(decodeKey),
+      nextOffsets: consumer.consumedOffsets().map(({ offset }) => offset),
+    };
+  }
+
+  /** Writes the outputs of the latest poll. A transaction is begun if none is open, and receives the consumer's offsets. */
+  async process(records: readonly ConsumerRecord[]): Promise<void> {
+    const { producer, consumer, isTransactional, print } = this.#options;
+    if (isTransactional && producer.transactionState === 'READY') producer.beginTransaction();
+    await Promise.all(records.map((record) => this.#produce(record)));
+    if (isTransactional)
+      await producer.sendOffsetsToTransaction(consumer.consumedOffsets(), consumer.groupMetadata());
+    print(isTransactional ? 'produced, offsets are in the transaction' : 'produced');
+  }
+
+  /** Commits the transaction, or only the offsets if there is no transactional.id. */
+  commit(): Promise<void> {
+    const { producer, consumer, isTransactional } = this.#options;
+    return isTransactional ? producer.commitTransaction() : consumer.commitSync();
+  }
+
+  /** Aborts the open transaction, if there is one. The caller must rewind the consumer. */
+  async abort(): Promise<void> {
+    const { producer, isTransactional, print } = this.#options;
+    if (!isTransactional || producer.transactionState === 'READY') return;
+    await producer.abortTransaction();
+    print('aborted');
   }
 
   /**
@@ -89,23 +106,12 @@ export class Pipeline {
   async #assign(input: string): Promise<void> {
     const { consumer } = this.#options;
     const partitions = await consumer.partitionsFor(input);
-    this.#partitions = partitions.map(({ partition }) => ({ topic: input, partition }));
-    consumer.assign(this.#partitions);
+    consumer.assign(partitions.map(({ partition }) => ({ topic: input, partition })));
   }
 
   #produce({ key, value }: ConsumerRecord): Promise<unknown> {
     const { producer, output } = this.#options;
     return producer.send({ topic: output, key, value: transformValue(value) });
-  }
-
-  #nextOffsets(): Promise<PartitionOffset[]> {
-    const { consumer } = this.#options;
-    return Promise.all(
-      this.#partitions.map(async (partition) => ({
-        ...partition,
-        offset: await consumer.position(partition),
-      })),
-    );
   }
 }
 

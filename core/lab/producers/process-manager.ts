@@ -39,6 +39,8 @@ export interface StartedProcess {
 
 /** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
 export class ProcessManager {
+  /** Stops watching for deleted topics. */
+  readonly close: () => void;
   readonly #options: ProcessManagerOptions;
   readonly #processes = new Map<string, LabProcess>();
   /** Includes removed processes, because their requests and batches remain visible. */
@@ -51,6 +53,12 @@ export class ProcessManager {
 
   constructor(options: ProcessManagerOptions) {
     this.#options = options;
+    this.close = options.bus.subscribe(({ type, data }) => {
+      if (type !== 'topic.deleted') return;
+      for (const { settings, consumption } of this.all()) {
+        if (settings.consumer?.topic === data.topic) consumption.clear();
+      }
+    });
   }
 
   get pauseMethod(): 'signal' | 'pipe' {

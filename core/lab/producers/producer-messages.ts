@@ -1,7 +1,17 @@
 /** The IPC messages between the lab and a producer process. */
 
 import type { Json } from '#core/events/events.ts';
-import type { LabFailure, OutputLine, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
+import type {
+  ConsumerSettings,
+  PartitionProgress,
+  ReceivedRecord,
+} from '#core/lab-api/views/client-views.ts';
+import type {
+  LabFailure,
+  OutputLine,
+  ProducerSettings,
+  RecordTemplate,
+} from '#core/lab-api/views/lab-views.ts';
 import type { BatchNotice } from './batch-reporter.ts';
 import type { LoadPlan } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';
@@ -52,6 +62,11 @@ export type ProducerCommand =
   | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }
   /** Writes the records of one more auto-mode transaction, leaves it open and stops auto mode. */
   | { readonly kind: 'haltInTransaction'; readonly id: number }
+  | {
+      readonly kind: 'setCommitMode';
+      readonly id: number;
+      readonly commitMode: ConsumerSettings['commitMode'];
+    }
   /** Runs a load and returns a `LoadResult`. */
   | { readonly kind: 'load'; readonly id: number; readonly load: LoadPlan }
   /** Runs one pipeline round and returns a `PipelineResult`. */
@@ -67,7 +82,16 @@ export type OutputDetails = {
   readonly response?: { readonly api: string; readonly errorCode: number };
 };
 
+/** The state of a consumer or processor after a poll. */
+export type MemberStatus = {
+  readonly hasJoined: boolean;
+  /** Whether work is waiting for the user's commit. */
+  readonly canCommit: boolean;
+  readonly assignment: readonly Pick<PartitionProgress, 'partition' | 'position'>[];
+};
+
 export type ProducerReport =
+  | { readonly kind: 'polled'; readonly status: MemberStatus; readonly records: readonly ReceivedRecord[] }
   | ({ readonly kind: 'output'; readonly text: string } & OutputDetails)
   /** A note about the configuration that the Java client logs too. */
   | { readonly kind: 'configNote'; readonly note: string }

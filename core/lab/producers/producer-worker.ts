@@ -11,6 +11,7 @@ import type { Json } from '#core/events/events.ts';
 import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { IllegalStateError } from '#core/protocol/kafka-error.ts';
+import { createMemberConfig, GroupMember } from '../consumers/group-member.ts';
 import { describeFailure } from '../describe-failure.ts';
 import { BatchReporter } from './batch-reporter.ts';
 import type { LoadPlan } from './load-plan.ts';
@@ -61,6 +62,7 @@ export class ProducerWorker {
   #producer: KafkaProducer | undefined;
   #startCommand: StartCommand | undefined;
   #pipeline: Pipeline | undefined;
+  #member: GroupMember | undefined;
   /** The tail of the command queue: commands run one after the other. */
   #tail: Promise<void> = Promise.resolve();
   #pendingCount = 0;
@@ -136,9 +138,11 @@ export class ProducerWorker {
     this.#producer = undefined;
     this.#context.report({ kind: 'fatal', exception });
     await producer?.close(0);
+    await this.#member?.close();
   }
 
   async #execute(command: ProducerCommand, acknowledged: AcknowledgedRecord[]): Promise<Json> {
+    if (this.#member?.accept(command) || command.kind === 'setCommitMode') return null;
     if (command.kind === 'load') return this.#load(command.load);
     if (command.kind === 'pipeline') return this.#runPipeline(command.plan);
     if (command.kind === 'connectionCount') return this.#requireProducer().connectionCount;
@@ -147,7 +151,7 @@ export class ProducerWorker {
   }
 
   async #run(
-    command: Exclude<ProducerCommand, { kind: 'load' | 'pipeline' | 'connectionCount' }>,
+    command: Exclude<ProducerCommand, { kind: 'load' | 'pipeline' | 'connectionCount' | 'setCommitMode' }>,
     acknowledged: AcknowledgedRecord[],
   ): Promise<void> {
     switch (command.kind) {
@@ -185,6 +189,7 @@ export class ProducerWorker {
     const { settings } = command;
     const { transactionalId } = settings;
     this.#startCommand = command;
+    if (settings.consumer?.role === 'consumer') return this.#startMember(command);
     this.#generatedCount = command.generatedCount;
     this.#print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
     const observer: ClientObserver = {
@@ -206,6 +211,25 @@ export class ProducerWorker {
       });
     }
     this.#setAuto(settings);
+    this.#startMember(command);
+  }
+
+  /** Starts the poll loop if the process is a consumer or a processor. */
+  #startMember(command: StartCommand): void {
+    const settings = command.settings.consumer;
+    if (settings === undefined) return;
+    const { clock, report, createConsumer } = this.#context;
+    const consumer = createConsumer(createMemberConfig(settings, command));
+    this.#print(`joining group ${settings.groupId}`);
+    this.#member = new GroupMember({
+      clock,
+      settings,
+      consumer,
+      pipeline: settings.role === 'processor' ? this.#createPipeline(command, consumer) : undefined,
+      report,
+      attempt: async (action) => (await this.#attempt(action)) === null,
+    });
+    void this.#member.run();
   }
 
   async #begin(): Promise<void> {
@@ -276,17 +300,23 @@ export class ProducerWorker {
   }
 
   async #runPipeline(plan: PipelinePlan): Promise<Json> {
-    const producer = this.#requireProducer();
-    if (this.#startCommand === undefined) throw new IllegalStateError('The process was not started.');
-    const { topic: output, transactionalId } = this.#startCommand.settings;
-    this.#pipeline ??= new Pipeline({
-      producer,
-      consumer: this.#context.createConsumer(createPipelineConsumerConfig(plan, this.#startCommand)),
-      output,
-      isTransactional: transactionalId !== null,
+    const start = this.#startCommand;
+    if (start === undefined) throw new IllegalStateError('The process was not started.');
+    this.#pipeline ??= this.#createPipeline(
+      start,
+      this.#context.createConsumer(createPipelineConsumerConfig(plan, start)),
+    );
+    return this.#pipeline.runRound(plan);
+  }
+
+  #createPipeline({ settings }: StartCommand, consumer: KafkaConsumer): Pipeline {
+    return new Pipeline({
+      producer: this.#requireProducer(),
+      consumer,
+      output: settings.topic,
+      isTransactional: settings.transactionalId !== null,
       print: (text) => this.#print(text),
     });
-    return this.#pipeline.runRound(plan);
   }
 
   async #endTransaction(action: 'commit' | 'abort'): Promise<void> {

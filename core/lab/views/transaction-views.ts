@@ -46,6 +46,7 @@ function listEpochEntries(
   } as const;
   return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
     ...entry,
+    fencing: epochHistory.findFencing(entry.producerId, entry.epoch - 1),
     holders: processes
       .filter(
         ({ reportedState }) =>

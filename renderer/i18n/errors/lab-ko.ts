@@ -49,6 +49,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.tooManySnapshots': '로그 스냅샷 {count}개가 이미 열려 있어 더 열 수 없습니다.',
   'lab.corruptRecord': '{partition}의 오프셋 {offset} 위치가 손상되었습니다.',
   'lab.noTransaction': '프로듀서 ID {producerId}, 에포크 {epoch}의 레코드가 있는 파티션이 없습니다.',
+  'lab.processorLoop': '{topic}에 쓴 레코드가 프로세서의 입력으로 되돌아와 무한히 반복됩니다.',
   'lab.internalTopic': '{topic} 토픽은 Kafka 내부 토픽이며, 필요할 때 브로커가 생성합니다.',
   'lab.reservedTopic': '{topic} 토픽은 데모, 시나리오 또는 실험에서 사용 중이며 그와 함께 삭제됩니다.',
   'lab.reservedTransactionalId':

@@ -248,10 +248,16 @@ export class ScenarioContext {
 
   /** Creates a consumer in the lab's own process. It connects to the lab's broker unless `config` specifies another. */
   createConsumer(config: Config): KafkaConsumer {
-    const { platform, cluster } = this.lab;
+    const { platform, cluster, workspaces } = this.lab;
+    const clientId = workspaces.registerClient(config['client.id'] ?? 'scenario-consumer');
     const consumer = new KafkaConsumer({
       platform,
-      config: { 'bootstrap.servers': cluster.bootstrap, 'allow.auto.create.topics': 'false', ...config },
+      config: {
+        'bootstrap.servers': cluster.bootstrap,
+        'allow.auto.create.topics': 'false',
+        ...config,
+        'client.id': clientId,
+      },
     });
     this.#run.onStop(() => void consumer.close(0).catch(() => undefined));
     return consumer;
@@ -260,7 +266,10 @@ export class ScenarioContext {
   createAdmin(bootstrap: string = this.lab.cluster.bootstrap): KafkaAdmin {
     const admin = new KafkaAdmin({
       platform: this.lab.platform,
-      config: { 'bootstrap.servers': bootstrap, 'client.id': 'scenario-admin' },
+      config: {
+        'bootstrap.servers': bootstrap,
+        'client.id': this.lab.workspaces.registerClient('scenario-admin'),
+      },
     });
     this.#run.onStop(() => void admin.close());
     return admin;
@@ -274,6 +283,7 @@ export class ScenarioContext {
     { clientId = 'scenario-admin', port = this.lab.cluster.port } = {},
   ): Promise<ResponseData<A>> {
     this.#run.task.throwIfCancelled();
+    this.lab.workspaces.registerClient(clientId);
     return sendRawRequest(this.lab.platform, { api, version, body, port, clientId });
   }
 

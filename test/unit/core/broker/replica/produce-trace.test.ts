@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EventBus } from '#core/events/event-bus.ts';
+import { EpochHistory } from '#core/lab/history/epoch-history.ts';
 import { RejectedWrites } from '#core/lab/logs/rejected-writes.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { buildProduceRequest, buildValueBatch } from '../../../../support/broker/broker-harness.ts';
@@ -18,7 +19,7 @@ const INJECTED = {
 /** Returns the latest rejected write as the inspector receives it. */
 function findLatest(harness: ReplayHarness) {
   const bus = new EventBus(harness.clock);
-  const writes = new RejectedWrites(bus, () => null);
+  const writes = new RejectedWrites(bus, () => null, new EpochHistory(bus, () => null));
   for (const { type, data } of harness.events) if (type === 'produce.rejected') bus.publish(type, data);
   return writes.find(bus.seq);
 }

@@ -1,0 +1,61 @@
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import type { Lab } from '../lab.ts';
+import { ensureTopic } from '../sandbox/sandbox-topics.ts';
+import { type NamespaceHandlers, withSequence } from './handler-support.ts';
+import { startProcess } from './producer-calls.ts';
+
+/** The producer settings of every processor. */
+const PROCESSOR_SETTINGS = {
+  recordsPerTransaction: 1,
+  transactionsPerSecond: 0,
+  // Leaves time to examine an open transaction.
+  transactionTimeoutMs: 600_000,
+  // A commit that timed out can only be retried, so it waits for a stopped broker instead.
+  config: { 'max.block.ms': '86400000', 'request.timeout.ms': '5000' },
+};
+
+/** Returns the handlers for the sandbox's consumers and processors, and for external clients. */
+export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'clients'> {
+  return {
+    'consumers.start': async ({ output, ...input }) => {
+      const source = { topic: input.topic, transactionalId: null };
+      for (const resources of [source, output ?? source]) {
+        const { topic } = resources;
+        if (isInternalTopic(topic))
+          throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
+        lab.workspaces.checkAccess('sandbox', resources);
+      }
+      if (output !== null && findDownstreamTopics(lab, output.topic).has(input.topic))
+        throw labError(
+          'BAD_INPUT',
+          labMessage('lab.processorLoop', { topic: output.topic }),
+          'hint.differentName',
+        );
+      await ensureTopic(lab, input.topic);
+      const settings: ProducerSettings = {
+        ...PROCESSOR_SETTINGS,
+        ...(output ?? source),
+        // The name becomes part of group.instance.id, which allows only these characters.
+        name: input.groupId.replace(/[^\w.-]/g, '_'),
+        consumer: { ...input, role: output === null ? 'consumer' : 'processor' },
+      };
+      return startProcess(lab, settings, 'sandbox');
+    },
+    'consumers.setCommitMode': ({ process, commitMode }) =>
+      lab.processes.get(process).setCommitMode(commitMode),
+    'clients.external': () => withSequence(lab.bus, lab.externalClients.list(lab.epochHistory)),
+  };
+}
+
+/** Returns a topic and all topics that its records reach through the lab's processors. */
+function findDownstreamTopics({ processes }: Lab, start: string): ReadonlySet<string> {
+  const topics = new Set([start]);
+  for (const topic of topics) {
+    for (const { settings } of processes.all())
+      if (settings.consumer?.topic === topic) topics.add(settings.topic);
+  }
+  return topics;
+}

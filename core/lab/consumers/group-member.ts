@@ -1,0 +1,175 @@
+import { type Clock, sleep } from '#core/base/clock.ts';
+import { pluralize } from '#core/base/pluralize.ts';
+import { preview } from '#core/base/preview.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
+import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
+import { createPipelineConsumerConfig, type Pipeline } from '../producers/pipeline.ts';
+import type { MemberStatus, ProducerCommand, ProducerReport } from '../producers/producer-messages.ts';
+
+/** Also the longest delay before the user's commit or abort starts. */
+const POLL_MS = 200;
+const POLL_RECORDS_MAX = 500;
+const RETRY_MS = 1_000;
+
+interface GroupMemberOptions {
+  readonly clock: Clock;
+  readonly settings: ConsumerSettings;
+  readonly consumer: KafkaConsumer;
+  /** Present in a processor. */
+  readonly pipeline: Pipeline | undefined;
+  readonly report: (report: ProducerReport) => void;
+  /** Runs an action and prints its error. Returns whether it succeeded. */
+  readonly attempt: (action: () => Promise<void>) => Promise<boolean>;
+}
+
+/** Returns the consumer configuration of a sandbox consumer or processor. */
+export function createMemberConfig(
+  { groupId, isolation }: ConsumerSettings,
+  connection: { readonly bootstrap: string; readonly clientId: string },
+): { readonly [key: string]: string } {
+  return {
+    ...createPipelineConsumerConfig({ groupId, count: POLL_RECORDS_MAX }, connection),
+    'isolation.level': isolation,
+    // A restarted static member gets its partitions back without waiting for its old session to expire (KIP-345).
+    'group.instance.id': connection.clientId,
+    'session.timeout.ms': '10000',
+    'heartbeat.interval.ms': '2000',
+    // New partitions and recreated topics are only discovered by a metadata refresh.
+    'metadata.max.age.ms': '5000',
+    'allow.auto.create.topics': 'false',
+  };
+}
+
+/**
+ * The poll loop inside a consumer or processor process. Uncommitted work is rolled back after an error and before a
+ * rebalance, so that it is repeated from the committed offsets.
+ */
+export class GroupMember {
+  readonly #options: GroupMemberOptions;
+  /** The first offset received since the last commit, by partition. */
+  readonly #uncommitted = new Map<number, number>();
+  #commitMode: ConsumerSettings['commitMode'];
+  #requested: 'commit' | 'abort' | undefined;
+  #committedKey = '[]';
+  #statusKey = '';
+  #hasJoined = false;
+  #isClosed = false;
+
+  constructor(options: GroupMemberOptions) {
+    this.#options = options;
+    this.#commitMode = options.settings.commitMode;
+  }
+
+  /** Joins the group and polls until `close` is called. Never rejects. */
+  async run(): Promise<void> {
+    const { clock, consumer, settings, attempt } = this.#options;
+    consumer.subscribe([settings.topic], {
+      onPartitionsAssigned: (partitions) => {
+        this.#hasJoined = true;
+        this.#print(`assigned: ${partitions.map(partitionName).join(', ') || 'no partitions'}`);
+      },
+      onPartitionsRevoked: () => {
+        this.#hasJoined = false;
+        return this.#rollBack();
+      },
+    });
+    while (!this.#isClosed) {
+      if (await attempt(() => this.#poll())) continue;
+      this.#requested = 'abort';
+      await sleep(clock, RETRY_MS);
+    }
+  }
+
+  /** Records a command for the loop to apply between polls. Returns false if it is not a command for the loop. */
+  accept(command: ProducerCommand): boolean {
+    if (command.kind === 'setCommitMode') this.#commitMode = command.commitMode;
+    else if (command.kind === 'commit' || command.kind === 'abort') this.#requested ??= command.kind;
+    else return false;
+    return true;
+  }
+
+  /** Ends the loop. The group removes the member when its session times out. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    // The revocation callback cannot abort with a producer that has failed.
+    await this.#options.consumer.close(0).catch(() => undefined);
+  }
+
+  async #poll(): Promise<void> {
+    const { consumer, pipeline } = this.#options;
+    if (this.#requested === 'abort') await this.#rollBack();
+    else if (this.#requested === 'commit') await this.#commit();
+    this.#requested = undefined;
+    const records = await consumer.poll(POLL_MS);
+    this.#report(records);
+    for (const { partition, offset } of records) {
+      if (!this.#uncommitted.has(partition)) this.#uncommitted.set(partition, offset);
+    }
+    if (records.length > 0) {
+      this.#print(`polled ${pluralize(records.length, 'record')}`);
+      await pipeline?.process(records);
+    }
+    if (this.#commitMode === 'auto') await this.#commit();
+    this.#report([]);
+  }
+
+  /** A consumer also commits a position that only skipped markers. A processor begins no transaction for that. */
+  #canCommit(): boolean {
+    const { consumer, pipeline } = this.#options;
+    if (this.#uncommitted.size > 0) return true;
+    const offsets = consumer.consumedOffsets();
+    return pipeline === undefined && offsets.length > 0 && JSON.stringify(offsets) !== this.#committedKey;
+  }
+
+  async #commit(): Promise<void> {
+    if (!this.#canCommit()) return;
+    const { consumer, pipeline } = this.#options;
+    const offsets = consumer.consumedOffsets();
+    await (pipeline?.commit() ?? consumer.commitSync(offsets));
+    this.#uncommitted.clear();
+    this.#committedKey = JSON.stringify(offsets);
+    this.#print(`committed ${offsets.map((entry) => `${partitionName(entry)} @${entry.offset}`).join(', ')}`);
+  }
+
+  async #rollBack(): Promise<void> {
+    const { consumer, pipeline } = this.#options;
+    for (const assigned of consumer.assignment()) {
+      const offset = this.#uncommitted.get(assigned.partition);
+      if (offset !== undefined) consumer.seek(assigned, offset);
+    }
+    this.#uncommitted.clear();
+    this.#committedKey = '[]';
+    await pipeline?.abort();
+  }
+
+  #report(records: readonly ConsumerRecord[]): void {
+    const { consumer, report } = this.#options;
+    const positions = new Map(consumer.consumedOffsets().map(({ partition, offset }) => [partition, offset]));
+    const status: MemberStatus = {
+      hasJoined: this.#hasJoined,
+      canCommit: this.#commitMode === 'manual' && this.#canCommit(),
+      assignment: consumer
+        .assignment()
+        .map(({ partition }) => ({ partition, position: positions.get(partition) ?? null })),
+    };
+    const statusKey = JSON.stringify(status);
+    if (records.length === 0 && statusKey === this.#statusKey) return;
+    this.#statusKey = statusKey;
+    report({
+      kind: 'polled',
+      status,
+      records: records.map(({ partition, offset, key, value }) => ({
+        partition,
+        offset,
+        key: preview(key),
+        value: preview(value),
+      })),
+    });
+  }
+
+  #print(text: string): void {
+    this.#options.report({ kind: 'output', text });
+  }
+}

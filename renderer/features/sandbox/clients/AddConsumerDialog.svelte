@@ -1,0 +1,160 @@
+<script lang="ts">
+  /** The dialog that starts a consumer or a processor. */
+  import { untrack } from 'svelte';
+  import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Select from '../../../ui/controls/Select.svelte';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import Dialog from '../../../ui/overlays/Dialog.svelte';
+
+  interface Props {
+    open: boolean;
+    readonly kind?: ConsumerSettings['role'];
+    /** The suggested input topic. */
+    readonly topic?: string | null | undefined;
+    readonly onstarted?: (process: ProcessView) => void;
+  }
+
+  let { open = $bindable(), kind = 'consumer', topic, onstarted }: Props = $props();
+  const labWindow = useLabWindow();
+  const { labStore, session } = labWindow;
+  const text = useText();
+  const formId = $props.id();
+  const TOPIC_NAME = /^[\w.-]{1,249}$/;
+  const GROUP_CHARACTERS_MAX = 200;
+
+  let input = $state('');
+  let output = $state('');
+  let groupId = $state('');
+  let isolation = $state<ConsumerSettings['isolation']>('read_committed');
+  let commitMode = $state<ConsumerSettings['commitMode']>('auto');
+  let guarantee = $state<'exactlyOnce' | 'atLeastOnce'>('exactlyOnce');
+  let isBusy = $state(false);
+
+  const isProcessor = $derived(kind === 'processor');
+  const inputError = $derived(findTopicError(input));
+  const outputError = $derived(output === input ? text.t('member.sameTopic') : findTopicError(output));
+  const isGroupValid = $derived(groupId !== '' && groupId.length <= GROUP_CHARACTERS_MAX);
+  const isValid = $derived(isGroupValid && !inputError && !(isProcessor && outputError));
+
+  $effect.pre(() => {
+    if (open) untrack(suggestValues);
+  });
+
+  function suggestValues(): void {
+    input = topic ?? labStore.topics[0] ?? 'events';
+    output = `${input}-out`;
+    commitMode = isProcessor ? 'manual' : 'auto';
+    const used = new Set(labStore.processes.value.map(({ settings }) => settings.consumer?.groupId));
+    const name = isProcessor ? 'enricher' : 'billing';
+    groupId = name;
+    for (let number = 2; used.has(groupId); number++) groupId = `${name}-${number}`;
+  }
+
+  function findTopicError(name: string): string | undefined {
+    return TOPIC_NAME.test(name) ? undefined : text.t('member.invalidTopic');
+  }
+
+  function findTopicHint(name: string): string | undefined {
+    return labStore.topics.includes(name) ? undefined : text.t('member.newTopic');
+  }
+
+  async function start(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (isBusy) return;
+    isBusy = true;
+    const transactionalId = guarantee === 'exactlyOnce' ? labStore.suggestTransactionalId(groupId) : null;
+    await labWindow.attempt(async () => {
+      const process = await session.call('consumers.start', {
+        topic: input,
+        groupId,
+        isolation,
+        commitMode,
+        output: isProcessor ? { topic: output, transactionalId } : null,
+      });
+      await labStore.processes.reload();
+      open = false;
+      onstarted?.(process);
+    });
+    isBusy = false;
+  }
+</script>
+
+<Dialog
+  bind:isOpen={open}
+  title={text.t(`member.add.${kind}`)}
+  description={text.t(`member.about.${kind}`)}
+  width={520}
+>
+  <form id={formId} onsubmit={start}>
+    <TextField
+      label={text.t('member.input')}
+      isMono
+      bind:value={input}
+      error={inputError}
+      hint={findTopicHint(input)}
+    />
+    <TextField
+      label="group.id"
+      isMono
+      bind:value={groupId}
+      error={isGroupValid ? undefined : text.t('member.invalidGroup')}
+    />
+    {#if isProcessor}
+      <TextField
+        label={text.t('member.output')}
+        isMono
+        bind:value={output}
+        error={outputError}
+        hint={findTopicHint(output)}
+      />
+      <Select
+        label={text.t('member.guarantee')}
+        options={[
+          { value: 'exactlyOnce', label: text.t('member.exactlyOnce') },
+          { value: 'atLeastOnce', label: text.t('member.atLeastOnce') },
+        ]}
+        bind:value={guarantee}
+      />
+    {/if}
+    <Select
+      label="isolation.level"
+      isMono
+      options={[
+        { value: 'read_committed', label: 'read_committed' },
+        { value: 'read_uncommitted', label: 'read_uncommitted' },
+      ]}
+      bind:value={isolation}
+    />
+    <Select
+      label={text.t('member.commitMode')}
+      options={[
+        { value: 'auto', label: text.t('member.commitMode.auto') },
+        { value: 'manual', label: text.t('member.commitMode.manual') },
+      ]}
+      bind:value={commitMode}
+    />
+    <p class="faint">{text.t('member.commitHint')}</p>
+  </form>
+  {#snippet actions()}
+    <Button onclick={() => (open = false)}>{text.t('action.cancel')}</Button>
+    <Button kind="primary" disabled={!isValid} {isBusy} type="submit" form={formId}
+      >{text.t('member.start')}</Button
+    >
+  {/snippet}
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    align-items: start;
+    gap: 12px;
+  }
+  p {
+    grid-column: 1 / -1;
+  }
+</style>

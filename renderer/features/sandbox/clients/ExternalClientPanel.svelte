@@ -1,0 +1,37 @@
+<script lang="ts">
+  /** The identity of an external client, as observed in its requests. */
+  import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
+  import { createProducerRow } from '../../../app/inspector/common-rows.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFencing } from '../../../drawings/fencing-label.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import { createMonoRow } from '../../../ui/key-value-row.ts';
+
+  const { client }: { readonly client: ExternalClientView } = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  const { clientId, software, producer, transactionalId, groupId, topics, fencing, isFenced } =
+    $derived(client);
+
+  function openTransaction(): void {
+    if (transactionalId !== null) void labWindow.openTransaction(transactionalId);
+  }
+</script>
+
+{#if fencing}
+  <p><Chip glyph={isFenced ? 'fenced' : null} label={formatFencing(text.t, fencing)} wraps /></p>
+{/if}
+<KeyValueList
+  isDense
+  rows={[
+    createMonoRow('client.id', clientId),
+    createMonoRow(text.t('member.software'), software, { reason: text.t('member.noSoftware') }),
+    producer !== null && createProducerRow(producer.producerId, producer.epoch, text),
+    transactionalId !== null &&
+      createMonoRow('transactional.id', transactionalId, { onOpen: openTransaction }),
+    groupId !== null && createMonoRow('group.id', groupId),
+    createMonoRow(text.t('member.topics'), topics.join(', ') || text.t('word.none')),
+  ]}
+/>

@@ -1,0 +1,56 @@
+import type { clientsEn } from './en.ts';
+
+/** Korean text for consumers, processors and external clients. */
+export const clientsKo: Record<keyof typeof clientsEn, string> = {
+  'member.add.consumer': '컨슈머 추가',
+  'member.add.processor': '프로세서 추가',
+  'member.about.consumer':
+    'group.id가 같은 컨슈머는 파티션을 나누어 읽습니다. 새 그룹은 가장 오래된 오프셋부터 읽습니다.',
+  'member.about.processor': '프로세서는 입력 레코드를 읽고, 값 앞에 “done”을 붙여 출력 토픽에 씁니다.',
+  'member.start': '시작',
+  'member.input': '입력 토픽',
+  'member.output': '출력 토픽',
+  'member.newTopic': '이 토픽은 새로 만들어집니다.',
+  'member.invalidTopic': '영문자, 숫자, 점, 하이픈, 밑줄만 사용하세요.',
+  'member.sameTopic': '입력 토픽과 다른 토픽을 지정하세요.',
+  'member.invalidGroup': '1~200자로 입력하세요.',
+  'member.guarantee': '전송 방식',
+  'member.exactlyOnce': '정확히 한 번(트랜잭션)',
+  'member.atLeastOnce': '적어도 한 번',
+  'member.commitMode': '커밋 시점',
+  'member.commitMode.auto': 'poll마다',
+  'member.commitMode.manual': '수동',
+  'member.commitHint':
+    '수동을 고르면 커밋 직전에 기다리므로, 그 시점에 일시 정지하거나 강제 종료할 수 있습니다.',
+  'member.commit': '커밋',
+  'member.abort': '중단',
+  'member.status.dead': '다시 시작하면 커밋된 오프셋부터 이어서 읽습니다.',
+  'member.status.deadInTransaction':
+    '트랜잭션이 아직 열려 있습니다. 다시 시작하면 이를 중단하고 같은 입력을 다시 처리합니다.',
+  'member.status.failed': '프로듀서에 치명적 오류가 발생했습니다. 강제 종료한 뒤 다시 시작하세요.',
+  'member.status.paused': '하트비트를 보내지 않습니다. 10초가 지나면 그룹이 파티션을 회수합니다.',
+  'member.status.brokerDown': '브로커를 기다리는 중입니다.',
+  'member.status.noTopic': '입력 토픽이 없습니다. 토픽을 만들면 이어서 읽습니다.',
+  'member.status.joining': '그룹에 참여하는 중…',
+  'member.status.unassigned': '그룹에서 할당받은 파티션이 없습니다.',
+  'member.status.findingOffsets':
+    '그룹의 오프셋을 기다립니다. 오프셋을 담은 트랜잭션이 열려 있으면 먼저 끝나야 합니다.',
+  'member.status.inTransaction':
+    '출력과 오프셋이 열린 트랜잭션에 들어 있습니다. 커밋하거나 지금 강제 종료해 보세요.',
+  'member.status.uncommitted': '다시 시작하면 마지막 커밋 이후의 레코드를 다시 읽습니다.',
+  'member.status.polling': '새 레코드를 기다리는 중입니다.',
+  'member.offsets': '파티션별 오프셋',
+  'member.partition': '파티션',
+  'member.position': '현재 위치',
+  'member.committed': '커밋된 오프셋',
+  'member.lag': '랙',
+  'member.notAssigned': '미할당',
+  'member.received': '받은 레코드 {count, number}개(최신순)',
+  'member.offset': '오프셋',
+  'member.key': '키',
+  'member.value': '값',
+  'member.redelivered': '재수신',
+  'member.software': '소프트웨어',
+  'member.noSoftware': '클라이언트가 보내지 않음',
+  'member.topics': '토픽',
+};

@@ -1,0 +1,19 @@
+import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+
+/** Returns the situation of a consumer or processor, as the suffix of its `member.status.*` text. */
+export function classifyMember(
+  { state, consumption, openTransaction, can }: ProcessView,
+  isBrokerRunning: boolean,
+) {
+  if (state === 'dead') return openTransaction === null ? 'dead' : 'deadInTransaction';
+  if (state === 'fenced') return 'failed';
+  if (state === 'frozen') return 'paused';
+  if (!isBrokerRunning) return 'brokerDown';
+  if (consumption?.partitions.length === 0) return 'noTopic';
+  if (!consumption?.hasJoined) return 'joining';
+  const assigned = consumption.partitions.filter(({ isAssigned }) => isAssigned);
+  if (assigned.length === 0) return 'unassigned';
+  if (assigned.some(({ position }) => position === null)) return 'findingOffsets';
+  if (!can.includes('commit')) return 'polling';
+  return openTransaction === null ? 'uncommitted' : 'inTransaction';
+}
