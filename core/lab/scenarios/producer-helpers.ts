@@ -74,7 +74,7 @@ export function holdProduceRequests(
 }
 
 /** The record that the delivery scenarios duplicate or lose. */
-export const ORDER: PlannedRecord = { partition: 0, key: 'order-1', value: '{"eur":40}' };
+export const ORDER: PlannedRecord = { partition: 0, key: 'order-1', value: 'order-1' };
 
 /** Creates the keys `customer-0`, `customer-1`, …, whose partitions were recorded from real clients. */
 export function createKeys(count: number): readonly string[] {

@@ -22,7 +22,7 @@ export interface RawProducer {
 export async function startRawProducer(
   context: ScenarioContext,
   topic: string,
-  name = 'raw',
+  name = 'producer',
 ): Promise<RawProducer> {
   const clientId = context.lab.workspaces.registerClient(`${topic}-${name}`);
   const init = { transactionalId: null, transactionTimeoutMs: TIMEOUT_MS };

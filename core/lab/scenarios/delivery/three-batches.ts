@@ -1,46 +1,32 @@
 /**
  * Puts three batches in flight to one partition: B0 (records 0 to 10), B1 (11 to 20) and B2 (21 to 30). The broker
  * rejects B1 once.
- *
- * The producer can send all three in one tick, because a warm-up record has already fetched the metadata, opened the
- * connection and obtained the producer ID.
  */
 
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
 import { send } from '../../runs/producer-actions.ts';
-import type { RunProducerSettings } from '../../runs/runner.ts';
 import { listProducedBatches, type ProducedBatch } from '../produce-frames.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';
 import { rejectProduce, SHORT_TIMEOUTS } from './faults.ts';
 
 /** The index of each batch's first record. */
 const BATCH_STARTS: readonly number[] = [0, 11, 21];
-const SECOND_START = 11;
 const RECORDS = 31;
 /** Fits 11 records with 90-byte values or 10 with 100-byte values (about 1,190 bytes either way), but no more. */
 const BATCH_SIZE = 1240;
 const FIRST_VALUE_SIZE = 90;
 const VALUE_SIZE = 100;
 
-const CONFIG = {
+/** The producer settings that split the records into the three batches. */
+export const THREE_BATCHES_CONFIG = {
   'batch.size': String(BATCH_SIZE),
   'linger.ms': '0',
   acks: 'all',
   'retry.backoff.ms': '50',
   ...SHORT_TIMEOUTS,
 } as const;
-
-/** Starts a producer and warms it up with one record to partition 1. The topic must have two partitions. */
-export async function startWarmProducer(
-  context: ScenarioContext,
-  { name, topic, config }: RunProducerSettings,
-): Promise<LabProcess> {
-  const process = await context.startReadyProducer({ name, topic, config: { ...CONFIG, ...config } });
-  await send(process, [{ partition: 1, key: 'first', value: '' }]);
-  return process;
-}
 
 /** Sends the three batches and rejects the second once with NOT_ENOUGH_REPLICAS. Returns the requests in order of arrival. */
 export async function sendThreeBatches(
@@ -53,11 +39,14 @@ export async function sendThreeBatches(
   return listProducedBatches(context, mark, process.clientId);
 }
 
-const RECORDS_TO_SEND: readonly PlannedRecord[] = Array.from({ length: RECORDS }, (_, index) => ({
-  partition: 0,
-  key: createKey(index),
-  value: '.'.repeat(index < SECOND_START ? FIRST_VALUE_SIZE : VALUE_SIZE),
-}));
+const RECORDS_TO_SEND: readonly PlannedRecord[] = Array.from({ length: RECORDS }, (_, index) => {
+  const batch = BATCH_STARTS.findLastIndex((start) => start <= index);
+  return {
+    partition: 0,
+    key: createKey(index),
+    value: `B${batch}`.padEnd(batch === 0 ? FIRST_VALUE_SIZE : VALUE_SIZE),
+  };
+});
 
 /** Returns a fixed-width key, so that all records in a batch have the same size. */
 function createKey(record: number): string {

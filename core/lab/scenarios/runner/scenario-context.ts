@@ -232,6 +232,16 @@ export class ScenarioContext {
     return started;
   }
 
+  /** Starts a closed or killed producer again under the same client ID, and waits until it is initialised. */
+  async restartProducer(process: LabProcess): Promise<void> {
+    await this.eventually(() => process.state === 'dead', `${process.clientId} did not exit.`);
+    const { ready } = await this.lab.processes.restart(process);
+    ready.catch(() => undefined);
+    // The run may have stopped during the launch.
+    this.#run.onStop(() => void process.kill());
+    await ready;
+  }
+
   /** Creates a producer in the lab's own process, for cases that do not need a separate process. */
   createProducer(config: Config, observer?: ClientObserver): KafkaProducer {
     const { platform, cluster, workspaces } = this.lab;

@@ -78,7 +78,7 @@ export async function completeOrders(
 
 /** Creates one order record per key for a partition. */
 export function createOrders(partition: number, ...keys: readonly string[]): readonly PlannedRecord[] {
-  return keys.map((key) => ({ partition, key, value: `{"order":"${key}"}` }));
+  return keys.map((key) => ({ partition, key, value: key }));
 }
 
 /** Formats an error code with its name, such as `47 INVALID_PRODUCER_EPOCH`. */

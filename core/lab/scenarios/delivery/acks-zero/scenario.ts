@@ -1,18 +1,19 @@
 import { measureAcks } from '../../../experiments/acks.ts';
-import { send } from '../../../runs/producer-actions.ts';
+import type { LabProcess } from '../../../producers/lab-process.ts';
 import { checkRuns } from '../../benchmark-helpers.ts';
 import { formatStoredKeys } from '../../log-contents.ts';
-import { listProducedBatches, type ProducedBatch } from '../../produce-frames.ts';
+import type { ProducedBatch } from '../../produce-frames.ts';
 import { ORDER } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
-/** The acks settings to compare, each with its check ID and expected number of responses. */
+/** The acks settings to compare, each with its check ID and expected number of responses. On one broker, 1 looks like all. */
 const SETTINGS = [
-  { acks: '0', check: 'answers0', responses: '0' },
-  { acks: '1', check: 'answers1', responses: '1' },
-  { acks: 'all', check: 'answersAll', responses: '1' },
+  { acks: '0', check: 'answers0', responses: '0', panel: 'acks0' },
+  { acks: '1', check: 'answers1', responses: '1', panel: null },
+  { acks: 'all', check: 'answersAll', responses: '1', panel: 'acksAll' },
 ] as const;
 
 /** A small load, so that all runs finish within seconds. */
@@ -25,18 +26,21 @@ export const acksZero: Scenario = {
   claims: ['C19'],
   variants: [KAFKA_4_TV2],
   steps: ['frames', 'load'],
+  lesson: { diagram: 'sequence', settings: { 'enable.idempotence': 'false' } },
   question: ['offset', 'empty', 'nothing'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('frames', async () => {
     const sent = await Promise.all(
       SETTINGS.map(async (setting) => ({ ...setting, ...(await sendOne(context, setting.acks)) })),
     );
-    for (const { check, responses, requests } of sent) {
+    for (const { acks, check, responses, panel, process, requests } of sent) {
+      if (panel !== null)
+        context.addPanel(panel, { clients: [process], topics: [process.settings.topic], settings: { acks } });
       context.check(check, {
         expected: responses,
         observed: requests.filter(({ error }) => error !== undefined).length,
@@ -53,22 +57,35 @@ async function run(context: ScenarioContext): Promise<void> {
 async function sendOne(
   context: ScenarioContext,
   acks: string,
-): Promise<{ readonly requests: readonly ProducedBatch[]; readonly keys: string }> {
+): Promise<{
+  readonly process: LabProcess;
+  readonly requests: readonly ProducedBatch[];
+  readonly keys: string;
+}> {
   const topic = await context.createTopic(`acks-${acks}`);
-  const config = { acks, 'enable.idempotence': 'false' };
-  const process = await context.startReadyProducer({ name: `acks-${acks}`, topic, config });
-  const mark = context.mark();
-  await send(process, [ORDER]);
-  const requests = await context.eventually(() => {
-    const produced = listProducedBatches(context, mark, process.clientId);
-    return produced.length > 0 && produced;
-  }, `The record of the producer with acks=${acks} did not arrive.`);
-  return { requests, keys: formatStoredKeys(context, topic) };
+  const process = await context.startReadyProducer({
+    name: 'producer',
+    topic,
+    config: { ...context.settings, acks },
+  });
+  const { requests } = await sendRecord(context, process, ORDER);
+  return { process, requests, keys: formatStoredKeys(context, topic) };
 }
 
 async function measure(context: ScenarioContext): Promise<void> {
   const { throughput, latency } = await context.measure(measureAcks, LOAD);
   checkRuns(context, [...throughput, ...latency], LOAD.rounds);
+  context.addChart(
+    'throughput',
+    throughput.map(({ config, summary }) => ({
+      label: `acks=${config['acks']}`,
+      spread: summary.recordsPerSecond,
+    })),
+  );
+  context.addChart(
+    'latency',
+    latency.map(({ config, summary }) => ({ label: `acks=${config['acks']}`, spread: summary.p50Ms })),
+  );
   const rates = throughput.map(({ summary }) => Math.round(summary.recordsPerSecond.median));
   context.observe('throughput', { observed: rates.join(' / ') });
   const times = latency.map(({ summary }) => summary.p50Ms.median);

@@ -11,6 +11,15 @@ const en = {
   title: 'Comparing acks=0, 1 and all',
   intro:
     'One record is sent with each acks setting and the network traffic is inspected. Throughput and latency are then measured.',
+  result: 'With acks=0, the leader stores the record and sends no response.',
+  cause: 'The producer saves a round trip, but receives neither the offset nor an error.',
+  keywords: ['acks', 'acknowledgement', 'fire and forget', 'throughput', 'latency'],
+  panels: { acks0: { title: 'No ACK requested' }, acksAll: { title: 'ACK requested' } },
+  charts: {
+    throughput: { title: 'Throughput', unit: 'records/s' },
+    latency: { title: 'Median latency', unit: 'ms' },
+  },
+  stepLabels: { frames: 'Send one record', load: 'Measure' },
   steps: {
     frames: 'One record is sent with each setting.',
     load: 'The same load is sent with each setting.',
@@ -50,6 +59,15 @@ const ko: typeof en = {
   },
   title: 'acks=0, 1, all 비교',
   intro: 'acks 설정별로 레코드를 하나씩 보내 통신 내용을 확인한 뒤, 처리량과 지연 시간을 측정합니다.',
+  result: 'acks=0이면 리더는 레코드를 저장하고 응답은 보내지 않습니다.',
+  cause: '응답을 기다리는 시간은 줄지만, 프로듀서는 오프셋도 오류도 받지 못합니다.',
+  keywords: ['확인 응답', '응답 대기', '처리량', '지연 시간'],
+  panels: { acks0: { title: 'ACK를 요청하지 않음' }, acksAll: { title: 'ACK를 요청함' } },
+  charts: {
+    throughput: { title: '처리량', unit: '레코드/초' },
+    latency: { title: '지연 시간 중앙값', unit: 'ms' },
+  },
+  stepLabels: { frames: '레코드 전송', load: '측정' },
   steps: {
     frames: '설정별로 레코드를 하나씩 보냅니다.',
     load: '설정별로 같은 부하를 보냅니다.',

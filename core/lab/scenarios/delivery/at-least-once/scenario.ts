@@ -1,10 +1,11 @@
-import { send } from '../../../runs/producer-actions.ts';
 import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
-import { listProducedBatches } from '../../produce-frames.ts';
 import { ORDER } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { loseNextAck, loseNextRequest, SHORT_TIMEOUTS } from '../faults.ts';
+import { endStepAtRequest } from '../../step-positions.ts';
+import { startComparedProducer } from '../compared-producer.ts';
+import { loseNextAck, loseNextRequest } from '../faults.ts';
+import { type SentRecord, sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
 /**
@@ -15,50 +16,56 @@ export const atLeastOnce: Scenario = {
   chapter: 'delivery',
   claims: ['C17'],
   variants: [KAFKA_4_TV2],
-  steps: ['start', 'lostAck', 'lostRequest'],
+  steps: ['start', 'lostAck', 'lostRequest', 'retry'],
+  lesson: {
+    diagram: 'sequence',
+    settings: { 'enable.idempotence': 'false', acks: 'all', retries: '2147483647' },
+  },
   question: ['one', 'two', 'none'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topics = {
-    ack: await context.createTopic('ack-lost'),
-    request: await context.createTopic('request-lost'),
-  };
-  const config = { ...SHORT_TIMEOUTS, 'enable.idempotence': 'false', acks: 'all', 'retry.backoff.ms': '20' };
-  const [first, second] = await context.step('start', () =>
-    Promise.all([
-      context.startReadyProducer({ name: 'ack-lost', topic: topics.ack, config }),
-      context.startReadyProducer({ name: 'request-lost', topic: topics.request, config }),
-    ]),
-  );
-  await context.askQuestion();
-  await context.step('lostAck', async () => {
-    const mark = context.mark();
+  const { first, second } = await context.step('start', async () => ({
+    first: await startComparedProducer(context, 'lostAck', { topicName: 'ack-lost' }),
+    second: await startComparedProducer(context, 'lostRequest', { topicName: 'request-lost' }),
+  }));
+  const lostAck = await context.step('lostAck', () => {
     loseNextAck(context, first.clientId);
-    const acknowledged = await send(first, [ORDER]);
-    const requests = listProducedBatches(context, mark, first.clientId);
-    context.setCorrectAnswer('two');
-    context.check('sentTwice', { expected: 2, observed: requests.length, requests });
-    context.check('duplicate', {
-      expected: 'order-1 order-1',
-      observed: formatStoredKeys(context, topics.ack),
-      refs: listBatchRefs(context, topics.ack),
-    });
-    context.check('ackedOffset', { expected: 1, observed: acknowledged.map(({ offset }) => offset) });
+    return sendRecord(context, first, ORDER);
   });
-  await context.step('lostRequest', async () => {
-    const mark = context.mark();
+  const lostRequest = await context.step('lostRequest', () => {
     loseNextRequest(context, second.clientId);
-    const acknowledged = await send(second, [ORDER]);
-    const requests = listProducedBatches(context, mark, second.clientId);
-    context.check('sentTwiceToo', { expected: 2, observed: requests.length, requests });
-    context.check('once', {
-      expected: 'order-1',
-      observed: formatStoredKeys(context, topics.request),
-      refs: listBatchRefs(context, topics.request),
-    });
-    context.check('onceOffset', { expected: 0, observed: acknowledged.map(({ offset }) => offset) });
+    return sendRecord(context, second, ORDER);
   });
+  endStepAtRequest(context, 'lostAck', lostAck.requests[0]);
+  endStepAtRequest(context, 'lostRequest', lostAck.requests[0], 'lostAck');
+  endStepAtRequest(context, 'lostRequest', lostRequest.requests[0], 'lostRequest');
+  context.askQuestion();
+  await context.step('retry', () => {
+    context.setCorrectAnswer('two');
+    checkStoredTwice(context, first.settings.topic, lostAck);
+    checkStoredOnce(context, second.settings.topic, lostRequest);
+  });
+}
+
+function checkStoredTwice(context: ScenarioContext, topic: string, { requests, offset }: SentRecord): void {
+  context.check('sentTwice', { expected: 2, observed: requests.length, requests });
+  context.check('duplicate', {
+    expected: 'order-1 order-1',
+    observed: formatStoredKeys(context, topic),
+    refs: listBatchRefs(context, topic),
+  });
+  context.check('ackedOffset', { expected: 1, observed: offset });
+}
+
+function checkStoredOnce(context: ScenarioContext, topic: string, { requests, offset }: SentRecord): void {
+  context.check('sentTwiceToo', { expected: 2, observed: requests.length, requests });
+  context.check('once', {
+    expected: 'order-1',
+    observed: formatStoredKeys(context, topic),
+    refs: listBatchRefs(context, topic),
+  });
+  context.check('onceOffset', { expected: 0, observed: offset });
 }

@@ -11,10 +11,22 @@ const en = {
   title: 'A lost ACK and a lost request',
   intro:
     'Two producers without idempotence each send one record. One loses its connection after the broker stores the record, so the acknowledgement (ACK) is lost. The other loses its connection before the record is stored.',
+  result: 'A lost ACK causes a duplicate. A lost request does not.',
+  cause:
+    'A producer cannot distinguish a lost ACK from a lost request. Without idempotence, its retry is a new record.',
+  keywords: ['at least once', 'lost ACK', 'duplicate', 'retry', 'delivery semantics'],
+  panels: { lostAck: { title: 'Lost ACK' }, lostRequest: { title: 'Lost request' } },
+  stepLabels: {
+    start: 'Start producers',
+    lostAck: 'Lose the ACK',
+    lostRequest: 'Lose the request',
+    retry: 'Outcome',
+  },
   steps: {
-    start: 'Two producers start with acks=all and enable.idempotence=false.',
-    lostAck: 'The broker stores the record, but the connection closes before the ACK.',
-    lostRequest: 'The connection closes before the broker handles the request.',
+    start: 'Two producers start with the same settings.',
+    lostAck: "The leader stores the first producer's record, but the ACK is lost.",
+    lostRequest: "The second producer's request never reaches the leader.",
+    retry: 'Neither producer has an ACK, so both resend the record.',
   },
   checks: {
     sentTwice: 'Lost ACK: Produce requests',
@@ -55,10 +67,17 @@ const ko: typeof en = {
   title: 'ACK 유실과 요청 유실',
   intro:
     '멱등성을 끈 프로듀서 2개가 레코드를 하나씩 보냅니다. 하나는 브로커가 저장한 뒤에 연결이 끊겨 확인 응답(ACK)이 유실되고, 다른 하나는 저장 전에 끊깁니다.',
+  result: 'ACK가 유실되면 중복이 생기고, 요청이 유실되면 한 번만 저장됩니다.',
+  cause:
+    '프로듀서는 ACK 유실과 요청 유실을 구분하지 못합니다. 멱등성이 없으면 재전송도 새 레코드로 저장됩니다.',
+  keywords: ['적어도 한 번 전송', '최소 한 번', 'ACK 유실', '중복', '재전송', '재시도', '전송 보장'],
+  panels: { lostAck: { title: 'ACK 유실' }, lostRequest: { title: '요청 유실' } },
+  stepLabels: { start: '프로듀서 시작', lostAck: 'ACK 유실', lostRequest: '요청 유실', retry: '이후 동작' },
   steps: {
-    start: 'acks=all, enable.idempotence=false로 프로듀서 2개를 시작합니다.',
-    lostAck: '브로커가 레코드를 저장하지만 ACK 전에 연결이 끊깁니다.',
-    lostRequest: '브로커가 요청을 처리하기 전에 연결이 끊깁니다.',
+    start: '같은 설정으로 프로듀서 2개를 시작합니다.',
+    lostAck: '리더가 첫 프로듀서의 레코드를 저장하지만 ACK가 유실됩니다.',
+    lostRequest: '두 번째 프로듀서의 요청은 리더에 도착하지 못합니다.',
+    retry: '둘 다 ACK를 받지 못했으므로 레코드를 재전송합니다.',
   },
   checks: {
     sentTwice: 'ACK 유실: Produce 요청 수',

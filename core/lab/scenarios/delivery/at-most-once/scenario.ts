@@ -1,10 +1,11 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { awaitOutcome, send } from '../../../runs/producer-actions.ts';
 import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
 import { listProducedBatches } from '../../produce-frames.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { loseNextRequest, SHORT_TIMEOUTS } from '../faults.ts';
+import { startComparedProducer } from '../compared-producer.ts';
+import { loseNextRequest } from '../faults.ts';
+import { sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
 /** Claim C18: without retries, the records of a lost request are lost. */
@@ -13,69 +14,61 @@ export const atMostOnce: Scenario = {
   chapter: 'delivery',
   claims: ['C18'],
   variants: [KAFKA_4_TV2],
-  steps: ['start', 'noRetries', 'noAcks'],
+  steps: ['start', 'first', 'noRetries', 'noAcks', 'last'],
+  lesson: { diagram: 'sequence', settings: { retries: '0' } },
   question: ['abc', 'ac', 'acb'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topics = {
-    retries: await context.createTopic('retries-0'),
-    acks: await context.createTopic('acks-0'),
-  };
-  const [noRetries, noAcks] = await context.step('start', () =>
-    Promise.all([
-      context.startReadyProducer({
-        name: 'retries-0',
-        topic: topics.retries,
-        config: { ...SHORT_TIMEOUTS, retries: '0', acks: '1', 'enable.idempotence': 'false' },
-      }),
-      context.startReadyProducer({
-        name: 'acks-0',
-        topic: topics.acks,
-        config: { ...SHORT_TIMEOUTS, acks: '0', 'enable.idempotence': 'false' },
-      }),
-    ]),
-  );
-  await context.askQuestion();
+  const config = { 'enable.idempotence': 'false' };
+  const { noRetries, noAcks } = await context.step('start', async () => ({
+    noRetries: await startComparedProducer(context, 'noRetries', {
+      topicName: 'retries-0',
+      settings: { acks: '1' },
+      config,
+    }),
+    noAcks: await startComparedProducer(context, 'noAcks', {
+      topicName: 'acks-0',
+      settings: { acks: '0' },
+      // Retries stay enabled, to show that acks=0 alone loses the record.
+      config: { ...config, retries: '2147483647' },
+    }),
+  }));
+  const mark = context.mark();
+  const sendFromBoth = (key: string) =>
+    Promise.all([noRetries, noAcks].map((process) => sendKey(context, process, key)));
+  await context.step('first', () => sendFromBoth('A'));
+  context.askQuestion();
   await context.step('noRetries', async () => {
-    const mark = context.mark();
-    await sendKey(noRetries, 'A');
     loseNextRequest(context, noRetries.clientId);
-    const outcome = await awaitOutcome(sendKey(noRetries, 'B'));
-    await sendKey(noRetries, 'C');
-    context.setCorrectAnswer('ac');
-    context.check('toldOfLoss', { expected: 'NETWORK_EXCEPTION', observed: outcome });
-    checkLoss(context, mark, noRetries, '');
+    context.check('toldOfLoss', {
+      expected: 'NETWORK_EXCEPTION',
+      observed: await sendKey(context, noRetries, 'B'),
+    });
   });
   await context.step('noAcks', async () => {
-    const mark = context.mark();
-    await sendKey(noAcks, 'A');
-    await context.eventually(
-      () => formatStoredKeys(context, topics.acks) === 'A',
-      'The record A of the producer with acks=0 did not arrive.',
-    );
     const connections = await countConnections(noAcks);
     loseNextRequest(context, noAcks.clientId);
-    const outcome = await awaitOutcome(sendKey(noAcks, 'B'));
+    context.check('toldNothing', { expected: 'NONE', observed: await sendKey(context, noAcks, 'B') });
     // Until the producer detects the disconnect, it would write C to the closed connection and lose that too.
     await context.eventually(
       async () => (await countConnections(noAcks)) < connections,
       'The producer did not detect the disconnect.',
     );
-    await sendKey(noAcks, 'C');
-    await context.eventually(
-      () => formatStoredKeys(context, topics.acks).includes('C'),
-      'The record C did not arrive.',
-    );
-    context.check('toldNothing', { expected: 'NONE', observed: outcome });
+  });
+  await context.step('last', async () => {
+    await sendFromBoth('C');
+    context.setCorrectAnswer('ac');
+    checkLoss(context, mark, noRetries, '');
     checkLoss(context, mark, noAcks, 'NoAcks');
   });
 }
 
-function sendKey(process: LabProcess, key: string): Promise<unknown> {
-  return send(process, [{ partition: 0, key, value: key }]);
+/** Returns the name of the error from send(), or `NONE`. */
+async function sendKey(context: ScenarioContext, process: LabProcess, key: string): Promise<string> {
+  return (await sendRecord(context, process, { partition: 0, key, value: key })).outcome;
 }
 
 async function countConnections(process: LabProcess): Promise<number> {

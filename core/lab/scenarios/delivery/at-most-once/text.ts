@@ -11,10 +11,24 @@ const en = {
   title: 'A producer without retries',
   intro:
     'A producer sends A, B and C, and the connection closes while it sends B. This runs with retries=0 and then with acks=0.',
+  result: 'B is lost: both logs contain only A and C.',
+  cause:
+    'Without a retry, a lost record stays lost. With acks=0, the application does not even receive an error.',
+  keywords: ['at most once', 'message loss', 'data loss', 'retries=0', 'acks=0', 'delivery semantics'],
+  panels: { noRetries: { title: 'No retries' }, noAcks: { title: 'No ACKs' } },
+  stepLabels: {
+    start: 'Start producers',
+    first: 'Send A',
+    noRetries: 'B, retries=0',
+    noAcks: 'B, acks=0',
+    last: 'Send C',
+  },
   steps: {
-    start: 'Two producers start, one with retries=0 and one with acks=0.',
+    start: 'Two producers start. Only the first waits for ACKs.',
+    first: 'Both producers send A, and the leader stores it.',
     noRetries: 'With retries=0, B is lost and send() reports an error.',
     noAcks: 'With acks=0, B is lost without an error.',
+    last: 'Both producers continue with C.',
   },
   checks: {
     toldOfLoss: 'retries=0: error for B',
@@ -44,10 +58,24 @@ const ko: typeof en = {
   },
   title: '재전송하지 않는 프로듀서',
   intro: 'A, B, C를 차례로 보내는데 B를 보낼 때 연결이 끊깁니다. retries=0과 acks=0으로 각각 실행합니다.',
+  result: 'B는 유실되고 로그에는 A와 C만 남습니다.',
+  cause:
+    '재전송하지 않으면 중복은 없지만 유실될 수 있습니다. acks=0이면 애플리케이션은 오류조차 받지 못합니다.',
+  keywords: ['최대 한 번 전송', '메시지 유실', '메시지 손실', '재시도', '전송 보장'],
+  panels: { noRetries: { title: '재전송 없음' }, noAcks: { title: 'ACK 없음' } },
+  stepLabels: {
+    start: '프로듀서 시작',
+    first: 'A 전송',
+    noRetries: 'B, retries=0',
+    noAcks: 'B, acks=0',
+    last: 'C 전송',
+  },
   steps: {
-    start: 'retries=0인 프로듀서와 acks=0인 프로듀서를 시작합니다.',
+    start: '프로듀서 2개를 시작합니다. 첫 프로듀서만 ACK를 기다립니다.',
+    first: '두 프로듀서가 A를 보내고 리더가 저장합니다.',
     noRetries: 'retries=0에서는 B가 유실되고 send()가 오류를 반환합니다.',
     noAcks: 'acks=0에서는 B가 오류 없이 유실됩니다.',
+    last: '두 프로듀서가 이어서 C를 보냅니다.',
   },
   checks: {
     toldOfLoss: 'retries=0: B의 오류',

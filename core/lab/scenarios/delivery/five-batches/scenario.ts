@@ -17,6 +17,7 @@ export const fiveBatches: Scenario = {
   claims: ['C24'],
   variants: [KAFKA_4_TV2],
   steps: ['write', 'fifth', 'sixth'],
+  lesson: { diagram: 'sequence', settings: {} },
   question: ['acknowledged', 'refused', 'stored'],
   text,
   run,
@@ -42,7 +43,7 @@ async function run(context: ScenarioContext): Promise<void> {
     context.check('fifth', { expected: 'NONE 2', observed: response });
     context.check('recognised', { expected: 1, observed: duplicates.length });
   });
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('sixth', async () => {
     const response = await sendBatch(producer, BATCHES - 6);
     context.setCorrectAnswer('refused');
@@ -52,6 +53,5 @@ async function run(context: ScenarioContext): Promise<void> {
 }
 
 function sendBatch(producer: RawProducer, index: number): Promise<string> {
-  const first = index * RECORDS;
-  return producer.produce(first, [`s${first}`, `s${first + 1}`]);
+  return producer.produce(index * RECORDS, [`${index + 1}a`, `${index + 1}b`]);
 }

@@ -11,6 +11,16 @@ const en = {
   },
   title: 'Resending old batches',
   intro: 'An idempotent producer writes six batches. It then resends the second batch and the first.',
+  result: 'Only the last five batches are recognised as duplicates.',
+  cause:
+    'The leader tracks five batches per PID, which is why idempotence allows at most five requests in flight.',
+  keywords: [
+    'five batches',
+    'deduplication window',
+    'producer state',
+    'max.in.flight.requests.per.connection',
+  ],
+  stepLabels: { write: 'Write six batches', fifth: 'Resend batch 2', sixth: 'Resend batch 1' },
   steps: {
     write: 'Six batches of two records are written.',
     fifth: 'The second batch (fifth from last) is resent.',
@@ -50,6 +60,10 @@ const ko: typeof en = {
   },
   title: '오래된 배치 재전송',
   intro: '멱등성 프로듀서가 배치 6개를 쓴 뒤, 두 번째와 첫 번째 배치를 재전송합니다.',
+  result: '중복은 최근 배치 5개까지만 감지됩니다.',
+  cause: '리더는 PID마다 배치 5개만 추적합니다. 멱등성 프로듀서의 동시 요청이 5개로 제한되는 이유입니다.',
+  keywords: ['배치 5개', '중복 감지', '프로듀서 상태', '동시 요청'],
+  stepLabels: { write: '배치 6개 전송', fifth: '배치 2 재전송', sixth: '배치 1 재전송' },
   steps: {
     write: '레코드 2개짜리 배치 6개를 씁니다.',
     fifth: '두 번째(끝에서 다섯 번째) 배치를 재전송합니다.',

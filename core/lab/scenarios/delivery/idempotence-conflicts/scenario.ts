@@ -24,6 +24,8 @@ export const idempotenceConflicts: Scenario = {
   claims: ['C26'],
   variants: [KAFKA_4_TV2, createVariant('3.x', 2)],
   steps: ['agree', 'conflict', 'ended'],
+  lesson: { diagram: 'none', settings: EXPLICIT },
+  question: ['disabled', 'overridden', 'exception'],
   text,
   run,
 };
@@ -39,6 +41,7 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.check('starts', { expected: 1, observed: process.state === 'running' ? '1' : '0', process });
   });
+  context.askQuestion();
   const rejected = await context.step('conflict', async () => {
     const conflicts = Object.keys(CONFLICTS) as Conflict[];
     const attempts = await Promise.all(conflicts.map((id) => tryStart(context, topic, id)));
@@ -49,7 +52,8 @@ async function run(context: ScenarioContext): Promise<void> {
         process,
       });
     }
-    return attempts.map(({ process }) => process);
+    context.setCorrectAnswer('exception');
+    return attempts.filter(({ observed }) => observed !== 'NONE').map(({ process }) => process);
   });
   await context.step('ended', async () => {
     await context.eventually(

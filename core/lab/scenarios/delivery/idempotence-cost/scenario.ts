@@ -23,6 +23,7 @@ export const idempotenceCost: Scenario = {
   claims: ['C25'],
   variants: [KAFKA_4_TV2],
   steps: ['pairs'],
+  lesson: { diagram: 'none', settings: {} },
   text,
   run: (context) => context.step('pairs', () => measure(context)),
 };
@@ -36,6 +37,12 @@ async function measure(context: ScenarioContext): Promise<void> {
   const { median, min, max } = costPercent;
   const value = `${formatPercent(median)} % (${formatPercent(min)}..${formatPercent(max)})`;
   context.textParams['costPercent'] = Math.round(median * 10) / 10;
+  context.textParams['differencePercent'] = formatPercent(Math.abs(median));
+  context.textParams['direction'] = median < 0 ? 'higher' : 'lower';
+  context.addChart('throughput', [
+    { label: 'plain', spread: plain.summary.recordsPerSecond },
+    { label: 'idempotent', spread: idempotent.summary.recordsPerSecond },
+  ]);
   // Use the median, because noise can make a single pair show a higher cost or even a gain.
   context.observe('cost', {
     expected: `≤ ${COST_PERCENT_MAX} %`,

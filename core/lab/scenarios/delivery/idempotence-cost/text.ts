@@ -11,6 +11,19 @@ const en = {
   title: 'The throughput cost of idempotence',
   intro:
     'The same load is sent with and without idempotence, seven times each. The result is the median difference.',
+  result:
+    'On this machine, throughput was {differencePercent} % {direction, select, higher {higher} other {lower}} with idempotence.',
+  cause:
+    'This is the median of seven paired runs. Idempotence adds one sequence check per batch, so noise can exceed its cost.',
+  keywords: ['idempotence', 'overhead', 'performance', 'throughput'],
+  charts: {
+    throughput: {
+      title: 'Throughput',
+      unit: 'records/s',
+      bars: { plain: 'Idempotence off', idempotent: 'Idempotence on' },
+    },
+  },
+  stepLabels: { pairs: 'Measure' },
   steps: {
     pairs: 'Seven pairs of runs are measured.',
   },
@@ -30,6 +43,15 @@ const ko: typeof en = {
   },
   title: '멱등성의 처리량 비용',
   intro: '멱등성을 켜고 끈 상태로 같은 부하를 7번씩 보내고, 차이의 중앙값을 구합니다.',
+  result:
+    '이 컴퓨터에서는 멱등성을 켰을 때 처리량이 {differencePercent} % {direction, select, higher {높았습니다} other {낮았습니다}}.',
+  cause:
+    '7쌍을 비교한 중앙값입니다. 멱등성은 배치마다 시퀀스 검사 하나만 추가하므로 측정 오차가 더 클 수도 있습니다.',
+  keywords: ['멱등성', '중복 없는 전송', '오버헤드', '성능 저하', '처리량'],
+  charts: {
+    throughput: { title: '처리량', unit: '레코드/초', bars: { plain: '멱등성 끔', idempotent: '멱등성 켬' } },
+  },
+  stepLabels: { pairs: '측정' },
   steps: {
     pairs: '7쌍을 측정합니다.',
   },

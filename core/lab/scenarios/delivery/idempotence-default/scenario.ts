@@ -1,6 +1,7 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { catchFailure } from '../../../runs/producer-actions.ts';
+import { catchFailure, send } from '../../../runs/producer-actions.ts';
 import { listBatchRefs } from '../../log-contents.ts';
+import { ORDER } from '../../producer-helpers.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -36,6 +37,7 @@ export const idempotenceDefault: Scenario = {
   claims: ['C27'],
   variants: [KAFKA_4_TV2, createVariant('3.x', 2), createVariant('2.x', 2)],
   steps: ['nothing', 'acks', 'inFlight'],
+  lesson: { diagram: 'sequence', settings: { retries: '2147483647' } },
   question: ['refused', 'idempotent', 'off'],
   text,
   run,
@@ -49,13 +51,16 @@ async function run(context: ScenarioContext): Promise<void> {
     inFlight: await context.createTopic('in-flight-6'),
   };
   await context.step('nothing', async () => {
-    const process = await context.startReadyProducer({ name: 'defaults', topic: topics.nothing });
+    const process = await context.startReadyProducer({ name: 'producer', topic: topics.nothing });
+    context.addPanel('defaults', { clients: [process], topics: [topics.nothing] });
     await checkProducerId(context, process, { id: 'default', expected: expected.byDefault });
+    context.textParams['byDefault'] = context.batches(topics.nothing, 0)[0]?.hasProducerId ? 'on' : 'off';
   });
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('acks', async () => {
     const config = { acks: '1' };
-    const { process, ready } = await context.startProducer({ name: 'acks-1', topic: topics.acks, config });
+    const { process, ready } = await context.startProducer({ name: 'producer', topic: topics.acks, config });
+    context.addPanel('acks', { clients: [process], topics: [topics.acks], settings: config });
     const failure = await catchFailure(ready);
     context.setCorrectAnswer('off');
     context.check('told', { expected: NONE, observed: failure?.exception ?? failure?.code ?? NONE, process });
@@ -70,6 +75,7 @@ async function run(context: ScenarioContext): Promise<void> {
       config,
     });
     const failure = await catchFailure(ready);
+    context.textParams['exception'] = failure?.exception ?? NONE;
     if (failure === undefined) {
       await checkProducerId(context, process, { id: 'inFlight', expected: expected.inFlight });
       return;
@@ -89,7 +95,7 @@ async function checkProducerId(
   process: LabProcess,
   { id, expected }: { readonly id: string; readonly expected: string },
 ): Promise<void> {
-  await process.command({ kind: 'send', count: 1, records: null });
+  await send(process, [ORDER]);
   const { topic } = process.settings;
   const observed = context
     .batches(topic, 0)

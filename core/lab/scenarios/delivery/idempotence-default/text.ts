@@ -11,10 +11,18 @@ const en = {
   title: 'When enable.idempotence is not set',
   intro:
     'Three producers leave enable.idempotence unset. Their batches show whether it is enabled: producer ID -1 means that it is not.',
+  result:
+    '{byDefault, select, on {Idempotence is on by default, but acks=1 silently turns it off.} other {In this older client, idempotence is off by default.}}',
+  cause:
+    'A batch without a PID is not deduplicated. Set enable.idempotence=true so that a conflict causes an error.',
+  keywords: ['enable.idempotence', 'default', 'Kafka 3.0', 'acks=1', 'KIP-679'],
+  panels: { defaults: { title: 'Default settings' }, acks: { title: 'Only acks changed' } },
+  stepLabels: { nothing: 'Defaults', acks: 'acks=1', inFlight: 'Six in flight' },
   steps: {
-    nothing: 'A producer uses the default settings.',
-    acks: 'A producer sets acks=1.',
-    inFlight: 'A producer allows six requests in flight.',
+    nothing: 'With the default settings, the batch has {byDefault, select, on {a PID} other {no PID}}.',
+    acks: 'With acks=1, the producer starts normally, but its batch has no PID.',
+    inFlight:
+      'A third producer allows six requests in flight and {exception, select, NONE {has no PID either} other {fails with {exception}}}.',
   },
   checks: {
     default: 'Defaults: producer ID in the batch',
@@ -51,10 +59,18 @@ const ko: typeof en = {
   title: 'enable.idempotence를 설정하지 않았을 때',
   intro:
     '프로듀서 3개가 enable.idempotence를 설정하지 않습니다. 배치의 프로듀서 ID가 -1이면 멱등성이 꺼진 것입니다.',
+  result:
+    '{byDefault, select, on {멱등성은 기본으로 켜지지만, acks=1이면 오류 없이 꺼집니다.} other {이 구버전 클라이언트는 멱등성이 기본으로 꺼져 있습니다.}}',
+  cause:
+    'PID가 없는 배치는 중복이 걸러지지 않습니다. enable.idempotence=true를 명시하면 충돌을 오류로 확인할 수 있습니다.',
+  keywords: ['멱등성', '기본값', '디폴트', '자동 비활성화', '설정 충돌'],
+  panels: { defaults: { title: '기본 설정' }, acks: { title: 'acks만 변경' } },
+  stepLabels: { nothing: '기본 설정', acks: 'acks=1', inFlight: '동시 요청 6개' },
   steps: {
-    nothing: '기본 설정으로 실행합니다.',
-    acks: 'acks=1로 실행합니다.',
-    inFlight: '동시 요청 6개로 실행합니다.',
+    nothing: '기본 설정으로 보낸 배치에는 PID가 {byDefault, select, on {있습니다} other {없습니다}}.',
+    acks: 'acks=1이면 정상적으로 시작되지만 배치에 PID가 없습니다.',
+    inFlight:
+      '동시 요청을 6개로 설정한 세 번째 프로듀서는 {exception, select, NONE {역시 PID가 없습니다} other {{exception} 예외로 실패합니다}}.',
   },
   checks: {
     default: '기본 설정: 배치의 프로듀서 ID',

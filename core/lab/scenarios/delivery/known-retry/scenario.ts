@@ -1,12 +1,13 @@
-import type { ProducerState } from '#core/client/admin/kafka-admin.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { send } from '../../../runs/producer-actions.ts';
 import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
-import { listProducedBatches } from '../../produce-frames.ts';
-import { markHandled, ORDER } from '../../producer-helpers.ts';
+import { ORDER } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
-import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { loseNextAck, SHORT_TIMEOUTS } from '../faults.ts';
+import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
+import { endStepAtEvent, endStepAtRequest } from '../../step-positions.ts';
+import { startComparedProducer } from '../compared-producer.ts';
+import { loseNextAck } from '../faults.ts';
+import { waitForProducerId } from '../producer-id.ts';
+import { type SentRecord, sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
 /**
@@ -18,89 +19,120 @@ export const knownRetry: Scenario = {
   chapter: 'delivery',
   claims: ['C20'],
   variants: [KAFKA_4_TV2],
-  steps: ['start', 'write', 'again'],
+  steps: ['start', 'write', 'lostAck', 'again'],
+  lesson: { diagram: 'sequence', settings: { acks: 'all', retries: '2147483647' } },
   question: ['stored', 'refused', 'acknowledged'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = await context.createTopic('orders');
-  const admin = context.createAdmin();
-  const describeProducers = async (): Promise<readonly ProducerState[]> =>
-    (await admin.describeProducers([{ topic, partition: 0 }]))[0] ?? [];
-  const startMark = context.mark();
-  const process = await context.step('start', async () => {
-    const started = await context.startReadyProducer({
-      name: 'idempotent',
-      topic,
-      config: { ...SHORT_TIMEOUTS, 'retry.backoff.ms': '20' },
-    });
-    const observed = formatProducerStates(await describeProducers());
-    context.check('before', { expected: '[]', observed });
-    return started;
+  const { plain, idempotent } = await context.step('start', () => start(context));
+  const { topic } = idempotent.settings;
+  const [plainSent, sent] = await context.step('write', () => {
+    loseNextAck(context, plain.clientId);
+    return Promise.all([sendRecord(context, plain, ORDER), sendAndCheckState(context, idempotent)]);
   });
-  await context.askQuestion();
-  const mark = context.mark();
-  let lostOffset = Number.NaN;
-  let stateAfterWrite: readonly ProducerState[] = [];
-  const written = new Promise<void>((resolve) => {
-    loseNextAck(context, process.clientId, async (baseOffset) => {
-      lostOffset = baseOffset;
-      stateAfterWrite = await describeProducers();
-      resolve();
-    });
+  await context.step('lostAck', () => {
+    splitFirstAttempt(context, 'plain', plain, plainSent);
+    splitFirstAttempt(context, 'idempotent', idempotent, sent);
   });
-  const sent = markHandled(send(process, [ORDER]));
-  await context.step('write', async () => {
-    await Promise.race([written, sent]);
-    context.check('firstAnswer', { expected: 0, observed: lostOffset });
-    context.check('afterWrite', {
-      expected: `PID=${findProducerId(context, startMark, process)}, epoch=0, sequence=0`,
-      observed: formatProducerStates(stateAfterWrite),
-    });
-  });
+  context.askQuestion();
   await context.step('again', async () => {
-    const acknowledged = await sent;
-    const requests = listProducedBatches(context, mark, process.clientId);
     context.setCorrectAnswer('acknowledged');
-    context.textParams['producerId'] = requests[0]?.batch.producerId ?? -1;
-    context.check('sameSequence', {
-      expected: '0 0',
-      observed: requests.map(({ batch }) => batch.baseSequence),
-      requests,
-    });
-    context.check('secondAnswer', {
-      expected: 'NONE 0',
-      observed: requests.slice(1).map(({ error, baseOffset }) => `${error} ${baseOffset}`),
-      responses: requests.slice(1),
-    });
-    context.check('acked', { expected: 0, observed: acknowledged.map(({ offset }) => offset) });
-    context.check('onDisk', {
-      expected: 'order-1',
-      observed: formatStoredKeys(context, topic),
-      refs: listBatchRefs(context, topic),
-    });
+    checkRetry(context, topic, sent);
     context.check('afterRetry', {
-      expected: `PID=${findProducerId(context, startMark, process)}, epoch=0, sequence=0`,
-      observed: formatProducerStates(await describeProducers()),
+      expected: sent.expectedState,
+      observed: await describeProducers(context, topic),
+    });
+    context.check('plainOnDisk', {
+      expected: 'order-1 order-1',
+      observed: formatStoredKeys(context, plain.settings.topic),
+      refs: listBatchRefs(context, plain.settings.topic),
     });
   });
 }
 
-/** Returns the producer ID in the process's InitProducerId response, or -1 if there is none. */
-function findProducerId(context: ScenarioContext, mark: number, { clientId }: LabProcess): number {
-  const [initFrame] = context.frames(mark, { clientId, api: 'InitProducerId' });
-  return initFrame?.producerId ?? -1;
+/** Starts both producers and checks that the leader has no producer state yet. */
+async function start(context: ScenarioContext) {
+  const plain = await startComparedProducer(context, 'plain', {
+    topicName: 'plain',
+    settings: { 'enable.idempotence': 'false' },
+  });
+  const idempotent = await startComparedProducer(context, 'idempotent', {
+    topicName: 'orders',
+    settings: { 'enable.idempotence': 'true' },
+  });
+  context.check('before', {
+    expected: '[]',
+    observed: await describeProducers(context, idempotent.settings.topic),
+  });
+  return { plain, idempotent };
 }
 
-/** Formats the producer states returned by DescribeProducers. */
-function formatProducerStates(states: readonly ProducerState[]): string {
-  if (states.length === 0) return '[]';
-  return states
-    .map(
+/** Loses the ACK of a record, and checks the leader's producer state before the retry. */
+async function sendAndCheckState(
+  context: ScenarioContext,
+  process: LabProcess,
+): Promise<SentRecord & { readonly expectedState: string }> {
+  const mark = context.mark();
+  let lostOffset: number | undefined;
+  let state: string | undefined;
+  loseNextAck(context, process.clientId, async (baseOffset) => {
+    lostOffset = baseOffset;
+    state = await describeProducers(context, process.settings.topic);
+  });
+  const sent = await sendRecord(context, process, ORDER);
+  const { producerId } = await waitForProducerId(context, mark, process);
+  const expectedState = `PID=${producerId}, epoch=0, sequence=0`;
+  context.textParams['producerId'] = producerId;
+  context.check('firstAnswer', { expected: 0, observed: lostOffset });
+  context.check('afterWrite', { expected: expectedState, observed: state });
+  return { ...sent, expectedState };
+}
+
+/** Shows the append and the loss of its ACK as two steps. */
+function splitFirstAttempt(
+  context: ScenarioContext,
+  panel: string,
+  { settings }: LabProcess,
+  { requests }: SentRecord,
+): void {
+  endStepAtEvent(
+    context,
+    'write',
+    ({ type, data }) => type === 'log.appended' && data.topic === settings.topic && data.baseOffset === 0,
+    panel,
+  );
+  endStepAtRequest(context, 'lostAck', requests[0], panel);
+}
+
+function checkRetry(context: ScenarioContext, topic: string, { requests, offset }: SentRecord): void {
+  context.check('sameSequence', {
+    expected: '0 0',
+    observed: requests.map(({ batch }) => batch.baseSequence),
+    requests,
+  });
+  context.check('secondAnswer', {
+    expected: 'NONE 0',
+    observed: requests.slice(1).map(({ error, baseOffset }) => `${error} ${baseOffset}`),
+    responses: requests.slice(1),
+  });
+  context.check('acked', { expected: 0, observed: offset });
+  context.check('onDisk', {
+    expected: 'order-1',
+    observed: formatStoredKeys(context, topic),
+    refs: listBatchRefs(context, topic),
+  });
+}
+
+/** Formats the producer states that DescribeProducers returns for partition 0. */
+async function describeProducers(context: ScenarioContext, topic: string): Promise<string> {
+  const [states = []] = await context.createAdmin().describeProducers([{ topic, partition: 0 }]);
+  return formatValue(
+    states.map(
       ({ producerId, producerEpoch, lastSequence }) =>
         `PID=${producerId}, epoch=${producerEpoch}, sequence=${lastSequence}`,
-    )
-    .join('; ');
+    ),
+  );
 }

@@ -10,12 +10,29 @@ const en = {
     },
   },
   title: 'A lost ACK with idempotence',
-  intro:
-    "An idempotent producer loses an ACK and retries. The broker's producer state is read before and after.",
+  intro: 'Two producers each lose an ACK and retry. Only one of them is idempotent.',
+  result: 'With idempotence, the retry is acknowledged but not stored again.',
+  cause:
+    'The leader recognises the PID and sequence number and returns the original offset. Without them, it stores a duplicate.',
+  keywords: [
+    'idempotent delivery',
+    'idempotence',
+    'deduplication',
+    'duplicate',
+    'lost ACK',
+    'PID',
+    'sequence number',
+  ],
+  panels: {
+    plain: { title: 'Idempotence off', subtitle: 'at least once' },
+    idempotent: { title: 'Idempotence on', subtitle: 'idempotent delivery' },
+  },
+  stepLabels: { start: 'Start producers', write: 'Send the record', lostAck: 'Lose the ACK', again: 'Retry' },
   steps: {
-    start: 'An idempotent producer starts.',
-    write: 'The broker stores the record, but the connection closes before the ACK.',
-    again: 'The producer resends the batch.',
+    start: 'Two producers start, one without idempotence and one with it.',
+    write: 'Both records are stored. Only one has a PID and a sequence number.',
+    lostAck: 'Both connections close before the ACK arrives.',
+    again: 'Both producers resend the same batch.',
   },
   checks: {
     before: 'Producer state before the write ([] is empty)',
@@ -26,9 +43,10 @@ const en = {
     acked: 'Offset returned by send()',
     onDisk: 'Records in the log',
     afterRetry: 'Producer state after the retry',
+    plainOnDisk: 'Without idempotence: records in the log',
   },
   question: {
-    prompt: 'A batch that is already stored arrives again. What does the broker do?',
+    prompt: 'The idempotent producer resends the stored batch. What does the broker do?',
     options: {
       stored: {
         label: 'It stores it again',
@@ -56,11 +74,20 @@ const ko: typeof en = {
     },
   },
   title: '멱등성 프로듀서의 ACK 유실',
-  intro: '멱등성 프로듀서가 ACK를 받지 못해 재전송합니다. 그 전후에 브로커의 프로듀서 상태를 확인합니다.',
+  intro: '프로듀서 2개가 ACK를 받지 못해 재전송합니다. 둘 중 하나만 멱등성을 켰습니다.',
+  result: '멱등성을 켜면 재전송해도 레코드가 한 번만 저장됩니다.',
+  cause: '리더가 PID와 시퀀스 번호로 중복을 감지해 처음 오프셋을 반환합니다. 멱등성을 끄면 두 번 저장됩니다.',
+  keywords: ['중복 없는 전송', '멱등성 프로듀서', '중복 제거', 'ACK 유실', '시퀀스 번호', '메시지 번호'],
+  panels: {
+    plain: { title: '멱등성 끔', subtitle: '적어도 한 번 전송' },
+    idempotent: { title: '멱등성 켬', subtitle: '중복 없는 전송' },
+  },
+  stepLabels: { start: '프로듀서 시작', write: '레코드 전송', lostAck: 'ACK 유실', again: '재전송' },
   steps: {
-    start: '멱등성 프로듀서를 시작합니다.',
-    write: '브로커가 레코드를 저장하지만 ACK 전에 연결이 끊깁니다.',
-    again: '프로듀서가 같은 배치를 재전송합니다.',
+    start: '멱등성을 끈 프로듀서와 켠 프로듀서를 시작합니다.',
+    write: '둘 다 저장되지만, PID와 시퀀스 번호는 멱등성을 켠 쪽에만 있습니다.',
+    lostAck: 'ACK가 도착하기 전에 두 연결이 모두 끊깁니다.',
+    again: '두 프로듀서가 같은 배치를 재전송합니다.',
   },
   checks: {
     before: '쓰기 전 프로듀서 상태([]는 없음)',
@@ -71,9 +98,10 @@ const ko: typeof en = {
     acked: 'send()가 반환한 오프셋',
     onDisk: '로그의 레코드',
     afterRetry: '재전송 후 프로듀서 상태',
+    plainOnDisk: '멱등성 끔: 로그의 레코드',
   },
   question: {
-    prompt: '이미 저장된 배치가 다시 오면 브로커는 어떻게 할까요?',
+    prompt: '멱등성 프로듀서가 이미 저장된 배치를 다시 보내면 브로커는 어떻게 할까요?',
     options: {
       stored: { label: '다시 저장한다', reason: '프로듀서 ID와 시퀀스 번호로 중복을 감지합니다.' },
       refused: {

@@ -13,7 +13,8 @@ export const nextSequenceOnly: Scenario = {
   chapter: 'delivery',
   claims: ['C21'],
   variants: [KAFKA_4_TV2],
-  steps: ['next', 'gap', 'unknown'],
+  steps: ['next', 'gap', 'fill', 'unknown'],
+  lesson: { diagram: 'sequence', settings: {} },
   question: ['stored', 'refused', 'held'],
   text,
   run,
@@ -28,13 +29,15 @@ async function run(context: ScenarioContext): Promise<void> {
     context.check('inOrder', { expected: 'NONE 0, NONE 2', observed: responses.join(', ') });
     return started;
   });
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('gap', async () => {
     const mark = context.mark();
     const gap = await producer.produce(4, ['s4']);
     const [frame] = context.frames(mark, { clientId: producer.clientId, api: 'Produce' });
     context.setCorrectAnswer('refused');
     context.check('gap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: gap, responses: [frame] });
+  });
+  await context.step('fill', async () => {
     const next = await producer.produce(3, ['s3']);
     context.check('next', { expected: 'NONE 3', observed: next });
     context.check('onDisk', {
@@ -44,7 +47,7 @@ async function run(context: ScenarioContext): Promise<void> {
     });
   });
   await context.step('unknown', async () => {
-    const other = await startRawProducer(context, topic, 'unknown');
+    const other = await startRawProducer(context, topic, 'new-producer');
     const first = await other.produce(7, ['t7']);
     context.check('unknown', { expected: 'NONE 4', observed: first });
     const gap = await other.produce(9, ['t9']);

@@ -11,10 +11,16 @@ const en = {
   title: 'A gap in the sequence numbers',
   intro:
     'Hand-built Produce requests use consecutive sequence numbers, then skip one, then use a new producer ID.',
+  result: 'The leader rejects a batch that skips a sequence number.',
+  cause:
+    'Each batch must start at the last sequence number plus 1. Only the first batch of a new PID is exempt.',
+  keywords: ['sequence number', 'sequence gap', 'OutOfOrderSequenceException', 'idempotence'],
+  stepLabels: { next: 'Send 0–2', gap: 'Skip to 4', fill: 'Send 3', unknown: 'New PID' },
   steps: {
     next: 'Sequence numbers 0, 1 and 2 are sent in two batches.',
-    gap: 'Sequence number 4 is sent, then 3.',
-    unknown: 'A new producer ID sends sequence number 7, then 9.',
+    gap: 'Sequence number 4 is rejected, because 3 is missing.',
+    fill: 'Sequence number 3 follows 2, so it is stored.',
+    unknown: 'A new PID may start at 7, but cannot then skip to 9.',
   },
   checks: {
     inOrder: 'Responses to the two batches (error, offset)',
@@ -50,10 +56,15 @@ const ko: typeof en = {
   },
   title: '시퀀스 번호를 건너뛰었을 때',
   intro: 'Produce 요청을 직접 만들어 연속된 시퀀스 번호, 건너뛴 번호, 새 프로듀서 ID를 차례로 보냅니다.',
+  result: '시퀀스 번호를 건너뛴 배치는 리더가 거부합니다.',
+  cause: '배치는 마지막 시퀀스 번호 + 1로 시작해야 합니다. 새 PID의 첫 배치만 예외입니다.',
+  keywords: ['시퀀스 번호', '메시지 번호', '순서 오류', '멱등성'],
+  stepLabels: { next: '0~2 전송', gap: '4 전송', fill: '3 전송', unknown: '새 PID' },
   steps: {
     next: '시퀀스 번호 0, 1, 2를 배치 2개로 보냅니다.',
-    gap: '시퀀스 번호 4를 보낸 뒤 3을 보냅니다.',
-    unknown: '새 프로듀서 ID로 시퀀스 번호 7과 9를 보냅니다.',
+    gap: '3이 빠졌으므로 시퀀스 번호 4는 거부됩니다.',
+    fill: '시퀀스 번호 3은 2의 바로 다음이므로 저장됩니다.',
+    unknown: '새 PID는 7로 시작할 수 있지만, 이어서 9로 건너뛸 수는 없습니다.',
   },
   checks: {
     inOrder: '두 배치의 응답(오류, 오프셋)',

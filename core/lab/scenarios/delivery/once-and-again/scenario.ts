@@ -17,6 +17,7 @@ export const onceAndAgain: Scenario = {
   claims: ['C29'],
   variants: [KAFKA_4_TV2],
   steps: ['idempotent', 'restart', 'transaction', 'restartInTransaction'],
+  lesson: { diagram: 'sequence', settings: { 'enable.idempotence': 'true' } },
   question: ['one', 'two', 'refused'],
   text,
   run,
@@ -27,23 +28,22 @@ async function run(context: ScenarioContext): Promise<void> {
     idempotent: await context.createTopic('idempotent'),
     transaction: await context.createTopic('transaction'),
   };
-  const idempotent = { name: 'idempotent', topic: topics.idempotent, transactionalId: null };
-  const transactional = {
-    name: 'transactional',
-    topic: topics.transaction,
-    transactionalId: context.reserveTransactionalId('once-and-again'),
-  };
-  await context.step('idempotent', async () => {
-    await crashBeforeAck(context, await context.startReadyProducer(idempotent));
+  const transactionalId = context.reserveTransactionalId('shop');
+  const idempotent = await context.step('idempotent', async () => {
+    const process = await context.startReadyProducer({ name: 'producer', topic: topics.idempotent });
+    context.addPanel('idempotent', { clients: [process], topics: [topics.idempotent] });
+    await crashBeforeAck(context, process);
     context.check('stored', {
       expected: 'order-1',
       observed: await consumeKeys(context, topics.idempotent, 'read_uncommitted'),
       refs: listBatchRefs(context, topics.idempotent),
     });
+    return process;
   });
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('restart', async () => {
-    await send(await context.startReadyProducer(idempotent), [ORDER]);
+    await context.restartProducer(idempotent);
+    await send(idempotent, [ORDER]);
     context.setCorrectAnswer('two');
     const ids = context.batches(topics.idempotent, 0).map(({ producerId }) => producerId);
     context.textParams['firstId'] = ids[0] ?? -1;
@@ -58,14 +58,24 @@ async function run(context: ScenarioContext): Promise<void> {
       observed: await consumeKeys(context, topics.idempotent, 'read_committed'),
     });
   });
-  await context.step('transaction', async () => {
-    const process = await context.startReadyProducer(transactional);
+  const transactional = await context.step('transaction', async () => {
+    const process = await context.startReadyProducer({
+      name: 'producer',
+      topic: topics.transaction,
+      transactionalId,
+    });
+    context.addPanel('transactional', {
+      clients: [process],
+      topics: [topics.transaction],
+      settings: { 'transactional.id': transactionalId },
+    });
     await process.command({ kind: 'begin' });
     await crashBeforeAck(context, process);
+    return process;
   });
   await context.step('restartInTransaction', async () => {
-    const process = await context.startReadyProducer(transactional);
-    await runTransaction(process, [ORDER], 'commit');
+    await context.restartProducer(transactional);
+    await runTransaction(transactional, [ORDER], 'commit');
     await context.eventually(
       () => context.batches(topics.transaction, 0).filter(({ isControl }) => isControl).length === 2,
       'The markers of the two transactions were not written.',
@@ -78,7 +88,7 @@ async function run(context: ScenarioContext): Promise<void> {
     context.check('once', {
       expected: 'order-1',
       observed: await consumeKeys(context, topics.transaction, 'read_committed'),
-      transactionalId: transactional.transactionalId,
+      transactionalId,
     });
   });
 }

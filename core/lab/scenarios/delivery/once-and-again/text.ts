@@ -12,6 +12,17 @@ const en = {
   title: 'Resending after a crash',
   intro:
     'An application is killed before it receives an ACK, restarts and resends the record. This runs with idempotence only, then with transactions.',
+  result: 'After a restart, only the transaction delivers the record exactly once.',
+  cause:
+    'A new PID bypasses duplicate detection. With a transactional.id, the first copy is aborted and read_committed skips it.',
+  keywords: ['exactly once', 'EOS', 'idempotence', 'transaction', 'crash', 'duplicate'],
+  panels: { idempotent: { title: 'Idempotence only' }, transactional: { title: 'Transactions' } },
+  stepLabels: {
+    idempotent: 'Crash',
+    restart: 'Resend',
+    transaction: 'Crash in transaction',
+    restartInTransaction: 'Resend and commit',
+  },
   steps: {
     idempotent: 'An idempotent producer writes order-1 and is killed before the ACK.',
     restart: 'The application restarts and resends order-1.',
@@ -53,6 +64,17 @@ const ko: typeof en = {
   title: '비정상 종료 후 재전송',
   intro:
     '애플리케이션이 ACK를 받기 전에 강제 종료되고, 재시작한 뒤 같은 레코드를 보냅니다. 멱등성만 쓸 때와 트랜잭션을 쓸 때를 비교합니다.',
+  result: '재시작 후에는 트랜잭션을 쓴 쪽만 정확히 한 번 전달됩니다.',
+  cause:
+    'PID가 바뀌면 중복을 감지하지 못합니다. 트랜잭션을 쓰면 첫 레코드가 중단되어 read_committed 컨슈머가 건너뜁니다.',
+  keywords: ['정확히 한 번 전송', '중복 없는 전송', '멱등성', '트랜잭션', '재시작'],
+  panels: { idempotent: { title: '멱등성만 사용' }, transactional: { title: '트랜잭션 사용' } },
+  stepLabels: {
+    idempotent: '강제 종료',
+    restart: '재전송',
+    transaction: '트랜잭션 중 종료',
+    restartInTransaction: '재전송 후 커밋',
+  },
   steps: {
     idempotent: '멱등성 프로듀서가 order-1을 쓰고 ACK 전에 강제 종료됩니다.',
     restart: '재시작한 뒤 order-1을 다시 보냅니다.',

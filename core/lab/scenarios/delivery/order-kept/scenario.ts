@@ -1,7 +1,8 @@
 import { listBatchRefs } from '../../log-contents.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { formatBatchOrder, sendThreeBatches, startWarmProducer } from '../three-batches.ts';
+import { endStepAtRequest } from '../../step-positions.ts';
+import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../three-batches.ts';
 import { text } from './text.ts';
 
 /** Claim C22: an idempotent producer preserves ordering with several requests in flight. */
@@ -10,20 +11,31 @@ export const orderKept: Scenario = {
   chapter: 'delivery',
   claims: ['C22'],
   variants: [KAFKA_4_TV2],
-  steps: ['start', 'send', 'disk'],
+  steps: ['start', 'first', 'fail', 'send', 'disk'],
+  lesson: {
+    diagram: 'sequence',
+    settings: { 'enable.idempotence': 'true', 'max.in.flight.requests.per.connection': '5' },
+  },
   question: ['stored', 'refused', 'held'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = await context.createTopic('orders', { partitions: 2 });
+  const topic = await context.createTopic('orders');
   const process = await context.step('start', () =>
-    startWarmProducer(context, { name: 'idempotent', topic }),
+    context.startReadyProducer({
+      name: 'producer',
+      topic,
+      config: { ...THREE_BATCHES_CONFIG, ...context.settings },
+    }),
   );
-  await context.askQuestion();
-  await context.step('send', async () => {
-    const requests = await sendThreeBatches(context, process);
+  const requests = await context.step('first', () => sendThreeBatches(context, process));
+  endStepAtRequest(context, 'first', requests[0]);
+  await context.step('fail', () => endStepAtRequest(context, 'fail', requests[1]));
+  context.askQuestion();
+  await context.step('send', () => {
+    endStepAtRequest(context, 'send', requests[2]);
     context.setCorrectAnswer('refused');
     context.check('sequences', {
       expected: '0 11 21 11 21',

@@ -12,10 +12,22 @@ const en = {
   title: 'One of three batches fails, with idempotence',
   intro:
     'An idempotent producer sends batches B0 (records 0–10), B1 (11–20) and B2 (21–30) without waiting for ACKs. B1 fails once with NOT_ENOUGH_REPLICAS.',
+  result: 'B1 fails once, but the order in the log is still B0, B1, B2.',
+  cause: 'With idempotence, the leader rejects any batch after a sequence gap, so B2 cannot overtake B1.',
+  keywords: ['ordering', 'in flight', 'OutOfOrderSequenceException', 'idempotence', 'retry'],
+  stepLabels: {
+    start: 'Start producer',
+    first: 'Store B0',
+    fail: 'Fail B1',
+    send: 'B2 arrives',
+    disk: 'Retry',
+  },
   steps: {
-    start: 'The producer starts and sends a warm-up record to another partition.',
-    send: 'B0, B1 and B2 are sent together, and B1 fails.',
-    disk: 'The log is read.',
+    start: 'The producer starts.',
+    first: 'The producer has three batches to send. The leader stores B0.',
+    fail: 'B1 fails with NOT_ENOUGH_REPLICAS, a retriable error.',
+    send: 'B2 is rejected: it starts at sequence number 21 instead of 11.',
+    disk: 'The producer resends B1 and then B2.',
   },
   checks: {
     sequences: 'First sequence number of each request',
@@ -51,10 +63,16 @@ const ko: typeof en = {
   title: '배치 3개 중 하나가 실패할 때: 멱등성 사용',
   intro:
     '멱등성 프로듀서가 배치 B0(레코드 0~10), B1(11~20), B2(21~30)를 ACK를 기다리지 않고 보냅니다. B1은 NOT_ENOUGH_REPLICAS로 한 번 실패합니다.',
+  result: 'B1이 한 번 실패해도 로그의 순서는 B0, B1, B2입니다.',
+  cause: '멱등성을 켜면 시퀀스 번호가 이어지지 않는 배치는 거부되므로 B2가 B1을 앞지를 수 없습니다.',
+  keywords: ['순서 보장', '전송 순서', '동시 요청', '인플라이트', '멱등성', '재전송'],
+  stepLabels: { start: '프로듀서 시작', first: 'B0 저장', fail: 'B1 실패', send: 'B2 도착', disk: '재전송' },
   steps: {
-    start: '프로듀서를 시작하고 다른 파티션에 레코드를 보내 연결해 둡니다.',
-    send: 'B0, B1, B2를 연달아 보내고 B1이 실패합니다.',
-    disk: '로그를 확인합니다.',
+    start: '프로듀서를 시작합니다.',
+    first: '보낼 배치는 3개입니다. 리더가 먼저 B0을 저장합니다.',
+    fail: 'B1이 재시도 가능한 오류인 NOT_ENOUGH_REPLICAS로 실패합니다.',
+    send: 'B2는 시퀀스 번호가 11이 아닌 21로 시작하므로 거부됩니다.',
+    disk: '프로듀서가 B1, B2 순으로 재전송합니다.',
   },
   checks: {
     sequences: '요청별 첫 시퀀스 번호',

@@ -1,7 +1,9 @@
 import { listBatchRefs } from '../../log-contents.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { formatBatchOrder, sendThreeBatches, startWarmProducer } from '../three-batches.ts';
+import { endStepAtRequest } from '../../step-positions.ts';
+import { startComparedProducer } from '../compared-producer.ts';
+import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../three-batches.ts';
 import { text } from './text.ts';
 
 /**
@@ -13,32 +15,31 @@ export const orderLost: Scenario = {
   chapter: 'delivery',
   claims: ['C23'],
   variants: [KAFKA_4_TV2],
-  steps: ['start', 'five', 'one'],
+  steps: ['start', 'fail', 'five', 'one'],
+  lesson: { diagram: 'sequence', settings: { 'enable.idempotence': 'false' } },
   question: ['inOrder', 'swapped', 'lost'],
   text,
   run,
 };
 
-const CONFIG = { 'enable.idempotence': 'false' };
-
 async function run(context: ScenarioContext): Promise<void> {
-  const topics = {
-    five: await context.createTopic('in-flight-5', { partitions: 2 }),
-    one: await context.createTopic('in-flight-1', { partitions: 2 }),
-  };
-  const [fiveInFlight, oneInFlight] = await context.step('start', () =>
-    Promise.all([
-      startWarmProducer(context, { name: 'in-flight-5', topic: topics.five, config: CONFIG }),
-      startWarmProducer(context, {
-        name: 'in-flight-1',
-        topic: topics.one,
-        config: { ...CONFIG, 'max.in.flight.requests.per.connection': '1' },
-      }),
-    ]),
+  const start = (panel: string, inFlight: string) =>
+    startComparedProducer(context, panel, {
+      topicName: `in-flight-${inFlight}`,
+      settings: { 'max.in.flight.requests.per.connection': inFlight },
+      config: THREE_BATCHES_CONFIG,
+    });
+  const { five, one } = await context.step('start', async () => ({
+    five: await start('five', '5'),
+    one: await start('one', '1'),
+  }));
+  const [requests, requestsOfOne] = await context.step('fail', () =>
+    Promise.all([sendThreeBatches(context, five), sendThreeBatches(context, one)]),
   );
-  await context.askQuestion();
-  await context.step('five', async () => {
-    const requests = await sendThreeBatches(context, fiveInFlight);
+  endStepAtRequest(context, 'fail', requests[1], 'five');
+  for (const step of ['fail', 'five']) endStepAtRequest(context, step, requestsOfOne[1], 'one');
+  context.askQuestion();
+  await context.step('five', () => {
     context.setCorrectAnswer('swapped');
     context.check('answers', {
       expected: 'NONE, NOT_ENOUGH_REPLICAS, NONE, NONE',
@@ -47,16 +48,15 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.check('order', {
       expected: 'B0 B2 B1',
-      observed: formatBatchOrder(context, topics.five),
-      refs: listBatchRefs(context, topics.five),
+      observed: formatBatchOrder(context, five.settings.topic),
+      refs: listBatchRefs(context, five.settings.topic),
     });
   });
-  await context.step('one', async () => {
-    await sendThreeBatches(context, oneInFlight);
+  await context.step('one', () => {
     context.check('orderOfOne', {
       expected: 'B0 B1 B2',
-      observed: formatBatchOrder(context, topics.one),
-      refs: listBatchRefs(context, topics.one),
+      observed: formatBatchOrder(context, one.settings.topic),
+      refs: listBatchRefs(context, one.settings.topic),
     });
   });
 }

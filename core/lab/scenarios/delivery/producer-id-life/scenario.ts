@@ -1,6 +1,8 @@
-import { requireNonNull } from '#core/base/assert.ts';
+import type { LabProcess } from '../../../producers/lab-process.ts';
+import { send } from '../../../runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
-import type { JournalFrame, ScenarioContext } from '../../runner/scenario-context.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { waitForProducerId } from '../producer-id.ts';
 import { text } from './text.ts';
 
 /** Claim C28: a producer without a transactional ID receives a new producer ID each time it starts. */
@@ -9,7 +11,8 @@ export const producerIdLife: Scenario = {
   chapter: 'delivery',
   claims: ['C28'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
-  steps: ['plain', 'transactional'],
+  steps: ['start', 'plain', 'transactional'],
+  lesson: { diagram: 'sequence', settings: {} },
   question: ['newId', 'sameEpoch', 'nextEpoch'],
   text,
   run,
@@ -17,8 +20,26 @@ export const producerIdLife: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
+  const transactionalId = context.reserveTransactionalId('shop');
+  const mark = context.mark();
+  const [plain, transactional] = await context.step('start', async () => {
+    const started = await Promise.all([
+      context.startReadyProducer({ name: 'producer', topic }),
+      context.startReadyProducer({ name: 'producer', topic, transactionalId }),
+    ]);
+    await send(started[0], [{ partition: 0, key: 'A', value: 'A' }]);
+    return started;
+  });
+  context.addPanel('plain', { clients: [plain], topics: [topic] });
+  context.addPanel('transactional', {
+    clients: [transactional],
+    settings: { 'transactional.id': transactionalId },
+  });
   await context.step('plain', async () => {
-    const [first, second] = await startTwice(context, { name: 'plain', topic, transactionalId: null });
+    const first = await waitForProducerId(context, mark, plain);
+    const restartMark = await restart(context, plain);
+    await send(plain, [{ partition: 0, key: 'B', value: 'B' }]);
+    const second = await waitForProducerId(context, restartMark, plain);
     context.textParams['firstId'] = first.producerId;
     context.textParams['secondId'] = second.producerId;
     context.check('newId', {
@@ -30,10 +51,11 @@ async function run(context: ScenarioContext): Promise<void> {
     const onDisk = context.batches(topic, 0).map(({ producerId }) => producerId);
     context.check('onDisk', { expected: `${first.producerId} ${second.producerId}`, observed: onDisk });
   });
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('transactional', async () => {
-    const transactionalId = context.reserveTransactionalId('producer-id-life');
-    const [first, second] = await startTwice(context, { name: 'transactional', topic, transactionalId });
+    const first = await waitForProducerId(context, mark, transactional);
+    const restartMark = await restart(context, transactional);
+    const second = await waitForProducerId(context, restartMark, transactional);
     context.textParams['sameId'] = second.producerId;
     context.setCorrectAnswer('nextEpoch');
     context.check('sameId', {
@@ -49,24 +71,10 @@ async function run(context: ScenarioContext): Promise<void> {
   });
 }
 
-type Settings = { readonly name: string; readonly topic: string; readonly transactionalId: string | null };
-
-async function startTwice(
-  context: ScenarioContext,
-  settings: Settings,
-): Promise<[JournalFrame, JournalFrame]> {
-  return [await startAndClose(context, settings), await startAndClose(context, settings)];
-}
-
-/** Starts and closes a producer, and returns its successful InitProducerId exchange. A non-transactional one writes a record. */
-async function startAndClose(context: ScenarioContext, settings: Settings): Promise<JournalFrame> {
-  const mark = context.mark();
-  const process = await context.startReadyProducer(settings);
-  if (settings.transactionalId === null) await process.command({ kind: 'send', count: 1, records: null });
+/** Closes and restarts a producer, and returns a mark between its two sessions. */
+async function restart(context: ScenarioContext, process: LabProcess): Promise<number> {
   await process.command({ kind: 'close' });
-  const frames = context.frames(mark, { clientId: process.clientId, api: 'InitProducerId' });
-  return requireNonNull(
-    frames.find(({ errorCode }) => errorCode === 0),
-    'a successful InitProducerId',
-  );
+  const mark = context.mark();
+  await context.restartProducer(process);
+  return mark;
 }

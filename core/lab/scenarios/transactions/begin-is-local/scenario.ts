@@ -1,8 +1,9 @@
 import { sleep } from '#core/base/clock.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { send } from '../../../runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario, usesKip890 } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { formatStates, getTransactionalId, listStateRecords } from '../transaction-helpers.ts';
+import { createOrders, formatStates, getTransactionalId, listStateRecords } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 const SETTLE_MS = 50;
@@ -14,6 +15,7 @@ export const beginIsLocal: Scenario = {
   claims: ['C32'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['init', 'begin', 'send'],
+  lesson: { diagram: 'sequence', settings: {} },
   question: ['none', 'one', 'two'],
   text,
   run,
@@ -23,14 +25,15 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
   const process = await context.step('init', () =>
     context.startReadyProducer({
-      name: 'begin',
+      name: 'producer',
       topic,
       transactionalId: context.reserveTransactionalId('begin'),
     }),
   );
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('begin', () => begin(context, process));
   await context.step('send', () => sendFirst(context, process));
+  await process.command({ kind: 'commit' });
 }
 
 async function begin(context: ScenarioContext, process: LabProcess): Promise<void> {
@@ -51,7 +54,7 @@ async function begin(context: ScenarioContext, process: LabProcess): Promise<voi
 /** Checks that the first record, in contrast, moves the coordinator's state to Ongoing. */
 async function sendFirst(context: ScenarioContext, process: LabProcess): Promise<void> {
   const mark = context.mark();
-  await process.command({ kind: 'send', count: 1, records: null });
+  await send(process, createOrders(0, 'o-1'));
   const frames = context
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api === 'AddPartitionsToTxn' || api === 'Produce');
@@ -66,7 +69,6 @@ async function sendFirst(context: ScenarioContext, process: LabProcess): Promise
     observed: formatCoordinatorStates(context, process),
     requests,
   });
-  await process.command({ kind: 'commit' });
 }
 
 /** Formats the states stored in __transaction_state for the process's transactional ID. */

@@ -9,10 +9,15 @@ const en = {
   },
   title: 'Beginning a transaction',
   intro: 'A producer calls beginTransaction(). Its requests are counted until it sends the first record.',
+  result: 'beginTransaction() sends no request.',
+  cause:
+    "Only the producer's local state changes. The coordinator's state stays Empty until the first record.",
+  keywords: ['beginTransaction', 'start a transaction', 'Empty', 'Ongoing'],
+  stepLabels: { init: 'Initialise', begin: 'Begin', send: 'First record' },
   steps: {
     init: 'A producer starts and calls initTransactions().',
-    begin: 'The producer calls beginTransaction().',
-    send: 'The producer sends its first record.',
+    begin: 'The producer calls beginTransaction(). Nothing is sent to the broker.',
+    send: "The first record changes the coordinator's state to Ongoing.",
   },
   checks: {
     frames: 'Requests before the first record, except Metadata and ApiVersions',
@@ -45,10 +50,14 @@ const ko: typeof en = {
   },
   title: '트랜잭션 시작하기',
   intro: 'beginTransaction() 호출부터 첫 레코드를 보내기 전까지의 요청 수를 셉니다.',
+  result: 'beginTransaction()은 요청을 보내지 않습니다.',
+  cause: '프로듀서 내부 상태만 바뀝니다. 코디네이터의 상태는 첫 레코드를 보낼 때까지 Empty입니다.',
+  keywords: ['트랜잭션 시작', '내부 상태', '로컬 상태'],
+  stepLabels: { init: '초기화', begin: '트랜잭션 시작', send: '첫 레코드' },
   steps: {
     init: '프로듀서를 시작하고 initTransactions()를 호출합니다.',
-    begin: 'beginTransaction()을 호출합니다.',
-    send: '첫 레코드를 보냅니다.',
+    begin: 'beginTransaction()을 호출합니다. 브로커로는 아무것도 보내지 않습니다.',
+    send: '첫 레코드를 보내야 코디네이터의 상태가 Ongoing이 됩니다.',
   },
   checks: {
     frames: '첫 레코드 전의 요청 수(Metadata, ApiVersions 제외)',

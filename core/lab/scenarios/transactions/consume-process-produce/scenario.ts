@@ -23,6 +23,7 @@ export const consumeProcessProduce: Scenario = {
   claims: ['C42'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['firstRound', 'crash', 'restart', 'without'],
+  lesson: { diagram: 'lanes', settings: {} },
   question: ['once', 'twice', 'never'],
   text,
   run,
@@ -42,11 +43,30 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('pipeline');
   const application = { input, output, groupId: await context.reserveGroupId('pipeline'), transactionalId };
   Object.assign(context.textParams, { id: transactionalId, input, output });
-  const process = await context.step('firstRound', () => runFirstRound(context, application));
-  await context.askQuestion();
-  await context.step('crash', () => crash(context, process, application));
-  await context.step('restart', () => restart(context, application));
-  await context.step('without', () => crashWithoutTransaction(context, application));
+  const plain = {
+    input,
+    output: await context.createTopic('plain-output'),
+    groupId: await context.reserveGroupId('pipeline-non-transactional'),
+    transactionalId: null,
+  };
+  const { process, plainProcess } = await context.step('firstRound', async () => {
+    const started = {
+      process: await runFirstRound(context, application),
+      plainProcess: await start(context, plain),
+    };
+    await runRound(started.plainProcess, plain, true);
+    return started;
+  });
+  context.addPanel('transactional', { clients: [process], topics: [output] });
+  context.addPanel('plain', { clients: [plainProcess], topics: [plain.output] });
+  await context.step('crash', async () => {
+    await crash(context, process, application);
+    await runRound(plainProcess, plain, false);
+    await plainProcess.kill();
+  });
+  context.askQuestion();
+  await context.step('restart', () => restart(context, process, application));
+  await context.step('without', () => restartWithoutTransaction(context, plainProcess, plain));
 }
 
 async function runFirstRound(context: ScenarioContext, application: Application): Promise<LabProcess> {
@@ -90,9 +110,13 @@ async function crash(context: ScenarioContext, process: LabProcess, application:
 }
 
 /** Starts a new instance, which aborts the open transaction and resumes from the committed offset. */
-async function restart(context: ScenarioContext, application: Application): Promise<void> {
+async function restart(
+  context: ScenarioContext,
+  process: LabProcess,
+  application: Application,
+): Promise<void> {
   const { input, output, groupId } = application;
-  const process = await start(context, application);
+  await context.restartProducer(process);
   const [, aborted] = listMarkers(context, output, 0);
   context.check('aborted', { expected: 'ABORT', observed: aborted?.type, process });
   const replayed = await runRound(process, application, true);
@@ -109,30 +133,22 @@ async function restart(context: ScenarioContext, application: Application): Prom
     observed: (await fetchCommittedOffset(context, groupId, input)).offset,
   });
   context.textParams['markers'] = formatMarkers(listMarkers(context, output, 0));
-  await process.command({ kind: 'close' });
 }
 
-/** Repeats the crash in a non-transactional application that commits its offsets after its outputs. */
-async function crashWithoutTransaction(context: ScenarioContext, { input }: Application): Promise<void> {
-  const output = await context.createTopic('output-non-transactional');
-  const application = {
-    input,
-    output,
-    groupId: await context.reserveGroupId('pipeline-non-transactional'),
-    transactionalId: null,
-  };
-  const process = await start(context, application);
+/** Restarts the non-transactional application, which commits its offsets after its outputs. */
+async function restartWithoutTransaction(
+  context: ScenarioContext,
+  process: LabProcess,
+  application: Application,
+): Promise<void> {
+  await context.restartProducer(process);
   await runRound(process, application, true);
-  await runRound(process, application, false);
-  await process.kill();
-  const successor = await start(context, application);
-  await runRound(successor, application, true);
-  await runRound(successor, application, true);
-  const keys = await consumeKeys(context, output, 'read_committed');
+  await runRound(process, application, true);
+  const keys = await consumeKeys(context, application.output, 'read_committed');
   context.check('duplicates', {
     expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6',
     observed: keys,
-    process: successor,
+    process,
   });
 }
 

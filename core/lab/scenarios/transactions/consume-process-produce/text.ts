@@ -11,12 +11,24 @@ const en = {
   },
   title: 'Consume, process, produce',
   intro:
-    'An application consumes two records at a time and commits their outputs and offsets in one transaction. It is killed between producing and committing.',
+    'Two applications consume two records at a time, write the outputs and commit their offsets. Only one uses transactions. Both are killed between producing and committing.',
+  result: 'With transactions, each output is delivered once despite the crash.',
+  cause:
+    'Outputs and offsets commit or abort together. Without transactions, read_committed receives o-3 and o-4 twice.',
+  keywords: [
+    'consume-transform-produce',
+    'read-process-write',
+    'exactly once',
+    'EOS',
+    'sendOffsetsToTransaction',
+  ],
+  panels: { transactional: { title: 'With transactions' }, plain: { title: 'Without transactions' } },
+  stepLabels: { firstRound: 'Process', crash: 'Crash', restart: 'Restart', without: 'Compare' },
   steps: {
-    firstRound: 'The application processes o-1 and o-2 and commits.',
-    crash: 'It processes o-3 and o-4 and is killed before the commit.',
-    restart: 'It restarts with the same transactional.id and processes the remaining input.',
-    without: 'The same crash is repeated without transactions.',
+    firstRound: 'Both applications process o-1 and o-2 and commit offset 2.',
+    crash: 'Both write o-3 and o-4 and are killed. The committed offset stays 2.',
+    restart: 'With transactions, the restart aborts o-3 and o-4 and writes them again.',
+    without: 'Without transactions, both copies of o-3 and o-4 are delivered.',
   },
   checks: {
     firstOutput: 'First transaction: outputs in the log',
@@ -34,8 +46,7 @@ const en = {
     duplicates: 'Without transactions: records consumed with read_committed',
   },
   question: {
-    prompt:
-      'The application is killed after producing o-3 and o-4 but before committing, then restarts. How many times does a read_committed consumer receive them?',
+    prompt: 'The transactional application restarts. How many times does read_committed receive o-3 and o-4?',
     options: {
       once: {
         label: 'Once',
@@ -64,12 +75,18 @@ const ko: typeof en = {
   },
   title: '컨슘-처리-프로듀스',
   intro:
-    '레코드를 2개씩 읽어 출력과 오프셋을 한 트랜잭션으로 커밋하는 애플리케이션을, 출력 후 커밋 전에 강제 종료합니다.',
+    '애플리케이션 2개가 레코드를 2개씩 읽어 출력하고 오프셋을 커밋합니다. 하나만 트랜잭션을 쓰며, 둘 다 출력 후 커밋 전에 강제 종료됩니다.',
+  result: '트랜잭션을 쓰면 장애가 나도 출력이 한 번씩만 전달됩니다.',
+  cause:
+    '출력과 오프셋이 함께 커밋되거나 중단되기 때문입니다. 트랜잭션이 없으면 read_committed도 o-3, o-4를 두 번 받습니다.',
+  keywords: ['컨슘-처리-프로듀스', '정확히 한 번 처리', '오프셋 커밋', '원자적 처리'],
+  panels: { transactional: { title: '트랜잭션 사용' }, plain: { title: '트랜잭션 미사용' } },
+  stepLabels: { firstRound: '처리', crash: '강제 종료', restart: '재시작', without: '비교' },
   steps: {
-    firstRound: 'o-1과 o-2를 처리하고 커밋합니다.',
-    crash: 'o-3과 o-4를 처리하고 커밋 전에 강제 종료됩니다.',
-    restart: '같은 transactional.id로 재시작해 남은 입력을 처리합니다.',
-    without: '트랜잭션 없이 같은 장애를 재현합니다.',
+    firstRound: '두 애플리케이션이 o-1과 o-2를 처리하고 오프셋 2를 커밋합니다.',
+    crash: '둘 다 o-3과 o-4를 출력한 뒤 강제 종료됩니다. 커밋된 오프셋은 2 그대로입니다.',
+    restart: '트랜잭션을 쓰면 재시작할 때 o-3과 o-4를 중단하고 다시 출력합니다.',
+    without: '트랜잭션이 없으면 o-3과 o-4가 두 번씩 전달됩니다.',
   },
   checks: {
     firstOutput: '첫 트랜잭션: 로그의 출력',
@@ -87,8 +104,7 @@ const ko: typeof en = {
     duplicates: '트랜잭션 미사용: read_committed로 읽은 레코드',
   },
   question: {
-    prompt:
-      'o-3과 o-4를 출력하고 커밋 전에 종료되었다가 재시작합니다. read_committed 컨슈머는 이 출력을 몇 번 받을까요?',
+    prompt: '트랜잭션을 쓰는 쪽을 재시작하면 read_committed 컨슈머는 o-3과 o-4를 몇 번 받을까요?',
     options: {
       once: { label: '한 번', reason: '첫 시도의 출력과 오프셋은 함께 중단되고, 두 번째 시도만 커밋됩니다.' },
       twice: { label: '두 번', reason: '트랜잭션이 없을 때의 결과입니다. 여기서는 첫 시도가 중단됩니다.' },

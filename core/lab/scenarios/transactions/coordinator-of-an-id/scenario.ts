@@ -33,6 +33,8 @@ export const coordinatorOfAnId: Scenario = {
   claims: ['C30'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['find', 'hash', 'twin', 'topic'],
+  lesson: { diagram: 'sequence', settings: {} },
+  question: ['any', 'same'],
   text,
   run,
 };
@@ -42,6 +44,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('order-service');
   const process = await context.step('find', () => checkFindCoordinator(context, topic, transactionalId));
   await context.step('hash', () => hash(context));
+  context.askQuestion();
   await context.step('twin', () => checkSecondInstance(context, process));
   await context.step('topic', () => checkTopicSettings(context));
 }
@@ -52,7 +55,7 @@ async function checkFindCoordinator(
   transactionalId: string,
 ): Promise<LabProcess> {
   const mark = context.mark();
-  const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+  const process = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
   const hashed = javaStringHash(transactionalId);
   const count = context.partitions(TRANSACTION_STATE).length;
   const statePartition = getStatePartition(context, transactionalId);
@@ -77,9 +80,13 @@ async function hash(context: ScenarioContext): Promise<void> {
   const count = context.partitions(TRANSACTION_STATE).length;
   for (const { check, transactionalId, hash: knownHash } of KNOWN_HASHES) {
     context.reserveExactId(transactionalId);
-    const producer = context.createProducer({ 'transactional.id': transactionalId });
+    const producer = context.createProducer({
+      'client.id': 'other-ids',
+      'transactional.id': transactionalId,
+    });
     await producer.initTransactions();
     await producer.close();
+    context.textParams[check] = formatStatePartitions(context, transactionalId);
     context.check(check, {
       sources: ['recorded'],
       expected: kafkaAbs(knownHash) % count,
@@ -103,6 +110,7 @@ async function checkSecondInstance(context: ScenarioContext, first: LabProcess):
   const before = formatStatePartitions(context, transactionalId);
   const mark = context.mark();
   const process = await context.startReadyProducer(first.settings);
+  context.setCorrectAnswer('same');
   context.check('sameHome', {
     expected: before,
     observed: formatStatePartitions(context, transactionalId),

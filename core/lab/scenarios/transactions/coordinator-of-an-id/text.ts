@@ -12,11 +12,15 @@ const en = {
   title: 'Finding the transaction coordinator',
   intro:
     'A producer sends FindCoordinator. The hash of its transactional.id is compared with the __transaction_state partition that stores its state.',
+  result: 'The coordinator is the leader of __transaction_state-{partition}.',
+  cause: 'The hash of {id} is {hash}, and its absolute value modulo {count} partitions is {partition}.',
+  keywords: ['transaction coordinator', 'FindCoordinator', '__transaction_state', 'transactional.id', 'hash'],
+  stepLabels: { find: 'Find coordinator', hash: 'Other IDs', twin: 'Same ID', topic: 'Topic settings' },
   steps: {
-    find: 'A producer starts as {id}: abs({hash}) modulo {count} is partition {partition}.',
-    hash: 'Two IDs with hashes recorded from Java are tested.',
-    twin: 'A second instance starts with the same transactional.id.',
-    topic: 'The settings of __transaction_state are read.',
+    find: 'The hash of {id} selects partition {partition} of __transaction_state.',
+    hash: 'Two other IDs hash to partitions {knownHash} and {smallestHash}, as they do in Java.',
+    twin: 'A second instance with the same ID uses partition {partition} again.',
+    topic: '__transaction_state has its own settings: {count} partitions and compaction.',
   },
   checks: {
     asked: 'transactional.id in FindCoordinator',
@@ -29,6 +33,13 @@ const en = {
     replication: 'Replicas (transaction.state.log.replication.factor)',
     minIsr: 'Minimum in-sync replicas (transaction.state.log.min.isr)',
     cleanup: "The topic's cleanup.policy",
+  },
+  question: {
+    prompt: 'A second instance starts with the same transactional.id. Which coordinator does it use?',
+    options: {
+      any: { label: 'The least busy broker', reason: 'Load plays no part in selecting the coordinator.' },
+      same: { label: 'The same coordinator', reason: 'The same ID always hashes to the same partition.' },
+    },
   },
 } satisfies ScenarioText;
 
@@ -44,11 +55,15 @@ const ko: typeof en = {
   title: '트랜잭션 코디네이터 찾기',
   intro:
     '프로듀서가 FindCoordinator를 보냅니다. transactional.id의 해시를, 상태가 실제로 저장된 __transaction_state 파티션과 비교합니다.',
+  result: '__transaction_state-{partition}의 리더가 코디네이터입니다.',
+  cause: '{id}의 해시는 {hash}이고, 그 절댓값을 파티션 수({count})로 나눈 나머지가 {partition}입니다.',
+  keywords: ['트랜잭션 코디네이터 찾기', '트랜잭션 로그', '내부 토픽', '해시'],
+  stepLabels: { find: '코디네이터 찾기', hash: '다른 ID', twin: '같은 ID', topic: '토픽 설정' },
   steps: {
-    find: '프로듀서({id})를 시작합니다. 파티션은 abs({hash}) % {count} = {partition}입니다.',
-    hash: 'Java에서 해시를 구해 둔 ID 2개를 확인합니다.',
-    twin: '같은 ID로 새 프로듀서를 시작합니다.',
-    topic: '__transaction_state의 설정을 확인합니다.',
+    find: '{id}의 해시로 __transaction_state의 {partition}번 파티션이 정해집니다.',
+    hash: '다른 ID 2개는 Java에서와 같이 {knownHash}번과 {smallestHash}번 파티션에 기록됩니다.',
+    twin: '같은 ID의 새 프로듀서도 {partition}번 파티션을 사용합니다.',
+    topic: '__transaction_state는 별도 설정을 씁니다. 파티션은 {count}개이고 컴팩션이 적용됩니다.',
   },
   checks: {
     asked: 'FindCoordinator의 transactional.id',
@@ -61,6 +76,13 @@ const ko: typeof en = {
     replication: '복제본 수(transaction.state.log.replication.factor)',
     minIsr: '최소 ISR 수(transaction.state.log.min.isr)',
     cleanup: '토픽의 cleanup.policy',
+  },
+  question: {
+    prompt: '같은 transactional.id로 새 프로듀서를 시작하면 어느 코디네이터를 사용할까요?',
+    options: {
+      any: { label: '가장 한가한 브로커', reason: '코디네이터는 부하와 관계없이 정해집니다.' },
+      same: { label: '같은 코디네이터', reason: 'ID가 같으면 해시도 파티션도 같습니다.' },
+    },
   },
 };
 

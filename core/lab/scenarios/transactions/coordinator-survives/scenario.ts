@@ -22,7 +22,8 @@ export const coordinatorSurvives: Scenario = {
   chapter: 'transactions',
   claims: ['C43'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
-  steps: ['life', 'halfWay', 'kill', 'restart', 'read'],
+  steps: ['life', 'open', 'halfWay', 'kill', 'restart', 'resume', 'read'],
+  lesson: { diagram: 'sequence', settings: {} },
   question: ['committed', 'aborted', 'lost'],
   text,
   run,
@@ -39,10 +40,12 @@ interface Setup {
 
 async function run(context: ScenarioContext): Promise<void> {
   const setup = await context.step('life', () => commitNormally(context));
-  await context.askQuestion();
-  await context.step('halfWay', () => leaveTransactionsUnfinished(context, setup));
+  await context.step('open', () => runTransaction(setup.open, createOrders(0, 'o-2'), 'open'));
+  await context.step('halfWay', () => blockMarker(context, setup));
   await context.step('kill', () => kill(context, setup));
+  context.askQuestion();
   await context.step('restart', () => restart(context, setup));
+  await context.step('resume', () => commitOpenTransaction(context, setup));
   await context.step('read', () => read(context, setup));
 }
 
@@ -69,14 +72,10 @@ async function commitNormally(context: ScenarioContext): Promise<Setup> {
 }
 
 /**
- * Leaves one transaction Ongoing and another in PrepareCommit without its marker. As in Kafka, a marker that is
+ * Leaves a transaction in PrepareCommit without its marker. As in Kafka, a marker that is
  * rejected as too large is not retried until the coordinator restarts.
  */
-async function leaveTransactionsUnfinished(
-  context: ScenarioContext,
-  { disk, broker, prepared, open }: Setup,
-): Promise<void> {
-  await runTransaction(open, createOrders(0, 'o-2'), 'open');
+async function blockMarker(context: ScenarioContext, { disk, broker, prepared }: Setup): Promise<void> {
   await runTransaction(prepared, createOrders(0, 'o-3'), 'open');
   await setMaxMessageBytes(context, broker, 'set');
   const commitResult = await awaitOutcome(prepared.command({ kind: 'commit' }));
@@ -94,12 +93,9 @@ async function kill(context: ScenarioContext, { disk, broker }: Setup): Promise<
   context.check('openOnDisk', { expected: 'Empty Ongoing', observed: await disk.readStates('open') });
 }
 
-/**
- * Restarts the broker. The coordinator completes the prepared commit on its own, and the open transaction can still be
- * committed.
- */
+/** Restarts the broker, whose coordinator completes the prepared commit on its own. */
 async function restart(context: ScenarioContext, setup: Setup): Promise<void> {
-  const { brokerDirectory, disk, open } = setup;
+  const { brokerDirectory, disk } = setup;
   setup.broker = await brokerDirectory.start({ ...context.variant, port: setup.broker.port });
   const expectedStates = `${COMMIT_STATES} Ongoing PrepareCommit CompleteCommit`;
   await waitForStates(context, setup, 'prepared', expectedStates);
@@ -109,8 +105,11 @@ async function restart(context: ScenarioContext, setup: Setup): Promise<void> {
     expected: 'o-1 COMMIT o-2 o-3 COMMIT',
     observed: await disk.readContents(TOPIC),
   });
+}
+
+async function commitOpenTransaction(context: ScenarioContext, { disk, open }: Setup): Promise<void> {
   const commitResult = await awaitOutcome(open.command({ kind: 'commit' }));
-  await waitForStates(context, setup, 'open', COMMIT_STATES);
+  await waitForStates(context, { disk }, 'open', COMMIT_STATES);
   context.check('openAnswered', { expected: 'NONE', observed: commitResult, process: open });
   context.check('openAfter', { expected: COMMIT_STATES, observed: await disk.readStates('open') });
 }

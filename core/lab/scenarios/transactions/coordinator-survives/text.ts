@@ -12,13 +12,27 @@ const en = {
   title: 'The coordinator is killed during a commit',
   intro:
     'A separate broker process is killed while one transaction is Ongoing and another is in PrepareCommit. It is then restarted.',
+  result: 'Both transactions survive the broker crash and commit.',
+  cause:
+    'The coordinator reloads __transaction_state, completes the prepared commit and keeps the other transaction open.',
+  keywords: ['__transaction_state', 'transaction log', 'coordinator recovery', 'broker crash', 'kill -9'],
+  stepLabels: {
+    life: 'Normal commit',
+    open: 'Leave open',
+    halfWay: 'Block the marker',
+    kill: 'Kill broker',
+    restart: 'Restart',
+    resume: 'Commit o-2',
+    read: 'Continue',
+  },
   steps: {
-    life: 'A transaction commits normally on the broker (OS process {osPid}).',
-    halfWay:
-      'One transaction (o-2) stays open. Another (o-3) commits, but a tiny max.message.bytes blocks its marker.',
-    kill: 'The broker is killed with kill -9 and its files are read.',
-    restart: 'The broker restarts with the same data directory.',
-    read: 'Another transaction commits, and the topic is consumed.',
+    life: 'A normal commit logs Ongoing, PrepareCommit and CompleteCommit.',
+    open: 'Another producer writes o-2 and leaves its transaction open.',
+    halfWay: 'o-3 reaches PrepareCommit, but a tiny max.message.bytes blocks its marker.',
+    kill: 'The broker (OS process {osPid}) is killed with kill -9.',
+    restart: 'The restarted coordinator reads PrepareCommit and writes the missing marker.',
+    resume: 'The open transaction was recovered too, so its producer can commit.',
+    read: 'o-4 commits normally, and read_committed receives all four records.',
   },
   checks: {
     life: 'States in __transaction_state',
@@ -65,13 +79,27 @@ const ko: typeof en = {
   title: '커밋 도중 코디네이터 강제 종료',
   intro:
     '한 트랜잭션은 Ongoing, 다른 하나는 PrepareCommit일 때 별도 프로세스의 브로커를 강제 종료하고 재시작합니다.',
+  result: '브로커가 강제 종료되어도 두 트랜잭션 모두 커밋됩니다.',
+  cause:
+    '코디네이터가 __transaction_state를 다시 읽어, PrepareCommit은 완료하고 Ongoing은 그대로 유지합니다.',
+  keywords: ['트랜잭션 로그', '코디네이터 복구', '브로커 장애', '강제 종료'],
+  stepLabels: {
+    life: '정상 커밋',
+    open: '진행 중',
+    halfWay: '마커 차단',
+    kill: '브로커 종료',
+    restart: '재시작',
+    resume: 'o-2 커밋',
+    read: '이후 동작',
+  },
   steps: {
-    life: '브로커(OS 프로세스 {osPid})에서 트랜잭션 하나를 정상 커밋합니다.',
-    halfWay:
-      'o-2 트랜잭션은 진행 중으로 둡니다. o-3 트랜잭션은 커밋하되 max.message.bytes를 줄여 마커 기록을 막습니다.',
-    kill: '브로커를 kill -9로 종료하고 파일을 확인합니다.',
-    restart: '같은 데이터 디렉터리로 브로커를 재시작합니다.',
-    read: '트랜잭션을 하나 더 커밋하고 토픽을 읽습니다.',
+    life: '정상 커밋에서는 Ongoing, PrepareCommit, CompleteCommit이 차례로 기록됩니다.',
+    open: '다른 프로듀서가 o-2를 쓰고 트랜잭션을 끝내지 않습니다.',
+    halfWay: 'o-3은 PrepareCommit까지 기록하고, max.message.bytes를 줄여 마커를 막습니다.',
+    kill: '브로커(OS 프로세스 {osPid})를 kill -9로 종료합니다.',
+    restart: '재시작한 코디네이터가 PrepareCommit을 읽고 빠진 마커를 씁니다.',
+    resume: '진행 중이던 트랜잭션도 복구되었으므로 프로듀서가 커밋할 수 있습니다.',
+    read: 'o-4도 정상 커밋되고, read_committed는 레코드 4개를 모두 받습니다.',
   },
   checks: {
     life: '__transaction_state에 기록된 상태',

@@ -27,7 +27,8 @@ export const epochsOfASession: Scenario = {
   chapter: 'transactions',
   claims: ['C40'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1, KAFKA_3_CLIENT],
-  steps: ['session', 'again'],
+  steps: ['init', 'first', 'session', 'again'],
+  lesson: { diagram: 'sequence', settings: {} },
   question: ['same', 'rises'],
   text,
   run,
@@ -37,25 +38,30 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('epochs');
   context.textParams['id'] = transactionalId;
-  await context.askQuestion();
-  const process = await context.step('session', () => runSession(context, topic, transactionalId));
+  const process = await context.step('init', () =>
+    context.startReadyProducer({ name: 'producer', topic, transactionalId }),
+  );
+  const initialState = process.reportedState;
+  context.askQuestion();
+  await context.step('first', () => completeOrders(context, process, TRANSACTION_KEYS.slice(0, 1)));
+  await context.step('session', async () => {
+    for (const key of TRANSACTION_KEYS.slice(1)) await completeOrders(context, process, [key]);
+    checkSession(context, topic, initialState);
+  });
   await context.step('again', () => reinitialize(context, process));
 }
 
-async function runSession(
+function checkSession(
   context: ScenarioContext,
   topic: string,
-  transactionalId: string,
-): Promise<LabProcess> {
-  const process = await context.startReadyProducer({ name: 'session', topic, transactionalId });
-  const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
-  for (const key of TRANSACTION_KEYS) {
-    await completeOrders(context, process, [key]);
-  }
+  initialState: LabProcess['reportedState'],
+): void {
+  const { producerId = -1, producerEpoch = -1 } = initialState ?? {};
   const batches = listDataBatches(context, topic, 0);
   const refs = toBatchRefs(topic, batches);
   const bumpsEpoch = usesKip890(context.variant);
-  context.setCorrectAnswer(bumpsEpoch ? 'rises' : 'same');
+  const epochChange = bumpsEpoch ? 'rises' : 'same';
+  context.setCorrectAnswer(epochChange);
   context.check('producerIds', {
     expected: TRANSACTION_KEYS.map(() => producerId),
     observed: batches.map((batch) => batch.producerId),
@@ -73,18 +79,17 @@ async function runSession(
     observed: batches.map((batch) => batch.baseSequence),
     refs,
   });
-  Object.assign(context.textParams, { producerId, epochs });
+  Object.assign(context.textParams, { producerId, epochs, epochChange });
   if (bumpsEpoch) context.setConclusion('C40', { kind: 'doesNotHold' });
-  return process;
 }
 
 /**
  * Initialises the same transactional ID again, and checks that the producer ID is kept and the epoch increases by one.
  */
-async function reinitialize(context: ScenarioContext, previous: LabProcess): Promise<void> {
-  await previous.command({ kind: 'close' });
-  const storedState = listStateRecords(context, getTransactionalId(previous)).at(-1)?.value;
-  const process = await context.startReadyProducer(previous.settings);
+async function reinitialize(context: ScenarioContext, process: LabProcess): Promise<void> {
+  await process.command({ kind: 'close' });
+  const storedState = listStateRecords(context, getTransactionalId(process)).at(-1)?.value;
+  await context.restartProducer(process);
   context.check('afterRestart', {
     expected: `PID=${context.textParams['producerId']}, epoch=${(storedState?.producerEpoch ?? -2) + 1}`,
     observed: formatProducer(process.reportedState),

@@ -12,9 +12,17 @@ const en = {
   title: 'Epochs within a producer session',
   intro:
     'A producer commits three transactions and restarts. Its producer ID and epochs are read from the stored batches.',
+  result:
+    '{epochChange, select, rises {The PID stays the same, but each transaction has its own epoch.} other {All transactions of a session share one PID and epoch.}}',
+  cause:
+    '{epochChange, select, rises {With KIP-890, every commit raises the epoch, so a delayed request cannot affect the next transaction.} other {Without KIP-890, a commit keeps the epoch. It increases when the producer initialises again.}}',
+  keywords: ['epoch', 'PID', 'transactional.id', 'session', 'KIP-890', 'transaction.version'],
+  stepLabels: { init: 'Initialise', first: 'First commit', session: 'Two more', again: 'Restart' },
   steps: {
-    session: 'Three transactions commit with epochs {epochs}.',
-    again: 'The producer restarts with the same transactional.id.',
+    init: 'The producer receives PID {producerId} and epoch 0.',
+    first: 'The first commit {epochChange, select, rises {raises} other {keeps}} the epoch.',
+    session: 'Two more transactions commit. The three batches have epochs {epochs}.',
+    again: 'A restart with the same transactional.id keeps the PID and raises the epoch.',
   },
   checks: {
     producerIds: 'Producer ID of each batch',
@@ -49,9 +57,18 @@ const ko: typeof en = {
   title: '프로듀서 세션의 에포크',
   intro:
     '트랜잭션 3개를 커밋한 뒤 프로듀서를 재시작합니다. 저장된 배치에서 프로듀서 ID와 에포크를 확인합니다.',
+  result:
+    '{epochChange, select, rises {PID는 그대로지만 에포크는 트랜잭션마다 올라갑니다.} other {한 세션의 트랜잭션은 모두 같은 PID와 에포크를 씁니다.}}',
+  cause:
+    '{epochChange, select, rises {KIP-890에서는 커밋마다 에포크를 올려, 늦게 도착한 요청이 다음 트랜잭션에 섞이지 않게 합니다.} other {KIP-890 이전 프로토콜에서는 커밋해도 에포크가 그대로이고, 다시 초기화할 때 올라갑니다.}}',
+  keywords: ['에포크', '프로듀서 ID', '트랜잭션 ID', '세션', '트랜잭션 버전'],
+  stepLabels: { init: '초기화', first: '첫 커밋', session: '두 번 더 커밋', again: '재시작' },
   steps: {
-    session: '트랜잭션 3개를 커밋합니다. 에포크: {epochs}.',
-    again: '같은 transactional.id로 재시작합니다.',
+    init: '프로듀서가 PID {producerId}, 에포크 0을 받습니다.',
+    first:
+      '첫 트랜잭션을 {epochChange, select, rises {커밋하면 에포크가 올라갑니다} other {커밋해도 에포크는 그대로입니다}}.',
+    session: '두 번 더 커밋합니다. 세 배치의 에포크는 {epochs}입니다.',
+    again: '같은 transactional.id로 재시작하면 PID는 유지되고 에포크가 올라갑니다.',
   },
   checks: {
     producerIds: '배치별 프로듀서 ID',

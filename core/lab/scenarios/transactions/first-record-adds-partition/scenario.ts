@@ -26,6 +26,8 @@ export const firstRecordAddsPartition: Scenario = {
   claims: ['C33'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1, KAFKA_3_CLIENT],
   steps: ['begin', 'firstRecord', 'secondPartition', 'minute'],
+  lesson: { diagram: 'sequence', settings: { 'transaction.timeout.ms': '60000' } },
+  question: ['begin', 'first', 'latest'],
   text,
   run,
 };
@@ -39,13 +41,17 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: 2 });
   const transactionalId = context.reserveTransactionalId('adds-partition');
   const session = await context.step('begin', () => begin(context, topic, transactionalId));
+  context.askQuestion();
   await context.step('firstRecord', () => sendFirstRecord(context, session));
   await context.step('secondPartition', () => addSecondPartition(context, session));
+  // The producer that checks the default timeout is not part of the diagram.
+  context.setStepPosition('minute', context.mark());
   await context.step('minute', () => checkDefaultTimeout(context));
+  await session.process.command({ kind: 'commit' });
 }
 
 async function begin(context: ScenarioContext, topic: string, transactionalId: string): Promise<Session> {
-  const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+  const process = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
   await process.command({ kind: 'begin' });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
   context.check('noTimer', {
@@ -83,7 +89,12 @@ async function sendFirstRecord(
   });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
   const startedAtMs = value?.startedAtMs ?? -1;
-  Object.assign(context.textParams, { id: transactionalId, startedAtMs, version });
+  Object.assign(context.textParams, {
+    id: transactionalId,
+    startedAtMs,
+    version,
+    firstApi: frames[0]?.api ?? 'null',
+  });
   context.check('ongoing', {
     expected: `Ongoing ${topic}-0`,
     observed: `${value?.state} ${value?.partitions.join(' ')}`,
@@ -117,12 +128,12 @@ async function addSecondPartition(
     observed: formatStates(records),
     transactionalId,
   });
+  context.setCorrectAnswer('first');
   context.check('notRefreshed', {
     expected: context.textParams['startedAtMs'],
     observed: value?.startedAtMs,
     transactionalId,
   });
-  await process.command({ kind: 'commit' });
 }
 
 /** Checks that transaction.timeout.ms defaults to one minute. */

@@ -21,6 +21,8 @@ export const killedMidTransaction: Scenario = {
   claims: ['C39'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['kill', 'restart', 'again'],
+  lesson: { diagram: 'lanes', settings: { 'transaction.timeout.ms': '60000' } },
+  question: ['resumed', 'aborted', 'timeout'],
   text,
   run,
 };
@@ -30,6 +32,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('killed');
   context.textParams['id'] = transactionalId;
   const dead = await context.step('kill', () => kill(context, topic, transactionalId));
+  context.askQuestion();
   const successor = await context.step('restart', () => restart(context, dead));
   await context.step('again', () => retryTransaction(context, successor));
 }
@@ -57,6 +60,7 @@ async function kill(context: ScenarioContext, topic: string, transactionalId: st
 async function restart(context: ScenarioContext, dead: LabProcess): Promise<LabProcess> {
   const openEpoch = listDataBatches(context, dead.settings.topic, 0)[0]?.producerEpoch ?? -1;
   const successor = await checkTakeover(context, dead);
+  context.setCorrectAnswer('aborted');
   context.check('epochs', {
     expected: openEpoch + 2,
     observed: successor.reportedState?.producerEpoch,

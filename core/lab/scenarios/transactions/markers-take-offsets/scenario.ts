@@ -25,6 +25,7 @@ export const markersTakeOffsets: Scenario = {
   claims: ['C36'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['write', 'markers', 'gap'],
+  lesson: { diagram: 'lanes', settings: {} },
   question: ['two', 'three', 'none'],
   text,
   run,
@@ -33,12 +34,12 @@ export const markersTakeOffsets: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   const transactionalId = context.reserveTransactionalId('markers');
-  await context.askQuestion();
   const process = await context.step('write', async () => {
-    const started = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+    const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
     await runTransaction(started, [...createOrders(0, 'o-1', 'o-2'), ...createOrders(1, 'o-3')], 'open');
     return started;
   });
+  context.askQuestion();
   await context.step('markers', () => checkMarkers(context, process));
   await context.step('gap', () => checkOffsetGap(context, process));
 }

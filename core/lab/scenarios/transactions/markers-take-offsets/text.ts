@@ -12,6 +12,10 @@ const en = {
   title: 'Transaction markers and offsets',
   intro:
     "A transaction writes three records to two of a topic's three partitions and commits. The topic is then consumed at both isolation levels.",
+  result: 'The marker occupies offset {gap}, and no application receives it.',
+  cause: 'Each partition in the transaction receives one marker. Consumers skip it at both isolation levels.',
+  keywords: ['marker', 'control message', 'control record', 'WriteTxnMarkers', 'offset gap'],
+  stepLabels: { write: 'Send records', markers: 'Commit', gap: 'Offset gap' },
   steps: {
     write: 'A producer sends two records to partition 0 and one to partition 1.',
     markers: 'It commits. The marker in partition 0 is at offset {markerOffset}.',
@@ -54,6 +58,11 @@ const ko: typeof en = {
   },
   title: '트랜잭션 마커와 오프셋',
   intro: '파티션 3개 중 2개에 레코드 3개를 쓰고 커밋한 뒤, 두 격리 수준으로 토픽을 읽습니다.',
+  result: '마커는 {gap}번 오프셋을 차지하지만 애플리케이션에는 전달되지 않습니다.',
+  cause:
+    '트랜잭션에 참여한 파티션마다 마커가 하나씩 기록되고, 컨슈머는 격리 수준과 관계없이 이를 건너뜁니다.',
+  keywords: ['마커', '컨트롤 메시지', '컨트롤 레코드', '커밋 표시', '오프셋 증가'],
+  stepLabels: { write: '레코드 전송', markers: '커밋', gap: '오프셋 건너뜀' },
   steps: {
     write: '파티션 0에 레코드 2개, 파티션 1에 1개를 보냅니다.',
     markers: '커밋합니다. 파티션 0의 마커 오프셋은 {markerOffset}입니다.',

@@ -23,7 +23,9 @@ export const olderEpochIsRejected: Scenario = {
   chapter: 'transactions',
   claims: ['C31'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
-  steps: ['first', 'second', 'late'],
+  steps: ['first', 'commit', 'second', 'late'],
+  lesson: { diagram: 'sequence', settings: {} },
+  question: ['stored', 'rejected'],
   text,
   run,
 };
@@ -32,7 +34,9 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('older-epoch');
   const older = await context.step('first', () => startFirstInstance(context, topic, transactionalId));
+  await context.step('commit', () => completeOrders(context, older, ['o-1']));
   await context.step('second', () => startSecondInstance(context, older, transactionalId));
+  context.askQuestion();
   await context.step('late', () => sendWithStaleEpoch(context, older));
 }
 
@@ -57,7 +61,6 @@ async function startFirstInstance(
     transactionalId,
   });
   context.check('firstEpoch', { expected: 0, observed: producerEpoch, transactionalId });
-  await completeOrders(context, process, ['o-1']);
   return process;
 }
 
@@ -101,6 +104,7 @@ async function sendWithStaleEpoch(context: ScenarioContext, older: LabProcess): 
     api: isTv2 ? 'Produce' : 'AddPartitionsToTxn',
   });
   context.textParams['answered'] = frame?.api ?? 'null';
+  context.setCorrectAnswer('rejected');
   checkResponse(context, 'refused', frame, isTv2 ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED');
   context.check('thrown', {
     expected: isTv2 ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED',

@@ -12,8 +12,13 @@ const en = {
   title: 'Writing with an old epoch',
   intro:
     'Two producers initialise the same transactional.id, one after the other. The first then tries to write again.',
+  result: 'Once epoch {newEpoch} is assigned, a write with epoch {oldEpoch} is rejected.',
+  cause: 'initTransactions() keeps the PID and logs a higher epoch, so only the newest instance can write.',
+  keywords: ['initTransactions', 'InitProducerId', 'epoch', 'fencing', 'ProducerFencedException'],
+  stepLabels: { first: 'Initialise', commit: 'Commit', second: 'Second instance', late: 'Old epoch' },
   steps: {
-    first: 'The first producer calls initTransactions() and commits a transaction.',
+    first: 'initTransactions() logs the transactional.id with PID {producerId} and epoch 0.',
+    commit: 'The first producer commits a transaction.',
     second: 'A second instance calls initTransactions() and receives epoch {newEpoch}.',
     late: 'The first producer sends a record with epoch {oldEpoch}. Its {answered} request is rejected.',
   },
@@ -26,6 +31,16 @@ const en = {
     refused: 'Error code returned for the old epoch',
     thrown: 'Error from send()',
     kept: 'Records in the log (unchanged)',
+  },
+  question: {
+    prompt: 'The first producer sends another record. What happens?',
+    options: {
+      stored: { label: 'It is stored, because the PID is the same', reason: 'The epoch must match too.' },
+      rejected: {
+        label: 'It is rejected',
+        reason: 'Its epoch is lower than the one the coordinator has logged.',
+      },
+    },
   },
 } satisfies ScenarioText;
 
@@ -40,8 +55,14 @@ const ko: typeof en = {
   },
   title: '이전 에포크로 쓰기',
   intro: '프로듀서 2개가 같은 transactional.id로 차례로 초기화한 뒤, 첫 프로듀서가 다시 쓰기를 시도합니다.',
+  result: '에포크가 올라가면({oldEpoch} → {newEpoch}) 이전 에포크의 쓰기는 거부됩니다.',
+  cause:
+    'initTransactions()는 PID를 유지한 채 에포크를 올려 기록하므로 가장 최근의 프로듀서만 쓸 수 있습니다.',
+  keywords: ['프로듀서 초기화', '트랜잭션 초기화', '에포크', '펜싱', 'PID 매핑'],
+  stepLabels: { first: '초기화', commit: '커밋', second: '새 프로듀서', late: '이전 에포크' },
   steps: {
-    first: '첫 프로듀서가 initTransactions()를 호출하고 트랜잭션을 커밋합니다.',
+    first: 'initTransactions()가 transactional.id와 PID {producerId}, 에포크 0을 기록합니다.',
+    commit: '첫 프로듀서가 트랜잭션을 커밋합니다.',
     second: '같은 ID의 새 프로듀서가 initTransactions()를 호출합니다. 새 에포크는 {newEpoch}입니다.',
     late: '첫 프로듀서가 이전 에포크({oldEpoch})로 보내자 {answered} 요청이 거부됩니다.',
   },
@@ -54,6 +75,13 @@ const ko: typeof en = {
     refused: '이전 에포크에 반환된 오류 코드',
     thrown: 'send()의 오류',
     kept: '로그의 레코드(변화 없음)',
+  },
+  question: {
+    prompt: '첫 프로듀서가 레코드를 또 보내면 어떻게 될까요?',
+    options: {
+      stored: { label: 'PID가 같으므로 저장된다', reason: '에포크도 일치해야 합니다.' },
+      rejected: { label: '거부된다', reason: '코디네이터가 기록한 것보다 에포크가 낮습니다.' },
+    },
   },
 };
 

@@ -4,6 +4,7 @@ import type { LabProcess } from '../../../producers/lab-process.ts';
 import { runTransaction } from '../../../runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
+import { endStepAtEvent } from '../../step-positions.ts';
 import {
   createOrders,
   findLastFrame,
@@ -26,7 +27,9 @@ export const prepareAndComplete: Scenario = {
   chapter: 'transactions',
   claims: ['C35', 'C37'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
-  steps: ['open', 'commit', 'abort'],
+  steps: ['open', 'commit', 'markers', 'complete', 'abort'],
+  lesson: { diagram: 'sequence', settings: {} },
+  question: ['markers', 'decision'],
   text,
   run,
 };
@@ -37,12 +40,24 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   const transactionalId = context.reserveTransactionalId('prepare');
   const process = await context.step('open', async () => {
-    const started = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+    const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
     await runTransaction(started, [...createOrders(0, 'o-1'), ...createOrders(1, 'o-2')], 'open');
     context.textParams['id'] = transactionalId;
     return started;
   });
+  context.askQuestion();
   await context.step('commit', () => endTransaction(context, process, 'commit'));
+  context.setCorrectAnswer('decision');
+  endStepAtEvent(
+    context,
+    'commit',
+    ({ type, data }) =>
+      type === 'txn.stateChanged' && data.transactionalId === transactionalId && data.to === 'PrepareCommit',
+  );
+  await context.step('markers', () =>
+    endStepAtEvent(context, 'markers', ({ type, data }) => type === 'log.appended' && data.topic === topic),
+  );
+  await context.step('complete', () => waitForCompletion(context, process));
   await context.step('abort', async () => {
     await runTransaction(process, [...createOrders(0, 'o-3'), ...createOrders(1, 'o-4')], 'open');
     await endTransaction(context, process, 'abort');

@@ -21,7 +21,8 @@ export const readersSideBySide: Scenario = {
   chapter: 'transactions',
   claims: ['C38'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
-  steps: ['decided', 'open', 'end'],
+  steps: ['commit', 'abort', 'decided', 'begin', 'open', 'end'],
+  lesson: { diagram: 'lanes', settings: { 'transaction.timeout.ms': '60000' } },
   question: ['waits', 'skips', 'delivers'],
   text,
   run,
@@ -35,14 +36,17 @@ interface Setup {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const setup = await context.step('decided', () => writeCompletedTransactions(context, topic));
-  await context.askQuestion();
-  await context.step('open', () => leaveTransactionOpen(context, setup));
+  const setup = await context.step('commit', () => startAndCommit(context, topic));
+  await context.step('abort', () => completeOrders(context, setup.second, ['a-1', 'a-2'], 'abort'));
+  await context.step('decided', () => writeWithoutTransaction(context, topic));
+  await context.step('begin', () => runTransaction(setup.first, createOrders(0, 'o-1'), 'open'));
+  context.askQuestion();
+  await context.step('open', () => writeAfterOpenTransaction(context, setup));
   await context.step('end', () => commitOpenTransaction(context, setup));
 }
 
-/** Writes a committed transaction, an aborted transaction and a non-transactional record. */
-async function writeCompletedTransactions(context: ScenarioContext, topic: string): Promise<Setup> {
+/** Starts both producers and commits a transaction. */
+async function startAndCommit(context: ScenarioContext, topic: string): Promise<Setup> {
   const start = (name: string): Promise<LabProcess> =>
     context.startReadyProducer({
       name,
@@ -51,8 +55,12 @@ async function writeCompletedTransactions(context: ScenarioContext, topic: strin
     });
   const [first, second] = await Promise.all([start('first'), start('second')]);
   await completeOrders(context, first, ['c-1', 'c-2'], 'commit');
-  await completeOrders(context, second, ['a-1', 'a-2'], 'abort');
-  await context.lab.writePlain(topic, [{ partition: 0, key: 'p-1', value: 'plain' }]);
+  return { topic, first, second };
+}
+
+/** Writes a non-transactional record and checks what each isolation level has delivered so far. */
+async function writeWithoutTransaction(context: ScenarioContext, topic: string): Promise<void> {
+  await context.lab.writePlain(topic, [{ partition: 0, key: 'p-1', value: 'p-1' }]);
   await compare(context, {
     topic,
     id: 'decided',
@@ -71,18 +79,13 @@ async function writeCompletedTransactions(context: ScenarioContext, topic: strin
     ),
     refs: toBatchRefs(topic, [firstAborted]),
   });
-  return { topic, first, second };
 }
 
-/** Leaves a transaction open, followed by another producer's committed transaction and a non-transactional record. */
-async function leaveTransactionOpen(
-  context: ScenarioContext,
-  { topic, first, second }: Setup,
-): Promise<void> {
-  await runTransaction(first, createOrders(0, 'o-1'), 'open');
+/** Follows the open transaction with another producer's committed transaction and a non-transactional record. */
+async function writeAfterOpenTransaction(context: ScenarioContext, { topic, second }: Setup): Promise<void> {
   const openBatch = listDataBatches(context, topic, 0).at(-1);
   await completeOrders(context, second, ['c-3'], 'commit');
-  await context.lab.writePlain(topic, [{ partition: 0, key: 'p-2', value: 'plain' }]);
+  await context.lab.writePlain(topic, [{ partition: 0, key: 'p-2', value: 'p-2' }]);
   context.setCorrectAnswer('waits');
   context.textParams['heldAt'] = openBatch?.baseOffset ?? -1;
   await compare(context, {

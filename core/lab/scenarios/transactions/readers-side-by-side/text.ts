@@ -12,10 +12,32 @@ const en = {
   title: 'read_committed versus read_uncommitted',
   intro:
     'One partition contains committed (c), aborted (a), non-transactional (p) and open (o) records. It is consumed at both isolation levels.',
+  result: 'read_committed skips aborted records and waits at an open transaction.',
+  cause:
+    'The LSO stayed at offset {heldAt} until that transaction ended. read_uncommitted received every record at once.',
+  keywords: [
+    'isolation.level',
+    'read_committed',
+    'read_uncommitted',
+    'LSO',
+    'last stable offset',
+    'high watermark',
+  ],
+  stepLabels: {
+    commit: 'Commit',
+    abort: 'Abort',
+    decided: 'No transaction',
+    begin: 'Leave open',
+    open: 'More records',
+    end: 'End transaction',
+  },
   steps: {
-    decided: 'One transaction commits, one aborts, and a non-transactional record follows.',
-    open: 'A transaction stays open at offset {heldAt}. A committed and a non-transactional record follow.',
-    end: 'The open transaction commits.',
+    commit: 'A transaction commits. Both consumers receive its records.',
+    abort: 'A transaction is aborted. Only read_uncommitted receives its records.',
+    decided: 'Both consumers receive a non-transactional record.',
+    begin: 'A transaction writes offset {heldAt} and stays open.',
+    open: 'Later records, even committed ones, wait above the LSO.',
+    end: 'The open transaction commits, and read_committed catches up.',
   },
   checks: {
     decidedUncommitted: 'Records consumed with read_uncommitted',
@@ -62,10 +84,25 @@ const ko: typeof en = {
   title: 'read_committed와 read_uncommitted 비교',
   intro:
     '커밋된 레코드(c), 중단된 레코드(a), 트랜잭션 없는 레코드(p), 진행 중인 레코드(o)가 섞인 파티션을 두 격리 수준으로 읽습니다.',
+  result: 'read_committed는 중단된 레코드는 건너뛰고, 진행 중이면 기다립니다.',
+  cause:
+    '트랜잭션이 끝날 때까지 LSO는 {heldAt}번 오프셋에 머물렀습니다. read_uncommitted는 모든 레코드를 바로 받았습니다.',
+  keywords: ['격리 수준', '트랜잭션 컨슈머', '마지막 안정 오프셋', '하이 워터마크'],
+  stepLabels: {
+    commit: '커밋',
+    abort: '중단',
+    decided: '트랜잭션 없음',
+    begin: '진행 중',
+    open: '레코드 추가',
+    end: '트랜잭션 종료',
+  },
   steps: {
-    decided: '트랜잭션 하나는 커밋, 하나는 중단하고, 트랜잭션 없이 레코드 하나를 씁니다.',
-    open: '{heldAt}번 오프셋의 트랜잭션을 끝내지 않은 채, 커밋된 레코드와 트랜잭션 없는 레코드를 추가합니다.',
-    end: '진행 중이던 트랜잭션을 커밋합니다.',
+    commit: '트랜잭션을 커밋합니다. 두 컨슈머 모두 레코드를 받습니다.',
+    abort: '트랜잭션을 중단합니다. read_uncommitted만 레코드를 받습니다.',
+    decided: '트랜잭션 없이 쓴 레코드는 두 컨슈머 모두 받습니다.',
+    begin: '{heldAt}번 오프셋에 쓴 트랜잭션을 끝내지 않고 둡니다.',
+    open: '그 뒤의 레코드는 커밋되었더라도 LSO에 막혀 대기합니다.',
+    end: '진행 중이던 트랜잭션을 커밋하면 read_committed가 나머지를 받습니다.',
   },
   checks: {
     decidedUncommitted: 'read_uncommitted로 읽은 레코드',

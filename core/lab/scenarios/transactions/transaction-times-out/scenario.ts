@@ -22,6 +22,7 @@ export const transactionTimesOut: Scenario = {
   claims: ['C34'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['open', 'wait', 'afterwards'],
+  lesson: { diagram: 'lanes', settings: { 'transaction.timeout.ms': String(TIMEOUT_MS) } },
   question: ['aborted', 'committed', 'stays'],
   text,
   run,
@@ -30,10 +31,9 @@ export const transactionTimesOut: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('times-out');
-  await context.askQuestion();
   const process = await context.step('open', async () => {
     const started = await context.startReadyProducer({
-      name: 'idle',
+      name: 'producer',
       topic,
       transactionalId,
       transactionTimeoutMs: TIMEOUT_MS,
@@ -42,6 +42,7 @@ async function run(context: ScenarioContext): Promise<void> {
     Object.assign(context.textParams, { id: transactionalId, timeoutMs: TIMEOUT_MS });
     return started;
   });
+  context.askQuestion();
   await context.step('wait', () => waitForTimeout(context, process, transactionalId));
   await context.step('afterwards', () => continueAfterTimeout(context, process));
 }
@@ -97,6 +98,8 @@ async function continueAfterTimeout(context: ScenarioContext, process: LabProces
     abortResult === 'NONE'
       ? await awaitOutcome(runTransaction(process, createOrders(0, 'o-3'), 'commit'))
       : abortResult;
+  if (next === 'NONE') await waitForCompletion(context, process);
+  context.textParams['nextError'] = next;
   context.check('next', {
     expected: isTv2 ? 'NONE' : 'PRODUCER_FENCED',
     observed: next,

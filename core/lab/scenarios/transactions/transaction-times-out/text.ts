@@ -10,10 +10,16 @@ const en = {
   },
   title: 'A transaction times out',
   intro: 'A producer with a short transaction.timeout.ms leaves its transaction open.',
+  result: 'The coordinator aborts the transaction after its timeout.',
+  cause:
+    'Its ABORT marker releases the LSO and has a higher epoch, so the producer can no longer commit these records.',
+  keywords: ['transaction.timeout.ms', 'timeout', 'abort', 'ABORT marker'],
+  stepLabels: { open: 'Leave open', wait: 'Time out', afterwards: 'Continue' },
   steps: {
     open: 'The producer sends two records and stays idle. Its timeout is {timeoutMs} ms.',
-    wait: 'The timeout expires. The coordinator checks every 10 seconds, so this step takes up to 12 seconds.',
-    afterwards: 'The producer calls abortTransaction() and tries to continue.',
+    wait: 'At its next check (every 10 seconds), the coordinator writes an ABORT marker.',
+    afterwards:
+      'The producer calls abortTransaction() and {nextError, select, NONE {commits a new transaction} other {is fenced}}.',
   },
   checks: {
     marker: 'Marker (type@offset)',
@@ -46,10 +52,16 @@ const ko: typeof en = {
   },
   title: '트랜잭션 타임아웃',
   intro: 'transaction.timeout.ms가 짧은 프로듀서가 트랜잭션을 끝내지 않고 둡니다.',
+  result: '타임아웃이 지나면 코디네이터가 트랜잭션을 중단합니다.',
+  cause:
+    '에포크를 올린 ABORT 마커가 기록되어 LSO가 전진하고, 프로듀서는 이 레코드를 더 이상 커밋할 수 없습니다.',
+  keywords: ['트랜잭션 타임아웃', '시간 초과', '중단', '어보트', '롤백'],
+  stepLabels: { open: '전송 후 대기', wait: '타임아웃', afterwards: '이후 동작' },
   steps: {
     open: '레코드 2개를 보내고 대기합니다. 타임아웃은 {timeoutMs} ms입니다.',
-    wait: '타임아웃이 지납니다. 코디네이터가 10초마다 검사하므로 최대 12초가 걸립니다.',
-    afterwards: '프로듀서가 abortTransaction()을 호출하고 다음 트랜잭션을 시도합니다.',
+    wait: '코디네이터가 다음 검사(10초 간격)에서 ABORT 마커를 씁니다.',
+    afterwards:
+      '프로듀서가 abortTransaction()을 {nextError, select, NONE {호출한 뒤 새 트랜잭션을 커밋합니다} other {호출하지만 이미 펜싱되었습니다}}.',
   },
   checks: {
     marker: '마커(종류@오프셋)',

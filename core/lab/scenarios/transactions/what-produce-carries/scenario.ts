@@ -5,6 +5,7 @@ import { listProducedBatches, type ProducedBatch } from '../../produce-frames.ts
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { ScenarioFailure } from '../../runner/scenario-run.ts';
+import { endStepAtRequest } from '../../step-positions.ts';
 import { createOrders, formatProducer, listStateRecords } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -15,6 +16,8 @@ export const whatProduceCarries: Scenario = {
   claims: ['C41'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['produce', 'frame', 'batch'],
+  lesson: { diagram: 'sequence', settings: { 'compression.type': 'none' } },
+  question: ['neither', 'request', 'both'],
   text,
   run,
 };
@@ -22,9 +25,13 @@ export const whatProduceCarries: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('carried-id');
+  context.askQuestion();
   const sent = await context.step('produce', () => produce(context, topic, transactionalId));
   await context.step('frame', () => checkRequest(context, sent, transactionalId));
   await context.step('batch', () => checkStoredBatch(context, sent, { topic, transactionalId }));
+  context.setCorrectAnswer('request');
+  // The commit is not part of the lesson.
+  for (const step of whatProduceCarries.steps) endStepAtRequest(context, step, sent);
 }
 
 async function produce(
@@ -32,7 +39,7 @@ async function produce(
   topic: string,
   transactionalId: string,
 ): Promise<ProducedBatch> {
-  const process = await context.startReadyProducer({ name: 'orders', topic, transactionalId });
+  const process = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
   const mark = context.mark();
   await runTransaction(process, createOrders(0, 'o-1', 'o-2'), 'commit');
   const sent = requireNonNull(listProducedBatches(context, mark, process.clientId)[0], 'a Produce request');

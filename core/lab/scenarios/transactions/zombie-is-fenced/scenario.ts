@@ -27,7 +27,8 @@ export const zombieIsFenced: Scenario = {
   chapter: 'transactions',
   claims: ['C39'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
-  steps: ['freeze', 'twin', 'thaw', 'read', 'before27'],
+  steps: ['freeze', 'twin', 'rewrite', 'thaw', 'read', 'before27'],
+  lesson: { diagram: 'lanes', settings: { 'transaction.timeout.ms': '60000' } },
   question: ['both', 'zombie', 'twin'],
   text,
   run,
@@ -38,12 +39,9 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('zombie');
   context.textParams['id'] = transactionalId;
   const zombie = await context.step('freeze', () => pauseMidTransaction(context, topic, transactionalId));
-  const successor = await context.step('twin', async () => {
-    const started = await checkTakeover(context, zombie);
-    await completeOrders(context, started, ['o-1', 'o-2']);
-    return started;
-  });
-  await context.askQuestion();
+  const successor = await context.step('twin', () => checkTakeover(context, zombie));
+  await context.step('rewrite', () => completeOrders(context, successor, ['o-1', 'o-2']));
+  context.askQuestion();
   await context.step('thaw', () => resumeZombie(context, zombie));
   await context.step('read', () => checkRewrittenOrders(context, topic));
   await context.step('before27', () => checkOldRequestVersions(context, zombie, successor));
@@ -112,6 +110,6 @@ async function checkOldRequestVersions(
     observed: formatResponseCode(init.errorCode),
   });
   // The rejected requests must not affect the second instance.
-  const next = await awaitOutcome(runTransaction(successor, createOrders(0, 'o-3'), 'commit'));
+  const next = await awaitOutcome(completeOrders(context, successor, ['o-4']));
   context.check('twinGoesOn', { expected: 'NONE', observed: next, process: successor });
 }
