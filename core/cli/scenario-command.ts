@@ -113,7 +113,7 @@ async function runEach(lab: Lab, selected: readonly Scenario[], args: RunContext
     const { id } = scenario;
     progress.show(`${index + 1}/${runs.length} ${id} (${variant.profile}, TV${variant.transactionVersion})`);
     const startedMs = performance.now();
-    const view = await lab.scenarios.start({ scenario: id, variant, isInteractive: false }).ended;
+    const view = await lab.scenarios.start({ scenario: id, variant }).ended;
     progress.clear();
     if (args.signal.aborted) return EXIT_FAILED;
     const ms = Math.round(performance.now() - startedMs);

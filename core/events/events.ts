@@ -305,9 +305,9 @@ export const EVENTS = {
   'scenario.changed': event<{
     readonly run: number;
     readonly scenario: string;
-    /** 'running', 'asking', 'done', 'failed', 'cancelled'. */
+    /** 'running', 'done', 'failed', 'cancelled'. */
     readonly state: string;
-  }>('A guided scenario advanced, paused for a prediction, or ended.'),
+  }>('A guided scenario advanced or ended.'),
 
   'opened.changed': event<{
     /** The ID of the log source, such as `o1`. */

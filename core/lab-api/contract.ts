@@ -160,14 +160,20 @@ export const labContract = {
 
   'scenarios.list': query(noInput).returns<Sequenced<ScenariosView>>(),
   'scenarios.text': query(noInput).returns<CourseText>(),
-  /** Starts a run, which pauses only for its quiz question. A null `variant` selects the first one. */
+  /** Starts a run, optionally with other values for its lesson's settings. A null `variant` selects the first one. */
   'scenarios.run': command(
-    object({ scenario: scenarioId, variant: nullable(scenarioVariant) }),
+    object({
+      scenario: scenarioId,
+      variant: nullable(scenarioVariant),
+      settings: optional(record(string(), string())),
+    }),
   ).returns<ScenarioRunView>(),
-  /** Runs every variant of every scenario, without questions. */
+  /** Runs every variant of every scenario. */
   'scenarios.runAll': command(noInput).returns<null>(),
-  /** Submits the user's choice for the current quiz question. Null skips it. */
-  'scenarios.answer': command(object({ option: nullable(pipe(string(), maxLength(100))) })).returns<null>(),
+  /** Returns the lanes that the latest run recorded at the end of a step. */
+  'scenarios.lanes': query(object({ run: integerBetween(1, OFFSET_MAX), step: string() })).returns<
+    readonly LaneView[]
+  >(),
   /** Returns the `snapshots.export` input that saves a finished run as a log snapshot. */
   'scenarios.snapshotInput': query(object({ run: integerBetween(1, OFFSET_MAX) })).returns<{
     readonly selection: SnapshotSelection;

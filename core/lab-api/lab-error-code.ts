@@ -21,7 +21,6 @@ export type LabErrorCode =
   | 'NOT_ABORTED'
   | 'NOT_A_LOG'
   | 'NOT_OPENED'
-  | 'NO_PENDING_QUESTION'
   | 'NO_RESPONSE'
   | 'NO_SUCH_BATCH'
   | 'NO_SUCH_FILE'

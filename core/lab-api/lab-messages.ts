@@ -32,7 +32,6 @@ export const labMessage = defineMessages({
   'lab.processNotStarted': 'Producer {process} could not start ({reason}).',
   'lab.scenarioRunning': 'A scenario is already running.',
   'lab.noRun': 'The data of run {run} is no longer available.',
-  'lab.noQuestion': 'No scenario is waiting for this prediction.',
   'lab.noScenario': 'Scenario {id} does not exist.',
   'lab.noVariant': 'Scenario {id} has no variant for the selected Kafka version.',
   'lab.emptySelection': 'Cannot export an empty log snapshot.',

@@ -241,7 +241,8 @@ export class Lab implements LabContext {
   }
 
   /** Returns the retained events of a scenario run, or the lab's latest events if `run` is null. */
-  recordedEvents(_run: number | null): RecordedEvents {
+  recordedEvents(run: number | null): RecordedEvents {
+    if (run !== null) return this.scenarios.findRecording(run)?.read() ?? { events: [], isComplete: false };
     return { events: this.journal.since(0), isComplete: this.journal.hasAllSince(0) };
   }
 

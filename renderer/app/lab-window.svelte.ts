@@ -135,6 +135,10 @@ export class LabWindow {
     return this.area === 'lab' && this.labStore.mode === 'demo' && !this.trace.isOpen;
   }
 
+  get isLessonShown(): boolean {
+    return this.area === 'scenarios' && this.scenarios.shown !== null && !this.trace.isOpen;
+  }
+
   /** Shows the demo or the sandbox. */
   openLab(mode: LabStore['mode']): void {
     this.goTo('lab');

@@ -6,6 +6,7 @@ export const uiEn = {
 
   'question.right': 'actual result',
 
+  'stepper.step': 'Step {step} of {count}',
   'ui.close': 'Close',
   'ui.copy': 'Copy',
   'ui.copied': 'Copied',

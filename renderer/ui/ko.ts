@@ -8,6 +8,7 @@ export const uiKo: Record<keyof typeof uiEn, string> = {
 
   'question.right': '실제 결과',
 
+  'stepper.step': '{count}단계 중 {step}단계',
   'ui.close': '닫기',
   'ui.copy': '복사',
   'ui.copied': '복사됨',

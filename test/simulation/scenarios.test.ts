@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
 import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
 import { expectSuccessfulRun, SCENARIO_RUNS } from '../support/lab/scenario-runs.ts';
@@ -28,14 +27,6 @@ test('a simulated run is reproducible', async () => {
   const [first, second] = [await SimLab.start(), await SimLab.start()];
   expect(await first.run('order-lost', KAFKA_4_TV2)).toEqual(await second.run('order-lost', KAFKA_4_TV2));
 });
-
-test.each(CATALOGUE.filter(({ id }) => ['known-retry', 'markers-take-offsets'].includes(id)))(
-  '$id passes when the user pauses for longer than its timeouts',
-  async (scenario) => {
-    const sim = await SimLab.start();
-    expectSuccessfulRun(scenario, await sim.runSlowly(scenario.id, 75_000));
-  },
-);
 
 test('a scenario producer reports each stage of its batches', async () => {
   const sim = await SimLab.start();

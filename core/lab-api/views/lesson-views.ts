@@ -1,4 +1,5 @@
 /** View types for lessons. A lesson replays the recording of a finished scenario run step by step. */
+import type { ProducerSettings } from './lab-views.ts';
 
 /** Producer configs by name. */
 export type LessonSettings = { readonly [config: string]: string };
@@ -44,4 +45,22 @@ export type LessonChart = {
     readonly label: string;
     readonly spread: { readonly median: number; readonly min: number; readonly max: number };
   }[];
+};
+
+/** The topics and producer processes that a run created. */
+export type LessonSetup = {
+  readonly topics: readonly { readonly name: string; readonly partitions: number }[];
+  readonly producers: readonly ProducerSettings[];
+};
+
+/** The outcomes of a run's writes to one topic. */
+export type TopicTotals = {
+  readonly topic: string;
+  /** Stored records and batches, without markers. */
+  readonly records: number;
+  readonly batches: number;
+  /** Retried batches that the leader did not store again. */
+  readonly deduplicated: number;
+  /** Batches that the producer reported as failed. */
+  readonly failed: number;
 };

@@ -3,7 +3,15 @@
  * expected and observed values for each.
  */
 import type { TransactionVersion } from './lab-views.ts';
-import type { LessonChart, LessonPanel, StepPosition } from './lesson-views.ts';
+import type {
+  LessonChart,
+  LessonOutline,
+  LessonPanel,
+  LessonSettings,
+  LessonSetup,
+  StepPosition,
+  TopicTotals,
+} from './lesson-views.ts';
 
 /** The claims in course order. IDs must not change: tests, translations and saved runs refer to them. */
 export const CLAIM_IDS = [
@@ -98,9 +106,8 @@ export type StepView = {
 /** A quiz question in which the user predicts the result of the key step. */
 export type QuestionView = {
   readonly options: readonly string[];
-  /** Null if no option has been chosen. Skipping is reported by `isSkipped`. */
-  readonly chosen: string | null;
-  readonly isSkipped: boolean;
+  /** The number of steps that precede the question. */
+  readonly stepsBefore: number;
   /** The correct option, or null until it is known. */
   readonly right: string | null;
 };
@@ -118,8 +125,7 @@ export type ClaimOutcome = {
 export type ScenarioRunView = ScenarioVariant & {
   readonly run: number;
   readonly scenario: string;
-  /** `awaitingChoice`: paused at the quiz question. */
-  readonly state: 'running' | 'awaitingChoice' | 'done' | 'failed' | 'cancelled';
+  readonly state: 'running' | 'done' | 'failed' | 'cancelled';
   readonly startedAtMs: number;
   readonly endedAtMs: number | null;
   readonly steps: readonly StepView[];
@@ -132,6 +138,12 @@ export type ScenarioRunView = ScenarioVariant & {
   /** The topics to display for this run. */
   readonly topics: readonly string[];
   readonly processes: readonly string[];
+  readonly clientIds: readonly string[];
+  /** The settings that the user changed, or null. With edits, a run has no expected values, question or outcomes. */
+  readonly edits: LessonSettings | null;
+  readonly setup: LessonSetup;
+  /** Empty until the run has ended. */
+  readonly totals: readonly TopicTotals[];
   readonly panels: readonly LessonPanel[];
   readonly charts: readonly LessonChart[];
   readonly positions: readonly StepPosition[];
@@ -147,6 +159,7 @@ export type ScenarioView = {
   readonly variants: readonly ScenarioVariant[];
   readonly steps: readonly string[];
   readonly hasQuestion: boolean;
+  readonly lesson: LessonOutline;
   /** The outcomes of each variant's latest run. They survive a restart. */
   readonly progress: readonly {
     readonly variant: ScenarioVariant;
@@ -160,6 +173,8 @@ export type ScenarioView = {
 export type ScenariosView = {
   readonly scenarios: readonly ScenarioView[];
   readonly current: ScenarioRunView | null;
+  /** The latest finished run with edited settings. */
+  readonly trial: ScenarioRunView | null;
   /** Number of runs that `scenarios.runAll` still has queued. */
   readonly waitingRuns: number;
 };

@@ -17,11 +17,11 @@ export function createRunCalls({
 
     'scenarios.list': () => withSequence(bus, scenarios.list()),
     'scenarios.text': () => COURSE_TEXT,
-    'scenarios.run': ({ scenario, variant }) => {
+    'scenarios.run': ({ scenario, variant, settings }) => {
       experiments.assertIdle();
       const { scenarioRun } = scenarios.start({
         scenario,
-        isInteractive: true,
+        settings,
         ...(variant === null ? {} : { variant }),
       });
       return scenarioRun.view();
@@ -30,7 +30,7 @@ export function createRunCalls({
       experiments.assertIdle();
       scenarios.startAll();
     },
-    'scenarios.answer': ({ option }) => scenarios.answer(option),
+    'scenarios.lanes': ({ run, step }) => scenarios.findRecording(run)?.getLanes(step) ?? [],
     'scenarios.snapshotInput': ({ run }) => scenarios.getExport(run),
     'scenarios.cancel': () => scenarios.cancel(),
 

@@ -5,10 +5,10 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Progress from '../../ui/Progress.svelte';
+  import Stepper from '../../ui/Stepper.svelte';
   import DemoActions from './DemoActions.svelte';
   import DemoNavigation from './DemoNavigation.svelte';
   import DemoScene from './DemoScene.svelte';
-  import DemoStepper from './DemoStepper.svelte';
   import { formatNarration, formatSteps } from './demo-text.ts';
   import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
 
@@ -28,7 +28,7 @@
       <p>{explanation}</p>
       <DemoNavigation />
     </div>
-    <DemoStepper
+    <Stepper
       name={text.t('demo.stepper')}
       steps={formatSteps(demo.live.value ?? view, text)}
       current={demo.shownStep}

@@ -56,6 +56,4 @@ export const demoEn = {
   'demo.ask.right': 'Correct.',
   'demo.ask.wrong':
     '{rejectedApi} was rejected with {rejectedCode}. For an old epoch, a partition leader returns 47 and the transaction coordinator returns 90.',
-
-  'stepper.step': 'Step {step} of {count}',
 };

@@ -2,23 +2,18 @@ import Play from '@lucide/svelte/icons/play';
 import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import { isTargetWithin } from '../../app/keyboard-shortcuts.ts';
+import { createStepKeys } from '../../app/step-keys.ts';
 import DemoPanel from './inspector/DemoPanel.svelte';
-
-const SPACE_CONTROLS = 'button:not([data-primary]), [role="gridcell"], [role="radio"], a';
-const ARROW_CONTROLS = '[role="grid"], [role="radiogroup"], [role="tablist"], [role="separator"], table, nav';
 
 /** Registers the fencing demo, which the Lab area shows. */
 export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
   const { demo } = labWindow;
-  /** Space advances the demo unless the user reached a control with the keyboard. */
-  let hasKeyboardFocus = false;
-  const advance = () => demo.advance();
-  const back = () => demo.back();
-
-  function isHandledByControl(event: KeyboardEvent): boolean {
-    if (event.key === ' ') return hasKeyboardFocus && isTargetWithin(event, SPACE_CONTROLS);
-    return event.key.startsWith('Arrow') && isTargetWithin(event, ARROW_CONTROLS);
-  }
+  const stepKeys = createStepKeys({
+    description: 'keys.demo',
+    isActive: () => labWindow.isDemoShown,
+    next: () => demo.advance(),
+    back: () => demo.back(),
+  });
 
   return {
     views: [{ view: demo.live, invalidatedBy: ['demo', 'process', 'txn', 'log', 'topic'] }],
@@ -46,18 +41,9 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
         },
       })),
     ],
-    shortcuts: [
-      {
-        description: 'keys.demo',
-        // Presentation remotes send PageUp and PageDown, or the arrow keys.
-        keys: { Space: advance, '→': advance, '←': back, PageDown: advance, PageUp: back },
-        labels: ['Space', '→', '←'],
-        when: (event) => labWindow.isDemoShown && !isHandledByControl(event),
-      },
-    ],
+    shortcuts: [stepKeys.shortcut],
     interceptInput(event) {
-      if (!(event instanceof KeyboardEvent)) hasKeyboardFocus = false;
-      else if (event.key === 'Tab' || event.key === 'F6') hasKeyboardFocus = true;
+      stepKeys.trackInput(event);
       // Any key or click stops automatic play.
       if (!demo.isPlaying || isTargetWithin(event, '[data-play]')) return false;
       demo.stopPlaying();

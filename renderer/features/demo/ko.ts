@@ -125,6 +125,4 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.ask.right': '정답입니다.',
   'demo.ask.wrong':
     '{rejectedApi} 요청이 {rejectedCode:으로/로} 거부되었습니다. 이전 에포크에 대해 파티션 리더는 47을, 트랜잭션 코디네이터는 90을 반환합니다.',
-
-  'stepper.step': '{count}단계 중 {step}단계',
 };

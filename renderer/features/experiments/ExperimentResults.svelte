@@ -8,8 +8,8 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Progress from '../../ui/Progress.svelte';
+  import BarChart from './BarChart.svelte';
   import { useExperiments } from './experiments-store.svelte.ts';
-  import ResultChart from './ResultChart.svelte';
   import RunsTable from './RunsTable.svelte';
   import { buildRunRows, buildSections } from './result-sections.ts';
 
@@ -59,7 +59,13 @@
 {#if result}
   <div class="charts">
     {#each buildSections(result) as section (`${section.id} ${section.figure}`)}
-      <ResultChart {section} />
+      {@const brokers = section.emulatedBrokers}
+      <BarChart
+        title={text.t(`experiments.section.${section.id}`)}
+        unit={text.t(`experiments.figure.${section.figure}`)}
+        bars={section.bars}
+        note={brokers === undefined ? undefined : text.t('experiments.emulated', { brokers })}
+      />
     {/each}
   </div>
   {#if result.experiment === 'idempotence'}

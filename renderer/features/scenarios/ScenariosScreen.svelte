@@ -1,16 +1,18 @@
 <script lang="ts">
   /** The Scenarios area: all claims with their results, or the selected run. */
   import Play from '@lucide/svelte/icons/play';
+  import Search from '@lucide/svelte/icons/search';
   import Square from '@lucide/svelte/icons/square';
   import { CHAPTERS, type Chapter, CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
+  import TextField from '../../ui/controls/TextField.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
   import ChapterPanel from './ChapterPanel.svelte';
-  import ScenarioRun from './ScenarioRun.svelte';
+  import LessonScreen from './lesson/LessonScreen.svelte';
   import type { ClaimFilter } from './scenarios-store.svelte.ts';
   import TallyBar from './TallyBar.svelte';
 
@@ -34,15 +36,33 @@
     }),
   );
   const isAnyShown = $derived(CLAIM_IDS.some((claim) => scenarios.isShown(claim)));
+  const { shown } = $derived(scenarios);
+  const scenario = $derived(shown && scenarios.find(shown.scenario));
+  const messages = $derived(shown && scenarios.findScenarioText(text.language, shown.scenario));
+
+  function showAll(): void {
+    scenarios.filter = 'all';
+    scenarios.query = '';
+  }
 </script>
 
-{#if scenarios.shown}
-  <ScenarioRun run={scenarios.shown} />
+{#if shown && scenario && messages && scenarios.lesson.page}
+  {#key shown.run}
+    <LessonScreen run={shown} {scenario} {messages} page={scenarios.lesson.page} />
+  {/key}
 {:else}
   <ScreenHeader
     title={text.t('area.scenarios')}
     subtitle={text.t('scenarios.subtitle', { count: CLAIM_IDS.length })}
   >
+    <TextField
+      label={text.t('scenarios.search')}
+      placeholder={text.t('scenarios.search')}
+      isLabelHidden
+      type="search"
+      icon={Search}
+      bind:value={scenarios.query}
+    />
     <SegmentedControl
       label={text.t('scenarios.filter')}
       options={FILTERS.map((value) => ({ value, label: text.t(`scenarios.filter.${value}`) }))}
@@ -72,7 +92,7 @@
   {:else}
     <EmptyState
       title={text.t('scenarios.none')}
-      action={{ label: text.t('scenarios.filter.all'), onSelect: () => (scenarios.filter = 'all') }}
+      action={{ label: text.t('scenarios.filter.all'), onSelect: showAll }}
     />
   {/if}
 {/if}

@@ -3,6 +3,7 @@ import Play from '@lucide/svelte/icons/play';
 import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import { findMatches } from '../../app/palette/palette-search.ts';
+import { createStepKeys } from '../../app/step-keys.ts';
 import ClaimDetails from './inspector/ClaimDetails.svelte';
 import CoursePanel from './inspector/CoursePanel.svelte';
 import ScenariosScreen from './ScenariosScreen.svelte';
@@ -21,24 +22,50 @@ export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
         selection.select({ kind: 'claim', claim });
       },
     }));
-  const listScenarios = () =>
-    scenarios.list.value.scenarios.map(({ id, claims }) => ({
+  const listScenarios = (query: string) =>
+    scenarios.search(query).map(({ id, claims }) => ({
       id,
       title: scenarios.findScenarioText(text.language, id)?.title ?? id,
       hint: [...claims, id].join(' '),
       icon: Play,
       run: () => labWindow.runScenario(id, null),
     }));
+  const { lesson } = scenarios;
+  const stepKeys = createStepKeys({
+    description: 'keys.lesson',
+    isActive: () => labWindow.isLessonShown,
+    // A held key must not skip the question or leave the lesson.
+    next: ({ repeat }) =>
+      (repeat && lesson.index === lesson.reachableIndex) || labWindow.attempt(() => scenarios.advance()),
+    back: () => lesson.back(),
+  });
+  const predict = (index: number) => () => {
+    const option = scenarios.shown?.question?.options[index];
+    if (option !== undefined) lesson.next(option);
+  };
 
   return {
     area: { id: 'scenarios', icon: ListChecks, screen: { component: ScenariosScreen } },
     views: [{ view: scenarios.text }, { view: scenarios.list, invalidatedBy: ['scenario'] }],
     inspector: { claim: ({ claim }) => withProps(ClaimDetails, { claim }) },
     defaultInspector: () => (labWindow.area === 'scenarios' ? { component: CoursePanel } : undefined),
+    shortcuts: [
+      stepKeys.shortcut,
+      {
+        description: 'keys.predict',
+        keys: { A: predict(0), B: predict(1), C: predict(2), D: predict(3) },
+        when: () => labWindow.isLessonShown && lesson.isAwaitingPrediction,
+      },
+    ],
+    interceptInput(event) {
+      stepKeys.trackInput(event);
+      return false;
+    },
     paletteGroups: () => [
       {
         title: text.t('area.scenarios'),
-        search: (query) => (query === '' ? [] : findMatches(query, [...listClaims(), ...listScenarios()])),
+        search: (query) =>
+          query === '' ? [] : [...listScenarios(query), ...findMatches(query, listClaims())],
       },
     ],
   };

@@ -1,3 +1,4 @@
+import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type {
   ClaimText,
   CourseText,
@@ -17,6 +18,8 @@ import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { SelectionStore } from '../../app/selection/selection-store.svelte.ts';
 import { type ClaimStatus, combineOutcomes } from './claim-results.ts';
+import { rateMatch } from './course-search.ts';
+import { LessonStore } from './lesson/lesson-store.svelte.ts';
 
 /** The latest outcome of a claim in one scenario and variant. */
 interface ClaimRun extends ClaimOutcome {
@@ -28,7 +31,7 @@ interface ClaimRun extends ClaimOutcome {
 
 export type ClaimFilter = 'all' | 'fails' | 'inconclusive' | 'notRun';
 
-const EMPTY_VIEW: ScenariosView = { scenarios: [], current: null, waitingRuns: 0 };
+const EMPTY_VIEW: ScenariosView = { scenarios: [], current: null, trial: null, waitingRuns: 0 };
 
 /** Holds the guided scenarios, the results for each claim, and the run on screen. */
 export class ScenariosStore {
@@ -36,6 +39,8 @@ export class ScenariosStore {
   /** Separate from `list`, which is reloaded throughout a run. Null until loaded. */
   readonly text: LiveView<CourseText | null>;
   filter: ClaimFilter = $state('all');
+  query = $state('');
+  readonly lesson: LessonStore = new LessonStore(() => this.shown);
   /** The displayed run as of when it was selected. Null shows the list of claims. */
   #chosen: ScenarioRunView | null = $state.raw(null);
   readonly #session: LabSession;
@@ -60,8 +65,10 @@ export class ScenariosStore {
   readonly shown: ScenarioRunView | null = $derived.by(() => {
     const chosen = this.#chosen;
     if (chosen === null) return null;
-    const { current, scenarios } = this.list.value;
-    const runs = [...(current === null ? [] : [current]), ...scenarios.flatMap(({ lastRuns }) => lastRuns)];
+    const { current, trial, scenarios } = this.list.value;
+    const runs = [current, ...scenarios.flatMap(({ lastRuns }) => lastRuns), trial].filter(
+      (run) => run !== null,
+    );
     return (
       runs.find(({ run }) => run === chosen.run) ??
       runs.find((run) => run.scenario === chosen.scenario && isSameVariant(run, chosen)) ??
@@ -74,12 +81,18 @@ export class ScenariosStore {
     this.shown?.hasData === true && this.shown.endedAtMs !== null ? this.shown : null,
   );
 
-  /** True until the user has made a prediction for the shown run. Text that reveals the outcome is hidden meanwhile. */
-  readonly isPredicting: boolean = $derived.by(() => {
-    const run = this.shown;
-    if (run === null || run.endedAtMs !== null || this.find(run.scenario)?.hasQuestion !== true) return false;
-    return run.question === null || run.state === 'awaitingChoice';
-  });
+  readonly #matchingClaims = $derived(new Set(this.search(this.query).flatMap(({ claims }) => claims)));
+
+  /** Returns the scenarios that match a query in either language, best first. */
+  search(query: string): readonly ScenarioView[] {
+    const course = this.text.value;
+    if (course === null) return [];
+    return this.list.value.scenarios
+      .map((scenario) => ({ scenario, rating: rateMatch(course, scenario, query) }))
+      .filter(({ rating }) => rating > 0)
+      .sort((a, b) => b.rating - a.rating)
+      .map(({ scenario }) => scenario);
+  }
 
   findClaimText(language: ScenarioLanguage, claim: ClaimId): ClaimText | undefined {
     return this.text.value?.[language].claims[claim];
@@ -120,6 +133,7 @@ export class ScenariosStore {
   }
 
   isShown(claim: ClaimId): boolean {
+    if (this.query !== '' && !this.#matchingClaims.has(claim)) return false;
     return this.filter === 'all' || this.getClaimStatus(claim) === this.filter;
   }
 
@@ -127,21 +141,36 @@ export class ScenariosStore {
     return CLAIM_IDS.filter((claim) => this.getClaimStatus(claim) === status).length;
   }
 
-  /** Starts and shows a run. Selects its claim, because the selection may point into the previous run's deleted data. */
-  async run(scenario: string, variant: ScenarioVariant | null): Promise<void> {
-    const run = await this.#session.call('scenarios.run', { scenario, variant });
+  /** Starts a run and shows its lesson. A lesson on screen that is still running is cancelled. */
+  async run(scenario: string, variant: ScenarioVariant | null, settings: LessonSettings = {}): Promise<void> {
+    if (this.shown?.endedAtMs === null) await this.#session.call('scenarios.cancel', null);
+    const run = await this.#session.call('scenarios.run', {
+      scenario,
+      variant: variant && { profile: variant.profile, transactionVersion: variant.transactionVersion },
+      settings,
+    });
     await this.list.reload();
-    this.#chosen = run;
-    const claims = this.find(scenario)?.claims ?? [];
-    const selected = this.#selection.current;
-    const claim =
-      claims.find((candidate) => selected?.kind === 'claim' && selected.claim === candidate) ?? claims[0];
-    if (claim !== undefined) this.#selection.select({ kind: 'claim', claim });
+    this.show(run);
   }
 
-  /** Displays a run for as long as the lab retains it. */
+  /** Repeats a run with the same settings, optionally in another variant. */
+  rerun(run: ScenarioRunView, variant: ScenarioVariant = run): Promise<void> {
+    return this.run(run.scenario, variant, run.edits ?? {});
+  }
+
+  /** Displays a run for as long as the lab retains it. Clears the selection, which may point into another run's deleted data. */
   show(run: ScenarioRunView): void {
     this.#chosen = run;
+    this.#selection.clear();
+    this.lesson.open(run.edits === null && run.endedAtMs === null ? 'setup' : 'result');
+  }
+
+  /** Moves to the lesson's next page, and from its result to the next lesson. */
+  async advance(): Promise<void> {
+    if (this.shown === null || this.lesson.page?.kind !== 'result') return this.lesson.next();
+    const next = this.findNext(this.shown.scenario);
+    if (next === undefined) this.showList();
+    else await this.run(next.id, null);
   }
 
   /** Returns to the list without stopping the run. */
@@ -151,11 +180,6 @@ export class ScenariosStore {
 
   async runAll(): Promise<void> {
     await this.#session.call('scenarios.runAll', null);
-    await this.list.reload();
-  }
-
-  async submitPrediction(option: string | null): Promise<void> {
-    await this.#session.call('scenarios.answer', { option });
     await this.list.reload();
   }
 

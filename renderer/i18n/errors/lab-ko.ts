@@ -33,7 +33,6 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.processNotStarted': '{process} 프로듀서를 시작하지 못했습니다({reason}).',
   'lab.scenarioRunning': '이미 실행 중인 시나리오가 있습니다.',
   'lab.noRun': '{run}번 실행의 데이터가 더 이상 없습니다.',
-  'lab.noQuestion': '이 예측을 기다리는 시나리오가 없습니다.',
   'lab.noScenario': '{id} 시나리오가 없습니다.',
   'lab.noVariant': '{id} 시나리오는 선택한 Kafka 버전을 지원하지 않습니다.',
   'lab.emptySelection': '빈 로그 스냅샷은 내보낼 수 없습니다.',

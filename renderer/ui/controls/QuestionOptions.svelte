@@ -10,7 +10,7 @@
     readonly right: O | null;
     readonly disabled: boolean;
     readonly onChoose: (option: O) => void;
-    readonly columns?: 1 | 2;
+    readonly columns?: number;
   }
 
   const { options, chosen, right, disabled, onChoose, columns = 1 }: Props = $props();

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import { describeMachine } from '#core/host/start-lab.ts';
 import { Lab } from '#core/lab/lab.ts';
+import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
@@ -56,17 +57,8 @@ export class SimLab {
     return advanceUntilSettled(this.#clock, promise, STEP_MS);
   }
 
-  /** Runs a scenario as a user who waits `delayMs` before skipping the question. */
-  async runSlowly(scenario: string, delayMs: number): Promise<ScenarioRunView> {
-    const { scenarioRun: run, ended } = this.lab.scenarios.start({ scenario, isInteractive: true });
-    while (run.view().state === 'running') await this.#clock.advance(STEP_MS);
-    await this.#clock.advance(delayMs);
-    run.answer(null);
-    return this.settle(ended);
-  }
-
-  /** Runs a scenario to completion without user interaction. */
-  run(scenario: string, variant: ScenarioVariant): Promise<ScenarioRunView> {
-    return this.settle(this.lab.scenarios.start({ scenario, variant, isInteractive: false }).ended);
+  /** Runs a scenario to completion, optionally with edited settings. */
+  run(scenario: string, variant: ScenarioVariant, settings: LessonSettings = {}): Promise<ScenarioRunView> {
+    return this.settle(this.lab.scenarios.start({ scenario, variant, settings }).ended);
   }
 }

@@ -6,14 +6,7 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { FaultInjector, HeldMessage } from '#core/faults/fault-injector.ts';
 import type { LessonChart, LessonPanel, LessonSettings } from '#core/lab-api/views/lesson-views.ts';
-import type {
-  CheckLink,
-  ClaimConclusion,
-  ClaimId,
-  ResultSource,
-  ScenarioCheckView,
-  ScenarioVariant,
-} from '#core/lab-api/views/scenario-views.ts';
+import type { CheckLink, ClaimConclusion, ClaimId, ResultSource, ScenarioCheckView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
@@ -26,7 +19,9 @@ import type { StartedProcess } from '../../producers/process-manager.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import { type Probe, Run, type RunProducerSettings } from '../../runs/runner.ts';
 import { sendRawRequest } from '../raw-request.ts';
+import type { RunRecording } from './run-recording.ts';
 import { ScenarioFailure, type ScenarioOutline, type ScenarioRun } from './scenario-run.ts';
+import { TrialComplete } from './trial.ts';
 
 type Config = { readonly [key: string]: string };
 
@@ -72,8 +67,7 @@ interface ScenarioContextOptions {
   readonly prefix: string;
   readonly variant: ScenarioVariant;
   readonly scenarioRun: ScenarioRun;
-  /** Shows the question and resolves when the run may continue. */
-  readonly askQuestion: () => Promise<void>;
+  readonly recording: RunRecording;
 }
 
 /**
@@ -102,7 +96,7 @@ export class ScenarioContext {
 
   /** The lesson's settings, including the user's edits. */
   get settings(): LessonSettings {
-    return { ...this.#options.scenario.lesson?.settings };
+    return { ...this.#options.scenario.lesson?.settings, ...this.#options.scenarioRun.edits };
   }
 
   /** Adds a diagram of some clients. Two panels stand side by side and more become tabs. Without any, one shows the whole run. */
@@ -126,6 +120,7 @@ export class ScenarioContext {
 
   /** Runs an experiment in the experiment workspace, which keeps its processes and topics out of the scenario's. */
   measure<O, R>(experiment: (run: Run, options: O) => Promise<R>, options: NoInfer<O>): Promise<R> {
+    if (this.#options.scenarioRun.edits !== null) throw new TrialComplete();
     const run = new Run(this.lab, 'experiment');
     this.#run.onStop(() => run.stop());
     return experiment(run, options);
@@ -136,12 +131,24 @@ export class ScenarioContext {
    * @throws {TaskCancelledError} If the run was cancelled.
    */
   step<T>(id: string, action: () => Promise<T> | T): Promise<T> {
-    return this.#options.scenarioRun.step(id, action);
+    return this.#options.scenarioRun.step(id, async () => {
+      const value = await action();
+      await this.recordStepEnd(id);
+      return value;
+    });
   }
 
-  /** Shows the question and waits for the user. That can take any time, so no transaction or request may be open meanwhile. */
-  askQuestion(): Promise<void> {
-    return this.#options.askQuestion();
+  /** Records what a step's diagram shows. The runner calls it for a step that did not finish. */
+  async recordStepEnd(step: string): Promise<void> {
+    const { scenario, scenarioRun, recording } = this.#options;
+    // At the front, so that a position from `setStepPosition` takes precedence.
+    scenarioRun.positions.unshift({ step, panel: null, untilSeq: this.mark() });
+    if (scenario.lesson?.diagram === 'lanes') await recording.captureLanes(step, scenarioRun.topics);
+  }
+
+  /** Places the lesson's question before the next step. The run does not wait for the user. */
+  askQuestion(): void {
+    this.#options.scenarioRun.askQuestion();
   }
 
   /** Records which option of the quiz question is correct. */
@@ -191,7 +198,7 @@ export class ScenarioContext {
     const { prefix, scenarioRun } = this.#options;
     const resolved = await this.#run.createTopic(`${prefix}-${name}`, partitions, config);
     this.lab.watch(resolved);
-    scenarioRun.showTopic(resolved);
+    scenarioRun.showTopic(resolved, partitions);
     return resolved;
   }
 
@@ -226,9 +233,18 @@ export class ScenarioContext {
 
   /** Like `startReadyProducer`, but does not wait for initialisation. Use it when initialisation may fail. */
   async startProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<StartedProcess> {
-    const resolved = { profile: this.variant.profile, tellsOfBatches: true, ...settings };
+    const { scenarioRun } = this.#options;
+    const { 'transaction.timeout.ms': timeoutMs, ...edits } = scenarioRun.edits ?? {};
+    const resolved = {
+      profile: this.variant.profile,
+      tellsOfBatches: true,
+      ...settings,
+      ...(timeoutMs === undefined ? {} : { transactionTimeoutMs: Number(timeoutMs) }),
+      config: { ...settings.config, ...edits },
+    };
     const started = await this.#run.startProducer(resolved, externalBootstrap);
-    this.#options.scenarioRun.showProcess(started.process.id);
+    scenarioRun.clientIds.add(started.process.clientId);
+    scenarioRun.showProcess(started.process.id, started.process.settings);
     return started;
   }
 
@@ -246,9 +262,11 @@ export class ScenarioContext {
   createProducer(config: Config, observer?: ClientObserver): KafkaProducer {
     const { platform, cluster, workspaces } = this.lab;
     const clientId = workspaces.registerClient(config['client.id'] ?? 'scenario-producer');
+    const { clientIds, edits } = this.#options.scenarioRun;
+    clientIds.add(clientId);
     const producer = new KafkaProducer({
       platform,
-      config: { ...config, 'bootstrap.servers': cluster.bootstrap, 'client.id': clientId },
+      config: { ...config, ...edits, 'bootstrap.servers': cluster.bootstrap, 'client.id': clientId },
       observer,
       clientVersion: this.variant.profile,
     });
@@ -294,6 +312,7 @@ export class ScenarioContext {
   ): Promise<ResponseData<A>> {
     this.#run.task.throwIfCancelled();
     this.lab.workspaces.registerClient(clientId);
+    this.#options.scenarioRun.clientIds.add(clientId);
     return sendRawRequest(this.lab.platform, { api, version, body, port, clientId });
   }
 

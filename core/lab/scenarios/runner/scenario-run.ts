@@ -1,11 +1,16 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Mutable } from '#core/base/mutable.ts';
 import type { Task } from '#core/base/task.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type {
   LessonChart,
   LessonOutline,
   LessonPanel,
+  LessonSettings,
+  LessonSetup,
   StepPosition,
+  TopicTotals,
 } from '#core/lab-api/views/lesson-views.ts';
 import {
   type Chapter,
@@ -52,14 +57,14 @@ interface ScenarioRunOptions {
   readonly scenario: ScenarioOutline;
   readonly run: number;
   readonly variant: ScenarioVariant;
-  /** If false, the quiz question is skipped. */
-  readonly isInteractive: boolean;
+  readonly edits: LessonSettings | null;
   readonly onChange: () => void;
 }
 
 /** The state of one scenario run: its steps, checks, quiz question and claim outcomes. */
 export class ScenarioRun {
   readonly facts: { [name: string]: number | string } = {};
+  readonly clientIds = new Set<string>();
   readonly panels: LessonPanel[] = [];
   /** A later entry for the same step and panel replaces an earlier one. */
   readonly positions: StepPosition[] = [];
@@ -68,13 +73,13 @@ export class ScenarioRun {
   readonly #startedAtMs: number;
   readonly #steps: Mutable<StepView>[];
   readonly #conclusions = new Map<ClaimId, ClaimConclusion>();
-  readonly #topics = new Set<string>();
-  readonly #processes = new Set<string>();
+  readonly #topics: LessonSetup['topics'][number][] = [];
+  readonly #processes = new Map<string, ProducerSettings>();
   #question: QuestionView | null = null;
   #state: ScenarioRunView['state'] = 'running';
   #endedAtMs: number | null = null;
   #failure: string | null = null;
-  #onAnswer: () => void = () => undefined;
+  #totals: readonly TopicTotals[] = [];
 
   constructor(options: ScenarioRunOptions) {
     this.#options = options;
@@ -92,9 +97,13 @@ export class ScenarioRun {
     return this.#endedAtMs !== null;
   }
 
-  /** True if the run waits for the user at its question. */
-  get isInteractive(): boolean {
-    return this.#options.isInteractive;
+  /** The settings that the user changed, or null if the run follows the script. */
+  get edits(): LessonSettings | null {
+    return this.#options.edits;
+  }
+
+  get topics(): readonly string[] {
+    return this.#topics.map(({ name }) => name);
   }
 
   async step<T>(id: string, action: () => Promise<T> | T): Promise<T> {
@@ -122,34 +131,10 @@ export class ScenarioRun {
     }
   }
 
-  async askQuestion(): Promise<void> {
-    this.#options.task.throwIfCancelled();
+  askQuestion(): void {
     const { question: options = [] } = this.#options.scenario;
-    const isSkipped = !this.#options.isInteractive;
-    this.#question = { options, chosen: null, isSkipped, right: null };
-    if (isSkipped) return;
-    this.#state = 'awaitingChoice';
-    this.#options.onChange();
-    await this.#options.task.race(
-      new Promise<void>((resolve) => {
-        this.#onAnswer = resolve;
-      }),
-    );
-    this.#state = 'running';
-    this.#options.onChange();
-  }
-
-  /**
-   * Records the user's choice; null skips the question. Returns false if no question is pending or the option is
-   * unknown.
-   */
-  answer(option: string | null): boolean {
-    const question = this.#question;
-    if (this.#state !== 'awaitingChoice' || question === null) return false;
-    if (option !== null && !question.options.includes(option)) return false;
-    this.#question = { ...question, chosen: option, isSkipped: option === null };
-    this.#onAnswer();
-    return true;
+    const stepsBefore = this.#steps.filter(({ endedAtMs }) => endedAtMs !== null).length;
+    this.#question = { options, stepsBefore, right: null };
   }
 
   setCorrectAnswer(option: string): void {
@@ -160,7 +145,10 @@ export class ScenarioRun {
 
   check(check: ScenarioCheckView): void {
     const step = this.#getRunningStep(`Check ${check.id}`);
-    step.checks = [...step.checks, check];
+    step.checks = [
+      ...step.checks,
+      this.edits === null ? check : { ...check, expected: '', result: 'observed' },
+    ];
     this.#options.onChange();
   }
 
@@ -179,18 +167,19 @@ export class ScenarioRun {
     this.#conclusions.set(claim, conclusion);
   }
 
-  showTopic(topic: string): void {
-    this.#topics.add(topic);
+  showTopic(name: string, partitions: number): void {
+    this.#topics.push({ name, partitions });
     this.#options.onChange();
   }
 
-  showProcess(process: string): void {
-    this.#processes.add(process);
+  showProcess(process: string, settings: ProducerSettings): void {
+    this.#processes.set(process, settings);
     this.#options.onChange();
   }
 
   /** Records how the run ended. */
-  end(result: RunResult): void {
+  end(result: RunResult, totals: readonly TopicTotals[] = []): void {
+    this.#totals = totals;
     this.#endedAtMs = this.#options.clock.nowMs();
     for (const step of this.#steps) {
       if (step.state !== 'running') continue;
@@ -200,13 +189,16 @@ export class ScenarioRun {
     this.#state = result.state;
     if (result.state === 'failed') {
       const { error } = result;
-      this.#failure = error instanceof ScenarioFailure ? error.message : String(error);
+      if (this.edits === null)
+        this.#failure = error instanceof ScenarioFailure ? error.message : String(error);
+      // The script's own errors describe expectations that do not apply to edited settings.
+      else if (error instanceof LabError) this.#failure = error.message;
     }
     this.#options.onChange();
   }
 
   view(): ScenarioRunView {
-    const { scenario, run, variant } = this.#options;
+    const { scenario, run, variant, edits } = this.#options;
     return {
       ...variant,
       run,
@@ -215,12 +207,16 @@ export class ScenarioRun {
       startedAtMs: this.#startedAtMs,
       endedAtMs: this.#endedAtMs,
       steps: this.#steps.map((step) => ({ ...step })),
-      question: this.#viewQuestion(),
-      outcomes: this.hasEnded ? scenario.claims.map((claim) => this.#outcome(claim)) : [],
+      question: edits === null ? this.#viewQuestion() : null,
+      outcomes: this.hasEnded && edits === null ? scenario.claims.map((claim) => this.#outcome(claim)) : [],
       facts: { ...this.facts },
       hasData: this.#state !== 'cancelled',
-      topics: [...this.#topics],
-      processes: [...this.#processes],
+      topics: this.topics,
+      processes: [...this.#processes.keys()],
+      clientIds: [...this.clientIds],
+      edits,
+      setup: { topics: [...this.#topics], producers: [...this.#processes.values()] },
+      totals: this.#totals,
       panels: [...this.panels],
       charts: [...this.#charts],
       positions: [...this.positions],

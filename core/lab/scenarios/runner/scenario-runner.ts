@@ -4,6 +4,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { CLAIM_OUTCOME } from '#core/lab-api/stored-run.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type {
   ClaimOutcome,
   ScenarioRunView,
@@ -16,22 +17,26 @@ import { requireCapability } from '../../cluster/cluster.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import { type Run, Runner } from '../../runs/runner.ts';
 import { CATALOGUE } from '../catalogue.ts';
+import { RunRecording } from './run-recording.ts';
 import type { Scenario } from './scenario.ts';
 import { ScenarioContext } from './scenario-context.ts';
 import { ScenarioFailure, type ScenarioOutline, ScenarioRun } from './scenario-run.ts';
+import { countWrites, rejectOnStall, resolveEdits, TrialComplete } from './trial.ts';
 
 const PROGRESS_KEY = 'scenarios.progress';
 const PROGRESS = v.record(v.string(), v.array(CLAIM_OUTCOME));
 /** Holds the user's transaction version while a run uses a different one. */
 const USER_VERSION_KEY = 'scenarios.userTransactionVersion';
+/** The key of the latest run with edited settings among the last runs. */
+const TRIAL_KEY = 'trial';
 
 /** The scenario and variant to run. */
 export interface ScenarioRunRequest {
   readonly scenario: string;
   /** Defaults to the scenario's first variant. */
   readonly variant?: ScenarioVariant;
-  /** If false, the quiz question is skipped. */
-  readonly isInteractive: boolean;
+  /** Values for the lesson's settings. Any change makes the run a trial. */
+  readonly settings?: LessonSettings | undefined;
 }
 
 interface RunningScenario {
@@ -50,6 +55,7 @@ export class ScenarioRunner {
   readonly #lastRuns = new Map<string, ScenarioRunView>();
   #progress: { readonly [variantKey: string]: readonly ClaimOutcome[] };
   #running: ScenarioRun | undefined;
+  #recorded: { readonly run: number; readonly recording: RunRecording } | undefined;
   #nextRun = 1;
   #queue: ScenarioRunRequest[] = [];
   /**
@@ -77,6 +83,7 @@ export class ScenarioRunner {
     return {
       scenarios: this.#catalogue.map((scenario) => this.#view(scenario)),
       current: this.#running?.view() ?? null,
+      trial: this.#lastRuns.get(TRIAL_KEY) ?? null,
       waitingRuns: this.#queue.length,
     };
   }
@@ -84,11 +91,13 @@ export class ScenarioRunner {
   /**
    * Starts a run. The returned `ended` promise resolves when the run ends, even if the scenario fails.
    * @throws {LabError} NO_SUCH_SCENARIO, NO_SUCH_VARIANT, SCENARIO_BUSY
+   * @throws {ConfigException} If the requested settings are invalid.
    */
   start(request: ScenarioRunRequest): RunningScenario {
     const scenario = this.#getScenario(request.scenario);
     const variant = resolveVariant(scenario, request.variant);
     this.assertIdle();
+    const edits = resolveEdits(this.#lab, variant, scenario.lesson?.settings ?? {}, request.settings ?? {});
     const run = this.#runner.begin();
     const scenarioRun = new ScenarioRun({
       clock: this.#lab.clock,
@@ -96,7 +105,7 @@ export class ScenarioRunner {
       run: this.#nextRun++,
       task: run.task,
       variant,
-      isInteractive: request.isInteractive,
+      edits,
       onChange: () => this.#publishChange(scenarioRun),
     });
     this.#running = scenarioRun;
@@ -122,22 +131,17 @@ export class ScenarioRunner {
     return toScenarioExport(this.#getScenario(view.scenario), view);
   }
 
-  /** Runs every variant of every scenario, one after the other, without questions. */
+  /** Runs every variant of every scenario, one after the other. */
   startAll(): void {
     this.#queue = this.#catalogue.flatMap((scenario) =>
-      scenario.variants.map((variant) => ({ scenario: scenario.id, variant, isInteractive: false })),
+      scenario.variants.map((variant) => ({ scenario: scenario.id, variant })),
     );
     this.#startNext();
   }
 
-  /**
-   * Submits the user's choice for the pending quiz question; null skips it.
-   * @throws {LabError} NO_PENDING_QUESTION
-   */
-  answer(option: string | null): void {
-    if (this.#running?.answer(option) !== true) {
-      throw labError('NO_PENDING_QUESTION', labMessage('lab.noQuestion'));
-    }
+  /** Returns a run's recording. Only the latest run has one. */
+  findRecording(run: number): RunRecording | undefined {
+    return this.#recorded?.run === run ? this.#recorded.recording : undefined;
   }
 
   /** Cancels the current run and all queued runs. Resolves when the current run has ended. */
@@ -174,11 +178,17 @@ export class ScenarioRunner {
     scenarioRun: ScenarioRun,
   ): Promise<ScenarioRunView> {
     this.#removeLinks();
-    scenarioRun.end(await run.execute(() => this.#perform(scenario, variant, run, scenarioRun)));
+    const result = await run.execute(() => this.#perform(scenario, variant, run, scenarioRun));
+    const events = this.#recorded?.recording.read().events ?? [];
+    scenarioRun.end(
+      result,
+      scenarioRun.topics.map((topic) => countWrites(events, topic)),
+    );
     const view = scenarioRun.view();
     try {
       if (view.state === 'cancelled') await this.#deleteData();
-      else this.#save(view);
+      else if (view.edits === null) this.#save(view);
+      else this.#lastRuns.set(TRIAL_KEY, view);
     } catch (error) {
       // The result is still shown, and the next run repeats both the write and the deletion.
       ignoreDiskError(error);
@@ -199,35 +209,31 @@ export class ScenarioRunner {
     const lab = this.#lab;
     const { metadata } = lab.cluster;
     const hasOtherVersion = (): boolean => metadata.transactionVersion() !== variant.transactionVersion;
-    const applyVersion = (): void => {
-      if (!hasOtherVersion()) return;
-      lab.state.write(USER_VERSION_KEY, metadata.transactionVersion());
-      requireCapability(lab.cluster, 'control').setTransactionVersion(variant.transactionVersion);
-    };
-    const restoreVersion = (): void =>
-      this.restoreTransactionVersion(hasOtherVersion() ? metadata.transactionVersion() : undefined);
-    // The version is broker-wide, and the user can work in the demo or the sandbox while a question is open.
-    const askQuestion = async (): Promise<void> => {
-      if (!scenarioRun.isInteractive || hasOtherVersion()) return scenarioRun.askQuestion();
-      run.task.throwIfCancelled();
-      restoreVersion();
-      await scenarioRun.askQuestion();
-      run.task.throwIfCancelled();
-      applyVersion();
-    };
+    const prefix = this.#newPrefix(scenario);
+    const recording = new RunRecording(run, prefix);
+    this.#recorded = { run: scenarioRun.view().run, recording };
+    const context = new ScenarioContext({ run, scenario, prefix, variant, scenarioRun, recording });
     try {
-      applyVersion();
-      const prefix = this.#newPrefix(scenario);
-      const context = new ScenarioContext({ run, scenario, prefix, variant, scenarioRun, askQuestion });
+      if (hasOtherVersion()) {
+        lab.state.write(USER_VERSION_KEY, metadata.transactionVersion());
+        requireCapability(lab.cluster, 'control').setTransactionVersion(variant.transactionVersion);
+      }
+      const endings = [scenario.run(context)];
+      if (scenarioRun.edits !== null) endings.push(rejectOnStall(run, prefix, context.settings));
       // A fault or a paused process can block a cancelled scenario indefinitely, so it is not awaited.
-      await run.task.race(scenario.run(context));
+      await run.task.race(Promise.race(endings));
       if (hasOtherVersion()) {
         throw new ScenarioFailure(
           'The transaction version was changed during the run. Run the scenario again.',
         );
       }
+    } catch (error) {
+      if (error instanceof TrialComplete) return;
+      const lastStep = scenarioRun.view().steps.findLast(({ state }) => state !== 'waiting');
+      if (lastStep !== undefined) await context.recordStepEnd(lastStep.id);
+      throw error;
     } finally {
-      restoreVersion();
+      this.restoreTransactionVersion(hasOtherVersion() ? metadata.transactionVersion() : undefined);
     }
   }
 
@@ -247,6 +253,7 @@ export class ScenarioRunner {
   }
 
   #removeLinks(): void {
+    this.#recorded = undefined;
     for (const [key, view] of this.#lastRuns) if (view.hasData) this.#lastRuns.set(key, removeLinks(view));
   }
 
@@ -267,13 +274,31 @@ export class ScenarioRunner {
     this.#lab.bus.publish('scenario.changed', { run, scenario, state });
   }
 
-  #view({ id, chapter, claims, variants, steps, question }: Scenario): ScenarioView {
+  #view({
+    id,
+    chapter,
+    claims,
+    variants,
+    steps,
+    question,
+    lesson = { diagram: 'sequence', settings: {} },
+  }: Scenario): ScenarioView {
     const lastRuns = variants.flatMap((variant) => this.#lastRuns.get(toVariantKey(id, variant)) ?? []);
     const progress = variants.map((variant) => ({
       variant,
       outcomes: this.#progress[toVariantKey(id, variant)] ?? [],
     }));
-    return { id, chapter, claims, variants, steps, hasQuestion: question !== undefined, progress, lastRuns };
+    return {
+      id,
+      chapter,
+      claims,
+      variants,
+      steps,
+      hasQuestion: question !== undefined,
+      lesson,
+      progress,
+      lastRuns,
+    };
   }
 }
 

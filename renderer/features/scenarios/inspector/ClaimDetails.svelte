@@ -28,8 +28,8 @@
   const runs = $derived(scenarios.getClaimRuns(claim));
 </script>
 
-<InspectorHeader glyph={scenarios.isPredicting ? 'waiting' : status} title={claim} isMono />
-{#if scenarios.isPredicting}
+<InspectorHeader glyph={scenarios.lesson.isResultHidden ? 'waiting' : status} title={claim} isMono />
+{#if scenarios.lesson.isResultHidden}
   <InspectorSection>
     <p>{text.t('scenarios.hiddenClaim')}</p>
   </InspectorSection>

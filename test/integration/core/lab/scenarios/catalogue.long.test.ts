@@ -13,7 +13,7 @@ test.each(SCENARIO_RUNS)(
   '%s produces the expected result',
   { timeout: 300_000 },
   async (_, scenario, variant) => {
-    const { ended } = running.lab.scenarios.start({ scenario: scenario.id, variant, isInteractive: false });
+    const { ended } = running.lab.scenarios.start({ scenario: scenario.id, variant });
     expectSuccessfulRun(scenario, await ended);
     await running.lab.scenarios.close();
     expect(running.lab.workspaces.describe()).toEqual({ topics: [], transactionalIds: [] });

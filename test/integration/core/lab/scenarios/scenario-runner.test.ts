@@ -58,29 +58,22 @@ describe('the scenario runner', () => {
     const runner = new ScenarioRunner(running.lab, [
       createScenario((context) => runSingleStep(context, 'expected')),
     ]);
-    const { ended } = runner.start({ scenario: 'made-up', isInteractive: false });
-    expect(catchErrorCode(() => runner.start({ scenario: 'made-up', isInteractive: false }))).toBe(
-      'SCENARIO_BUSY',
-    );
+    const { ended } = runner.start({ scenario: 'made-up' });
+    expect(catchErrorCode(() => runner.start({ scenario: 'made-up' }))).toBe('SCENARIO_BUSY');
     expect(catchErrorCode(() => runner.assertIdle())).toBe('SCENARIO_BUSY');
     const view = await ended;
     expect(catchErrorCode(() => runner.assertIdle())).toBe('none');
     expect(view).toMatchObject({ state: 'done', outcomes: [{ claim: 'C17', ok: true }] });
     expect(runner.list()).toMatchObject({ current: null, scenarios: [{ lastRuns: [view] }] });
-    const second = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const second = await runner.start({ scenario: 'made-up' }).ended;
     expect(runner.list().scenarios[0]?.lastRuns).toEqual([second]);
   });
 
-  test('rejects an unknown scenario, an unknown variant and an unexpected prediction', () => {
+  test('rejects an unknown scenario and an unknown variant', () => {
     const runner = new ScenarioRunner(running.lab, [createScenario(() => NEVER)]);
-    expect(catchErrorCode(() => runner.start({ scenario: 'nothing', isInteractive: false }))).toBe(
-      'NO_SUCH_SCENARIO',
-    );
+    expect(catchErrorCode(() => runner.start({ scenario: 'nothing' }))).toBe('NO_SUCH_SCENARIO');
     const variant = KAFKA_4_TV1;
-    expect(catchErrorCode(() => runner.start({ scenario: 'made-up', variant, isInteractive: false }))).toBe(
-      'NO_SUCH_VARIANT',
-    );
-    expect(catchErrorCode(() => runner.answer('one'))).toBe('NO_PENDING_QUESTION');
+    expect(catchErrorCode(() => runner.start({ scenario: 'made-up', variant }))).toBe('NO_SUCH_VARIANT');
   });
 
   test('runs every variant of every scenario in sequence and restores the transaction version', async () => {
@@ -103,28 +96,6 @@ describe('the scenario runner', () => {
     expect(running.lab.cluster.metadata.transactionVersion()).toBe(2);
     const states = runner.list().scenarios.map(({ lastRuns }) => lastRuns.map(({ state }) => state));
     expect(states).toEqual([['done', 'done'], ['failed']]);
-  });
-
-  test("restores the user's transaction version while a question is open", async () => {
-    const definition = createScenario(
-      async (context) => {
-        await context.askQuestion();
-        expect(context.lab.cluster.metadata.transactionVersion()).toBe(1);
-        context.setCorrectAnswer('one');
-        await runSingleStep(context, 'expected');
-      },
-      { variants: [KAFKA_4_TV1], question: ['one', 'two'] },
-    );
-    const runner = new ScenarioRunner(running.lab, [definition]);
-    const { ended } = runner.start({ scenario: 'made-up', isInteractive: true });
-    await waitUntil(() => runner.list().current?.state === 'awaitingChoice');
-    const whileAsking = running.lab.cluster.metadata.transactionVersion();
-    runner.answer('one');
-    expect([whileAsking, (await ended).state, running.lab.cluster.metadata.transactionVersion()]).toEqual([
-      2,
-      'done',
-      2,
-    ]);
   });
 
   test('removes processes, hooks and queued runs on cancellation', async () => {
@@ -162,10 +133,10 @@ describe('the scenario runner', () => {
       await runSingleStep(context, 'expected');
     });
     const runner = new ScenarioRunner(running.lab, [definition]);
-    const first = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const first = await runner.start({ scenario: 'made-up' }).ended;
     const ids = (): readonly string[] => running.lab.processes.all().map(({ id }) => id);
     expect(ids()).toEqual(first.processes);
-    const second = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const second = await runner.start({ scenario: 'made-up' }).ended;
     await waitUntil(() => ids().length === 1);
     expect(ids()).toEqual(second.processes);
   });
@@ -178,7 +149,7 @@ describe('the scenario runner', () => {
       thrown,
       createScenario((context) => runSingleStep(context, 'x'), { id: 'next' }),
     ]);
-    const view = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const view = await runner.start({ scenario: 'made-up' }).ended;
     expect(view).toMatchObject({ state: 'failed', failure: 'Error: at once' });
     expect(runner.list().current).toBeNull();
     runner.startAll();
@@ -188,7 +159,7 @@ describe('the scenario runner', () => {
 
   test('cancels a run in the tick in which it was started', async () => {
     const runner = new ScenarioRunner(running.lab, [createScenario(() => NEVER)]);
-    const { ended } = runner.start({ scenario: 'made-up', isInteractive: false });
+    const { ended } = runner.start({ scenario: 'made-up' });
     await runner.cancel();
     expect(await ended).toMatchObject({ state: 'cancelled' });
   });
@@ -216,12 +187,12 @@ describe('the scenario runner', () => {
       });
     });
     const runner = new ScenarioRunner(running.lab, [definition]);
-    const first = runner.start({ scenario: 'made-up', isInteractive: false });
+    const first = runner.start({ scenario: 'made-up' });
     await waitUntil(() => contexts.length === 1);
     await runner.cancel();
     const { topics: cancelled } = await first.ended;
     expect(running.lab.topicNames()).not.toContain(cancelled[0]);
-    const second = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const second = await runner.start({ scenario: 'made-up' }).ended;
     expect(second).toMatchObject({ failure: null, outcomes: [{ ok: true }] });
     expect(second.topics).not.toEqual(cancelled);
     expect(running.lab.processes.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
@@ -235,7 +206,7 @@ describe('the scenario runner', () => {
       await launching;
     });
     const runner = new ScenarioRunner(running.lab, [definition]);
-    const { ended } = runner.start({ scenario: 'made-up', isInteractive: false });
+    const { ended } = runner.start({ scenario: 'made-up' });
     expect(await ended).toMatchObject({ state: 'cancelled' });
     await expect(launching).rejects.toThrow(TaskCancelledError);
     expect(running.lab.processes.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
@@ -253,8 +224,7 @@ describe('the scenario runner', () => {
       { variants: [KAFKA_4_TV2, KAFKA_4_TV1] },
     );
     const runner = new ScenarioRunner(running.lab, [definition]);
-    const run = (variant: ScenarioVariant) =>
-      runner.start({ scenario: 'made-up', variant, isInteractive: false }).ended;
+    const run = (variant: ScenarioVariant) => runner.start({ scenario: 'made-up', variant }).ended;
     const old = await run(KAFKA_4_TV2);
     const latest = await run(KAFKA_4_TV1);
     expect(running.lab.topicNames().filter((name) => name.startsWith('c17'))).toEqual(latest.topics);
@@ -268,7 +238,7 @@ describe('the scenario runner', () => {
   test('stores the course progress until it is reset', async () => {
     const load = () =>
       new ScenarioRunner(running.lab, [createScenario((context) => runSingleStep(context, 'wrong'))]);
-    const { outcomes } = await load().start({ scenario: 'made-up', isInteractive: false }).ended;
+    const { outcomes } = await load().start({ scenario: 'made-up' }).ended;
     expect(load().list().scenarios[0]?.progress).toEqual([{ variant: KAFKA_4_TV2, outcomes }]);
     await load().reset({ includeProgress: true });
     expect(load().list().scenarios[0]?.progress).toEqual([{ variant: KAFKA_4_TV2, outcomes: [] }]);
@@ -278,7 +248,6 @@ describe('the scenario runner', () => {
     for (let start = 0; start < 2; start++) {
       const { ended } = new ScenarioRunner(running.lab).start({
         scenario: 'begin-is-local',
-        isInteractive: false,
       });
       expect((await ended).outcomes).toMatchObject([{ result: 'passed' }]);
     }
@@ -294,7 +263,6 @@ describe('the scenario runner', () => {
     );
     const { ended } = new ScenarioRunner(running.lab, [interrupted]).start({
       scenario: 'made-up',
-      isInteractive: false,
     });
     expect((await ended).outcomes).toMatchObject([{ result: 'inconclusive' }]);
     expect(running.lab.cluster.metadata.transactionVersion()).toBe(2);
@@ -312,15 +280,14 @@ describe('the scenario runner', () => {
     });
     const { ended } = new ScenarioRunner(running.lab, [definition]).start({
       scenario: 'made-up',
-      isInteractive: false,
     });
     expect((await ended).failure).toBeNull();
   });
 
   test('cancels the current run when the lab stops', async () => {
     const other = await startLab({ port: 0 });
-    const { ended } = other.lab.scenarios.start({ scenario: 'at-least-once', isInteractive: true });
-    await waitUntil(() => other.lab.scenarios.list().current?.state === 'awaitingChoice');
+    const { ended } = other.lab.scenarios.start({ scenario: 'at-least-once' });
+    await waitUntil(() => other.lab.processes.all().length > 0);
     await other.stop();
     expect(await ended).toMatchObject({ state: 'cancelled' });
   });
@@ -334,7 +301,7 @@ describe('exporting a scenario run', () => {
         await runSingleStep(context, 'expected');
       }),
     ]);
-    const view = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const view = await runner.start({ scenario: 'made-up' }).ended;
     const { selection, scenario: stored } = runner.getExport(view.run);
     expect(selection).toEqual({
       topics: ['c17-kept'],
@@ -370,8 +337,8 @@ describe('exporting a scenario run', () => {
     const runner = new ScenarioRunner(running.lab, [
       createScenario((context) => runSingleStep(context, 'expected')),
     ]);
-    const first = await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
-    await runner.start({ scenario: 'made-up', isInteractive: false }).ended;
+    const first = await runner.start({ scenario: 'made-up' }).ended;
+    await runner.start({ scenario: 'made-up' }).ended;
     expect(catchErrorCode(() => runner.getExport(first.run))).toBe('NO_SUCH_RUN');
   });
 });

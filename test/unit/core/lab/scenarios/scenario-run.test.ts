@@ -40,7 +40,7 @@ beforeEach(() => {
   changes = 0;
 });
 
-function createRun(isInteractive = true): ScenarioRun {
+function createRun(): ScenarioRun {
   const [variant] = SCENARIO.variants;
   return new ScenarioRun({
     clock,
@@ -48,7 +48,7 @@ function createRun(isInteractive = true): ScenarioRun {
     scenario: SCENARIO,
     run: 1,
     variant,
-    isInteractive,
+    edits: null,
     onChange: () => changes++,
   });
 }
@@ -87,33 +87,15 @@ describe('scenario steps', () => {
 });
 
 describe('the prediction question', () => {
-  test('pauses the run and records the chosen and correct options', async () => {
+  test('records its position among the steps and the correct option', async () => {
     const run = createRun();
-    const pending = run.askQuestion();
-    expect(run.view()).toMatchObject({
-      state: 'awaitingChoice',
-      question: { chosen: null, isSkipped: false },
-    });
-    expect(run.answer('three')).toBe(false);
-    expect(run.answer('one')).toBe(true);
-    await pending;
+    await run.step('first', () => undefined);
+    run.askQuestion();
     run.setCorrectAnswer('two');
-    expect(run.view()).toMatchObject({ state: 'running', question: { chosen: 'one', right: 'two' } });
+    expect(run.view().question).toEqual({ options: ['one', 'two'], stepsBefore: 1, right: 'two' });
   });
 
-  test('can be skipped, and is skipped automatically in a non-interactive run', async () => {
-    const run = createRun();
-    const pending = run.askQuestion();
-    expect(run.answer(null)).toBe(true);
-    await pending;
-    expect(run.view().question).toMatchObject({ chosen: null, isSkipped: true });
-    const nonInteractive = createRun(false);
-    await nonInteractive.askQuestion();
-    expect(nonInteractive.view()).toMatchObject({ state: 'running', question: { isSkipped: true } });
-  });
-
-  test('rejects a choice before it is shown', () => {
-    expect(createRun().answer('one')).toBe(false);
+  test('must precede its correct option', () => {
     expect(() => createRun().setCorrectAnswer('one')).toThrow('Scenario told has no question.');
   });
 });
@@ -187,13 +169,6 @@ describe('cancelling a scenario run', () => {
     resume();
     await expect(step).rejects.toBeInstanceOf(TaskCancelledError);
     expect(JSON.stringify(run.view())).toBe(before);
-  });
-
-  test('rejects the pending prediction question', async () => {
-    const run = createRun();
-    const pending = run.askQuestion();
-    abort.abort();
-    await expect(pending).rejects.toBeInstanceOf(TaskCancelledError);
   });
 
   test('has no effect on a finished run', () => {

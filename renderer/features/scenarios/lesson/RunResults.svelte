@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The result of each claim in a finished run. */
   import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
-  import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { useText } from '../../i18n/use-text.svelte.ts';
-  import Chip from '../../ui/Chip.svelte';
-  import { combineOutcomes, formatClaimResult } from './claim-results.ts';
-  import SourceLabels from './SourceLabels.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import { combineOutcomes, formatClaimResult } from '../claim-results.ts';
+  import SourceLabels from '../SourceLabels.svelte';
 
   interface Props {
     readonly run: ScenarioRunView;

@@ -1,17 +1,19 @@
 <script lang="ts">
   /** A bar chart of one metric by variant. Bars show the median and whiskers the minimum and maximum. */
   import { scaleLinear } from 'd3-scale';
-  import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
-  import { formatMetric, type ResultSection } from './result-sections.ts';
+  import { formatMetric, type ResultBar } from './result-sections.ts';
 
   interface Props {
-    readonly section: ResultSection;
+    readonly title: string;
+    readonly unit: string | undefined;
+    readonly bars: readonly ResultBar[];
+    readonly note: string | undefined;
+    /** Pixels. */
+    readonly barHeight?: number;
   }
 
-  const { section }: Props = $props();
-  const text = useText();
-  const BAR_HEIGHT = 16;
+  const { title, unit, bars, note, barHeight = 16 }: Props = $props();
   const HUES = 8;
   /** Caps the scale at this multiple of the largest median, so that an outlier does not flatten the bars. */
   const SCALE_CAP = 2.5;
@@ -19,27 +21,24 @@
     Math.max(
       Number.MIN_VALUE,
       Math.min(
-        Math.max(...section.bars.map(({ spread }) => spread.max)),
-        SCALE_CAP * Math.max(...section.bars.map(({ spread }) => spread.median)),
+        Math.max(...bars.map(({ spread }) => spread.max)),
+        SCALE_CAP * Math.max(...bars.map(({ spread }) => spread.median)),
       ),
     ),
   );
   const toPercent = $derived(scaleLinear([0, scaleMax], [0, 100]).clamp(true).unknown(0));
 </script>
 
-<Panel
-  title={text.t(`experiments.section.${section.id}`)}
-  subtitle={text.t(`experiments.figure.${section.figure}`)}
->
+<Panel {title} subtitle={unit}>
   <ol>
-    {#each section.bars as { label, spread }, i (label)}
+    {#each bars as { label, spread }, i (label)}
       <li>
         <span class="label mono truncate">{label}</span>
-        <svg width="100%" height={BAR_HEIGHT} aria-hidden="true">
+        <svg width="100%" height={barHeight} aria-hidden="true">
           <rect
             x="0"
             y="2"
-            height={BAR_HEIGHT - 4}
+            height={barHeight - 4}
             width="{toPercent(spread.median)}%"
             rx="2"
             style:fill="var(--series-{(i % HUES) + 1})"
@@ -47,22 +46,24 @@
           <line
             x1="{toPercent(spread.min)}%"
             x2="{toPercent(spread.max)}%"
-            y1={BAR_HEIGHT / 2}
-            y2={BAR_HEIGHT / 2}
+            y1={barHeight / 2}
+            y2={barHeight / 2}
           />
           {#each [spread.min, spread.max].filter((end) => end <= scaleMax) as end, side (side)}
-            <line x1="{toPercent(end)}%" x2="{toPercent(end)}%" y1="4" y2={BAR_HEIGHT - 4} />
+            <line x1="{toPercent(end)}%" x2="{toPercent(end)}%" y1="4" y2={barHeight - 4} />
           {/each}
         </svg>
         <span class="value mono"
           >{formatMetric(spread.median)}
-          <small>{formatMetric(spread.min)}–{formatMetric(spread.max)}</small></span
+          {#if spread.min < spread.max}
+            <small>{formatMetric(spread.min)}–{formatMetric(spread.max)}</small>
+          {/if}</span
         >
       </li>
     {/each}
   </ol>
-  {#if section.emulatedBrokers !== undefined}
-    <p>{text.t('experiments.emulated', { brokers: section.emulatedBrokers })}</p>
+  {#if note}
+    <p>{note}</p>
   {/if}
 </Panel>
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   /**
-   * Step navigation for the demo. Each button's accessible name is its step number and its label is the description,
+   * Step navigation for the demo and lessons. Each button's accessible name is its step number and its label is the description,
    * because the demo's main button already uses that label as its name.
    */
-  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { useText } from '../i18n/use-text.svelte.ts';
 
   interface Props {
     /** Accessible name of the navigation. */

@@ -2,11 +2,11 @@
   /** A run's checks, with expected and observed values and links to the underlying data. */
   import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { CheckLink, ScenarioCheckView, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
-  import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import Glyph from '../../drawings/glyphs/Glyph.svelte';
-  import { useText } from '../../i18n/use-text.svelte.ts';
-  import { RESULT_GLYPHS } from './claim-results.ts';
-  import SourceLabels from './SourceLabels.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import Glyph from '../../../drawings/glyphs/Glyph.svelte';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { RESULT_GLYPHS } from '../claim-results.ts';
+  import SourceLabels from '../SourceLabels.svelte';
 
   interface Props {
     readonly run: ScenarioRunView;

@@ -1,0 +1,67 @@
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import { Journal } from '#core/events/journal.ts';
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import { isUserVisibleEvent } from '../../consumers/consumer-client-id.ts';
+import type { RecordedEvents } from '../../diagrams/recorded-events.ts';
+import type { LabContext } from '../../runs/lab-context.ts';
+import type { Run } from '../../runs/runner.ts';
+
+const EVENTS_MAX = 50_000;
+const LANE_RECORDS_MAX = 64;
+/** After this time, lanes are recorded with whatever their consumers have received. */
+const CATCH_UP_MS = 3000;
+
+/** The events and lanes of one scenario run. Recording ends when the run stops, so later traffic cannot evict them. */
+export class RunRecording {
+  readonly #run: Run;
+  readonly #journal: Journal;
+  readonly #lanesByStep = new Map<string, readonly LaneView[]>();
+
+  /** @param prefix The prefix of the run's topic names. */
+  constructor(run: Run, prefix: string) {
+    this.#run = run;
+    this.#journal = new Journal(run.lab.bus, {
+      eventsMax: EVENTS_MAX,
+      accepts: (event) => isUserVisibleEvent(event) && !isUnrelated(run.lab, prefix, event),
+    });
+    run.onStop(() => this.#journal.close());
+  }
+
+  /** Returns the recorded events, oldest first. */
+  read(): RecordedEvents {
+    return { events: this.#journal.since(0), isComplete: this.#journal.hasAllSince(0) };
+  }
+
+  /** Returns the lanes as they were at the end of a step. */
+  getLanes(step: string): readonly LaneView[] {
+    return this.#lanesByStep.get(step) ?? [];
+  }
+
+  /** Records the lanes of some topics once the lab's consumers have read all that they can. */
+  async captureLanes(step: string, topics: readonly string[]): Promise<void> {
+    const { cluster, lanes } = this.#run.lab;
+    await this.#run.waitFor(async () => {
+      const partitions = topics.flatMap((topic) => cluster.metadata.partitions(topic));
+      const views = await Promise.all(partitions.map((log) => lanes.read(log, LANE_RECORDS_MAX)));
+      this.#lanesByStep.set(step, views);
+      return views.every(hasCaughtUp);
+    }, CATCH_UP_MS);
+  }
+}
+
+function hasCaughtUp({ consumers, highWatermark }: LaneView): boolean {
+  return consumers.every(({ position, waitsAt }) => waitsAt !== null || position >= highWatermark);
+}
+
+/** Returns true for the traffic of the sandbox, the demo and benchmarks. */
+function isUnrelated({ cluster, processes }: LabContext, prefix: string, { data }: AnyEvent): boolean {
+  if ('topic' in data) {
+    return !data.topic.startsWith(prefix) && cluster.metadata.topic(data.topic)?.isInternal === false;
+  }
+  const source = processes
+    .all()
+    .find(({ id, clientId }) =>
+      'process' in data ? data.process === id : 'clientId' in data && data.clientId === clientId,
+    );
+  return source !== undefined && source.workspace !== 'scenario';
+}

@@ -1,0 +1,82 @@
+/** A trial is a scenario run with settings that the user has edited. It asserts nothing and is not saved as progress. */
+
+import { sleep } from '#core/base/clock.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { LessonSettings, TopicTotals } from '#core/lab-api/views/lesson-views.ts';
+import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import type { LabContext } from '../../runs/lab-context.ts';
+import type { Run } from '../../runs/runner.ts';
+import { ScenarioFailure } from './scenario-run.ts';
+
+const POLL_MS = 250;
+const STALL_MS = 5000;
+/** A trial does not wait for a linger.ms or a timeout that is longer than this. */
+const DELAY_MAX_MS = 15_000;
+
+/** Thrown to end a trial successfully before a benchmark, which would ignore the user's settings. */
+export class TrialComplete extends Error {
+  override readonly name = 'TrialComplete';
+}
+
+/**
+ * Returns the requested values that differ from a lesson's settings, or null if there are none.
+ * @throws {ConfigException} If the producer rejects them.
+ */
+export function resolveEdits(
+  { platform, cluster }: LabContext,
+  { profile }: ScenarioVariant,
+  settings: LessonSettings,
+  requested: LessonSettings,
+): LessonSettings | null {
+  const changed = Object.entries(requested).filter(([key, value]) => (settings[key] ?? value) !== value);
+  if (changed.length === 0) return null;
+  const edits = Object.fromEntries(changed);
+  const config = { ...settings, ...edits, 'bootstrap.servers': cluster.bootstrap };
+  void new KafkaProducer({ platform, config, clientVersion: profile }).close(0);
+  return edits;
+}
+
+/**
+ * Rejects once a trial stops advancing, because its script may wait for something that the user's settings prevent.
+ * @param prefix The prefix of the run's topic names.
+ * @throws {ScenarioFailure} If the trial stalls.
+ * @throws {TaskCancelledError} When the run stops.
+ */
+export async function rejectOnStall(run: Run, prefix: string, settings: LessonSettings): Promise<never> {
+  const { bus, clock, processes } = run.lab;
+  const delaysMs = Object.entries(settings)
+    .filter(([key, value]) => key.endsWith('.ms') && Number(value) <= DELAY_MAX_MS)
+    .map(([, value]) => Number(value));
+  const limitMs = STALL_MS + Math.max(0, ...delaysMs);
+  let idleMs = 0;
+  run.onStop(
+    bus.subscribe(({ type, data }) => {
+      if (type === 'scenario.changed' || (type === 'log.appended' && data.topic.startsWith(prefix)))
+        idleMs = 0;
+    }),
+  );
+  while (idleMs < limitMs) {
+    await sleep(clock, POLL_MS);
+    run.task.throwIfCancelled();
+    // Starting a process can take any time on a busy machine.
+    if (!processes.all().some(({ workspace, state }) => workspace === 'scenario' && state === 'starting'))
+      idleMs += POLL_MS;
+  }
+  throw new ScenarioFailure('The scenario cannot continue with these settings.');
+}
+
+/** Counts the outcomes of the writes to a topic. */
+export function countWrites(events: readonly AnyEvent[], topic: string): TopicTotals {
+  const totals = { topic, records: 0, batches: 0, deduplicated: 0, failed: 0 };
+  for (const { type, data } of events) {
+    if (!('topic' in data) || data.topic !== topic) continue;
+    if (type === 'log.duplicate') totals.deduplicated++;
+    if (type === 'producer.batchCompleted' && data.error !== 'NONE') totals.failed++;
+    if (type === 'log.appended' && data.marker === '') {
+      totals.batches++;
+      totals.records += data.recordCount;
+    }
+  }
+  return totals;
+}

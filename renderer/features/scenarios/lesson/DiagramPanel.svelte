@@ -1,0 +1,68 @@
+<script lang="ts">
+  /** One panel's diagram as of a lesson page. */
+  import type { LessonDiagram, LessonPanel } from '#core/lab-api/views/lesson-views.ts';
+  import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Tabs from '../../../ui/controls/Tabs.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import { useDiagrams } from '../../diagrams/diagrams-store.svelte.ts';
+  import ProducerDiagram from '../../diagrams/producer/ProducerDiagram.svelte';
+  import SequenceDiagram from '../../diagrams/sequence/SequenceDiagram.svelte';
+  import Lanes from '../../lab/Lanes.svelte';
+  import { sumTotals } from './lesson-headline.ts';
+  import { getEventRange, type LessonPage } from './lesson-pages.ts';
+  import SettingsList from './SettingsList.svelte';
+
+  interface Props {
+    readonly run: ScenarioRunView;
+    readonly page: LessonPage;
+    readonly panel: LessonPanel;
+    readonly diagram: LessonDiagram;
+    readonly title: string;
+    readonly subtitle: string | undefined;
+  }
+
+  const { run, page, panel, diagram, title, subtitle }: Props = $props();
+  const { session, layout } = useLabWindow();
+  const text = useText();
+  const TABS = ['lanes', 'sequence'] as const;
+  let tab: (typeof TABS)[number] = $state('lanes');
+  const shown = $derived(diagram === 'lanes' ? tab : diagram);
+  const { untilSeq, afterSeq } = $derived(getEventRange(run, page, panel.id));
+  const { clientIds, topics } = $derived(panel);
+  const scope = $derived({ run: run.run, clientIds, topics, untilSeq });
+  const recorded = useDiagrams().watch(
+    () => scope,
+    () => session.call('scenarios.lanes', { run: run.run, step: page.step?.id ?? '' }),
+  );
+  const lanes = $derived(
+    recorded.value?.filter(({ topic }) => topics.length === 0 || topics.includes(topic)) ?? [],
+  );
+  const observation = $derived(
+    page.kind === 'result' && topics.length > 0
+      ? text.t('lesson.trial.panel', sumTotals(run, topics))
+      : undefined,
+  );
+</script>
+
+<Panel {title} subtitle={run.edits === null ? subtitle : observation} isFilled>
+  {#snippet tools()}
+    <SettingsList settings={panel.settings} edits={run.edits} />
+    {#if diagram === 'lanes'}
+      <Tabs
+        label={title}
+        tabs={TABS.map((id) => ({ id, label: text.t(`lesson.tab.${id}`) }))}
+        selected={tab}
+        onSelect={(id) => (tab = id)}
+      />
+    {/if}
+  {/snippet}
+  {#if shown === 'producer'}
+    <ProducerDiagram {...{ scope }} />
+  {:else if shown === 'sequence'}
+    <SequenceDiagram {...{ scope }} highlightAfterSeq={afterSeq} />
+  {:else}
+    <Lanes {lanes} size={lanes.length === 1 ? 'large' : layout.laneSize} />
+  {/if}
+</Panel>

@@ -1,0 +1,124 @@
+<script lang="ts">
+  /** The diagrams and charts of a lesson page, side by side or as tabs. */
+  import type { LessonDiagram, LessonPanel } from '#core/lab-api/views/lesson-views.ts';
+  import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+  import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Tabs from '../../../ui/controls/Tabs.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import BarChart from '../../experiments/BarChart.svelte';
+  import DiagramPanel from './DiagramPanel.svelte';
+  import { groupPanels, type LessonPage, listCharts, listPanels } from './lesson-pages.ts';
+  import ObservedValues from './ObservedValues.svelte';
+
+  interface Props {
+    readonly run: ScenarioRunView;
+    readonly messages: ScenarioText;
+    readonly page: LessonPage;
+    readonly diagram: LessonDiagram;
+  }
+
+  const { run, messages, page, diagram }: Props = $props();
+  const text = useText();
+  const SIDE_BY_SIDE_WIDTH = 1100;
+  let width = $state(SIDE_BY_SIDE_WIDTH);
+  const stepId = $derived(page.step?.id ?? '');
+  /** The user's choice of a panel, or of the charts if `panel` is undefined. */
+  let choice: { readonly step: string; readonly panel: string | undefined } | undefined = $state.raw();
+
+  const charts = $derived(listCharts(run, page));
+  const panels = $derived(diagram === 'none' ? [] : listPanels(run));
+  const groups = $derived(groupPanels(panels, width >= SIDE_BY_SIDE_WIDTH));
+  const frontId = $derived.by(() => {
+    if (choice?.step === stepId) return choice.panel;
+    if (charts.length > 0) return undefined;
+    const candidates = panels.filter(({ steps }) => steps.length === 0 || steps.includes(stepId));
+    return (candidates.find(({ id }) => id === choice?.panel) ?? candidates[0] ?? panels[0])?.id;
+  });
+  /** −1 for the charts. */
+  const frontIndex = $derived(groups.findIndex((group) => group.some(({ id }) => id === frontId)));
+  const tabs = $derived([
+    ...groups.map((group, i) => ({ id: String(i), label: group.map(getTitle).join(' · ') })),
+    ...(charts.length > 0 ? [{ id: '-1', label: text.t('lesson.view.charts') }] : []),
+  ]);
+
+  function getTitle({ id }: LessonPanel): string {
+    return messages.panels?.[id]?.title ?? text.t(`lesson.view.${diagram}`);
+  }
+
+  function choose(panel: string | undefined): void {
+    choice = { step: stepId, panel };
+  }
+</script>
+
+<div class="views" bind:clientWidth={width}>
+  {#if tabs.length > 1}
+    <div class="tabs">
+      <Tabs
+        label={text.t('lesson.views')}
+        {tabs}
+        selected={String(frontIndex)}
+        onSelect={(id) => choose(groups[Number(id)]?.[0]?.id)}
+      />
+    </div>
+  {/if}
+  <div class="panels">
+    {#each groups[frontIndex] ?? [] as panel (panel.id)}
+      <!-- Selecting a mark opens the inspector, which can leave room for only this panel. -->
+      <div class="panels" onfocusin={() => choose(panel.id)}>
+        <DiagramPanel
+          {run}
+          {page}
+          {panel}
+          {diagram}
+          title={getTitle(panel)}
+          subtitle={messages.panels?.[panel.id]?.subtitle}
+        />
+      </div>
+    {:else}
+      <Panel title={text.t(charts.length > 0 ? 'lesson.view.charts' : 'lesson.view.none')} isFilled>
+        <div class="charts">
+          {#each charts as { id, bars } (id)}
+            {@const labels = messages.charts?.[id]}
+            <BarChart
+              title={labels?.title ?? id}
+              unit={labels?.unit}
+              bars={bars.map((bar) => ({ ...bar, label: labels?.bars?.[bar.label] ?? bar.label }))}
+              barHeight={bars.length > 5 ? 22 : 32}
+              note={bars.some(({ spread }) => spread.min < spread.max)
+                ? text.t('lesson.chartLegend')
+                : undefined}
+            />
+          {:else}
+            <ObservedValues {run} {messages} {stepId} />
+          {/each}
+        </div>
+      </Panel>
+    {/each}
+  </div>
+</div>
+
+<style>
+  .views,
+  .panels {
+    display: flex;
+    flex: 1;
+    gap: 6px var(--gutter);
+    min-width: 0;
+    min-height: 0;
+  }
+  .views {
+    flex-direction: column;
+    min-height: 340px;
+  }
+  .tabs {
+    display: flex;
+  }
+  .charts {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 480px), 1fr));
+    gap: var(--gutter);
+    margin: auto 0;
+    padding: var(--gutter);
+  }
+</style>

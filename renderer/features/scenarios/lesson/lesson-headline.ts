@@ -1,0 +1,79 @@
+/** The text above a lesson's diagram. Scripted sentences appear only where the run's checks support them. */
+import type { TopicTotals } from '#core/lab-api/views/lesson-views.ts';
+import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+import { formatMessage } from '../../../i18n/format.ts';
+import type { Translator } from '../../../i18n/use-text.svelte.ts';
+import { type LessonPage, listPanels } from './lesson-pages.ts';
+
+interface Headline {
+  readonly title: string;
+  readonly detail?: string;
+}
+
+/** A run with its scenario's text and the UI's translator. */
+export interface LessonSource {
+  readonly run: ScenarioRunView;
+  readonly messages: ScenarioText;
+  readonly text: Translator;
+}
+
+/** Returns a page's label in the stepper. With edited settings, steps are numbered because their labels may not apply. */
+export function formatPageLabel({ run, messages, text }: LessonSource, { kind, step }: LessonPage): string {
+  if (kind !== 'step') return text.t(`lesson.page.${kind}`);
+  const label = run.edits === null ? messages.stepLabels?.[step?.id ?? ''] : undefined;
+  return label ?? text.t('lesson.page.step', { step: run.steps.findIndex(({ id }) => id === step?.id) + 1 });
+}
+
+/** Returns a page's headline. */
+export function formatHeadline(source: LessonSource, page: LessonPage): Headline {
+  const { run, messages, text } = source;
+  const { kind, step } = page;
+  const title = formatPageLabel(source, page);
+  if (kind === 'result') return run.edits === null ? formatResult(source) : formatObservation(source);
+  if (run.edits !== null) return { title, detail: text.t('lesson.trial.note') };
+  if (kind === 'predict') return { title: formatScript(run, messages.question?.prompt) };
+  if (step === undefined) return { title, detail: text.t('lesson.setup.note') };
+  if (step.state === 'done') return { title: formatScript(run, messages.steps[step.id]) };
+  return {
+    title,
+    detail: text.t(step.state === 'failed' ? 'lesson.step.failed' : 'lesson.step.inconclusive'),
+  };
+}
+
+function formatScript({ facts, profile, release = profile }: ScenarioRunView, message = ''): string {
+  return formatMessage(message, { release, ...facts }, '…');
+}
+
+function formatResult({ run, messages, text }: LessonSource): Headline {
+  const results = run.outcomes.map(({ result }) => result);
+  if (run.state !== 'done') return { title: text.t('scenarios.failed'), detail: text.t('lesson.unfinished') };
+  if (results.includes('failed'))
+    return { title: text.t('lesson.failed'), detail: text.t('lesson.step.failed') };
+  if (results.includes('inconclusive'))
+    return { title: text.t('lesson.inconclusive'), detail: text.t('scenarios.noisy') };
+  return {
+    title: formatScript(run, messages.result ?? messages.title),
+    detail: formatScript(run, messages.cause),
+  };
+}
+
+function formatObservation({ run, text }: LessonSource): Headline {
+  const topics = listPanels(run).flatMap((panel) => (panel.topics.length > 0 ? panel.topics : run.topics));
+  return {
+    title: text.t('lesson.trial.result', sumTotals(run, topics)),
+    detail: text.t(run.state === 'done' ? 'lesson.trial.note' : 'lesson.trial.stopped'),
+  };
+}
+
+/** Adds up the run's writes to some topics. */
+export function sumTotals(run: ScenarioRunView, topics: readonly string[]): Omit<TopicTotals, 'topic'> {
+  const sum = (field: Exclude<keyof TopicTotals, 'topic'>): number =>
+    run.totals.reduce((count, totals) => count + (topics.includes(totals.topic) ? totals[field] : 0), 0);
+  return {
+    records: sum('records'),
+    batches: sum('batches'),
+    deduplicated: sum('deduplicated'),
+    failed: sum('failed'),
+  };
+}

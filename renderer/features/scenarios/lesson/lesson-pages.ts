@@ -1,0 +1,59 @@
+/** Divides a run into the pages of a lesson, and selects what each page draws. */
+import type { LessonChart, LessonPanel } from '#core/lab-api/views/lesson-views.ts';
+import type { ScenarioRunView, StepView } from '#core/lab-api/views/scenario-views.ts';
+
+/** One entry of a lesson's stepper. */
+export interface LessonPage {
+  readonly kind: 'setup' | 'step' | 'predict' | 'result';
+  /** The step whose end the page draws. Undefined before the first step. */
+  readonly step: StepView | undefined;
+}
+
+/** Returns the pages in order. Steps that an ended run did not reach are left out. */
+export function listPages(run: ScenarioRunView): readonly LessonPage[] {
+  // A run with edited settings ends successfully inside the step that starts a benchmark.
+  const steps = run.steps.filter(({ id }) => run.endedAtMs === null || findPosition(run, id) !== undefined);
+  const pages: LessonPage[] = steps.map((step) => ({ kind: 'step', step }));
+  if (run.question !== null && run.state !== 'failed') {
+    const { stepsBefore } = run.question;
+    pages.splice(stepsBefore, 0, { kind: 'predict', step: steps[stepsBefore - 1] });
+  }
+  return [{ kind: 'setup', step: undefined }, ...pages, { kind: 'result', step: steps.at(-1) }];
+}
+
+function findPosition(run: ScenarioRunView, step: string | undefined, panel?: string): number | undefined {
+  const positions = run.positions.filter((position) => position.step === step);
+  const find = (id?: string | null) => positions.findLast((position) => position.panel === id)?.untilSeq;
+  return find(panel) ?? find(null);
+}
+
+/** Returns the last event that a page shows in a panel, and the event after which its step began. */
+export function getEventRange(run: ScenarioRunView, { kind, step }: LessonPage, panel: string) {
+  const previous = run.steps[run.steps.findIndex(({ id }) => id === step?.id) - 1];
+  return {
+    // With edited settings, the events that the script took for the end may be followed by others.
+    untilSeq: kind === 'result' && run.edits !== null ? null : (findPosition(run, step?.id, panel) ?? 0),
+    afterSeq: kind === 'step' ? (findPosition(run, previous?.id, panel) ?? null) : null,
+  };
+}
+
+/** Returns the run's panels, or one panel with the whole run if it has none. */
+export function listPanels({ panels, clientIds, topics }: ScenarioRunView): readonly LessonPanel[] {
+  return panels.length > 0 ? panels : [{ id: '', clientIds, topics, settings: {}, steps: [] }];
+}
+
+/** Groups panels into tabs. Two panels that belong to the same steps share a tab if there is room. */
+export function groupPanels(
+  panels: readonly LessonPanel[],
+  isWide: boolean,
+): readonly (readonly LessonPanel[])[] {
+  const getKey = ({ steps }: LessonPanel): string => (panels.length === 2 ? '' : steps.join());
+  const groups = [...new Set(panels.map(getKey))].map((key) => panels.filter((panel) => getKey(panel) === key));
+  return groups.flatMap((group) => (isWide && group.length === 2 ? [group] : group.map((panel) => [panel])));
+}
+
+/** Returns the charts that were measured up to a page. */
+export function listCharts({ charts, steps }: ScenarioRunView, { step }: LessonPage): readonly LessonChart[] {
+  const indexOf = (id?: string): number => steps.findIndex((candidate) => candidate.id === id);
+  return charts.filter((chart) => indexOf(chart.step) <= indexOf(step?.id));
+}
