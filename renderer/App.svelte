@@ -40,7 +40,8 @@
   const timelineHeight = $derived(layout.getTimelineHeight(labWindow.area));
   const isInspectorOverlaid = $derived(layout.isNarrow && selection.current !== null);
   const isInspectorShown = $derived(
-    inspectorWidth > 0 && (selection.current !== null || !(layout.isNarrow || layout.isPresenting || labWindow.isLessonShown)),
+    inspectorWidth > 0 &&
+      (selection.current !== null || !(layout.isNarrow || layout.isPresenting || labWindow.isLessonShown)),
   );
 
   $effect(() => labWindow.ticker.start());

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { LessonPage } from './pages/lesson-page.ts';
 
 test('runs a scenario with a prediction, reruns it under TV1 and exports the result', async ({
   page,
@@ -19,24 +20,30 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   await expect(ui.inspector).toContainText('not run');
   await page.keyboard.press('Enter');
 
-  // The decisive step waits for the prediction.
-  const question = page.getByRole('region', { name: 'Prediction question' });
-  await expect(question).toContainText('How many requests does beginTransaction() send?');
-  await expect(page.getByText('No checks have run yet.')).toBeVisible();
+  const lesson = new LessonPage(page);
+  await lesson.waitForRun();
   await expect(page.getByText('A producer calls beginTransaction(). Its requests')).toBeVisible();
+  await lesson.steps.filter({ hasText: 'Predict' }).click();
+  await expect(lesson.headline).toContainText('How many requests does beginTransaction() send?');
+  await expect(lesson.steps.last()).toBeDisabled();
+  await expect(ui.button('Details')).toBeDisabled();
   await expect(page.getByText(/is local|sends no request/)).toHaveCount(0);
   await page.keyboard.press('b');
+  await page.keyboard.press('ArrowLeft');
+  const question = page.getByRole('region', { name: 'Prediction question' });
   await expect(question.getByRole('button', { name: /BeginTxn/ })).toHaveAttribute('aria-pressed', 'true');
   await expect(question.getByRole('button', { name: /None.*actual result/ })).toBeVisible();
-  await expect(question).toContainText('Kafka has no such request');
+  await lesson.steps.last().click();
+  await expect(page.getByText('Kafka has no such request')).toBeVisible();
 
+  await ui.button('Details').click();
   const checks = page.getByRole('table').filter({ hasText: 'expected' });
   await expect(checks.getByRole('row', { name: /logged after the first record/ })).toContainText('Ongoing');
   await expect(page.getByRole('list', { name: 'Result' })).toContainText('holds');
 
   await page.getByRole('radio', { name: '4.3.1 TV1' }).click();
-  await expect(question.getByRole('button', { name: 'Skip' })).toBeVisible();
-  await question.getByRole('button', { name: 'Skip' }).click();
+  await lesson.skipToResult();
+  await ui.button('Details').click();
   await expect(page.getByRole('list', { name: 'Result' })).toContainText('holds');
 
   const download = page.waitForEvent('download');
@@ -62,15 +69,15 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-test('cancels a scenario that is waiting for a prediction', async ({ page, lab }) => {
+test('cancels a scenario that is running', async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.area('Scenarios').click();
-  await page.getByRole('option', { name: /C32/ }).dblclick();
-  await expect(page.getByRole('button', { name: 'Skip' })).toBeVisible();
+  await page.getByRole('option', { name: /C15/ }).dblclick();
+  await expect(page.getByRole('progressbar')).toBeVisible();
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('button', { name: 'Run all' })).toBeEnabled();
-  await expect(page.getByRole('option', { name: /C32/ })).toContainText('not run');
+  await expect(page.getByRole('option', { name: /C15/ })).toContainText('not run');
 });
 
 test("search runs a claim's second scenario, and Next continues the course", { tag: '@long' }, async ({
@@ -84,10 +91,16 @@ test("search runs a claim's second scenario, and Next continues the course", { t
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').fill('killed');
   await page.getByRole('option', { name: /killed mid-transaction/ }).click();
+  const lesson = new LessonPage(page);
+  await lesson.skipToResult();
+  await ui.button('Details').click();
+  await ui.button('C39').click();
   await expect(page.getByRole('list', { name: 'Result' })).toContainText('holds');
   await expect(page.getByRole('row', { name: /Signal that ended the process/ })).toContainText('SIGKILL');
   await expect(ui.inspector.getByRole('button', { name: /^Run C39/ })).toHaveCount(4);
-  await page.getByRole('button', { name: 'Next scenario' }).click();
-  await expect(page.getByText('What happens to its epoch?')).toBeVisible();
-  await expect(ui.inspector).toContainText('after you answer');
+  await ui.button('Next lesson').click();
+  await lesson.waitForRun();
+  await lesson.steps.filter({ hasText: 'Predict' }).click();
+  await expect(lesson.headline).toContainText('What happens to its epoch?');
+  await expect(ui.inspector).toBeHidden();
 });

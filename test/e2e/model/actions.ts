@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import type { SeededRandom } from '../../support/fakes/seeded-random.ts';
 import { type LabPage, ProcessCard } from '../pages/lab-page.ts';
+import { LessonPage } from '../pages/lesson-page.ts';
 import type { Ledger, LedgerProducer } from './ledger.ts';
 import type { ReferenceClient } from './reference-client.ts';
 
@@ -174,10 +175,8 @@ async function visitArea({ ui, random }: ModelContext): Promise<void> {
 async function runScenario({ ui, random }: ModelContext): Promise<void> {
   await ui.area('Scenarios').click();
   await ui.page.getByRole('option', { name: pick(random, CLAIMS) }).dblclick();
-  const skipQuestion = ui.page.getByRole('button', { name: 'Skip', exact: true });
+  await new LessonPage(ui.page).skipToResult();
   const result = ui.page.getByRole('list', { name: 'Result' });
-  await expect(skipQuestion.or(result)).toBeVisible();
-  if (await skipQuestion.isVisible()) await skipQuestion.click();
   await expect(result).toBeVisible();
   await expect(result).not.toContainText(/failed|inconclusive/);
   await ui.button('Back to all scenarios').click();

@@ -6,7 +6,14 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { FaultInjector, HeldMessage } from '#core/faults/fault-injector.ts';
 import type { LessonChart, LessonPanel, LessonSettings } from '#core/lab-api/views/lesson-views.ts';
-import type { CheckLink, ClaimConclusion, ClaimId, ResultSource, ScenarioCheckView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import type {
+  CheckLink,
+  ClaimConclusion,
+  ClaimId,
+  ResultSource,
+  ScenarioCheckView,
+  ScenarioVariant,
+} from '#core/lab-api/views/scenario-views.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';

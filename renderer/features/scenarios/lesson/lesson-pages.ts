@@ -48,7 +48,9 @@ export function groupPanels(
   isWide: boolean,
 ): readonly (readonly LessonPanel[])[] {
   const getKey = ({ steps }: LessonPanel): string => (panels.length === 2 ? '' : steps.join());
-  const groups = [...new Set(panels.map(getKey))].map((key) => panels.filter((panel) => getKey(panel) === key));
+  const groups = [...new Set(panels.map(getKey))].map((key) =>
+    panels.filter((panel) => getKey(panel) === key),
+  );
   return groups.flatMap((group) => (isWide && group.length === 2 ? [group] : group.map((panel) => [panel])));
 }
 
