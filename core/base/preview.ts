@@ -16,21 +16,21 @@ function hasControlCharacter(bytes: Buffer): boolean {
 }
 
 /** Returns the prefix used to detect text, without splitting a UTF-8 character. */
-function samplePrefix(bytes: Buffer): Buffer {
-  let end = SAMPLE_BYTES_MAX;
+function samplePrefix(bytes: Buffer, sampleBytes = SAMPLE_BYTES_MAX): Buffer {
+  let end = sampleBytes;
   if (bytes.length <= end) return bytes;
-  while (end > SAMPLE_BYTES_MAX - 4 && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;
+  while (end > sampleBytes - 4 && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;
   return bytes.subarray(0, end);
 }
 
 /**
  * Formats bytes for display; null stays null. Valid UTF-8 that has no control characters and does not start with `0x`
  * becomes up to 64 code points of text. Anything else becomes `0x` and up to 32 bytes of lower-case hexadecimal. `…`
- * marks truncation. Only the first 16 KiB are examined.
+ * marks truncation. Only the first `sampleBytes` are examined.
  */
-export function preview(bytes: Buffer | null): string | null {
+export function preview(bytes: Buffer | null, sampleBytes = SAMPLE_BYTES_MAX): string | null {
   if (bytes === null) return null;
-  const sample = samplePrefix(bytes);
+  const sample = samplePrefix(bytes, sampleBytes);
   if (isUtf8(sample) && !hasControlCharacter(sample)) {
     const text = sample.toString('utf8');
     if (!text.startsWith('0x')) {

@@ -115,7 +115,7 @@ export async function createBrokerComponents(
       ),
       transactions,
       groups,
-      verification: new TransactionVerification(clock, { settings, topics, transactions }),
+      verification: new TransactionVerification(clock, { bus, settings, topics, transactions }),
       markers,
       apiKeys: getAdvertisedRanges(apis),
     },

@@ -7,6 +7,7 @@
  */
 import type { BatchCloseReason, PartitionRule } from './batching.ts';
 import type { ProduceCheck } from './produce-checks.ts';
+import type { SentBatch } from './sent-batch.ts';
 
 export type Json =
   | null
@@ -65,6 +66,25 @@ export const EVENTS = {
   'connection.rejected': event<{ readonly connection: number; readonly reason: string }>(
     'The broker closed a connection because of an invalid request.',
   ),
+  'frame.received': event<{
+    /** Number of the request, as in `frame.exchanged`. */
+    readonly frame: number;
+    readonly connection: number;
+    readonly clientId: string | null;
+    readonly api: string;
+    readonly transactionalId: string | null;
+    readonly groupId: string | null;
+    /** −1 if the request has none. */
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    /** Up to 20 of the request's topic partitions. */
+    readonly partitions: readonly string[];
+    /** EndTxn only. */
+    readonly isCommit?: boolean | undefined;
+    /** Produce only. */
+    readonly acks?: number | undefined;
+    readonly batches: readonly SentBatch[];
+  }>('A produce, transaction or group request arrived, before any fault was injected.', 'high'),
   'frame.exchanged': event<{
     /** Sequence number of the request, starting at 1. It identifies the bytes in the lab's frame store. */
     readonly frame: number;
@@ -87,6 +107,10 @@ export const EVENTS = {
     readonly producerEpoch: number;
     /** Up to 20 of the request's topic partitions. */
     readonly partitions: readonly string[];
+    /** The producer ID and epoch in an InitProducerId or EndTxn response. */
+    readonly assigned?: { readonly producerId: number; readonly producerEpoch: number } | undefined;
+    /** The size of the record batches in a Fetch response. */
+    readonly fetchedBytes?: number | undefined;
   }>('The broker completed a request.', 'high'),
 
   'produce.rejected': event<{
@@ -137,6 +161,8 @@ export const EVENTS = {
   'topic.deleted': event<{ readonly topic: string }>('A topic was deleted.'),
 
   'log.appended': event<{
+    /** Number of the Produce request. Absent if a coordinator wrote the batch. */
+    readonly frame?: number | undefined;
     readonly topic: string;
     readonly partition: number;
     readonly segment: number;
@@ -168,6 +194,8 @@ export const EVENTS = {
     readonly message: string;
   }>('A batch was rejected; nothing was written.'),
   'log.duplicate': event<{
+    /** Number of the Produce request. */
+    readonly frame?: number | undefined;
     readonly topic: string;
     readonly partition: number;
     readonly producerId: number;
@@ -246,6 +274,13 @@ export const EVENTS = {
     readonly logPartition: number;
     readonly logOffset: number;
   }>('A transaction state change was written to __transaction_state.'),
+  'txn.verified': event<{
+    readonly transactionalId: string;
+    readonly partitions: readonly string[];
+    /** False if the partitions were to be added to the transaction, as with transaction.version 2. */
+    readonly isVerifyOnly: boolean;
+    readonly errorCode: number;
+  }>("The broker checked with the coordinator before a transaction's first write to a partition.", 'high'),
   'txn.refused': event<{
     readonly transactionalId: string;
     readonly api: string;
@@ -334,6 +369,7 @@ export const EVENTS = {
 
   'process.started': event<{
     readonly process: string;
+    readonly clientId: string;
     readonly osPid: number;
     readonly name: string;
     readonly transactionalId: string | null;

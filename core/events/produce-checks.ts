@@ -38,7 +38,13 @@ export type ProduceCheck = {
  * The checks of one batch. Call sites use `checks?.record(…)`, so a broker without observers does not even build the inputs.
  */
 export class CheckRecorder {
+  /** Number of the request that contains the batch. */
+  readonly frame: number;
   readonly #checks = new Map<CheckName, ProduceCheck>();
+
+  constructor(frame: number) {
+    this.frame = frame;
+  }
 
   /** Records a check. A retried check keeps only its last run, which bounds the list. */
   record(check: CheckName, hasPassed: boolean, inputs: ProduceCheck['inputs'] = {}): void {

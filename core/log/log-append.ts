@@ -100,8 +100,11 @@ function appendToSegment(state: LogState, valid: ValidBatch, options: AppendOpti
   const marker = readMarker(batch);
   const result = batch.hasProducerId ? checkProducer(state, { batch, marker, options }) : ACCEPTED;
   if (result.kind === 'rejected') return rejectAppend(state, batch, result);
-  if (result.kind === 'duplicate') return handleDuplicate(state, batch, result.batch);
+  const frame = options.checks?.frame;
+  if (result.kind === 'duplicate') return handleDuplicate(state, batch, result.batch, frame);
+  const position = segment.size;
   writeBatch(state, { segment, batch, marker });
+  if (state.environment.bus.isObserved) publishAppended(state, { segment, batch, marker, position, frame });
   return {
     error: 'NONE',
     baseOffset: batch.baseOffset,
@@ -164,7 +167,6 @@ function writeBatch(
   const { segment, batch, marker } = params;
   const { producers } = state;
   const completedTxn = marker === undefined ? undefined : producers.findTransactionEndedBy(batch, marker);
-  const position = segment.size;
   segment.append(batch, {
     intervalBytes: state.config['index.interval.bytes'],
     aborted:
@@ -175,7 +177,6 @@ function writeBatch(
   producers.apply(batch);
   if (completedTxn !== undefined) producers.completeTxn(completedTxn);
   state.updateLogEndOffset(batch.nextOffset);
-  if (state.environment.bus.isObserved) publishAppended(state, { segment, batch, marker, position });
 }
 
 function publishAppended(
@@ -185,11 +186,13 @@ function publishAppended(
     readonly batch: RecordBatch;
     readonly marker: Marker | undefined;
     readonly position: number;
+    readonly frame: number | undefined;
   },
 ): void {
   const { batch, marker } = params;
   state.environment.bus.publish('log.appended', {
     ...state.topicPartition,
+    frame: params.frame,
     segment: params.segment.baseOffset,
     position: params.position,
     size: batch.size,
@@ -214,9 +217,11 @@ function handleDuplicate(
   state: LogState,
   batch: RecordBatch,
   original: { readonly lastOffset: number; readonly offsetDelta: number; readonly timestamp: number },
+  frame: number | undefined,
 ): AppendResult {
   const baseOffset = original.lastOffset - original.offsetDelta;
   state.environment.bus.publish('log.duplicate', {
+    frame,
     ...state.topicPartition,
     producerId: batch.producerId,
     producerEpoch: batch.producerEpoch,

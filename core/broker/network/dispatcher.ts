@@ -18,7 +18,7 @@ import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/c
 import type { BrokerServices, NoResponseAction, RequestContext, ServedApi } from '../handler.ts';
 import { ProduceTrace } from '../replica/produce-trace.ts';
 import type { Connection, ResponseAction } from './connection.ts';
-import { toExchangeEvent } from './exchange-event.ts';
+import { ARRIVAL_APIS, toArrivalEvent, toExchangeEvent } from './exchange-event.ts';
 
 type Message = { readonly [field: string]: unknown };
 type DispatchResult = Message | NoResponseAction;
@@ -91,6 +91,11 @@ export class Dispatcher {
 
   #runObserved(request: DecodedRequest, exchange: TrackedExchange): DispatchResult | Promise<DispatchResult> {
     try {
+      if (this.#bus.isObserved && ARRIVAL_APIS.has(exchange.api.name)) {
+        const { topics } = this.#services;
+        const batches = request.context.produceTrace?.listBatches(topics) ?? [];
+        this.#bus.publish('frame.received', toArrivalEvent(exchange, batches, topics));
+      }
       this.#interceptor.notifyArrival(exchange);
     } catch (error) {
       return this.#handleFailure(request, error);
@@ -117,7 +122,7 @@ export class Dispatcher {
     const body = requestCodec(served.api, apiVersion).read(reader);
     const context = createRequestContext(header, connection, this.#services);
     if (served.api !== Produce || !this.#bus.isObserved) return { header, served, body, context };
-    const produceTrace = new ProduceTrace(body as RequestData<typeof Produce>);
+    const produceTrace = new ProduceTrace(body as RequestData<typeof Produce>, this.#frameCount + 1);
     return { header, served, body, context: { ...context, produceTrace } };
   }
 

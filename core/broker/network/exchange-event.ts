@@ -1,7 +1,7 @@
 /** Summarizes a request and its response, of any API, for the timeline. */
 
 import type { EventPayload } from '#core/events/events.ts';
-import type { CompletedExchange } from '#core/protocol/interceptor.ts';
+import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import {
   findTopicName,
@@ -15,16 +15,35 @@ const PARTITIONS_MAX = 20;
 /** Maximum nesting depth of topics and partitions in a message. */
 const DEPTH_MAX = 4;
 
+/** The APIs whose arrival is published. Polling requests such as Fetch and Heartbeat would flood the journal. */
+export const ARRIVAL_APIS: ReadonlySet<string> = new Set([
+  'Produce', 'FindCoordinator', 'InitProducerId', 'AddPartitionsToTxn', 'AddOffsetsToTxn', 'EndTxn', 'TxnOffsetCommit', 'OffsetCommit', 'OffsetFetch', 'JoinGroup', 'SyncGroup', 'LeaveGroup',
+]);
+
+/** Builds the payload of a `frame.received` event. */
+export function toArrivalEvent(exchange: Exchange, batches: readonly SentBatch[], topics: TopicNameResolver): EventPayload<'frame.received'> {
+  const { frame, connection, clientId, api, request } = exchange;
+  return {
+    frame,
+    connection,
+    clientId,
+    api: api.name,
+    transactionalId: findTransactionalId(exchange),
+    groupId: textOrNull(request['groupId']),
+    ...findProducer({ request, response: null }),
+    partitions: listPartitions(request, topics),
+    isCommit: request['committed'] as boolean | undefined,
+    acks: request['acks'] as number | undefined,
+    batches,
+  };
+}
+
 /** Builds the payload of a `frame.exchanged` event. */
 export function toExchangeEvent(
   exchange: CompletedExchange,
   topics: TopicNameResolver,
 ): EventPayload<'frame.exchanged'> {
   const { api, request, response, responseFrame } = exchange;
-  const partitions: string[] = [];
-  visitPartitions(request, topics, ({ topic, partition }) => {
-    if (partitions.length < PARTITIONS_MAX) partitions.push(`${topic}-${partition}`);
-  });
   const partitionErrors: { topic: string; partition: number; errorCode: number }[] = [];
   visitPartitions(response ?? {}, topics, (entry) => {
     if (entry.errorCode !== 0) partitionErrors.push(entry);
@@ -45,8 +64,31 @@ export function toExchangeEvent(
     partitionErrors,
     transactionalId: listTransactionalIds(exchange)[0] ?? null,
     ...findProducer(exchange),
-    partitions,
+    partitions: listPartitions(request, topics),
+    ...describeResult(exchange),
   };
+}
+
+function listPartitions(request: Message, topics: TopicNameResolver): readonly string[] {
+  const partitions: string[] = [];
+  visitPartitions(request, topics, ({ topic, partition }) => {
+    if (partitions.length < PARTITIONS_MAX) partitions.push(`${topic}-${partition}`);
+  });
+  return partitions;
+}
+
+function describeResult({ api, version, response }: CompletedExchange): Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes'> {
+  if (response === null) return {};
+  if (api.key === Fetch.key) {
+    const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
+    const fetched = responses.flatMap(({ partitions }) => partitions);
+    return { fetchedBytes: fetched.reduce((sum, { records }) => sum + (records?.length ?? 0), 0) };
+  }
+  // Handlers also set fields that the response's version does not encode.
+  const field = api.response['producerId'];
+  if (field === undefined || version < (field.options.since ?? 0)) return {};
+  const assigned = findProducer({ request: {}, response });
+  return assigned.producerId === NONE ? {} : { assigned };
 }
 
 /** Returns the top-level error code or, without one, the first non-zero error code in a top-level array. */
@@ -68,7 +110,7 @@ interface ProducerIdAndEpoch {
 }
 
 /** Returns the producer ID and epoch from the request, the response or the first record batch. */
-function findProducer({ request, response }: CompletedExchange): ProducerIdAndEpoch {
+function findProducer({ request, response }: Pick<CompletedExchange, 'request' | 'response'>): ProducerIdAndEpoch {
   const candidates = [
     request,
     ...((request['transactions'] ?? request['markers'] ?? []) as readonly Message[]).slice(0, 1),

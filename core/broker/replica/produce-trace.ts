@@ -2,6 +2,7 @@
 import { preview } from '#core/base/preview.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { CheckRecorder, type ProduceCheck } from '#core/events/produce-checks.ts';
+import type { RecordPreview, SentBatch } from '#core/events/sent-batch.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
@@ -15,7 +16,12 @@ import type { RequestData, ResponseData } from '#core/protocol/schema/api.ts';
 type Rejection = EventPayload<'produce.rejected'>;
 
 const KEYS_MAX = 3;
-/** Limits the decompression work that a rejected batch can cause. */
+const PREVIEWS_MAX = 5;
+/** The part of a value that is examined for its preview. */
+const SAMPLE_BYTES = 264;
+/** Larger compressed batches get no previews, because decompressing them twice would distort the experiments. */
+const PREVIEWED_COMPRESSED_BYTES_MAX = 512;
+/** Limits the decompression work that a preview can cause. */
 const DECOMPRESSED_BYTES_MAX = 1024 * 1024;
 const INJECTED: readonly ProduceCheck[] = [{ check: 'faultInjection', inputs: {}, outcome: 'failed' }];
 
@@ -26,14 +32,29 @@ export class ProduceTrace {
   results: readonly (readonly { readonly error: ErrorName }[])[] | undefined;
   readonly #request: RequestData<typeof Produce>;
 
-  constructor(request: RequestData<typeof Produce>) {
+  constructor(request: RequestData<typeof Produce>, frame: number) {
     this.#request = request;
-    this.checks = request.topicData.map(({ partitionData }) => partitionData.map(() => new CheckRecorder()));
+    this.checks = request.topicData.map(({ partitionData }) => partitionData.map(() => new CheckRecorder(frame)));
   }
 
   /** Records a check of the whole request for each of its partitions. */
   recordForAll(...check: Parameters<CheckRecorder['record']>): void {
     for (const row of this.checks) for (const checks of row) checks.record(...check);
+  }
+
+  /** Returns the request's batches that have a readable header. */
+  listBatches(topics: TopicNameResolver): readonly SentBatch[] {
+    return this.#request.topicData.flatMap(({ name, topicId, partitionData }) =>
+      partitionData.flatMap(({ index, records }) => {
+        const batch = readHeader(records);
+        if (batch === undefined) return [];
+        const { baseSequence, lastSequence, recordCount, crc } = batch;
+        const isCheap = batch.codec === 0 || batch.size <= PREVIEWED_COMPRESSED_BYTES_MAX;
+        const topic = name || (topics.findName(topicId) ?? topicId);
+        const previews = isCheap ? previewRecords(batch, PREVIEWS_MAX) : [];
+        return { topic, partition: index, baseSequence, lastSequence, recordCount, crc, records: previews };
+      }),
+    );
   }
 
   /** Yields the rejected batches. An appended batch is not one, even if an error was injected into its response. */
@@ -65,29 +86,35 @@ export class ProduceTrace {
   }
 }
 
-function describeBatch(records: Buffer | null) {
+function readHeader(records: Buffer | null): RecordBatch | undefined {
   const header =
     records !== null && records.length >= BATCH_HEADER_SIZE ? new RecordBatch(records) : undefined;
-  const batch = header?.magic === 2 && header.size >= BATCH_HEADER_SIZE ? header : undefined;
+  return header?.magic === 2 && header.size >= BATCH_HEADER_SIZE ? header : undefined;
+}
+
+function describeBatch(records: Buffer | null) {
+  const batch = readHeader(records);
   return {
     producerId: batch?.producerId ?? NONE,
     producerEpoch: batch?.producerEpoch ?? NONE,
     baseSequence: batch?.baseSequence ?? NONE,
     lastSequence: batch?.lastSequence ?? NONE,
     recordCount: batch?.recordCount ?? null,
-    keys: batch === undefined ? [] : previewKeys(batch),
+    keys: batch === undefined ? [] : previewRecords(batch, KEYS_MAX).map(({ key }) => key),
   };
 }
 
-function previewKeys(batch: RecordBatch): Rejection['keys'] {
-  const keys: (string | null)[] = [];
+function previewRecords(batch: RecordBatch, count: number): readonly RecordPreview[] {
+  const records: RecordPreview[] = [];
   try {
-    if (batch.size > batch.bytes.length || !canReadSync(batch)) return keys;
+    if (batch.size > batch.bytes.length || !canReadSync(batch)) return records;
     const cursor = openRecords(batch, DECOMPRESSED_BYTES_MAX);
-    while (keys.length < KEYS_MAX && cursor.next()) keys.push(preview(cursor.key));
+    while (records.length < count && cursor.next()) {
+ records.push({ key: preview(cursor.key), value: preview(cursor.value, SAMPLE_BYTES) });
+}
   } catch (error) {
-    // Malformed records may be the reason for the rejection.
+    // The records have not been validated.
     if (!(error instanceof DecodeError || error instanceof CompressionError)) throw error;
   }
-  return keys;
+  return records;
 }

@@ -4,7 +4,8 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { CheckRecorder, ProduceCheck } from '#core/events/produce-checks.ts';
-import type { ErrorName } from '#core/protocol/errors.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
 import type { TopicCatalog } from '../topics/topic-catalog.ts';
@@ -45,6 +46,7 @@ export type VerificationLookup = (partition: TopicPartition) => PartitionVerific
 const NOT_REQUIRED: PartitionVerification = { error: 'NONE', guard: undefined };
 
 export interface TransactionVerificationOptions {
+  readonly bus: EventBus;
   readonly settings: BrokerSettings;
   readonly topics: TopicCatalog;
   readonly transactions: TransactionCoordinator;
@@ -60,12 +62,14 @@ export interface TransactionVerificationOptions {
  */
 export class TransactionVerification {
   readonly #clock: Clock;
+  readonly #bus: EventBus;
   readonly #settings: BrokerSettings;
   readonly #topics: TopicCatalog;
   readonly #transactions: TransactionCoordinator;
 
   constructor(clock: Clock, options: TransactionVerificationOptions) {
     this.#clock = clock;
+    this.#bus = options.bus;
     this.#settings = options.settings;
     this.#topics = options.topics;
     this.#transactions = options.transactions;
@@ -133,6 +137,14 @@ export class TransactionVerification {
       request,
       toVerify.map(({ topic, partition }) => ({ topic, partition })),
     );
+    if (this.#bus.isObserved) {
+      this.#bus.publish('txn.verified', {
+        transactionalId: request.transactionalId,
+        partitions: toVerify.map(partitionName),
+        isVerifyOnly: request.supports !== 'implicitAdd',
+        errorCode: errorCode(errors.find((error) => error !== 'NONE') ?? 'NONE'),
+      });
+    }
     const check = request.supports === 'implicitAdd' ? 'coordinatorAdd' : 'coordinatorVerify';
     for (const [index, error] of errors.entries()) {
       const target = toVerify[index] as PartitionToVerify;

@@ -14,5 +14,6 @@ export function isLabConsumer(clientId: string | null): boolean {
 
 /** Returns false for the requests of the lab's own consumers, which are hidden from the timeline. */
 export function isUserVisibleEvent(event: AnyEvent): boolean {
-  return event.type !== 'frame.exchanged' || !isLabConsumer(event.data.clientId);
+  const isRequest = event.type === 'frame.received' || event.type === 'frame.exchanged';
+  return !isRequest || !isLabConsumer(event.data.clientId);
 }

@@ -152,6 +152,7 @@ export class LabProcess implements ProcessListener {
     }
     this.#options.bus.publish('process.started', {
       process: this.id,
+      clientId: this.clientId,
       osPid: this.#launched.osPid,
       name: this.settings.name,
       transactionalId: this.settings.transactionalId,

@@ -18,7 +18,7 @@
   const diagrams = useDiagrams();
 </script>
 
-<div class="diagram" role="group" aria-label={label}>
+<figure class="diagram" aria-label={label}>
   <div class="content">{@render (diagrams.isTable ? table : children)()}</div>
   <div class="footer">
     <div class="note">{@render note?.()}</div>
@@ -26,7 +26,7 @@
       {text.t(diagrams.isTable ? 'diagram.showDiagram' : 'diagram.showTable')}
     </Button>
   </div>
-</div>
+</figure>
 
 <style>
   .diagram,
@@ -40,6 +40,7 @@
 
   .diagram {
     height: 100%;
+    margin: 0;
   }
 
   .footer {

@@ -1,0 +1,123 @@
+/** The views of the sequence diagram. */
+import type { EventPayload } from '#core/events/events.ts';
+import type { ProduceCheck } from '#core/events/produce-checks.ts';
+import type { RecordPreview } from '#core/events/sent-batch.ts';
+
+/** A role of the broker. Each has its own lifeline, although one broker performs them all. */
+export type BrokerRole = 'leader' | 'transactionCoordinator' | 'groupCoordinator';
+/** A broker role, or an index into `SequenceView.clients`. */
+export type Lifeline = BrokerRole | number;
+
+/** An inclusive range of event sequence numbers. */
+export type EventRange = { readonly fromSeq: number; readonly toSeq: number };
+
+/** The fate of a message. A held message has a second item once it is `released` or `dropped`. */
+export type MessageDelivery = 'delivered' | 'delayed' | 'lost' | 'held' | 'released' | 'dropped';
+
+/**
+ * The evidence that a batch was sent before. `certain`: it has the same CRC, or the same PID, epoch, sequence numbers and
+ * records. `likely`: only its keys and values match an unacknowledged batch, as when a client encodes the records again.
+ */
+export type Resend = 'certain' | 'likely';
+
+/** A row of a partition leader's producer state. `lastSequence` is −1 if nothing was written in this epoch. */
+export type ProducerStateRow = { readonly producerId: number; readonly producerEpoch: number; readonly lastSequence: number };
+
+type Arrow = { readonly from: Lifeline; readonly to: Lifeline };
+type ClientMessage = Arrow & { readonly frame: number; readonly api: string; readonly delivery: MessageDelivery };
+type PartitionNote = { readonly topic: string; readonly partition: number };
+type LeaderNote = PartitionNote & {
+  readonly frame: number;
+  /** The producer state afterwards, starting with the batch's producer if it has any. Empty for a batch without a PID. */
+  readonly producers: readonly ProducerStateRow[];
+  readonly omittedProducers: number;
+};
+
+type ItemFields = {
+  request: ClientMessage & {
+    /** Null for a polling request, such as Fetch. */
+    readonly details: EventPayload<'frame.received'> | null;
+    readonly resend: Resend | null;
+  };
+  response: ClientMessage & Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes'> & {
+    /** Null if unknown, because the response was not sent. */
+    readonly errorCode: number | null;
+    readonly isInjected: boolean;
+    /** The base offsets that a Produce response acknowledges. */
+    readonly offsets: readonly number[];
+  };
+  verification: Arrow & { readonly partitions: readonly string[]; readonly isVerifyOnly: boolean };
+  verified: Arrow & { readonly errorCode: number };
+  marker: Arrow & PartitionNote & { readonly marker: 'COMMIT' | 'ABORT'; readonly offset: number; readonly producerEpoch: number };
+  appended: LeaderNote & { readonly baseOffset: number; readonly lastOffset: number; readonly duplicate: Resend | null };
+  deduplicated: LeaderNote & { readonly baseOffset: number; readonly baseSequence: number };
+  rejected: LeaderNote & { readonly check: ProduceCheck['check'] | null };
+  state: { readonly change: EventPayload<'txn.stateChanged'> };
+  offsetCommitted: PartitionNote & { readonly offset: number; readonly isPending: boolean };
+  process: {
+    readonly client: number;
+    readonly change: 'began' | 'paused' | 'resumed' | 'killed' | 'exited' | 'restarted' | 'failed';
+  };
+  noResponse: { readonly client: number; readonly frame: number; readonly waitedMs: number; readonly isTimeout: boolean };
+  sendFailed: { readonly client: number; readonly error: string };
+  broker: { readonly change: 'stopped' | 'crashed' | 'started' };
+  fold: {
+    /** The number of folded requests by API. */
+    readonly counts: { readonly [api: string]: number };
+    /** The range to expand in order to reveal the latest folded items. */
+    readonly range: EventRange;
+  };
+};
+
+/** A message or a note, with the sequence number and time of its event. One event yields at most one item of each kind. */
+export type SequenceItem<Kind extends keyof ItemFields = keyof ItemFields> = {
+  [K in Kind]: { readonly kind: K; readonly seq: number; readonly atMs: number } & ItemFields[K];
+}[Kind];
+
+/** A record, a marker, or the records of a batch that have no preview. */
+export type LogCell = {
+  /** The base offset of its batch. */
+  readonly baseOffset: number;
+  readonly offset: number;
+  readonly lastOffset: number;
+  readonly producerId: number;
+  readonly record: RecordPreview | null;
+  readonly status: 'plain' | 'open' | 'committed' | 'aborted' | 'marker-commit' | 'marker-abort';
+  readonly duplicate: Resend | null;
+};
+
+/** The result of a partition's latest lost, rejected or resent batch. */
+export type DeliveryOutcome =
+  | { readonly kind: 'lost' | 'rejected' }
+  | { readonly kind: 'retried' | 'deduplicated'; readonly offset: number }
+  | { readonly kind: 'duplicated' | 'likelyDuplicated'; readonly offset: number; readonly originalOffset: number };
+
+/** The end of a partition's log, including other clients' records. */
+export type SequenceLog = PartitionNote & { readonly cells: readonly LogCell[]; readonly outcome: DeliveryOutcome | null };
+
+/** A client that has a lifeline. */
+export type SequenceClient = {
+  readonly clientId: string;
+  /** Null unless it is a lab process. */
+  readonly process: string | null;
+  readonly role: 'producer' | 'consumer' | 'processor' | 'client';
+  /** The latest PID that it sent or received: −1 if it produces without one, null if unknown. */
+  readonly producerId: number | null;
+};
+
+/** The messages between some clients and the broker, and their effects. */
+export type SequenceView = {
+  readonly clients: readonly SequenceClient[];
+  readonly omittedClients: number;
+  /** The broker's lifelines, each with the partitions, transactional IDs or groups that it serves. */
+  readonly roles: readonly { readonly role: BrokerRole; readonly subjects: readonly string[] }[];
+  /** Oldest first. */
+  readonly items: readonly SequenceItem[];
+  /** False if earlier events were evicted or did not fit. */
+  readonly isComplete: boolean;
+  /** The frames that can be released or dropped. */
+  readonly heldFrames: readonly number[];
+  readonly openTransaction: { readonly startedAtMs: number; readonly timeoutMs: number } | null;
+  readonly logs: readonly SequenceLog[];
+  readonly omittedLogs: number;
+};

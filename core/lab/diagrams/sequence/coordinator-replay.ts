@@ -1,0 +1,47 @@
+import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { BrokerRole, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
+
+const COORDINATOR = 'transactionCoordinator';
+
+/** Turns the transaction coordinator's events into state changes, verification requests and markers. */
+export class CoordinatorReplay {
+  readonly #items: SequenceItem[];
+  readonly #transactionalIds: ReadonlySet<string>;
+  readonly #producerIds = new Set<number>();
+
+  /** @param items Receives the items. */
+  constructor(items: SequenceItem[], transactionalIds: ReadonlySet<string>) {
+    this.#items = items;
+    this.#transactionalIds = transactionalIds;
+  }
+
+  apply(event: AnyEvent): void {
+    const { seq, atMs, type, data } = event;
+    if (type === 'txn.stateChanged' && this.#transactionalIds.has(data.transactionalId)) {
+      this.#producerIds.add(data.producerId);
+      this.#items.push({ kind: 'state', seq, atMs, change: data });
+    } else if (type === 'log.appended' && data.marker !== '' && this.#producerIds.has(data.producerId)) {
+      const { topic, partition, marker, baseOffset: offset, producerEpoch } = data;
+      const to = findOwner(topic);
+      this.#items.push({ kind: 'marker', seq, atMs, from: COORDINATOR, to, topic, partition, marker, offset, producerEpoch });
+    } else if (type === 'txn.verified' && this.#transactionalIds.has(data.transactionalId)) this.#onVerified(event);
+  }
+
+  /** The event follows the state change that the verification caused, which is drawn between request and response. */
+  #onVerified({ seq, atMs, data: { partitions, isVerifyOnly, errorCode } }: LabEvent<'txn.verified'>): void {
+    const owner = findOwner(parsePartitionName(partitions[0] ?? '')?.topic);
+    const last = this.#items.at(-1);
+    const caused = last?.kind === 'state' && last.change.cause === 'addPartitions' ? this.#items.splice(-1) : [];
+    this.#items.push(
+      { kind: 'verification', seq, atMs, from: owner, to: COORDINATOR, partitions, isVerifyOnly },
+      ...caused,
+      { kind: 'verified', seq, atMs, from: COORDINATOR, to: owner, errorCode },
+    );
+  }
+}
+
+function findOwner(topic: string | undefined): BrokerRole {
+  return topic === CONSUMER_OFFSETS ? 'groupCoordinator' : 'leader';
+}

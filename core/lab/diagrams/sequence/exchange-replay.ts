@@ -1,0 +1,273 @@
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+import { findBrokerRole, type Participants } from './participants.ts';
+import { type Attempt, PartitionReplay } from './partition-replay.ts';
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+type Position = Pick<AnyEvent, 'seq' | 'atMs'>;
+
+const FAULT_DELIVERIES = {
+  loseRequest: 'lost',
+  loseResponse: 'lost',
+  disconnect: 'lost',
+  hold: 'held',
+  delay: 'delayed',
+} as const satisfies Record<string, MessageDelivery>;
+
+/** A drawn request that the broker has not completed. */
+interface OpenExchange {
+  readonly client: number;
+  readonly request: Mutable<SequenceItem<'request'>>;
+  readonly offsets: number[];
+  responseDelivery: MessageDelivery;
+  held?: 'request' | 'response' | undefined;
+  isInjected?: boolean;
+  isDisconnected?: boolean;
+}
+
+/** Turns the events of client requests into messages, and into the partition leader's notes about them. */
+export class ExchangeReplay {
+  /** The partitions in scope, by name. */
+  readonly partitions = new Map<string, PartitionReplay>();
+  readonly #items: SequenceItem[];
+  readonly #participants: Participants;
+  readonly #showsPolling: boolean;
+  readonly #open = new Map<number, OpenExchange>();
+  /** The batches of all clients' open requests, by frame. */
+  readonly #attempts = new Map<number, readonly Attempt[]>();
+  /** The request for which a client awaits a response, by connection. */
+  readonly #awaited = new Map<number, OpenExchange>();
+  readonly #lastNoResponse = new Map<number, Mutable<SequenceItem<'noResponse'>>>();
+  /** The batches of the request that completed last, to which `produce.rejected` events refer. */
+  #completedAttempts: readonly Attempt[] = [];
+
+  /** @param items Receives the items. */
+  constructor(items: SequenceItem[], participants: Participants, showsPolling: boolean) {
+    this.#items = items;
+    this.#participants = participants;
+    this.#showsPolling = showsPolling;
+  }
+
+  get heldFrames(): readonly number[] {
+    return [...this.#open].filter(([, { held }]) => held !== undefined).map(([frame]) => frame);
+  }
+
+  apply(event: AnyEvent): void {
+    switch (event.type) {
+      case 'frame.received': this.#onReceived(event); break;
+      case 'frame.exchanged': this.#onExchanged(event); break;
+      case 'fault.applied': this.#onFault(event); break;
+      case 'fault.released': this.#onReleased(event); break;
+      case 'connection.closed': this.#onClosed(event); break;
+      case 'log.appended': this.#onAppended(event); break;
+      case 'log.duplicate': this.#onDeduplicated(event); break;
+      case 'produce.rejected': this.#onRejected(event); break;
+      case 'group.offsetCommitted': this.#onOffsetCommitted(event); break;
+      case 'producer.batchRetried':
+      case 'producer.batchCompleted': this.#onBatchResult(event); break;
+      case 'log.recovered': this.#findPartition(event.data)?.truncate(event.data.logEndOffset); break;
+      case 'topic.deleted':
+        for (const [name, log] of this.partitions) if (log.toView().topic === event.data.topic) this.partitions.delete(name);
+        break;
+      case 'broker.stopped':
+        this.#open.clear();
+        this.#awaited.clear();
+    }
+  }
+
+  #onReceived(event: LabEvent<'frame.received'>): void {
+    const { data } = event;
+    const attempts = data.batches.flatMap((batch) => this.#findPartition(batch)?.addAttempt(data, batch) ?? []);
+    this.#attempts.set(data.frame, attempts);
+    if (data.api === 'Produce' && !data.partitions.some((name) => this.#participants.partitions.has(name))) return;
+    const exchange = this.#addRequest(event, data, data);
+    if (exchange === undefined) return;
+    exchange.request.resend = attempts.find(({ resend }) => resend !== null)?.resend ?? null;
+    if (data.acks !== 0) this.#awaited.set(data.connection, exchange);
+  }
+
+  #onExchanged(event: LabEvent<'frame.exchanged'>): void {
+    const { seq, data } = event;
+    const { frame, assigned, fetchedBytes, partitionErrors } = data;
+    const isShownPolling = !this.#attempts.has(frame) && (this.#showsPolling || Boolean(fetchedBytes));
+    const exchange = this.#open.get(frame) ?? (isShownPolling ? this.#addRequest({ seq, atMs: data.receivedAtMs }, data, null) : undefined);
+    this.#completedAttempts = this.#attempts.get(frame) ?? [];
+    this.#open.delete(frame);
+    this.#attempts.delete(frame);
+    if (data.responseSize < 0) return;
+    for (const attempt of exchange?.isDisconnected ? [] : this.#completedAttempts) {
+      attempt.isSettled ||= !partitionErrors.some((error) => isSamePartition(error, attempt.batch));
+    }
+    if (exchange === undefined) return;
+    this.#awaited.delete(data.connection);
+    const response = createResponse(event, exchange, exchange.isDisconnected ? 'lost' : exchange.responseDelivery);
+    const errorCode = data.errorCode || (partitionErrors[0]?.errorCode ?? 0);
+    this.#items.push({ ...response, errorCode, assigned, fetchedBytes });
+  }
+
+  #onFault(event: LabEvent<'fault.applied'>): void {
+    const { frame, action, phase } = event.data;
+    const exchange = this.#open.get(frame) ?? (this.#attempts.has(frame) ? undefined : this.#addRequest(event, event.data, null));
+    if (exchange === undefined) return;
+    if (action === 'error') {
+      exchange.isInjected = true;
+      return;
+    }
+    const delivery = FAULT_DELIVERIES[action];
+    if (delivery === 'held') exchange.held = phase;
+    if (phase === 'request') {
+      exchange.request.delivery = delivery;
+      if (delivery === 'lost') this.#markLost(frame);
+    } else if (delivery === 'delayed') exchange.responseDelivery = delivery;
+    else this.#items.push(createResponse(event, exchange, delivery));
+  }
+
+  #onReleased(event: LabEvent<'fault.released'>): void {
+    const { seq, atMs, data } = event;
+    const exchange = this.#open.get(data.frame);
+    if (exchange === undefined) return;
+    if (exchange.held === 'request') {
+      this.#items.push({ ...exchange.request, seq, atMs, delivery: data.outcome });
+      if (data.outcome === 'dropped') this.#markLost(data.frame);
+    } else if (data.outcome === 'dropped') this.#items.push(createResponse(event, exchange, 'dropped'));
+    else exchange.responseDelivery = 'released';
+    exchange.held = undefined;
+  }
+
+  #markLost(frame: number): void {
+    for (const { batch, stored } of this.#attempts.get(frame) ?? []) {
+      const log = this.#findPartition(batch);
+      if (log !== undefined && stored.offset === undefined) log.outcome = { kind: 'lost' };
+    }
+  }
+
+  #onClosed({ seq, atMs, data }: LabEvent<'connection.closed'>): void {
+    const exchange = this.#awaited.get(data.connection);
+    if (exchange === undefined) return;
+    this.#awaited.delete(data.connection);
+    this.#addNoResponse({ seq, atMs }, exchange);
+  }
+
+  #addNoResponse({ seq, atMs }: Position, exchange: OpenExchange): void {
+    const { client, request } = exchange;
+    exchange.isDisconnected = true;
+    const waitedMs = atMs - request.atMs;
+    const item = { kind: 'noResponse' as const, seq, atMs, client, frame: request.frame, waitedMs, isTimeout: false };
+    this.#items.push(item);
+    this.#lastNoResponse.set(client, item);
+  }
+
+  /** Only the producer can report why it closed a connection. Its report may arrive before or after the close. */
+  #onBatchResult(event: LabEvent<'producer.batchRetried' | 'producer.batchCompleted'>): void {
+    const { seq, atMs, type, data: { clientId, error } } = event;
+    if (error === 'NONE') return;
+    const client = this.#findClient(clientId);
+    if (client < 0) return;
+    if (error === 'REQUEST_TIMED_OUT') {
+      for (const [connection, exchange] of this.#awaited) {
+        if (exchange.client !== client || exchange.request.api !== 'Produce') continue;
+        this.#awaited.delete(connection);
+        this.#addNoResponse(event, exchange);
+        break;
+      }
+      const item = this.#lastNoResponse.get(client);
+      if (item !== undefined) item.isTimeout = true;
+    }
+    this.#lastNoResponse.delete(client);
+    const last = this.#items.at(-1);
+    const isRepeated = last?.kind === 'sendFailed' && last.client === client && last.error === error;
+    if (type === 'producer.batchCompleted' && !isRepeated) this.#items.push({ kind: 'sendFailed', seq, atMs, client, error });
+  }
+
+  #onAppended({ seq, atMs, data }: LabEvent<'log.appended'>): void {
+    const { frame = -1, topic, partition, baseOffset, lastOffset } = data;
+    const log = this.#findPartition(data);
+    if (log === undefined) return;
+    const attempt = this.#attempts.get(frame)?.find(({ batch }) => isSamePartition(batch, data));
+    const duplicate = log.append(data, attempt);
+    const exchange = this.#open.get(frame);
+    if (exchange === undefined) return;
+    exchange.offsets.push(baseOffset);
+    if (duplicate !== null) {
+      const kind = duplicate === 'certain' ? 'duplicated' : 'likelyDuplicated';
+      log.outcome = { kind, offset: baseOffset, originalOffset: attempt?.stored.offset ?? baseOffset };
+    } else if (attempt?.resend) log.outcome = { kind: 'retried', offset: baseOffset };
+    const producers = log.describeProducers(data.producerId);
+    this.#items.push({ kind: 'appended', seq, atMs, frame, topic, partition, baseOffset, lastOffset, duplicate, ...producers });
+  }
+
+  #onDeduplicated({ seq, atMs, data }: LabEvent<'log.duplicate'>): void {
+    const { frame = -1, topic, partition, baseOffset, baseSequence } = data;
+    const log = this.#findPartition(data);
+    const exchange = this.#open.get(frame);
+    if (log === undefined || exchange === undefined) return;
+    exchange.offsets.push(baseOffset);
+    log.outcome = { kind: 'deduplicated', offset: baseOffset };
+    const producers = log.describeProducers(data.producerId);
+    this.#items.push({ kind: 'deduplicated', seq, atMs, frame, topic, partition, baseOffset, baseSequence, ...producers });
+  }
+
+  #onRejected({ seq, atMs, data }: LabEvent<'produce.rejected'>): void {
+    const { frame, topic, partition } = data;
+    const log = this.#findPartition(data);
+    if (log === undefined || this.#findClient(data.clientId) < 0) return;
+    const attempt = this.#completedAttempts.find(({ batch }) => isSamePartition(batch, data));
+    if (attempt?.stored.offset === undefined) log.outcome = { kind: 'rejected' };
+    const check = data.checks.find(({ outcome }) => outcome === 'failed')?.check ?? null;
+    const item = { kind: 'rejected' as const, seq, atMs, frame, topic, partition, check, ...log.describeProducers(data.producerId) };
+    // The rejection is published after the response that reports it.
+    const last = this.#items.at(-1);
+    this.#items.splice(last?.kind === 'response' && last.frame === frame ? -1 : this.#items.length, 0, item);
+  }
+
+  #onOffsetCommitted({ seq, atMs, data }: LabEvent<'group.offsetCommitted'>): void {
+    const { groupId, topic, partition, offset } = data;
+    const isPending = data.producerId >= 0;
+    const isOwn = [...this.#open.values()].some(
+      ({ request, held }) => held === undefined && request.api === (isPending ? 'TxnOffsetCommit' : 'OffsetCommit') && request.details?.groupId === groupId,
+    );
+    if (isOwn) this.#items.push({ kind: 'offsetCommitted', seq, atMs, topic, partition, offset, isPending });
+  }
+
+  /** Draws a request, unless its client is out of scope. */
+  #addRequest(
+    { seq, atMs }: Position,
+    { frame, api, clientId }: Pick<EventPayload<'frame.received'>, 'frame' | 'api' | 'clientId'>,
+    details: EventPayload<'frame.received'> | null,
+  ): OpenExchange | undefined {
+    const client = this.#findClient(clientId);
+    if (client < 0) return undefined;
+    const to = findBrokerRole(api, details?.transactionalId ?? null);
+    const exchange: OpenExchange = {
+      client,
+      request: { kind: 'request', seq, atMs, from: client, to, frame, api, delivery: 'delivered', details, resend: null },
+      offsets: [],
+      responseDelivery: 'delivered',
+    };
+    this.#items.push(exchange.request);
+    this.#open.set(frame, exchange);
+    return exchange;
+  }
+
+  #findClient(clientId: string | null): number {
+    return this.#participants.clients.findIndex((client) => client.clientId === (clientId ?? ''));
+  }
+
+  #findPartition(topicPartition: TopicPartition): PartitionReplay | undefined {
+    const name = partitionName(topicPartition);
+    if (!this.#participants.partitions.has(name)) return undefined;
+    if (!this.partitions.has(name)) this.partitions.set(name, new PartitionReplay(topicPartition));
+    return this.partitions.get(name);
+  }
+}
+
+function createResponse({ seq, atMs }: Position, { request, offsets, isInjected = false }: OpenExchange, delivery: MessageDelivery): SequenceItem<'response'> {
+  const { from, to, frame, api } = request;
+  return { kind: 'response', seq, atMs, from: to, to: from, frame, api, delivery, errorCode: null, isInjected, offsets };
+}
+
+function isSamePartition(a: TopicPartition, b: TopicPartition): boolean {
+  return a.topic === b.topic && a.partition === b.partition;
+}

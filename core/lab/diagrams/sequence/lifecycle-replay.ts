@@ -1,0 +1,52 @@
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+import type { Participants } from './participants.ts';
+
+type ProcessEvent = Extract<AnyEvent, { type: 'process.started' | 'process.stateChanged' | 'process.belief' }>;
+
+/** Turns the state changes of the lab's processes and of the broker into notes. */
+export class LifecycleReplay {
+  readonly #items: SequenceItem[];
+  readonly #clients: Participants['clients'];
+  readonly #processStates = new Map<string, string>();
+  readonly #transactionStates = new Map<string, string>();
+
+  /** @param items Receives the items. */
+  constructor(items: SequenceItem[], clients: Participants['clients']) {
+    this.#items = items;
+    this.#clients = clients;
+  }
+
+  apply(event: AnyEvent): void {
+    const { seq, atMs, type, data } = event;
+    if (type === 'process.started' || type === 'process.stateChanged' || type === 'process.belief') {
+      const client = this.#clients.findIndex(({ process }) => process === data.process);
+      const change = client < 0 ? undefined : this.#toChange(event);
+      if (change !== undefined) this.#add({ kind: 'process', seq, atMs, client, change });
+    } else if (this.#items.length > 0) {
+      if (type === 'broker.started') this.#items.push({ kind: 'broker', seq, atMs, change: 'started' });
+      if (type === 'broker.stopped') this.#items.push({ kind: 'broker', seq, atMs, change: data.clean ? 'stopped' : 'crashed' });
+    }
+  }
+
+  /** Omits a `beginTransaction` whose report was overtaken by the transaction's first request. */
+  #add(item: SequenceItem<'process'>): void {
+    if (item.change === 'began') {
+      const last = this.#items.findLast((other) => other.kind === 'request' && other.from === item.client);
+      if (last?.kind === 'request' && (last.api === 'Produce' || last.api === 'AddPartitionsToTxn')) return;
+    }
+    this.#items.push(item);
+  }
+
+  #toChange({ type, data }: ProcessEvent): SequenceItem<'process'>['change'] | undefined {
+    const states = type === 'process.belief' ? this.#transactionStates : this.#processStates;
+    const previous = states.get(data.process);
+    if (type === 'process.started') return previous === 'dead' ? 'restarted' : undefined;
+    states.set(data.process, data.state);
+    if (type === 'process.belief') return data.state === 'IN_TRANSACTION' && previous !== data.state ? 'began' : undefined;
+    if (data.state === 'dead') return data.signal === null ? 'exited' : 'killed';
+    if (data.state === 'frozen') return 'paused';
+    if (previous === 'frozen') return 'resumed';
+    return data.state === 'fenced' ? 'failed' : undefined;
+  }
+}

@@ -1,0 +1,82 @@
+import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+import type { BrokerRole, SequenceClient } from '#core/lab-api/views/sequence-views.ts';
+
+const CLIENTS_MAX = 4;
+const TRANSACTION_APIS = new Set(['AddPartitionsToTxn', 'AddOffsetsToTxn', 'EndTxn']);
+const GROUP_APIS = new Set(['JoinGroup', 'SyncGroup', 'LeaveGroup', 'Heartbeat', 'ConsumerGroupHeartbeat', 'OffsetFetch', 'OffsetCommit', 'TxnOffsetCommit']);
+
+/** The clients of a diagram and the broker resources that they use. */
+export interface Participants {
+  readonly clients: readonly Omit<SequenceClient, 'producerId'>[];
+  readonly omittedClients: number;
+  readonly partitions: ReadonlySet<string>;
+  readonly transactionalIds: ReadonlySet<string>;
+  readonly groupIds: ReadonlySet<string>;
+}
+
+class ClientActivity {
+  readonly partitions = new Set<string>();
+  readonly transactionalIds = new Set<string>();
+  readonly groupIds = new Set<string>();
+  readonly apis = new Set<string>();
+  process: string | undefined;
+
+  get role(): SequenceClient['role'] {
+    const consumes = this.apis.has('Fetch') || this.groupIds.size > 0;
+    if (this.apis.has('Produce') || this.apis.has('InitProducerId')) return consumes ? 'processor' : 'producer';
+    return consumes ? 'consumer' : 'client';
+  }
+}
+
+/** Returns the role that handles a request. The leader also stands for any broker. */
+export function findBrokerRole(api: string, transactionalId: string | null): BrokerRole {
+  if (TRANSACTION_APIS.has(api) || (api === 'InitProducerId' && transactionalId !== null)) return 'transactionCoordinator';
+  return GROUP_APIS.has(api) ? 'groupCoordinator' : 'leader';
+}
+
+/** Returns true if a partition name, such as `orders-0`, belongs to one of a scope's topics. */
+function isPartitionInScope({ topics }: DiagramScope, name: string): boolean {
+  return topics.length === 0 || topics.includes(parsePartitionName(name)?.topic ?? name);
+}
+
+/**
+ * Returns a scope's clients and those that share a transactional ID with them, in order of appearance. `untilSeq` is
+ * ignored, so that lifelines keep their positions from step to step.
+ */
+export function findParticipants(events: readonly AnyEvent[], scope: DiagramScope, findProcessId: (clientId: string) => string | null): Participants {
+  const all = [...collectActivity(events)];
+  const selected = all.filter(([id, { apis }]) => scope.clientIds.length === 0 ? apis.size > 0 : scope.clientIds.includes(id));
+  const sharedIds = new Set(selected.flatMap(([, { transactionalIds }]) => [...transactionalIds]));
+  const rivals = all.filter((entry) => !selected.includes(entry) && [...entry[1].transactionalIds].some((id) => sharedIds.has(id)));
+  const kept = [...selected, ...rivals.reverse()].slice(0, CLIENTS_MAX);
+  const collect = (field: 'partitions' | 'transactionalIds' | 'groupIds') => kept.flatMap(([, activity]) => [...activity[field]]);
+  return {
+    clients: all.filter((entry) => kept.includes(entry)).map(([clientId, { process, role }]) => ({ clientId, role, process: process ?? findProcessId(clientId) })),
+    omittedClients: selected.length + rivals.length - kept.length,
+    partitions: new Set(collect('partitions').filter((name) => isPartitionInScope(scope, name))),
+    transactionalIds: new Set(collect('transactionalIds')),
+    groupIds: new Set(collect('groupIds')),
+  };
+}
+
+function collectActivity(events: readonly AnyEvent[]): ReadonlyMap<string, ClientActivity> {
+  const byClientId = new Map<string, ClientActivity>();
+  const getActivity = (clientId: string | null): ClientActivity => {
+    const activity = byClientId.get(clientId ?? '') ?? new ClientActivity();
+    byClientId.set(clientId ?? '', activity);
+    return activity;
+  };
+  for (const { type, data } of events) {
+    if (type === 'process.started') getActivity(data.clientId).process = data.process;
+    if (type !== 'frame.received' && type !== 'frame.exchanged') continue;
+    const activity = getActivity(data.clientId);
+    if (type === 'frame.exchanged' && data.api !== 'Fetch') continue;
+    activity.apis.add(data.api);
+    if (data.transactionalId !== null) activity.transactionalIds.add(data.transactionalId);
+    if (type === 'frame.received' && data.groupId !== null) activity.groupIds.add(data.groupId);
+    if (data.api === 'Produce' || data.api === 'Fetch') for (const name of data.partitions) activity.partitions.add(name);
+  }
+  return byClientId;
+}

@@ -1,0 +1,77 @@
+import { comparePartitions, parsePartitionName } from '#core/base/topic-partition.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import type { SequenceItem, SequenceLog, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+import type { RecordedEvents } from '../recorded-events.ts';
+import { CoordinatorReplay } from './coordinator-replay.ts';
+import { ExchangeReplay } from './exchange-replay.ts';
+import { foldItems } from './fold-items.ts';
+import { LifecycleReplay } from './lifecycle-replay.ts';
+import { findParticipants, type Participants } from './participants.ts';
+
+const ITEMS_MAX = 200;
+const LOGS_MAX = 3;
+
+/** Builds the sequence diagram of a scope from recorded events, in time linear in their number. */
+export function buildSequenceView(
+  { events, isComplete }: RecordedEvents,
+  query: InputOf<'diagrams.sequence'>,
+  findProcessId: (clientId: string) => string | null,
+): SequenceView {
+  const participants = findParticipants(events, query, findProcessId);
+  const all: SequenceItem[] = [];
+  const exchanges = new ExchangeReplay(all, participants, query.showsPolling ?? false);
+  const coordinator = new CoordinatorReplay(all, participants.transactionalIds);
+  const lifecycle = new LifecycleReplay(all, participants.clients);
+  for (const event of events) {
+    if (query.untilSeq !== null && event.seq > query.untilSeq) break;
+    exchanges.apply(event);
+    coordinator.apply(event);
+    lifecycle.apply(event);
+  }
+  const folded = foldItems(all, query.expanded ?? []);
+  const items = folded.slice(-ITEMS_MAX);
+  const state = all.findLast((item) => item.kind === 'state')?.change;
+  const logs = selectLogs(participants, exchanges);
+  return {
+    clients: participants.clients.map((client, index) => ({ ...client, producerId: findProducerId(all, index) })),
+    omittedClients: participants.omittedClients,
+    roles: listRoles(participants, items),
+    items,
+    isComplete: items.length === folded.length && isComplete,
+    heldFrames: exchanges.heldFrames,
+    openTransaction: state?.to === 'Ongoing' ? { startedAtMs: state.startedAtMs, timeoutMs: state.timeoutMs } : null,
+    logs,
+    omittedLogs: participants.partitions.size - logs.length,
+  };
+}
+
+function findProducerId(items: readonly SequenceItem[], client: number): number | null {
+  for (const item of items.toReversed()) {
+    if (item.kind === 'response' && item.to === client && item.assigned) return item.assigned.producerId;
+    if (item.kind === 'request' && item.from === client && item.api === 'Produce') return item.details?.producerId ?? null;
+  }
+  return null;
+}
+
+function listRoles({ partitions, transactionalIds, groupIds }: Participants, items: readonly SequenceItem[]): SequenceView['roles'] {
+  const roles: SequenceView['roles'] = [
+    { role: 'leader', subjects: [...partitions].sort() },
+    { role: 'transactionCoordinator', subjects: [...transactionalIds] },
+    { role: 'groupCoordinator', subjects: [...groupIds] },
+  ];
+  const used = new Set(items.flatMap((item) => ('to' in item ? [item.from, item.to] : [])));
+  return roles.filter(({ role, subjects }) => role === 'leader' || subjects.length > 0 || used.has(role));
+}
+
+/** Prefers the partitions in which a batch was lost, rejected or resent, then those that have records. */
+function selectLogs({ partitions }: Participants, exchanges: ExchangeReplay): readonly SequenceLog[] {
+  const rank = ({ outcome, cells }: SequenceLog) => (outcome === null ? Math.sign(cells.length) : 2);
+  return [...partitions]
+    .flatMap((name) => {
+      const partition = parsePartitionName(name);
+      return exchanges.partitions.get(name)?.toView() ?? (partition ? { ...partition, cells: [], outcome: null } : []);
+    })
+    .sort((a, b) => rank(b) - rank(a) || comparePartitions(a, b))
+    .slice(0, LOGS_MAX)
+    .sort(comparePartitions);
+}
