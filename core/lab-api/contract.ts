@@ -35,6 +35,7 @@ import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-v
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
+import { diagramScope } from './diagram-scope.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
@@ -55,6 +56,7 @@ import type {
 import type { LogSourceView } from './views/log-source-views.ts';
 import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
+import type { SequenceView } from './views/sequence-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from './views/snapshot-views.ts';
 import { WINDOW_SETTINGS } from './window-settings.ts';
 import type { OwnershipView } from './workspace.ts';
@@ -338,6 +340,18 @@ export const labContract = {
       partitionsAfter: nullable(integerBetween(1, PARTITIONS_MAX)),
     }),
   ).returns<KeyPartitionsView>(),
+
+  'diagrams.sequence': query(
+    object({
+      ...diagramScope.entries,
+      /** Whether to include requests such as Metadata, Heartbeat and empty Fetch. */
+      showsPolling: optional(boolean()),
+      /** The ranges of events that must not fold. */
+      expanded: optional(
+        pipe(array(object({ fromSeq: number(), toSeq: number() })), maxLength(100), readonly()),
+      ),
+    }),
+  ).returns<SequenceView>(),
 
   /** Returns up to 5,000 timeline items after event `sinceSeq`, oldest first. */
   'timeline.read': query(object({ sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<

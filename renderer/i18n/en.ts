@@ -3,6 +3,7 @@ import { drawingsEn } from '../drawings/en.ts';
 import { hexViewEn } from '../drawings/hex-view/en.ts';
 import { demoEn } from '../features/demo/en.ts';
 import { diagramsEn } from '../features/diagrams/en.ts';
+import { sequenceEn } from '../features/diagrams/sequence/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
 import { experimentsEn } from '../features/experiments/en.ts';
 import { labEn } from '../features/lab/en.ts';
@@ -25,6 +26,7 @@ export const en = {
   ...hexViewEn,
   ...demoEn,
   ...diagramsEn,
+  ...sequenceEn,
   ...doctorEn,
   ...experimentsEn,
   ...termsEn,

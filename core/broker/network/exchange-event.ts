@@ -1,13 +1,16 @@
 /** Summarizes a request and its response, of any API, for the timeline. */
 
 import type { EventPayload } from '#core/events/events.ts';
+import type { SentBatch } from '#core/events/sent-batch.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
+import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import {
   findTopicName,
   listTransactionalIds,
   type TopicNameResolver,
 } from '#core/protocol/request-resources.ts';
+import type { ResponseData } from '#core/protocol/schema/api.ts';
 
 type Message = { readonly [field: string]: unknown };
 
@@ -17,19 +20,34 @@ const DEPTH_MAX = 4;
 
 /** The APIs whose arrival is published. Polling requests such as Fetch and Heartbeat would flood the journal. */
 export const ARRIVAL_APIS: ReadonlySet<string> = new Set([
-  'Produce', 'FindCoordinator', 'InitProducerId', 'AddPartitionsToTxn', 'AddOffsetsToTxn', 'EndTxn', 'TxnOffsetCommit', 'OffsetCommit', 'OffsetFetch', 'JoinGroup', 'SyncGroup', 'LeaveGroup',
+  'Produce',
+  'FindCoordinator',
+  'InitProducerId',
+  'AddPartitionsToTxn',
+  'AddOffsetsToTxn',
+  'EndTxn',
+  'TxnOffsetCommit',
+  'OffsetCommit',
+  'OffsetFetch',
+  'JoinGroup',
+  'SyncGroup',
+  'LeaveGroup',
 ]);
 
 /** Builds the payload of a `frame.received` event. */
-export function toArrivalEvent(exchange: Exchange, batches: readonly SentBatch[], topics: TopicNameResolver): EventPayload<'frame.received'> {
+export function toArrivalEvent(
+  exchange: Exchange,
+  batches: readonly SentBatch[],
+  topics: TopicNameResolver,
+): EventPayload<'frame.received'> {
   const { frame, connection, clientId, api, request } = exchange;
   return {
     frame,
     connection,
     clientId,
     api: api.name,
-    transactionalId: findTransactionalId(exchange),
-    groupId: textOrNull(request['groupId']),
+    transactionalId: listTransactionalIds(exchange)[0] ?? null,
+    groupId: (request['groupId'] as string | undefined) || null,
     ...findProducer({ request, response: null }),
     partitions: listPartitions(request, topics),
     isCommit: request['committed'] as boolean | undefined,
@@ -77,7 +95,11 @@ function listPartitions(request: Message, topics: TopicNameResolver): readonly s
   return partitions;
 }
 
-function describeResult({ api, version, response }: CompletedExchange): Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes'> {
+function describeResult({
+  api,
+  version,
+  response,
+}: CompletedExchange): Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes'> {
   if (response === null) return {};
   if (api.key === Fetch.key) {
     const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
@@ -110,7 +132,10 @@ interface ProducerIdAndEpoch {
 }
 
 /** Returns the producer ID and epoch from the request, the response or the first record batch. */
-function findProducer({ request, response }: Pick<CompletedExchange, 'request' | 'response'>): ProducerIdAndEpoch {
+function findProducer({
+  request,
+  response,
+}: Pick<CompletedExchange, 'request' | 'response'>): ProducerIdAndEpoch {
   const candidates = [
     request,
     ...((request['transactions'] ?? request['markers'] ?? []) as readonly Message[]).slice(0, 1),

@@ -34,7 +34,9 @@ export class ProduceTrace {
 
   constructor(request: RequestData<typeof Produce>, frame: number) {
     this.#request = request;
-    this.checks = request.topicData.map(({ partitionData }) => partitionData.map(() => new CheckRecorder(frame)));
+    this.checks = request.topicData.map(({ partitionData }) =>
+      partitionData.map(() => new CheckRecorder(frame)),
+    );
   }
 
   /** Records a check of the whole request for each of its partitions. */
@@ -110,8 +112,8 @@ function previewRecords(batch: RecordBatch, count: number): readonly RecordPrevi
     if (batch.size > batch.bytes.length || !canReadSync(batch)) return records;
     const cursor = openRecords(batch, DECOMPRESSED_BYTES_MAX);
     while (records.length < count && cursor.next()) {
- records.push({ key: preview(cursor.key), value: preview(cursor.value, SAMPLE_BYTES) });
-}
+      records.push({ key: preview(cursor.key), value: preview(cursor.value, SAMPLE_BYTES) });
+    }
   } catch (error) {
     // The records have not been validated.
     if (!(error instanceof DecodeError || error instanceof CompressionError)) throw error;

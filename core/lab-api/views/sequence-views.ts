@@ -21,10 +21,18 @@ export type MessageDelivery = 'delivered' | 'delayed' | 'lost' | 'held' | 'relea
 export type Resend = 'certain' | 'likely';
 
 /** A row of a partition leader's producer state. `lastSequence` is −1 if nothing was written in this epoch. */
-export type ProducerStateRow = { readonly producerId: number; readonly producerEpoch: number; readonly lastSequence: number };
+export type ProducerStateRow = {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly lastSequence: number;
+};
 
 type Arrow = { readonly from: Lifeline; readonly to: Lifeline };
-type ClientMessage = Arrow & { readonly frame: number; readonly api: string; readonly delivery: MessageDelivery };
+type ClientMessage = Arrow & {
+  readonly frame: number;
+  readonly api: string;
+  readonly delivery: MessageDelivery;
+};
 type PartitionNote = { readonly topic: string; readonly partition: number };
 type LeaderNote = PartitionNote & {
   readonly frame: number;
@@ -39,26 +47,53 @@ type ItemFields = {
     readonly details: EventPayload<'frame.received'> | null;
     readonly resend: Resend | null;
   };
-  response: ClientMessage & Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes'> & {
-    /** Null if unknown, because the response was not sent. */
-    readonly errorCode: number | null;
-    readonly isInjected: boolean;
-    /** The base offsets that a Produce response acknowledges. */
-    readonly offsets: readonly number[];
+  response: ClientMessage &
+    Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes'> & {
+      /** Null if unknown, because the response was not sent. */
+      readonly errorCode: number | null;
+      readonly isInjected: boolean;
+      /** The base offsets that a Produce response acknowledges. */
+      readonly offsets: readonly number[];
+    };
+  verification: Arrow & {
+    readonly transactionalId: string;
+    readonly partitions: readonly string[];
+    readonly isVerifyOnly: boolean;
   };
-  verification: Arrow & { readonly partitions: readonly string[]; readonly isVerifyOnly: boolean };
-  verified: Arrow & { readonly errorCode: number };
-  marker: Arrow & PartitionNote & { readonly marker: 'COMMIT' | 'ABORT'; readonly offset: number; readonly producerEpoch: number };
-  appended: LeaderNote & { readonly baseOffset: number; readonly lastOffset: number; readonly duplicate: Resend | null };
-  deduplicated: LeaderNote & { readonly baseOffset: number; readonly baseSequence: number };
+  verified: Arrow & { readonly transactionalId: string; readonly errorCode: number };
+  marker: Arrow &
+    PartitionNote & {
+      readonly marker: 'COMMIT' | 'ABORT';
+      readonly offset: number;
+      readonly producerEpoch: number;
+    };
+  appended: LeaderNote & {
+    readonly baseOffset: number;
+    readonly lastOffset: number;
+    readonly duplicate: Resend | null;
+  };
+  deduplicated: LeaderNote & {
+    readonly baseOffset: number;
+    readonly baseSequence: number;
+    readonly lastSequence: number | null;
+  };
   rejected: LeaderNote & { readonly check: ProduceCheck['check'] | null };
   state: { readonly change: EventPayload<'txn.stateChanged'> };
-  offsetCommitted: PartitionNote & { readonly offset: number; readonly isPending: boolean };
+  offsetCommitted: PartitionNote & {
+    readonly frame: number;
+    readonly offset: number;
+    readonly isPending: boolean;
+  };
   process: {
     readonly client: number;
     readonly change: 'began' | 'paused' | 'resumed' | 'killed' | 'exited' | 'restarted' | 'failed';
   };
-  noResponse: { readonly client: number; readonly frame: number; readonly waitedMs: number; readonly isTimeout: boolean };
+  noResponse: {
+    readonly client: number;
+    readonly frame: number;
+    readonly waitedMs: number;
+    readonly isTimeout: boolean;
+  };
   sendFailed: { readonly client: number; readonly error: string };
   broker: { readonly change: 'stopped' | 'crashed' | 'started' };
   fold: {
@@ -90,15 +125,22 @@ export type LogCell = {
 export type DeliveryOutcome =
   | { readonly kind: 'lost' | 'rejected' }
   | { readonly kind: 'retried' | 'deduplicated'; readonly offset: number }
-  | { readonly kind: 'duplicated' | 'likelyDuplicated'; readonly offset: number; readonly originalOffset: number };
+  | {
+      readonly kind: 'duplicated' | 'likelyDuplicated';
+      readonly offset: number;
+      readonly originalOffset: number;
+    };
 
 /** The end of a partition's log, including other clients' records. */
-export type SequenceLog = PartitionNote & { readonly cells: readonly LogCell[]; readonly outcome: DeliveryOutcome | null };
+export type SequenceLog = PartitionNote & {
+  readonly cells: readonly LogCell[];
+  readonly outcome: DeliveryOutcome | null;
+};
 
 /** A client that has a lifeline. */
 export type SequenceClient = {
   readonly clientId: string;
-  /** Null unless it is a lab process. */
+  /** Its process ID, if the lab knows one. */
   readonly process: string | null;
   readonly role: 'producer' | 'consumer' | 'processor' | 'client';
   /** The latest PID that it sent or received: −1 if it produces without one, null if unknown. */
@@ -111,6 +153,8 @@ export type SequenceView = {
   readonly omittedClients: number;
   /** The broker's lifelines, each with the partitions, transactional IDs or groups that it serves. */
   readonly roles: readonly { readonly role: BrokerRole; readonly subjects: readonly string[] }[];
+  /** The origin of the displayed times. */
+  readonly startedAtMs: number;
   /** Oldest first. */
   readonly items: readonly SequenceItem[];
   /** False if earlier events were evicted or did not fit. */

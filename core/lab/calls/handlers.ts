@@ -2,6 +2,7 @@ import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
 import { createClientCalls } from './client-calls.ts';
 import { createConfigCalls } from './config-calls.ts';
+import { createDiagramCalls } from './diagram-calls.ts';
 import { createFaultCalls } from './fault-calls.ts';
 import { createLabCalls } from './lab-calls.ts';
 import { createLaneCalls } from './lane-calls.ts';
@@ -28,6 +29,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createTransactionCalls(lab),
     ...createRequestCalls(lab),
     ...createSnapshotCalls(lab),
+    ...createDiagramCalls(lab),
     ...createTraceCalls(lab),
     ...createConfigCalls(),
   };

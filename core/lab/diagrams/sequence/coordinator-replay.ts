@@ -25,19 +25,45 @@ export class CoordinatorReplay {
     } else if (type === 'log.appended' && data.marker !== '' && this.#producerIds.has(data.producerId)) {
       const { topic, partition, marker, baseOffset: offset, producerEpoch } = data;
       const to = findOwner(topic);
-      this.#items.push({ kind: 'marker', seq, atMs, from: COORDINATOR, to, topic, partition, marker, offset, producerEpoch });
-    } else if (type === 'txn.verified' && this.#transactionalIds.has(data.transactionalId)) this.#onVerified(event);
+      this.#items.push({
+        kind: 'marker',
+        seq,
+        atMs,
+        from: COORDINATOR,
+        to,
+        topic,
+        partition,
+        marker,
+        offset,
+        producerEpoch,
+      });
+    } else if (type === 'txn.verified' && this.#transactionalIds.has(data.transactionalId))
+      this.#onVerified(event);
   }
 
   /** The event follows the state change that the verification caused, which is drawn between request and response. */
-  #onVerified({ seq, atMs, data: { partitions, isVerifyOnly, errorCode } }: LabEvent<'txn.verified'>): void {
+  #onVerified({
+    seq,
+    atMs,
+    data: { transactionalId, partitions, isVerifyOnly, errorCode },
+  }: LabEvent<'txn.verified'>): void {
     const owner = findOwner(parsePartitionName(partitions[0] ?? '')?.topic);
     const last = this.#items.at(-1);
-    const caused = last?.kind === 'state' && last.change.cause === 'addPartitions' ? this.#items.splice(-1) : [];
+    const caused =
+      last?.kind === 'state' && last.change.cause === 'addPartitions' ? this.#items.splice(-1) : [];
     this.#items.push(
-      { kind: 'verification', seq, atMs, from: owner, to: COORDINATOR, partitions, isVerifyOnly },
+      {
+        kind: 'verification',
+        seq,
+        atMs,
+        from: owner,
+        to: COORDINATOR,
+        transactionalId,
+        partitions,
+        isVerifyOnly,
+      },
       ...caused,
-      { kind: 'verified', seq, atMs, from: COORDINATOR, to: owner, errorCode },
+      { kind: 'verified', seq, atMs, from: COORDINATOR, to: owner, transactionalId, errorCode },
     );
   }
 }

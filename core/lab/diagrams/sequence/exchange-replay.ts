@@ -25,6 +25,7 @@ interface OpenExchange {
   held?: 'request' | 'response' | undefined;
   isInjected?: boolean;
   isDisconnected?: boolean;
+  isTimeout?: boolean;
 }
 
 /** Turns the events of client requests into messages, and into the partition leader's notes about them. */
@@ -56,20 +57,43 @@ export class ExchangeReplay {
 
   apply(event: AnyEvent): void {
     switch (event.type) {
-      case 'frame.received': this.#onReceived(event); break;
-      case 'frame.exchanged': this.#onExchanged(event); break;
-      case 'fault.applied': this.#onFault(event); break;
-      case 'fault.released': this.#onReleased(event); break;
-      case 'connection.closed': this.#onClosed(event); break;
-      case 'log.appended': this.#onAppended(event); break;
-      case 'log.duplicate': this.#onDeduplicated(event); break;
-      case 'produce.rejected': this.#onRejected(event); break;
-      case 'group.offsetCommitted': this.#onOffsetCommitted(event); break;
+      case 'frame.received':
+        this.#onReceived(event);
+        break;
+      case 'frame.exchanged':
+        this.#onExchanged(event);
+        break;
+      case 'fault.applied':
+        this.#onFault(event);
+        break;
+      case 'fault.released':
+        this.#onReleased(event);
+        break;
+      case 'connection.closed':
+        this.#onClosed(event);
+        break;
+      case 'log.appended':
+        this.#onAppended(event);
+        break;
+      case 'log.duplicate':
+        this.#onDeduplicated(event);
+        break;
+      case 'produce.rejected':
+        this.#onRejected(event);
+        break;
+      case 'group.offsetCommitted':
+        this.#onOffsetCommitted(event);
+        break;
       case 'producer.batchRetried':
-      case 'producer.batchCompleted': this.#onBatchResult(event); break;
-      case 'log.recovered': this.#findPartition(event.data)?.truncate(event.data.logEndOffset); break;
+      case 'producer.batchCompleted':
+        this.#onBatchResult(event);
+        break;
+      case 'log.recovered':
+        this.#findPartition(event.data)?.truncate(event.data.logEndOffset);
+        break;
       case 'topic.deleted':
-        for (const [name, log] of this.partitions) if (log.toView().topic === event.data.topic) this.partitions.delete(name);
+        for (const [name, log] of this.partitions)
+          if (log.toView().topic === event.data.topic) this.partitions.delete(name);
         break;
       case 'broker.stopped':
         this.#open.clear();
@@ -79,9 +103,12 @@ export class ExchangeReplay {
 
   #onReceived(event: LabEvent<'frame.received'>): void {
     const { data } = event;
-    const attempts = data.batches.flatMap((batch) => this.#findPartition(batch)?.addAttempt(data, batch) ?? []);
+    const attempts = data.batches.flatMap(
+      (batch) => this.#findPartition(batch)?.addAttempt(data, batch) ?? [],
+    );
     this.#attempts.set(data.frame, attempts);
-    if (data.api === 'Produce' && !data.partitions.some((name) => this.#participants.partitions.has(name))) return;
+    if (data.api === 'Produce' && !data.partitions.some((name) => this.#participants.partitions.has(name)))
+      return;
     const exchange = this.#addRequest(event, data, data);
     if (exchange === undefined) return;
     exchange.request.resend = attempts.find(({ resend }) => resend !== null)?.resend ?? null;
@@ -92,7 +119,9 @@ export class ExchangeReplay {
     const { seq, data } = event;
     const { frame, assigned, fetchedBytes, partitionErrors } = data;
     const isShownPolling = !this.#attempts.has(frame) && (this.#showsPolling || Boolean(fetchedBytes));
-    const exchange = this.#open.get(frame) ?? (isShownPolling ? this.#addRequest({ seq, atMs: data.receivedAtMs }, data, null) : undefined);
+    const exchange =
+      this.#open.get(frame) ??
+      (isShownPolling ? this.#addRequest({ seq, atMs: data.receivedAtMs }, data, null) : undefined);
     this.#completedAttempts = this.#attempts.get(frame) ?? [];
     this.#open.delete(frame);
     this.#attempts.delete(frame);
@@ -102,14 +131,20 @@ export class ExchangeReplay {
     }
     if (exchange === undefined) return;
     this.#awaited.delete(data.connection);
-    const response = createResponse(event, exchange, exchange.isDisconnected ? 'lost' : exchange.responseDelivery);
+    const response = createResponse(
+      event,
+      exchange,
+      exchange.isDisconnected ? 'lost' : exchange.responseDelivery,
+    );
     const errorCode = data.errorCode || (partitionErrors[0]?.errorCode ?? 0);
     this.#items.push({ ...response, errorCode, assigned, fetchedBytes });
   }
 
   #onFault(event: LabEvent<'fault.applied'>): void {
     const { frame, action, phase } = event.data;
-    const exchange = this.#open.get(frame) ?? (this.#attempts.has(frame) ? undefined : this.#addRequest(event, event.data, null));
+    const exchange =
+      this.#open.get(frame) ??
+      (this.#attempts.has(frame) ? undefined : this.#addRequest(event, event.data, null));
     if (exchange === undefined) return;
     if (action === 'error') {
       exchange.isInjected = true;
@@ -147,38 +182,46 @@ export class ExchangeReplay {
     const exchange = this.#awaited.get(data.connection);
     if (exchange === undefined) return;
     this.#awaited.delete(data.connection);
-    this.#addNoResponse({ seq, atMs }, exchange);
-  }
-
-  #addNoResponse({ seq, atMs }: Position, exchange: OpenExchange): void {
-    const { client, request } = exchange;
+    const { client, request, isTimeout = false } = exchange;
     exchange.isDisconnected = true;
     const waitedMs = atMs - request.atMs;
-    const item = { kind: 'noResponse' as const, seq, atMs, client, frame: request.frame, waitedMs, isTimeout: false };
+    const item = {
+      kind: 'noResponse' as const,
+      seq,
+      atMs,
+      client,
+      frame: request.frame,
+      waitedMs,
+      isTimeout,
+    };
     this.#items.push(item);
-    this.#lastNoResponse.set(client, item);
+    if (!isTimeout && request.api === 'Produce') this.#lastNoResponse.set(client, item);
   }
 
   /** Only the producer can report why it closed a connection. Its report may arrive before or after the close. */
   #onBatchResult(event: LabEvent<'producer.batchRetried' | 'producer.batchCompleted'>): void {
-    const { seq, atMs, type, data: { clientId, error } } = event;
+    const {
+      seq,
+      atMs,
+      type,
+      data: { clientId, error },
+    } = event;
     if (error === 'NONE') return;
     const client = this.#findClient(clientId);
     if (client < 0) return;
     if (error === 'REQUEST_TIMED_OUT') {
-      for (const [connection, exchange] of this.#awaited) {
-        if (exchange.client !== client || exchange.request.api !== 'Produce') continue;
-        this.#awaited.delete(connection);
-        this.#addNoResponse(event, exchange);
-        break;
-      }
-      const item = this.#lastNoResponse.get(client);
-      if (item !== undefined) item.isTimeout = true;
+      const unanswered =
+        this.#lastNoResponse.get(client) ??
+        [...this.#awaited.values()].find(
+          (exchange) => exchange.client === client && exchange.request.api === 'Produce',
+        );
+      if (unanswered !== undefined) unanswered.isTimeout = true;
     }
     this.#lastNoResponse.delete(client);
     const last = this.#items.at(-1);
     const isRepeated = last?.kind === 'sendFailed' && last.client === client && last.error === error;
-    if (type === 'producer.batchCompleted' && !isRepeated) this.#items.push({ kind: 'sendFailed', seq, atMs, client, error });
+    if (type === 'producer.batchCompleted' && !isRepeated)
+      this.#items.push({ kind: 'sendFailed', seq, atMs, client, error });
   }
 
   #onAppended({ seq, atMs, data }: LabEvent<'log.appended'>): void {
@@ -195,7 +238,18 @@ export class ExchangeReplay {
       log.outcome = { kind, offset: baseOffset, originalOffset: attempt?.stored.offset ?? baseOffset };
     } else if (attempt?.resend) log.outcome = { kind: 'retried', offset: baseOffset };
     const producers = log.describeProducers(data.producerId);
-    this.#items.push({ kind: 'appended', seq, atMs, frame, topic, partition, baseOffset, lastOffset, duplicate, ...producers });
+    this.#items.push({
+      kind: 'appended',
+      seq,
+      atMs,
+      frame,
+      topic,
+      partition,
+      baseOffset,
+      lastOffset,
+      duplicate,
+      ...producers,
+    });
   }
 
   #onDeduplicated({ seq, atMs, data }: LabEvent<'log.duplicate'>): void {
@@ -206,7 +260,20 @@ export class ExchangeReplay {
     exchange.offsets.push(baseOffset);
     log.outcome = { kind: 'deduplicated', offset: baseOffset };
     const producers = log.describeProducers(data.producerId);
-    this.#items.push({ kind: 'deduplicated', seq, atMs, frame, topic, partition, baseOffset, baseSequence, ...producers });
+    const lastSequence =
+      exchange.request.details?.batches.find((batch) => isSamePartition(batch, data))?.lastSequence ?? null;
+    this.#items.push({
+      kind: 'deduplicated',
+      seq,
+      atMs,
+      frame,
+      topic,
+      partition,
+      baseOffset,
+      baseSequence,
+      lastSequence,
+      ...producers,
+    });
   }
 
   #onRejected({ seq, atMs, data }: LabEvent<'produce.rejected'>): void {
@@ -216,7 +283,16 @@ export class ExchangeReplay {
     const attempt = this.#completedAttempts.find(({ batch }) => isSamePartition(batch, data));
     if (attempt?.stored.offset === undefined) log.outcome = { kind: 'rejected' };
     const check = data.checks.find(({ outcome }) => outcome === 'failed')?.check ?? null;
-    const item = { kind: 'rejected' as const, seq, atMs, frame, topic, partition, check, ...log.describeProducers(data.producerId) };
+    const item = {
+      kind: 'rejected' as const,
+      seq,
+      atMs,
+      frame,
+      topic,
+      partition,
+      check,
+      ...log.describeProducers(data.producerId),
+    };
     // The rejection is published after the response that reports it.
     const last = this.#items.at(-1);
     this.#items.splice(last?.kind === 'response' && last.frame === frame ? -1 : this.#items.length, 0, item);
@@ -225,10 +301,14 @@ export class ExchangeReplay {
   #onOffsetCommitted({ seq, atMs, data }: LabEvent<'group.offsetCommitted'>): void {
     const { groupId, topic, partition, offset } = data;
     const isPending = data.producerId >= 0;
-    const isOwn = [...this.#open.values()].some(
-      ({ request, held }) => held === undefined && request.api === (isPending ? 'TxnOffsetCommit' : 'OffsetCommit') && request.details?.groupId === groupId,
-    );
-    if (isOwn) this.#items.push({ kind: 'offsetCommitted', seq, atMs, topic, partition, offset, isPending });
+    const frame = [...this.#open.values()].findLast(
+      ({ request, held }) =>
+        held === undefined &&
+        request.api === (isPending ? 'TxnOffsetCommit' : 'OffsetCommit') &&
+        request.details?.groupId === groupId,
+    )?.request.frame;
+    if (frame !== undefined)
+      this.#items.push({ kind: 'offsetCommitted', seq, atMs, frame, topic, partition, offset, isPending });
   }
 
   /** Draws a request, unless its client is out of scope. */
@@ -242,7 +322,18 @@ export class ExchangeReplay {
     const to = findBrokerRole(api, details?.transactionalId ?? null);
     const exchange: OpenExchange = {
       client,
-      request: { kind: 'request', seq, atMs, from: client, to, frame, api, delivery: 'delivered', details, resend: null },
+      request: {
+        kind: 'request',
+        seq,
+        atMs,
+        from: client,
+        to,
+        frame,
+        api,
+        delivery: 'delivered',
+        details,
+        resend: null,
+      },
       offsets: [],
       responseDelivery: 'delivered',
     };
@@ -263,9 +354,25 @@ export class ExchangeReplay {
   }
 }
 
-function createResponse({ seq, atMs }: Position, { request, offsets, isInjected = false }: OpenExchange, delivery: MessageDelivery): SequenceItem<'response'> {
+function createResponse(
+  { seq, atMs }: Position,
+  { request, offsets, isInjected = false }: OpenExchange,
+  delivery: MessageDelivery,
+): SequenceItem<'response'> {
   const { from, to, frame, api } = request;
-  return { kind: 'response', seq, atMs, from: to, to: from, frame, api, delivery, errorCode: null, isInjected, offsets };
+  return {
+    kind: 'response',
+    seq,
+    atMs,
+    from: to,
+    to: from,
+    frame,
+    api,
+    delivery,
+    errorCode: null,
+    isInjected,
+    offsets,
+  };
 }
 
 function isSamePartition(a: TopicPartition, b: TopicPartition): boolean {

@@ -11,8 +11,13 @@ const ROUTINE_CAUSES = new Set(['addPartitions', 'endTxn', 'markersWritten', 'in
  * Replaces the middle of each long run of routine items with a count. Exchanges with a fault, retry or rejection never
  * fold, nor do the `expanded` ranges.
  */
-export function foldItems(items: readonly SequenceItem[], expanded: readonly EventRange[]): readonly SequenceItem[] {
-  const notableFrames = new Set(items.filter(isNotable).flatMap((item) => ('frame' in item ? item.frame : [])));
+export function foldItems(
+  items: readonly SequenceItem[],
+  expanded: readonly EventRange[],
+): readonly SequenceItem[] {
+  const notableFrames = new Set(
+    items.filter(isNotable).flatMap((item) => ('frame' in item ? item.frame : [])),
+  );
   const parts: (readonly SequenceItem[])[] = [];
   let start = 0;
   for (const [index, item] of items.entries()) {
@@ -30,7 +35,11 @@ function isNotable(item: SequenceItem): boolean {
       return item.delivery !== 'delivered' || item.resend !== null;
     case 'response':
       // With transaction.version 1, back-to-back transactions routinely get CONCURRENT_TRANSACTIONS.
-      return item.delivery !== 'delivered' || item.isInjected || (item.errorCode !== 0 && item.errorCode !== ERRORS.CONCURRENT_TRANSACTIONS.code);
+      return (
+        item.delivery !== 'delivered' ||
+        item.isInjected ||
+        (item.errorCode !== 0 && item.errorCode !== ERRORS.CONCURRENT_TRANSACTIONS.code)
+      );
     case 'state':
       return !ROUTINE_CAUSES.has(item.change.cause);
     case 'process':
@@ -42,10 +51,18 @@ function isNotable(item: SequenceItem): boolean {
 
 /** Keeps the first and the last transaction of a run. */
 function foldTransactions(run: readonly SequenceItem[]): readonly SequenceItem[] {
-  const ends = findIndexes(run.slice(0, -1), (item) => item.kind === 'state' && item.change.cause === 'markersWritten').map((index) => index + 1);
-  if (ends.length < SIMILAR_MAX) return [0, ...ends].flatMap((start, i) => foldRequests(run.slice(start, ends[i])));
+  const ends = findIndexes(
+    run.slice(0, -1),
+    (item) => item.kind === 'state' && item.change.cause === 'markersWritten',
+  ).map((index) => index + 1);
+  if (ends.length < SIMILAR_MAX)
+    return [0, ...ends].flatMap((start, i) => foldRequests(run.slice(start, ends[i])));
   const [first, last] = [ends[0], ends.at(-1)];
-  return [...foldRequests(run.slice(0, first)), ...createFold(run.slice(first, last)), ...foldRequests(run.slice(last))];
+  return [
+    ...foldRequests(run.slice(0, first)),
+    ...createFold(run.slice(first, last)),
+    ...foldRequests(run.slice(last)),
+  ];
 }
 
 /** Keeps the first and the last exchange of a run's most frequent API. */

@@ -2,7 +2,10 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import type { Participants } from './participants.ts';
 
-type ProcessEvent = Extract<AnyEvent, { type: 'process.started' | 'process.stateChanged' | 'process.belief' }>;
+type ProcessEvent = Extract<
+  AnyEvent,
+  { type: 'process.started' | 'process.stateChanged' | 'process.belief' }
+>;
 
 /** Turns the state changes of the lab's processes and of the broker into notes. */
 export class LifecycleReplay {
@@ -25,7 +28,8 @@ export class LifecycleReplay {
       if (change !== undefined) this.#add({ kind: 'process', seq, atMs, client, change });
     } else if (this.#items.length > 0) {
       if (type === 'broker.started') this.#items.push({ kind: 'broker', seq, atMs, change: 'started' });
-      if (type === 'broker.stopped') this.#items.push({ kind: 'broker', seq, atMs, change: data.clean ? 'stopped' : 'crashed' });
+      if (type === 'broker.stopped')
+        this.#items.push({ kind: 'broker', seq, atMs, change: data.clean ? 'stopped' : 'crashed' });
     }
   }
 
@@ -43,7 +47,8 @@ export class LifecycleReplay {
     const previous = states.get(data.process);
     if (type === 'process.started') return previous === 'dead' ? 'restarted' : undefined;
     states.set(data.process, data.state);
-    if (type === 'process.belief') return data.state === 'IN_TRANSACTION' && previous !== data.state ? 'began' : undefined;
+    if (type === 'process.belief')
+      return data.state === 'IN_TRANSACTION' && previous !== data.state ? 'began' : undefined;
     if (data.state === 'dead') return data.signal === null ? 'exited' : 'killed';
     if (data.state === 'frozen') return 'paused';
     if (previous === 'frozen') return 'resumed';

@@ -5,7 +5,16 @@ import type { BrokerRole, SequenceClient } from '#core/lab-api/views/sequence-vi
 
 const CLIENTS_MAX = 4;
 const TRANSACTION_APIS = new Set(['AddPartitionsToTxn', 'AddOffsetsToTxn', 'EndTxn']);
-const GROUP_APIS = new Set(['JoinGroup', 'SyncGroup', 'LeaveGroup', 'Heartbeat', 'ConsumerGroupHeartbeat', 'OffsetFetch', 'OffsetCommit', 'TxnOffsetCommit']);
+const GROUP_APIS = new Set([
+  'JoinGroup',
+  'SyncGroup',
+  'LeaveGroup',
+  'Heartbeat',
+  'ConsumerGroupHeartbeat',
+  'OffsetFetch',
+  'OffsetCommit',
+  'TxnOffsetCommit',
+]);
 
 /** The clients of a diagram and the broker resources that they use. */
 export interface Participants {
@@ -25,14 +34,16 @@ class ClientActivity {
 
   get role(): SequenceClient['role'] {
     const consumes = this.apis.has('Fetch') || this.groupIds.size > 0;
-    if (this.apis.has('Produce') || this.apis.has('InitProducerId')) return consumes ? 'processor' : 'producer';
+    if (this.apis.has('Produce') || this.apis.has('InitProducerId'))
+      return consumes ? 'processor' : 'producer';
     return consumes ? 'consumer' : 'client';
   }
 }
 
 /** Returns the role that handles a request. The leader also stands for any broker. */
 export function findBrokerRole(api: string, transactionalId: string | null): BrokerRole {
-  if (TRANSACTION_APIS.has(api) || (api === 'InitProducerId' && transactionalId !== null)) return 'transactionCoordinator';
+  if (TRANSACTION_APIS.has(api) || (api === 'InitProducerId' && transactionalId !== null))
+    return 'transactionCoordinator';
   return GROUP_APIS.has(api) ? 'groupCoordinator' : 'leader';
 }
 
@@ -45,15 +56,30 @@ function isPartitionInScope({ topics }: DiagramScope, name: string): boolean {
  * Returns a scope's clients and those that share a transactional ID with them, in order of appearance. `untilSeq` is
  * ignored, so that lifelines keep their positions from step to step.
  */
-export function findParticipants(events: readonly AnyEvent[], scope: DiagramScope, findProcessId: (clientId: string) => string | null): Participants {
+export function findParticipants(
+  events: readonly AnyEvent[],
+  scope: DiagramScope,
+  findProcessId: (clientId: string) => string | null,
+): Participants {
   const all = [...collectActivity(events)];
-  const selected = all.filter(([id, { apis }]) => scope.clientIds.length === 0 ? apis.size > 0 : scope.clientIds.includes(id));
+  const selected = all.filter(([id, { apis }]) =>
+    scope.clientIds.length === 0 ? apis.size > 0 : scope.clientIds.includes(id),
+  );
   const sharedIds = new Set(selected.flatMap(([, { transactionalIds }]) => [...transactionalIds]));
-  const rivals = all.filter((entry) => !selected.includes(entry) && [...entry[1].transactionalIds].some((id) => sharedIds.has(id)));
+  const rivals = all.filter(
+    (entry) => !selected.includes(entry) && [...entry[1].transactionalIds].some((id) => sharedIds.has(id)),
+  );
   const kept = [...selected, ...rivals.reverse()].slice(0, CLIENTS_MAX);
-  const collect = (field: 'partitions' | 'transactionalIds' | 'groupIds') => kept.flatMap(([, activity]) => [...activity[field]]);
+  const collect = (field: 'partitions' | 'transactionalIds' | 'groupIds') =>
+    kept.flatMap(([, activity]) => [...activity[field]]);
   return {
-    clients: all.filter((entry) => kept.includes(entry)).map(([clientId, { process, role }]) => ({ clientId, role, process: process ?? findProcessId(clientId) })),
+    clients: all
+      .filter((entry) => kept.includes(entry))
+      .map(([clientId, { process, role }]) => ({
+        clientId,
+        role,
+        process: process ?? findProcessId(clientId),
+      })),
     omittedClients: selected.length + rivals.length - kept.length,
     partitions: new Set(collect('partitions').filter((name) => isPartitionInScope(scope, name))),
     transactionalIds: new Set(collect('transactionalIds')),
@@ -76,7 +102,8 @@ function collectActivity(events: readonly AnyEvent[]): ReadonlyMap<string, Clien
     activity.apis.add(data.api);
     if (data.transactionalId !== null) activity.transactionalIds.add(data.transactionalId);
     if (type === 'frame.received' && data.groupId !== null) activity.groupIds.add(data.groupId);
-    if (data.api === 'Produce' || data.api === 'Fetch') for (const name of data.partitions) activity.partitions.add(name);
+    if (data.api === 'Produce' || data.api === 'Fetch')
+      for (const name of data.partitions) activity.partitions.add(name);
   }
   return byClientId;
 }

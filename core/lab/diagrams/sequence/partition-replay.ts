@@ -1,7 +1,13 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { SentBatch } from '#core/events/sent-batch.ts';
-import type { DeliveryOutcome, LogCell, ProducerStateRow, Resend, SequenceLog } from '#core/lab-api/views/sequence-views.ts';
+import type {
+  DeliveryOutcome,
+  LogCell,
+  ProducerStateRow,
+  Resend,
+  SequenceLog,
+} from '#core/lab-api/views/sequence-views.ts';
 import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
 
 const CELLS_MAX = 12;
@@ -61,11 +67,21 @@ export class PartitionReplay {
     if (marker !== '') {
       status = marker === 'COMMIT' ? 'marker-commit' : 'marker-abort';
       const ended = marker === 'COMMIT' ? 'committed' : 'aborted';
-      this.#cells = this.#cells.map((cell) => cell.status === 'open' && cell.producerId === producerId ? { ...cell, status: ended } : cell);
+      this.#cells = this.#cells.map((cell) =>
+        cell.status === 'open' && cell.producerId === producerId ? { ...cell, status: ended } : cell,
+      );
     }
     for (let offset = baseOffset; offset <= lastOffset; offset++) {
       const record = attempt?.batch.records[offset - baseOffset] ?? null;
-      const cell = { baseOffset, offset, lastOffset: record ? offset : lastOffset, producerId, record, status, duplicate };
+      const cell = {
+        baseOffset,
+        offset,
+        lastOffset: record ? offset : lastOffset,
+        producerId,
+        record,
+        status,
+        duplicate,
+      };
       if (this.#cells.push(cell) > CELLS_MAX) this.#cells.shift();
       if (record === null) break;
     }
@@ -93,8 +109,15 @@ export class PartitionReplay {
   }
 
   /** @see Kafka's `ProducerStateEntry.maybeUpdateProducerEpoch` */
-  #updateProducer({ producerId, producerEpoch, marker, baseSequence, recordCount }: EventPayload<'log.appended'>): void {
-    if (marker !== '' && (this.#producers.get(producerId)?.producerEpoch ?? producerEpoch) === producerEpoch) return;
+  #updateProducer({
+    producerId,
+    producerEpoch,
+    marker,
+    baseSequence,
+    recordCount,
+  }: EventPayload<'log.appended'>): void {
+    if (marker !== '' && (this.#producers.get(producerId)?.producerEpoch ?? producerEpoch) === producerEpoch)
+      return;
     const lastSequence = marker === '' ? addSequence(baseSequence, recordCount - 1) : NONE;
     this.#producers.set(producerId, { producerId, producerEpoch, lastSequence });
   }

@@ -11,11 +11,17 @@ import { findParticipants, type Participants } from './participants.ts';
 const ITEMS_MAX = 200;
 const LOGS_MAX = 3;
 
+interface SequenceContext {
+  readonly findProcessId: (clientId: string) => string | null;
+  /** The start of the lab, which is the origin of times once the first item has been evicted. */
+  readonly startedAtMs: number;
+}
+
 /** Builds the sequence diagram of a scope from recorded events, in time linear in their number. */
 export function buildSequenceView(
   { events, isComplete }: RecordedEvents,
   query: InputOf<'diagrams.sequence'>,
-  findProcessId: (clientId: string) => string | null,
+  { findProcessId, startedAtMs }: SequenceContext,
 ): SequenceView {
   const participants = findParticipants(events, query, findProcessId);
   const all: SequenceItem[] = [];
@@ -33,13 +39,18 @@ export function buildSequenceView(
   const state = all.findLast((item) => item.kind === 'state')?.change;
   const logs = selectLogs(participants, exchanges);
   return {
-    clients: participants.clients.map((client, index) => ({ ...client, producerId: findProducerId(all, index) })),
+    clients: participants.clients.map((client, index) => ({
+      ...client,
+      producerId: findProducerId(all, index),
+    })),
     omittedClients: participants.omittedClients,
     roles: listRoles(participants, items),
+    startedAtMs: (isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
     items,
     isComplete: items.length === folded.length && isComplete,
     heldFrames: exchanges.heldFrames,
-    openTransaction: state?.to === 'Ongoing' ? { startedAtMs: state.startedAtMs, timeoutMs: state.timeoutMs } : null,
+    openTransaction:
+      state?.to === 'Ongoing' ? { startedAtMs: state.startedAtMs, timeoutMs: state.timeoutMs } : null,
     logs,
     omittedLogs: participants.partitions.size - logs.length,
   };
@@ -48,12 +59,16 @@ export function buildSequenceView(
 function findProducerId(items: readonly SequenceItem[], client: number): number | null {
   for (const item of items.toReversed()) {
     if (item.kind === 'response' && item.to === client && item.assigned) return item.assigned.producerId;
-    if (item.kind === 'request' && item.from === client && item.api === 'Produce') return item.details?.producerId ?? null;
+    if (item.kind === 'request' && item.from === client && item.api === 'Produce')
+      return item.details?.producerId ?? null;
   }
   return null;
 }
 
-function listRoles({ partitions, transactionalIds, groupIds }: Participants, items: readonly SequenceItem[]): SequenceView['roles'] {
+function listRoles(
+  { partitions, transactionalIds, groupIds }: Participants,
+  items: readonly SequenceItem[],
+): SequenceView['roles'] {
   const roles: SequenceView['roles'] = [
     { role: 'leader', subjects: [...partitions].sort() },
     { role: 'transactionCoordinator', subjects: [...transactionalIds] },
@@ -69,7 +84,10 @@ function selectLogs({ partitions }: Participants, exchanges: ExchangeReplay): re
   return [...partitions]
     .flatMap((name) => {
       const partition = parsePartitionName(name);
-      return exchanges.partitions.get(name)?.toView() ?? (partition ? { ...partition, cells: [], outcome: null } : []);
+      return (
+        exchanges.partitions.get(name)?.toView() ??
+        (partition ? { ...partition, cells: [], outcome: null } : [])
+      );
     })
     .sort((a, b) => rank(b) - rank(a) || comparePartitions(a, b))
     .slice(0, LOGS_MAX)

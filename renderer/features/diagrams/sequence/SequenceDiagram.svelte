@@ -1,5 +1,87 @@
 <script lang="ts">
+  /** The messages between a scope's clients and the broker, and the resulting log. */
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+  import type { EventRange } from '#core/lab-api/views/sequence-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import DiagramFrame from '../DiagramFrame.svelte';
+  import { useDiagrams } from '../diagrams-store.svelte.ts';
+  import SequenceGrid from './SequenceGrid.svelte';
+  import SequenceLogs from './SequenceLogs.svelte';
+  import SequenceTable from './SequenceTable.svelte';
+  import type { PlacedItem } from './sequence-layout.ts';
 
-  const _props: { readonly scope: DiagramScope; readonly highlightAfterSeq?: number | null } = $props();
+  interface Props {
+    readonly scope: DiagramScope;
+    /** Shades the items after this event, which make up the current step. */
+    readonly highlightAfterSeq?: number | null;
+  }
+
+  const EXPANDED_MAX = 20;
+
+  const { scope, highlightAfterSeq = null }: Props = $props();
+  const text = useText();
+  const labWindow = useLabWindow();
+  const { session, selection } = labWindow;
+  let showsPolling = $state(false);
+  let expanded: readonly EventRange[] = [];
+  let clickedKey: string | null = $state(null);
+  const diagram = useDiagrams().watch(
+    () => scope,
+    (current) => session.call('diagrams.sequence', { ...current, showsPolling, expanded }),
+  );
+  const view = $derived(diagram.value);
+  const selectedKey = $derived(selection.current === null ? null : clickedKey);
+
+  function togglePolling(): void {
+    showsPolling = !showsPolling;
+    void diagram.reload();
+  }
+
+  function select({ key, item }: PlacedItem): void {
+    clickedKey = key;
+    if (item.kind === 'fold') {
+      expanded = [...expanded, item.range].slice(-EXPANDED_MAX);
+      void diagram.reload();
+    } else if (item.kind === 'state') {
+      selection.selectBatch(
+        { topic: '__transaction_state', partition: item.change.logPartition },
+        item.change.logOffset,
+      );
+    } else if (item.kind === 'rejected') {
+      selection.select({ kind: 'rejectedWrite', topic: item.topic, partition: item.partition, id: item.seq });
+    } else if (item.kind === 'marker') selection.selectBatch(item, item.offset);
+    else if ('baseOffset' in item) selection.selectBatch(item, item.baseOffset);
+    else if ('frame' in item) labWindow.selectFrame(item.frame);
+    else if ('transactionalId' in item)
+      selection.select({ kind: 'transaction', transactionalId: item.transactionalId });
+    else if ('client' in item) {
+      const process = view?.clients[item.client]?.process;
+      if (process) selection.select({ kind: 'process', process });
+    }
+  }
 </script>
+
+{#snippet table()}
+  {#if view}
+    <SequenceTable {view} {selectedKey} onSelect={select} />
+  {/if}
+{/snippet}
+
+{#snippet note()}
+  {view?.isComplete === false ? text.t('sequence.evicted') : ''}
+  {view?.omittedClients ? text.t('sequence.omittedClients', { count: view.omittedClients }) : ''}
+  {showsPolling ? '' : text.t('sequence.pollingHidden')}
+  <button type="button" class="link" onclick={togglePolling}>
+    {text.t(showsPolling ? 'sequence.hidePolling' : 'sequence.showPolling')}
+  </button>
+{/snippet}
+
+<DiagramFrame label={text.t('sequence.name')} {table} {note}>
+  {#if view}
+    <SequenceGrid {...{ view, scope }} {highlightAfterSeq} {selectedKey} onSelect={select} />
+    {#if view.logs.length > 0}
+      <SequenceLogs {view} onSelect={() => (clickedKey = null)} />
+    {/if}
+  {/if}
+</DiagramFrame>

@@ -1,0 +1,14 @@
+import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
+import type { Lab } from '../lab.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
+
+/** Returns the handlers that build diagrams from recorded events. */
+export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
+  return {
+    'diagrams.sequence': (query) =>
+      buildSequenceView(lab.recordedEvents(query.run), query, {
+        findProcessId: (clientId) => lab.processes.findProcessId(clientId),
+        startedAtMs: lab.startedAtMs,
+      }),
+  };
+}

@@ -1,0 +1,327 @@
+<script lang="ts">
+  /** The lifelines and their items. Rows scroll below the pinned heads and follow the latest item. */
+  import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+  import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatSeconds } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
+  import { ListTail } from '../../../ui/table/list-tail.svelte.ts';
+  import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
+  import SequenceArrow from './SequenceArrow.svelte';
+  import SequenceNote from './SequenceNote.svelte';
+  import { describeItem, describeLifelines } from './sequence-labels.ts';
+  import { findSpans, type PlacedItem, placeItems } from './sequence-layout.ts';
+
+  interface Props {
+    readonly view: SequenceView;
+    readonly scope: DiagramScope;
+    readonly highlightAfterSeq: number | null;
+    readonly selectedKey: string | null;
+    readonly onSelect: (placed: PlacedItem) => void;
+  }
+
+  /** Shorter transactions get no countdown, which would flicker while a producer runs automatically. */
+  const COUNTDOWN_AFTER_MS = 1000;
+  /** The grid line of the first lifeline, after the column of times. */
+  const FIRST_LINE = 2;
+
+  const { view, scope, highlightAfterSeq, selectedKey, onSelect }: Props = $props();
+  const text = useText();
+  const labWindow = useLabWindow();
+  const { ticker, session } = labWindow;
+  const tail = new ListTail();
+  let scroller: HTMLElement | undefined = $state();
+  let contentHeight = $state(0);
+  let viewportHeight = $state(0);
+
+  const isLive = $derived(scope.run === null && scope.untilSeq === null);
+  const heads = $derived(describeLifelines(view, text.t));
+  const items = $derived(placeItems(view));
+  const endRow = $derived(items.at(-1)?.endRow ?? 1);
+  const stepRow = $derived(items.find(({ item }) => item.seq > (highlightAfterSeq ?? Infinity))?.row);
+  const columns = $derived(
+    heads
+      .map((_, index) =>
+        index < view.clients.length - 1
+          ? 'minmax(6rem, 0.4fr)'
+          : index === view.clients.length - 1
+            ? 'minmax(8.5rem, 1.15fr)'
+            : 'minmax(9.5rem, 1fr)',
+      )
+      .join(' '),
+  );
+  const scopeKey = $derived(JSON.stringify(scope));
+
+  $effect(() => {
+    void scopeKey;
+    tail.isFollowing = true;
+  });
+  $effect(() => {
+    if (tail.isFollowing && viewportHeight > 0) scroller?.scrollTo({ top: contentHeight });
+  });
+
+  function toColumn({ shape, from, to }: PlacedItem): string {
+    if (shape === 'band') return '1 / -1';
+    return `${Math.min(from, to) + FIRST_LINE} / ${shape === 'note' ? -1 : Math.max(from, to) + FIRST_LINE}`;
+  }
+
+  const release = (frame: number, outcome: 'released' | 'dropped') =>
+    labWindow.attempt(() => session.call('faults.release', { frame, outcome }));
+</script>
+
+<div
+  class="scroller"
+  style:--columns={columns}
+  bind:this={scroller}
+  bind:clientHeight={viewportHeight}
+  onscroll={({ currentTarget }) => tail.handleScroll('bottom', currentTarget)}
+>
+  <div class="heads">
+    {#each heads as { title, detail }, index (index)}
+      <div
+        class="head"
+        class:client={index < view.clients.length}
+        style:grid-column={index + FIRST_LINE}
+        title="{title} {detail}"
+      >
+        <b class="truncate">{title}</b>
+        <span class="mono truncate">{detail}</span>
+      </div>
+    {/each}
+  </div>
+  <div
+    class="rows"
+    style:grid-template-rows="repeat({endRow}, auto) 1fr"
+    bind:clientHeight={contentHeight}
+    {@attach attachRovingTabindex}
+  >
+    {#if stepRow !== undefined}
+      <div class="step" style:grid-row="{stepRow} / {endRow}"></div>
+    {/if}
+    {#each heads as _, index (index)}
+      <div class="lifeline" style:grid-column={index + FIRST_LINE}></div>
+    {/each}
+    {#each findSpans(items, view) as span, index (index)}
+      <div
+        class="span {span.kind}"
+        style:grid-column={span.lifeline + FIRST_LINE}
+        style:grid-row="{span.row} / {span.endRow ?? -1}"
+      ></div>
+    {/each}
+    {#each items as placed (placed.key)}
+      {@const { item, shape, from, to, row } = placed}
+      {@const label = describeItem(item, view.logs.length > 1, text.t)}
+      {#if item.kind === 'request'}
+        <span class="time mono" style:grid-row={row}
+          >{text.t('sequence.time', { seconds: formatSeconds(item.atMs - view.startedAtMs, 2) })}</span
+        >
+      {/if}
+      <div
+        class="item {shape}"
+        class:current={row >= (stepRow ?? endRow)}
+        class:reply={to < from}
+        style:grid-column={toColumn(placed)}
+        style:grid-row="{row} / {placed.endRow}"
+      >
+        <button
+          type="button"
+          class="mark"
+          aria-current={placed.key === selectedKey}
+          onclick={() => onSelect(placed)}
+        >
+          {#if shape === 'arrow'}
+            <span class="sr-only">{heads[from]?.title} → {heads[to]?.title}</span>
+            <SequenceArrow {item} {label} isLeftward={to < from} />
+          {:else}
+            <SequenceNote {item} {label} />
+          {/if}
+        </button>
+        {#if isLive && 'delivery' in item && item.delivery === 'held' && view.heldFrames.includes(item.frame)}
+          <div class="button-row">
+            <Button size="small" onclick={() => release(item.frame, 'released')}
+              >{text.t('sequence.release')}</Button
+            >
+            <Button size="small" onclick={() => release(item.frame, 'dropped')}
+              >{text.t('sequence.drop')}</Button
+            >
+          </div>
+        {/if}
+      </div>
+    {:else}
+      <p class="empty">{text.t(view.isComplete ? 'sequence.empty' : 'sequence.evicted')}</p>
+    {/each}
+    {#if isLive &&
+      view.openTransaction &&
+      ticker.nowMs - view.openTransaction.startedAtMs > COUNTDOWN_AFTER_MS}
+      <div class="future" style:grid-row={endRow}>
+        <b class="now">{text.t('sequence.now')}</b>
+        <div class="expected">
+          <TimeoutCountdown transaction={view.openTransaction} nowMs={ticker.nowMs} onSkip={undefined} />
+          {text.t('sequence.expected')}
+        </div>
+      </div>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .scroller {
+    display: grid;
+    flex: 1;
+    grid-template: max-content minmax(max-content, 1fr) / minmax(min-content, 1fr);
+    min-height: 0;
+    overflow: auto;
+    overflow-anchor: none;
+    scroll-padding-top: 3.5rem;
+    background: var(--bg-2);
+    isolation: isolate;
+  }
+  .heads,
+  .rows {
+    display: grid;
+    grid-template-columns: 4.5rem var(--columns);
+  }
+  .heads {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    padding-top: 6px;
+    background: var(--bg-2);
+  }
+  .head {
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
+    justify-self: start;
+    max-width: calc(100% - 4px);
+    padding: 2px 8px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    background: var(--bg-3);
+    line-height: 1.3;
+    text-align: center;
+    translate: -50%;
+  }
+  .head.client {
+    max-width: min(8rem, 100% - 4px);
+  }
+  .head:not(.client) b {
+    white-space: normal;
+  }
+  .head span,
+  .time {
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+  }
+  .step {
+    grid-column: 1 / -1;
+    background: var(--bg-well);
+    box-shadow: inset 3px 0 var(--brand-dim);
+  }
+  .lifeline {
+    grid-row: 1 / -1;
+    width: 2px;
+    margin-left: -1px;
+    background: var(--line-strong);
+  }
+  .span {
+    width: 8px;
+    margin: 1.25rem 0 0 -4px;
+    border: 1px dashed var(--status-open);
+    border-radius: var(--r-1);
+    background: var(--status-open-tint);
+  }
+  .span.paused {
+    border-color: var(--process-paused);
+    background: var(--process-paused-tint);
+  }
+  .span.down {
+    border: 0;
+    background: var(--bg-2);
+  }
+  .time {
+    grid-column: 1;
+    padding: 0.8rem 8px 0 0;
+    text-align: right;
+    white-space: nowrap;
+  }
+  .item {
+    --row-background: var(--bg-2);
+    position: relative;
+    min-width: 0;
+    padding: 2px 0;
+  }
+  .item.current {
+    --row-background: var(--bg-well);
+  }
+  .item.reply {
+    align-self: end;
+  }
+  .item.note {
+    display: flex;
+    padding-right: 6px;
+  }
+  .mark {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: var(--hit-min);
+    padding: 0;
+    border-radius: var(--r-1);
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+    align-items: stretch;
+  }
+  .arrow .mark,
+  .band .mark {
+    width: 100%;
+  }
+  .item.band {
+    padding: 4px 12px;
+  }
+  .mark:hover,
+  .mark[aria-current="true"] {
+    box-shadow: 0 0 0 1px var(--accent-line);
+  }
+  .button-row {
+    justify-content: center;
+  }
+  .empty {
+    grid-area: 1 / 1 / 2 / -1;
+    justify-self: center;
+    margin-top: 2rem;
+    padding: 4px 8px;
+    background: var(--bg-2);
+    color: var(--text-3);
+  }
+  .future {
+    grid-column: 1 / -1;
+    padding: 2px 12px 6px;
+    font-size: var(--fs-dense);
+  }
+  .now {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    color: var(--accent);
+  }
+  .now::after {
+    content: "";
+    flex: 1;
+    border-top: 1px solid;
+  }
+  .expected {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 12px;
+    width: fit-content;
+    margin-left: auto;
+    padding: 3px 8px;
+    border: 1px dotted var(--line-control);
+    border-radius: var(--r-2);
+    background: var(--bg-2);
+    color: var(--text-2);
+  }
+</style>

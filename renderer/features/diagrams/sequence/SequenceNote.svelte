@@ -1,0 +1,143 @@
+<script lang="ts">
+  /** An event on one lifeline or across all of them. The leader's notes include its producer state afterwards. */
+  import type { ProducerStateRow, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+  import Glyph from '../../../drawings/glyphs/Glyph.svelte';
+  import { GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import type { SequenceLabel } from './sequence-labels.ts';
+
+  interface Props {
+    readonly item: SequenceItem;
+    readonly label: SequenceLabel;
+  }
+
+  const { item, label }: Props = $props();
+  const text = useText();
+
+  // An older batch also matches if it is among the last five, but not this sequence number.
+  const isMatch = (row: ProducerStateRow) =>
+    item.kind === 'deduplicated' && row === item.producers[0] && row.lastSequence === item.lastSequence;
+</script>
+
+<span
+  class="note"
+  class:client={'client' in item}
+  class:leader={'producers' in item}
+  class:band={item.kind === 'fold' || item.kind === 'broker'}
+  style:--tone={label.glyph && `var(--${GLYPH_COLOURS[label.glyph]})`}
+>
+  <b class="title">
+    {#if label.glyph}
+      <Glyph name={label.glyph} size={14} />
+    {/if}
+    {label.title}
+  </b>
+  {#if label.remark}
+    <span class:link={item.kind === 'fold'}>{label.remark}</span>
+  {/if}
+  {#if label.detail}
+    <span class="detail">{label.detail}</span>
+  {/if}
+  {#if 'producers' in item && (item.producers.length > 0 || item.kind === 'appended')}
+    <span class="state">
+      <span class="heading" title={text.t('term.pid')}>PID</span>
+      <span class="heading" title={text.t('term.epoch')}>{text.t('sequence.epoch')}</span>
+      <span class="heading">{text.t('sequence.lastSequence')}</span>
+      {#each item.producers as row (row.producerId)}
+        <b class="mono">{row.producerId}</b>
+        <b class="mono">{row.producerEpoch}</b>
+        {#if isMatch(row)}
+          <b class="mono match">{text.t('sequence.match', { sequence: row.lastSequence })}</b>
+        {:else}
+          <b class="mono">{row.lastSequence < 0 ? text.t('sequence.none') : row.lastSequence}</b>
+        {/if}
+      {:else}
+        <span class="wide"
+          >{text.t(
+            'duplicate' in item && item.duplicate ? 'sequence.noComparison' : 'sequence.noState',
+          )}</span
+        >
+      {/each}
+      {#if item.omittedProducers > 0}
+        <span class="wide">{text.t('sequence.morePids', { count: item.omittedProducers })}</span>
+      {/if}
+    </span>
+  {/if}
+</span>
+
+<style>
+  .note {
+    display: flex;
+    flex-direction: column;
+    align-items: start;
+    padding: 6px 0 0 12px;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    text-align: left;
+  }
+  .note > * {
+    background: var(--row-background);
+  }
+  .client {
+    margin-left: -7px;
+    padding: 4px 0;
+  }
+  .leader {
+    flex: 1;
+    padding-top: 2px;
+  }
+  .leader::before {
+    content: "";
+    position: absolute;
+    inset: 1rem auto 3px -3px;
+    width: 7px;
+    border-radius: var(--r-1);
+    background: var(--tone, var(--line-control));
+  }
+  .band {
+    --row-background: none;
+    flex-flow: row wrap;
+    align-items: center;
+    gap: 0 12px;
+    padding: 4px 10px;
+    border: 1px solid var(--tone, var(--line-strong));
+    border-radius: var(--r-1);
+    background: var(--bg-well);
+  }
+  .title {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    color: var(--tone, var(--text-1));
+    font-size: var(--fs-base);
+  }
+  .detail,
+  .heading {
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+  }
+  .state {
+    display: grid;
+    grid-template-columns: repeat(3, auto);
+    margin-top: 3px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    overflow-wrap: normal;
+  }
+  .state > * {
+    padding: 2px 8px;
+  }
+  .state b {
+    color: var(--text-1);
+  }
+  .heading {
+    border-bottom: 1px solid var(--line-strong);
+  }
+  .wide {
+    grid-column: 1 / -1;
+  }
+  .state .match {
+    background: var(--status-committed-tint);
+    color: var(--result-holds);
+  }
+</style>

@@ -1,0 +1,195 @@
+import { partitionName } from '#core/base/topic-partition.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
+import { getStateGlyph } from '../../../drawings/glyphs/state-style.ts';
+import { formatCount } from '../../../i18n/format.ts';
+import { formatBytes, formatOffsets, formatSeconds } from '../../../i18n/format-units.ts';
+import type { Translate } from '../../../i18n/use-text.svelte.ts';
+
+/** The text of a message, note or lifeline. */
+export interface SequenceLabel {
+  readonly title: string;
+  readonly detail?: string | undefined;
+  /** A fault that affected a message, or the cause of a note. */
+  readonly remark?: string | undefined;
+  /** Also determines the colour. */
+  readonly glyph?: GlyphName | undefined;
+}
+
+const RECORD_CHARACTERS_MAX = 22;
+const PROCESS_GLYPHS = {
+  began: 'plain',
+  paused: 'frozen',
+  resumed: 'running',
+  killed: 'fails',
+  exited: 'dead',
+  restarted: 'running',
+  failed: 'fenced',
+} as const;
+
+const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
+
+/** Formats a record as `key=value`, or as one of them if the other adds nothing. */
+export function formatRecord({ key, value }: NonNullable<LogCell['record']>): string {
+  const characters = [...(key === null || key === value ? (value ?? 'null') : `${key}=${value}`)];
+  if (characters.length <= RECORD_CHARACTERS_MAX) return characters.join('') || '""';
+  return `${characters.slice(0, RECORD_CHARACTERS_MAX - 1).join('')}…`;
+}
+
+/** Returns the heads of the lifelines, from left to right. */
+export function describeLifelines({ clients, roles }: SequenceView, t: Translate): readonly SequenceLabel[] {
+  return [
+    ...clients.map(({ clientId, process, role, producerId }) => {
+      const label = toProcessLabel(process) ?? clientId;
+      const pid = producerId !== null && (producerId < 0 ? t('sequence.noPid') : `PID ${producerId}`);
+      const name = t(`sequence.role.${role}`);
+      return label === clientId
+        ? { title: clientId || name, detail: pid || name }
+        : { title: `${name} ${label}`, detail: pid || clientId };
+    }),
+    ...roles.map(({ role, subjects }) => ({
+      title: t(role === 'leader' && subjects.length === 0 ? 'sequence.broker' : `sequence.role.${role}`),
+      detail: role === 'leader' ? formatPartitions(subjects, t) : join(...subjects),
+    })),
+  ];
+}
+
+/** Returns the text of an item. `namesPartition` is needed if the leader's lifeline stands for several partitions. */
+export function describeItem(item: SequenceItem, namesPartition: boolean, t: Translate): SequenceLabel {
+  const detail = namesPartition && 'topic' in item ? partitionName(item) : undefined;
+  switch (item.kind) {
+    case 'request':
+      return { ...describeRequest(item, t), remark: describeDelivery(item, t) };
+    case 'response':
+      return { ...describeResponse(item, t), remark: describeDelivery(item, t) };
+    case 'verification':
+      return {
+        title: 'AddPartitionsToTxn',
+        detail: join(formatPartitions(item.partitions, t), item.isVerifyOnly && t('sequence.verifyOnly')),
+      };
+    case 'verified':
+      return describeError(item.errorCode, t);
+    case 'marker':
+      return {
+        title: `WriteTxnMarkers: ${item.marker}`,
+        detail: t('sequence.marker', { ...item, partition: partitionName(item) }),
+      };
+    case 'appended': {
+      const params = {
+        offsets: formatOffsets(item.baseOffset, item.lastOffset),
+        count: item.lastOffset - item.baseOffset + 1,
+      };
+      return item.duplicate === 'certain'
+        ? { title: t('sequence.appendedAgain', params), detail, glyph: 'fails' }
+        : { title: t('sequence.appended', params), detail };
+    }
+    case 'deduplicated':
+      return { title: t('sequence.deduplicated', { sequence: item.baseSequence }), detail, glyph: 'holds' };
+    case 'rejected':
+      return {
+        title: t('sequence.rejected'),
+        detail,
+        remark: item.check ? t(`rejection.check.${item.check}`) : undefined,
+        glyph: 'rejected',
+      };
+    case 'state':
+      return describeState(item, t);
+    case 'offsetCommitted':
+      return {
+        title: t(item.isPending ? 'sequence.offsetPending' : 'sequence.offsetCommitted', {
+          offset: item.offset,
+        }),
+        detail: partitionName(item),
+        glyph: item.isPending ? 'open' : 'committed',
+      };
+    default:
+      return describeNotice(item, t);
+  }
+}
+
+function describeNotice(
+  item: SequenceItem<'process' | 'noResponse' | 'sendFailed' | 'broker' | 'fold'>,
+  t: Translate,
+): SequenceLabel {
+  switch (item.kind) {
+    case 'process':
+      return { title: t(`sequence.process.${item.change}`), glyph: PROCESS_GLYPHS[item.change] };
+    case 'noResponse':
+      return {
+        title: t(item.isTimeout ? 'sequence.timedOut' : 'sequence.disconnected', {
+          seconds: formatSeconds(item.waitedMs),
+        }),
+        glyph: 'waiting',
+      };
+    case 'sendFailed':
+      return { title: t('sequence.sendFailed', item), glyph: 'fails' };
+    case 'broker':
+      return {
+        title: t(`sequence.broker.${item.change}`),
+        glyph: item.change === 'started' ? 'running' : 'fails',
+      };
+    case 'fold':
+      return {
+        title: join(...Object.entries(item.counts).map(([api, count]) => `${api} × ${formatCount(count)}`)),
+        remark: t('sequence.fold'),
+      };
+  }
+}
+
+function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, t: Translate): SequenceLabel {
+  if (details === null) return { title: api };
+  const { producerId, producerEpoch, batches, isCommit } = details;
+  const session = producerId >= 0 && t('sequence.session', { producerId, producerEpoch });
+  if (api === 'EndTxn') return { title: `${api}: ${isCommit ? 'COMMIT' : 'ABORT'}`, detail: join(session) };
+  if (api !== 'Produce' && to === 'leader') return { title: join(api, t('sequence.anyBroker')) };
+  if (batches.length === 0)
+    return { title: api, detail: join(formatPartitions(details.partitions, t) || session) };
+  const count = batches.reduce((sum, batch) => sum + batch.recordCount, 0);
+  const only = count === 1 ? batches[0]?.records[0] : undefined;
+  const ranges = batches.slice(0, 3).map((batch) => formatOffsets(batch.baseSequence, batch.lastSequence));
+  const range = ranges.join(' / ') + (batches.length > ranges.length ? ' / …' : '');
+  return {
+    title: `${resend === 'certain' ? t('sequence.retry') : api}: ${only ? formatRecord(only) : t('sequence.records', { count })}`,
+    detail:
+      details.acks === 0
+        ? t('sequence.noAck')
+        : join(session, t(session ? 'sequence.sequence' : 'sequence.noSequence', { range })),
+  };
+}
+
+function describeResponse(item: SequenceItem<'response'>, t: Translate): SequenceLabel {
+  const { api, errorCode, offsets, assigned, fetchedBytes } = item;
+  if (errorCode)
+    return { ...describeError(errorCode, t), detail: join(item.isInjected && t('sequence.injected')) };
+  if (offsets.length > 0) return { title: t('sequence.ack', { offsets: offsets.join(' / ') }) };
+  if (assigned) return { title: t('sequence.session', assigned) };
+  if (fetchedBytes) return { title: t('sequence.fetched', { size: formatBytes(fetchedBytes) }) };
+  return { title: t(errorCode === null ? 'sequence.response' : 'sequence.noError', { api }) };
+}
+
+function describeError(errorCode: number, t: Translate): SequenceLabel {
+  return errorCode === 0
+    ? { title: t('sequence.noError') }
+    : { title: formatErrorLabel(errorCode), glyph: 'rejected' };
+}
+
+function describeDelivery(item: SequenceItem<'request' | 'response'>, t: Translate): string | undefined {
+  const what = item.kind === 'response' && item.offsets.length > 0 ? 'ack' : item.kind;
+  return item.delivery === 'delivered' ? undefined : t(`sequence.delivery.${item.delivery}`, { what });
+}
+
+function describeState({ change }: SequenceItem<'state'>, t: Translate): SequenceLabel {
+  const cause = change.to === 'Ongoing' && change.from !== 'Ongoing' ? 'opened' : change.cause;
+  return {
+    title: t('sequence.state', { state: change.to, epoch: change.producerEpoch }),
+    remark: t('sequence.stateCause', { cause, seconds: change.timeoutMs / 1000 }),
+    detail: t('sequence.stateRecord', { partition: change.logPartition, offset: change.logOffset }),
+    glyph: getStateGlyph(change.to),
+  };
+}
+
+function formatPartitions(names: readonly string[], t: Translate): string {
+  return names.length > 1 ? t('sequence.partitions', { count: names.length }) : join(...names);
+}

@@ -1,0 +1,82 @@
+/** Places the items of a sequence diagram on a grid whose vertical lines are the lifelines. Rows are numbered from 1. */
+import type { Lifeline, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+
+/** An item and its grid position. */
+export interface PlacedItem {
+  readonly key: string;
+  readonly item: SequenceItem;
+  readonly shape: 'arrow' | 'note' | 'band';
+  /** Lifeline indexes from the left, which are equal for a note. */
+  readonly from: number;
+  readonly to: number;
+  readonly row: number;
+  /** Exclusive. */
+  endRow: number;
+}
+
+/** A period on a lifeline. It is still in progress if `endRow` is null. */
+export interface LifelineSpan {
+  readonly kind: 'waiting' | 'transaction' | 'paused' | 'down';
+  readonly lifeline: number;
+  readonly row: number;
+  endRow: number | null;
+}
+
+function findLifeline(item: SequenceItem): Lifeline {
+  if ('client' in item) return item.client;
+  if (item.kind === 'state') return 'transactionCoordinator';
+  return item.kind === 'offsetCommitted' ? 'groupCoordinator' : 'leader';
+}
+
+/** Gives each item its own row, except that a broker's note stands beside the messages before and after it. */
+export function placeItems({ clients, roles, items }: SequenceView): readonly PlacedItem[] {
+  const toIndex = (lifeline: Lifeline) =>
+    typeof lifeline === 'number'
+      ? lifeline
+      : clients.length + roles.findIndex(({ role }) => role === lifeline);
+  const placed: PlacedItem[] = [];
+  for (const item of items) {
+    const isBand = item.kind === 'fold' || item.kind === 'broker';
+    const shape = 'to' in item ? 'arrow' : isBand ? 'band' : 'note';
+    const from = toIndex('to' in item ? item.from : findLifeline(item));
+    const to = 'to' in item ? toIndex(item.to) : from;
+    const last = placed.at(-1);
+    let row = last?.endRow ?? 1;
+    if (shape === 'note' && last?.shape === 'arrow' && last.to === from && last.from < from) row = last.row;
+    if (last?.shape === 'note' && last.from === from && to < from) last.endRow = row + 1;
+    placed.push({ key: `${item.kind} ${item.seq}`, item, shape, from, to, row, endRow: row + 1 });
+  }
+  return placed;
+}
+
+/** Returns the periods in which a client waits or is paused, a process is down, or a transaction is open. */
+export function findSpans(
+  placed: readonly PlacedItem[],
+  { clients, roles }: SequenceView,
+): readonly LifelineSpan[] {
+  const spans: LifelineSpan[] = [];
+  const update = (kind: LifelineSpan['kind'], lifeline: number, row: number, isActive: boolean) => {
+    const open = spans.find(
+      (span) => span.kind === kind && span.lifeline === lifeline && span.endRow === null,
+    );
+    if (isActive && open === undefined) spans.push({ kind, lifeline, row, endRow: null });
+    if (!isActive && open !== undefined) open.endRow = row;
+  };
+  for (const { item, from, row } of placed) {
+    if (item.kind === 'state') update('transaction', from, row, item.change.to === 'Ongoing');
+    else if (item.kind === 'process') {
+      update('paused', from, row, item.change === 'paused');
+      update('down', from, row, item.change === 'killed' || item.change === 'exited');
+    } else if (item.kind === 'broker') {
+      for (const index of roles.keys())
+        update('down', clients.length + index, row, item.change !== 'started');
+    } else if (item.kind === 'noResponse') {
+      const request = placed.find(
+        (other) => other.item.kind === 'request' && other.item.frame === item.frame,
+      );
+      if (request !== undefined)
+        spans.push({ kind: 'waiting', lifeline: from, row: request.row, endRow: row });
+    }
+  }
+  return spans;
+}

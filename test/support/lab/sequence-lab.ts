@@ -1,0 +1,73 @@
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
+import type { ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
+import { createProducerSettings } from './running-lab.ts';
+import { SimLab } from './sim-lab.ts';
+
+const TOPIC = 'payments';
+
+/** Drives producers and faults on simulated time, and reads their sequence diagrams. */
+export class SequenceLab {
+  readonly sim: SimLab;
+  readonly calls: LabHandlers;
+
+  static async start(transactionVersion: TransactionVersion = 2, partitions = 1): Promise<SequenceLab> {
+    const sim = await SimLab.start();
+    sim.lab.cluster.control?.setTransactionVersion(transactionVersion);
+    await sim.settle(sim.lab.createTopic(TOPIC, partitions));
+    return new SequenceLab(sim);
+  }
+
+  private constructor(sim: SimLab) {
+    this.sim = sim;
+    this.calls = createLabHandlers(sim.lab);
+  }
+
+  async startProducer({ transactionalId = null, config }: Partial<ProducerSettings>): Promise<LabProcess> {
+    const settings = createProducerSettings({
+      topic: TOPIC,
+      transactionalId,
+      config: { 'request.timeout.ms': '300', ...config },
+    });
+    const { process, ready } = await this.sim.settle(
+      this.sim.lab.processes.start(settings, { workspace: 'sandbox' }),
+    );
+    await this.sim.settle(ready);
+    return process;
+  }
+
+  async addFault(api: string, action: InputOf<'faults.add'>['action']): Promise<void> {
+    await this.calls['faults.add']({ match: { api }, action, when: { kind: 'once' } });
+  }
+
+  run(process: LabProcess, kind: 'begin' | 'commit' | 'abort'): Promise<unknown> {
+    return this.sim.settle(process.command({ kind }));
+  }
+
+  send(process: LabProcess, ...values: readonly string[]): Promise<unknown> {
+    const records = values.map((value) => ({ partition: null, key: value, value }));
+    return this.sim.settle(process.command({ kind: 'send', count: records.length, records }));
+  }
+
+  async view({ clientId }: LabProcess, query?: Partial<InputOf<'diagrams.sequence'>>): Promise<SequenceView> {
+    return this.calls['diagrams.sequence']({
+      run: null,
+      clientIds: [clientId],
+      topics: [],
+      untilSeq: null,
+      ...query,
+    });
+  }
+
+  /** Returns the kinds of the items and any unusual deliveries, such as `request appended response:lost`. */
+  async outline(process: LabProcess): Promise<string> {
+    const { items } = await this.view(process);
+    return items
+      .map((item) =>
+        'delivery' in item && item.delivery !== 'delivered' ? `${item.kind}:${item.delivery}` : item.kind,
+      )
+      .join(' ');
+  }
+}

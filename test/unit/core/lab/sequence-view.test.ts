@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { SequenceLab } from '../../../support/lab/sequence-lab.ts';
+
+const NO_IDEMPOTENCE = { 'enable.idempotence': 'false' };
+
+describe('sequence view', () => {
+  it.each([
+    ['loseResponse', 'false', 'appended response:lost noResponse request appended response', 'duplicated'],
+    [
+      'loseResponse',
+      'true',
+      'appended response:lost noResponse request deduplicated response',
+      'deduplicated',
+    ],
+    ['loseRequest', 'false', 'request:lost noResponse request appended response', 'retried'],
+  ] as const)(
+    'draws the retry after %s with enable.idempotence=%s',
+    async (kind, idempotence, steps, outcome) => {
+      const lab = await SequenceLab.start();
+      const producer = await lab.startProducer({ config: { 'enable.idempotence': idempotence } });
+      await lab.addFault('Produce', { kind });
+      await lab.send(producer, 'A');
+      const view = await lab.view(producer);
+      expect(await lab.outline(producer)).toContain(steps);
+      expect(view.items.find((item) => item.kind === 'noResponse')?.isTimeout).toBe(true);
+      expect(view.logs[0]?.outcome?.kind).toBe(outcome);
+      expect(view.logs[0]?.cells.map(({ duplicate }) => duplicate)).toEqual(
+        outcome === 'duplicated' ? [null, 'certain'] : [null],
+      );
+    },
+  );
+
+  it('folds acknowledged equal records and does not mark them as duplicates', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({ config: NO_IDEMPOTENCE });
+    for (let i = 0; i < 6; i++) await lab.send(producer, 'A');
+    const { items, logs } = await lab.view(producer);
+    expect(logs[0]?.cells.filter(({ duplicate }) => duplicate !== null)).toEqual([]);
+    const folds = items.filter((item) => item.kind === 'fold');
+    expect(folds.map(({ counts }) => counts)).toEqual([{ Produce: 4 }]);
+    expect((await lab.view(producer, { expanded: folds.map(({ range }) => range) })).items).toHaveLength(18);
+    expect((await lab.view(producer, { untilSeq: items[1]?.seq ?? null })).logs[0]?.cells).toHaveLength(1);
+  });
+
+  it('marks a held original that is appended after its retry', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({ config: NO_IDEMPOTENCE });
+    await lab.addFault('Produce', { kind: 'hold' });
+    await lab.send(producer, 'A');
+    const [frame = 0] = (await lab.view(producer)).heldFrames;
+    await lab.calls['faults.release']({ frame, outcome: 'released' });
+    await lab.send(producer, 'B');
+    expect(await lab.outline(producer)).toContain('request:released appended response:lost');
+    expect(await lab.view(producer)).toMatchObject({
+      heldFrames: [],
+      logs: [{ outcome: { kind: 'duplicated', offset: 1, originalOffset: 0 } }],
+    });
+  });
+
+  it.each([
+    [1, 'request verification verified appended response'],
+    [2, 'request verification state verified appended response'],
+  ] as const)('draws verification and fencing with transaction.version %i', async (version, steps) => {
+    const lab = await SequenceLab.start(version);
+    const zombie = await lab.startProducer({ transactionalId: 'pay' });
+    await lab.run(zombie, 'begin');
+    await lab.send(zombie, 'A');
+    const successor = await lab.startProducer({ transactionalId: 'pay' });
+    await expect(lab.send(zombie, 'B')).rejects.toThrow();
+    const { clients, items, logs } = await lab.view(zombie);
+    expect(await lab.outline(zombie)).toContain(steps);
+    expect(clients.map(({ process }) => process)).toEqual([zombie.id, successor.id]);
+    expect(logs[0]?.cells.map(({ status }) => status)).toEqual(['aborted', 'marker-abort']);
+    expect(items.find((item) => item.kind === 'rejected')?.producers).toMatchObject([
+      { producerEpoch: 1, lastSequence: -1 },
+    ]);
+  });
+});
