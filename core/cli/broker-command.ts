@@ -1,8 +1,8 @@
 /**
  * `fencepost broker --port P --data DIR [--transaction-version 0|1|2] [--set key=value]…`: runs a headless broker.
  *
- * The only stdout output is `ready 127.0.0.1:P`, printed when it accepts connections. SIGTERM, SIGINT and SIGHUP
- * trigger a clean shutdown. Log truncations and load failures go to stderr, one line per partition.
+ * Without `--events`, the only stdout output is `ready 127.0.0.1:P`, printed when it accepts connections. SIGTERM, SIGINT
+ * and SIGHUP trigger a clean shutdown. Log truncations and load failures go to stderr, one line per partition.
  */
 
 import path from 'node:path';
@@ -33,6 +33,8 @@ export interface BrokerArguments {
   readonly profile?: ProfileName | undefined;
   /** Path of a JSON file with fault rules. */
   readonly faults?: string | undefined;
+  /** Whether to print the broker's events to stdout. */
+  readonly events?: boolean | undefined;
   /** Broker configs as `key=value` pairs. */
   readonly set: readonly string[];
 }
@@ -48,6 +50,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   let broker: Broker;
   try {
     const options = toBrokerOptions(args);
+    if (args.events) options.bus.subscribe((event) => process.stdout.write(`${JSON.stringify(event)}\n`));
     const rules =
       args.faults === undefined ? [] : (await import('./read-fault-rules.ts')).readFaultRules(args.faults);
     const progress = new ProgressLine(process.stderr);

@@ -77,6 +77,7 @@ function addBroker(fencepost: Command): void {
         '4.x',
       ]),
     )
+    .option('--events', 'print each broker event as a line of JSON')
     .option('--faults <file>', 'inject the faults listed in a JSON file')
     .option('--set <key=value>', 'set a broker config; can be repeated', collectValues, [])
     .action(async (options: BrokerArguments) => {

@@ -343,6 +343,10 @@ export const EVENTS = {
     /** 'running', 'done', 'failed', 'cancelled'. */
     readonly state: string;
   }>('A guided scenario advanced or ended.'),
+  'scenario.brokerReported': event<{ readonly type: string; readonly data: Json }>(
+    "An event occurred in a scenario's separate broker process. It does not concern the lab's broker.",
+    'high',
+  ),
 
   'opened.changed': event<{
     /** The ID of the log source, such as `o1`. */

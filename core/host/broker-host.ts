@@ -1,4 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { BrokerDirectory, BrokerLauncher, LaunchedBroker } from '#core/lab/brokers/broker-launcher.ts';
 import {
   createTemporaryDirectory,
@@ -55,6 +57,7 @@ class TemporaryBrokerDirectory implements BrokerDirectory {
   async start(options: StartOptions): Promise<LaunchedBroker> {
     await this.#watchdog.ready;
     const child = this.#spawn(options);
+    if (options.onEvent !== undefined) readEvents(child, options.onEvent);
     const running = new BrokerProcess(child);
     this.#running = running;
     const { osPid } = running;
@@ -75,11 +78,12 @@ class TemporaryBrokerDirectory implements BrokerDirectory {
     this.#onRemove();
   }
 
-  #spawn({ port, transactionVersion }: StartOptions): ChildProcess {
+  #spawn({ port, transactionVersion, onEvent }: StartOptions): ChildProcess {
     const { execArgv, path } = resolveChildProgram('cli');
     const data = ['--port', String(port), '--data', this.directory];
     const version = ['--transaction-version', String(transactionVersion)];
-    return spawn(process.execPath, [...execArgv, path, 'broker', ...data, ...version], {
+    const events = onEvent === undefined ? [] : ['--events'];
+    return spawn(process.execPath, [...execArgv, path, 'broker', ...data, ...version, ...events], {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
       windowsHide: true,
@@ -131,5 +135,20 @@ function waitForPort(child: ChildProcess, running: BrokerProcess): Promise<numbe
       clearTimeout(timeout);
       reject(new Error(`The broker process did not start: ${failureReason}`));
     });
+  });
+}
+
+/** Parses the output of `broker --events`, whose lines can be longer than `splitLines` allows. */
+function readEvents({ stdout }: ChildProcess, onEvent: (event: AnyEvent) => void): void {
+  if (stdout === null) return;
+  createInterface({ input: stdout }).on('line', (line) => {
+    let event: AnyEvent;
+    try {
+      event = JSON.parse(line);
+    } catch {
+      // The `ready` line, or a line that SIGKILL truncated.
+      return;
+    }
+    onEvent(event);
   });
 }

@@ -1,3 +1,4 @@
+import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 
 /** A broker running in its own OS process. */
@@ -18,6 +19,8 @@ export interface BrokerDirectory {
   start(options: {
     readonly port: number;
     readonly transactionVersion: TransactionVersion;
+    /** Receives the broker's events in order. */
+    readonly onEvent?: (event: AnyEvent) => void;
   }): Promise<LaunchedBroker>;
   /** Kills any broker running on the directory and deletes the directory. Idempotent. */
   remove(): Promise<void>;

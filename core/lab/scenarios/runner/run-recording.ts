@@ -29,7 +29,10 @@ export class RunRecording {
 
   /** Returns the recorded events, oldest first. */
   read(): RecordedEvents {
-    return { events: this.#journal.since(0), isComplete: this.#journal.hasAllSince(0) };
+    return {
+      events: this.#journal.since(0).map(unwrapBrokerEvent),
+      isComplete: this.#journal.hasAllSince(0),
+    };
   }
 
   /** Returns the lanes as they were at the end of a step. */
@@ -47,6 +50,11 @@ export class RunRecording {
       return views.every(hasCaughtUp);
     }, CATCH_UP_MS);
   }
+}
+
+/** Presents an event of a scenario's separate broker to the diagrams like one of the lab's broker. */
+function unwrapBrokerEvent(event: AnyEvent): AnyEvent {
+  return event.type === 'scenario.brokerReported' ? ({ ...event, ...event.data } as AnyEvent) : event;
 }
 
 function hasCaughtUp({ consumers, highWatermark }: LaneView): boolean {

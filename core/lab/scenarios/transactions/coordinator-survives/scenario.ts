@@ -1,11 +1,12 @@
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
-import type { BrokerDirectory, LaunchedBroker } from '../../../brokers/broker-launcher.ts';
+import type { LaunchedBroker } from '../../../brokers/broker-launcher.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { awaitOutcome, runTransaction } from '../../../runs/producer-actions.ts';
 import { consumeKeys } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { DataDirectoryReader } from '../data-directory-reader.ts';
+import { RecordedBroker } from '../recorded-broker.ts';
 import { createOrders } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -31,44 +32,50 @@ export const coordinatorSurvives: Scenario = {
 
 /** The scenario's dedicated broker and its two producers. */
 interface Setup {
-  readonly brokerDirectory: BrokerDirectory;
   readonly disk: DataDirectoryReader;
-  broker: LaunchedBroker;
+  readonly broker: RecordedBroker;
   readonly prepared: LabProcess;
   readonly open: LabProcess;
 }
 
 async function run(context: ScenarioContext): Promise<void> {
-  const setup = await context.step('life', () => commitNormally(context));
-  await context.step('open', () => runTransaction(setup.open, createOrders(0, 'o-2'), 'open'));
-  await context.step('halfWay', () => blockMarker(context, setup));
+  const broker = new RecordedBroker(context);
+  const step = <T>(id: string, action: () => Promise<T>): Promise<T> =>
+    context.step(id, async () => {
+      const value = await action();
+      await broker.flushEvents();
+      return value;
+    });
+  const setup = await step('life', () => commitNormally(context, broker));
+  await step('open', () => runTransaction(setup.open, createOrders(0, 'o-2'), 'open'));
+  await step('halfWay', () => blockMarker(context, setup));
   await context.step('kill', () => kill(context, setup));
   context.askQuestion();
-  await context.step('restart', () => restart(context, setup));
-  await context.step('resume', () => commitOpenTransaction(context, setup));
-  await context.step('read', () => read(context, setup));
+  await step('restart', () => restart(context, setup));
+  await step('resume', () => commitOpenTransaction(context, setup));
+  await step('read', () => read(context, setup));
 }
 
 /** Starts the broker and producers and commits one transaction without faults. */
-async function commitNormally(context: ScenarioContext): Promise<Setup> {
-  const brokerDirectory = context.createBrokerDirectory();
-  const disk = new DataDirectoryReader(context.lab.platform.disk, brokerDirectory.directory);
-  const broker = await brokerDirectory.start({ port: 0, ...context.variant });
-  const bootstrap = toBootstrap(broker);
+async function commitNormally(context: ScenarioContext, broker: RecordedBroker): Promise<Setup> {
+  const disk = new DataDirectoryReader(context.lab.platform.disk, broker.directory);
+  await broker.start();
+  const { bootstrap } = broker;
   await context.createAdmin(bootstrap).createTopics([{ name: TOPIC, partitions: 1, replicationFactor: 1 }]);
   const [prepared, open] = await Promise.all([
     context.startReadyProducer({ name: 'prepared', topic: TOPIC, transactionalId: 'prepared' }, bootstrap),
     context.startReadyProducer({ name: 'open', topic: TOPIC, transactionalId: 'open' }, bootstrap),
   ]);
+  context.addPanel('broker', { clients: [prepared, open], topics: [TOPIC] });
   await runTransaction(prepared, createOrders(0, 'o-1'), 'commit');
-  await waitForStates(context, { disk }, 'prepared', COMMIT_STATES);
-  context.textParams['osPid'] = broker.osPid;
+  await waitForStates(context, disk, 'prepared', COMMIT_STATES);
+  context.textParams['osPid'] = broker.process.osPid;
   context.check('life', {
     expected: COMMIT_STATES,
     observed: await disk.readStates('prepared'),
     process: prepared,
   });
-  return { brokerDirectory, disk, broker, prepared, open };
+  return { disk, broker, prepared, open };
 }
 
 /**
@@ -77,9 +84,9 @@ async function commitNormally(context: ScenarioContext): Promise<Setup> {
  */
 async function blockMarker(context: ScenarioContext, { disk, broker, prepared }: Setup): Promise<void> {
   await runTransaction(prepared, createOrders(0, 'o-3'), 'open');
-  await setMaxMessageBytes(context, broker, 'set');
+  await setMaxMessageBytes(context, broker.process, 'set');
   const commitResult = await awaitOutcome(prepared.command({ kind: 'commit' }));
-  await setMaxMessageBytes(context, broker, 'delete');
+  await setMaxMessageBytes(context, broker.process, 'delete');
   context.check('answered', { expected: 'NONE', observed: commitResult, process: prepared });
   context.check('noMarker', { expected: 'o-1 COMMIT o-2 o-3', observed: await disk.readContents(TOPIC) });
 }
@@ -94,11 +101,10 @@ async function kill(context: ScenarioContext, { disk, broker }: Setup): Promise<
 }
 
 /** Restarts the broker, whose coordinator completes the prepared commit on its own. */
-async function restart(context: ScenarioContext, setup: Setup): Promise<void> {
-  const { brokerDirectory, disk } = setup;
-  setup.broker = await brokerDirectory.start({ ...context.variant, port: setup.broker.port });
+async function restart(context: ScenarioContext, { broker, disk }: Setup): Promise<void> {
+  await broker.start();
   const expectedStates = `${COMMIT_STATES} Ongoing PrepareCommit CompleteCommit`;
-  await waitForStates(context, setup, 'prepared', expectedStates);
+  await waitForStates(context, disk, 'prepared', expectedStates);
   context.setCorrectAnswer('committed');
   context.check('decidedAfter', { expected: expectedStates, observed: await disk.readStates('prepared') });
   context.check('markerAfter', {
@@ -109,7 +115,7 @@ async function restart(context: ScenarioContext, setup: Setup): Promise<void> {
 
 async function commitOpenTransaction(context: ScenarioContext, { disk, open }: Setup): Promise<void> {
   const commitResult = await awaitOutcome(open.command({ kind: 'commit' }));
-  await waitForStates(context, { disk }, 'open', COMMIT_STATES);
+  await waitForStates(context, disk, 'open', COMMIT_STATES);
   context.check('openAnswered', { expected: 'NONE', observed: commitResult, process: open });
   context.check('openAfter', { expected: COMMIT_STATES, observed: await disk.readStates('open') });
 }
@@ -122,18 +128,14 @@ async function read(context: ScenarioContext, { broker, prepared, disk }: Setup)
     async () => (await disk.readStates('prepared')).endsWith('CompleteCommit'),
     'The last commit did not complete.',
   );
-  const keys = await consumeKeys(context, TOPIC, 'read_committed', toBootstrap(broker));
+  const keys = await consumeKeys(context, TOPIC, 'read_committed', broker.bootstrap);
   context.check('committed', { expected: 'o-1 o-2 o-3 o-4', observed: keys });
-}
-
-function toBootstrap({ port }: LaunchedBroker): string {
-  return `127.0.0.1:${port}`;
 }
 
 /** Waits until the state log on disk contains exactly this sequence of states for an ID. */
 async function waitForStates(
   context: ScenarioContext,
-  { disk }: Pick<Setup, 'disk'>,
+  disk: DataDirectoryReader,
   transactionalId: string,
   states: string,
 ): Promise<void> {
