@@ -16,6 +16,7 @@
   import ShortcutsDialog from './app/shell/ShortcutsDialog.svelte';
   import StartScreen from './app/shell/StartScreen.svelte';
   import TitleBar from './app/shell/TitleBar.svelte';
+  import FaultBanner from './features/faults/FaultBanner.svelte';
   import { FEATURES } from './features/index.ts';
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
@@ -35,7 +36,6 @@
     features.map((feature) => feature.screenOverride?.()).find(Boolean) ??
       listAreas(features).find(({ id }) => id === labWindow.area)?.screen,
   );
-  const isReady = $derived(session.lab !== null && session.lab.broker.state !== 'starting');
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
   const timelineHeight = $derived(layout.getTimelineHeight(labWindow.area));
   const isInspectorOverlaid = $derived(layout.isNarrow && selection.current !== null);
@@ -88,8 +88,9 @@
   <NavigationRail {features} />
   <main data-region tabindex="-1">
     <div class="workspace">
+      <FaultBanner />
       <StatusBanners />
-      {#if !isReady}
+      {#if session.lab === null}
         <StartScreen />
       {:else if screen}
         <screen.component {...screen.props} />

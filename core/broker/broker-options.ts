@@ -33,4 +33,6 @@ export interface BrokerOptions {
   /** The Kafka release to emulate. Defaults to 4.x. */
   readonly profile?: ProfileName;
   readonly interceptor?: Interceptor;
+  /** The last frame and connection numbers. Successive brokers share this object to keep the numbers unique. */
+  readonly counters?: { frame: number; connection: number };
 }

@@ -1,6 +1,5 @@
 import { repeat } from '#core/base/clock.ts';
 import type { Listener, NetworkSocket } from '#core/base/network.ts';
-import { Scope } from '#core/base/scope.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
@@ -11,12 +10,19 @@ import { type BrokerComponents, createBrokerComponents } from './create-broker-c
 import { GuardedClock } from './guarded-clock.ts';
 import { Connection } from './network/connection.ts';
 import { Dispatcher } from './network/dispatcher.ts';
+import { createRevocableDisk, type RevocableDisk } from './revocable-disk.ts';
 import type { TransactionVersion } from './settings/finalized-features.ts';
 import type { TopicCatalog } from './topics/topic-catalog.ts';
 
 export const HOST = '127.0.0.1';
 /** Interval between checks for idle connections. */
 const IDLE_CHECK_INTERVAL_MS = 10_000;
+
+/** The clock and disk of a broker's components, which end with the broker. */
+interface InstanceResources {
+  readonly clock: GuardedClock;
+  readonly disk: RevocableDisk;
+}
 
 /**
  * A single Kafka broker with its transaction and group coordinators, listening on 127.0.0.1.
@@ -34,9 +40,9 @@ export class Broker {
   readonly #listener: Listener;
   readonly #dispatcher: Dispatcher;
   readonly #connections = new Set<Connection>();
-  readonly #background = new Scope();
   readonly interceptor: Interceptor;
-  #lastConnectionId = 0;
+  readonly #resources: InstanceResources;
+  readonly #counters: NonNullable<BrokerOptions['counters']>;
   #stopped: Promise<void> | undefined;
 
   /**
@@ -48,7 +54,8 @@ export class Broker {
    */
   static async start(brokerOptions: BrokerOptions): Promise<Broker> {
     const clock = new GuardedClock(brokerOptions.platform.clock, brokerOptions.bus);
-    const options = { ...brokerOptions, platform: { ...brokerOptions.platform, clock } };
+    const disk = createRevocableDisk(brokerOptions.platform.disk);
+    const options = { ...brokerOptions, platform: { ...brokerOptions.platform, clock, disk } };
     const pendingSockets: NetworkSocket[] = [];
     let accept = (socket: NetworkSocket): void => {
       pendingSockets.push(socket);
@@ -62,27 +69,35 @@ export class Broker {
       await listener.close();
       throw error;
     }
-    const broker = new Broker(options, listener, components);
+    const broker = new Broker(brokerOptions, listener, components, { clock, disk });
     accept = (socket) => broker.#accept(socket);
     for (const socket of pendingSockets) broker.#accept(socket);
     return broker;
   }
 
-  private constructor(options: BrokerOptions, listener: Listener, components: BrokerComponents) {
+  private constructor(
+    options: BrokerOptions,
+    listener: Listener,
+    components: BrokerComponents,
+    resources: InstanceResources,
+  ) {
     const { platform, bus } = options;
     this.#platform = platform;
     this.#bus = bus;
     this.#components = components;
     this.#listener = listener;
+    this.#resources = resources;
+    this.#counters = options.counters ?? { frame: 0, connection: 0 };
     this.interceptor = options.interceptor ?? new Interceptor();
     this.#dispatcher = new Dispatcher({
-      clock: platform.clock,
+      clock: resources.clock,
+      counters: this.#counters,
       bus,
       interceptor: this.interceptor,
       services: components.services,
       apis: components.apis,
     });
-    this.#background.add(repeat(platform.clock, IDLE_CHECK_INTERVAL_MS, () => this.#closeIdleConnections()));
+    repeat(resources.clock, IDLE_CHECK_INTERVAL_MS, () => this.#closeIdleConnections());
     bus.publish('broker.started', {
       nodeId: components.services.node.nodeId,
       port: listener.port,
@@ -153,16 +168,37 @@ export class Broker {
     return this.#stopped;
   }
 
+  /**
+   * Stops like a killed process: writes no indexes, producer snapshots, checkpoints or clean shutdown file, and sends no more
+   * responses. Appended batches survive, as they would in the page cache.
+   */
+  crash(): Promise<void> {
+    this.#stopped ??= this.#crash();
+    return this.#stopped;
+  }
+
   async #stop(): Promise<void> {
     await this.#listener.close();
-    this.#background.close();
     for (const connection of [...this.#connections]) connection.close();
-    const { topics, transactions, groups, logs } = this.#components.services;
-    topics.close();
-    transactions.close();
-    groups.close();
-    await logs.close();
+    this.#stopServices();
+    await this.logs.close().finally(() => this.#resources.disk.revoke());
     this.#bus.publish('broker.stopped', { clean: true });
+  }
+
+  async #crash(): Promise<void> {
+    this.#resources.disk.revoke();
+    for (const connection of [...this.#connections]) connection.destroy();
+    this.#stopServices();
+    this.logs.abandon();
+    await this.#listener.close();
+    this.#bus.publish('broker.stopped', { clean: false });
+  }
+
+  #stopServices(): void {
+    this.topics.close();
+    this.transactions.close();
+    this.groups.close();
+    this.#resources.clock.close();
   }
 
   #accept(socket: NetworkSocket): void {
@@ -170,9 +206,8 @@ export class Broker {
       socket.destroy();
       return;
     }
-    this.#lastConnectionId++;
     const connection = new Connection(this.#platform.clock, this.#bus, {
-      id: this.#lastConnectionId,
+      id: ++this.#counters.connection,
       socket,
       maxRequestBytes: this.#components.services.settings.values['socket.request.max.bytes'],
       handle: (frame, from) => this.#dispatcher.handle(frame, from),

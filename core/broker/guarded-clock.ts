@@ -9,6 +9,8 @@ import type { EventBus } from '#core/events/event-bus.ts';
 export class GuardedClock implements Clock {
   readonly #clock: Clock;
   readonly #bus: EventBus;
+  readonly #timers = new Set<Cancel>();
+  #isClosed = false;
 
   constructor(clock: Clock, bus: EventBus) {
     this.#clock = clock;
@@ -24,7 +26,9 @@ export class GuardedClock implements Clock {
   }
 
   schedule(delayMs: number, task: () => void): Cancel {
-    return this.#clock.schedule(delayMs, () => {
+    if (this.#isClosed && delayMs > 0) return () => undefined;
+    const cancel = this.#clock.schedule(delayMs, () => {
+      this.#timers.delete(cancel);
       try {
         task();
       } catch (error) {
@@ -32,5 +36,17 @@ export class GuardedClock implements Clock {
         this.#bus.publish('broker.handlerFailed', { api: 'timer', message, stack: stack ?? '' });
       }
     });
+    if (delayMs > 0) this.#timers.add(cancel);
+    return () => {
+      this.#timers.delete(cancel);
+      cancel();
+    };
+  }
+
+  /** Cancels all current and future timers. Tasks without a delay still run, so that work which has yielded can finish or abort. */
+  close(): void {
+    this.#isClosed = true;
+    for (const cancel of this.#timers) cancel();
+    this.#timers.clear();
   }
 }

@@ -52,6 +52,9 @@ export const EVENTS = {
     readonly transactionVersion: number;
   }>('The broker accepts connections.'),
   'broker.stopped': event<{ readonly clean: boolean }>('The broker has stopped.'),
+  'broker.stateChanged': event<{
+    readonly state: 'starting' | 'running' | 'stopping' | 'stopped' | 'crashed';
+  }>("The lab's broker began or finished a stop, crash or restart."),
   'broker.featuresChanged': event<{ readonly transactionVersion: number }>(
     'A feature level, such as transaction.version, was set.',
   ),

@@ -184,6 +184,12 @@ export const labContract = {
   /** Cancels the current run and all queued runs. */
   'scenarios.cancel': command(noInput).returns<null>(),
 
+  /** Shuts the broker down cleanly while clients keep running. Rejected during a scenario or an experiment. */
+  'broker.stop': command(noInput).returns<null>(),
+  /** Like `broker.stop`, but skips all shutdown work, so that the next start runs recovery. */
+  'broker.crash': command(noInput).returns<null>(),
+  'broker.start': command(noInput).returns<null>(),
+
   'faults.list': query(noInput).returns<Sequenced<FaultsView>>(),
   'faults.choices': query(noInput).returns<FaultChoicesView>(),
   /** Activates a rule for sandbox and external clients. */

@@ -2,6 +2,7 @@
 export type LabErrorCode =
   | 'BAD_HEX'
   | 'BAD_INPUT'
+  | 'BROKER_DOWN'
   | 'CANCELLED'
   | 'CANNOT_READ'
   | 'COMMAND_UNAVAILABLE'

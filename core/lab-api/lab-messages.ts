@@ -21,6 +21,9 @@ export const labMessage = defineMessages({
   'lab.missingCapability':
     'This operation needs the "{capability}" capability, which the cluster at {bootstrap} does not have.',
   'lab.tooManyFaults': 'At most {max} faults can be active. Clear one first.',
+  'lab.brokerDown': 'The broker is not running.',
+  'lab.brokerStartFailed': 'The broker could not start: {reason}',
+  'lab.brokerRestarted': 'The broker restarted while its logs were being exported.',
   'lab.abortFailed': 'The coordinator could not abort the transaction of {transactionalId} ({error}).',
   'lab.sourceNotOpen': 'Log source {id} is not open.',
   'lab.relativePath': '{path} is not an absolute path.',
@@ -79,6 +82,8 @@ export const labMessage = defineMessages({
   'hint.stopProducer': 'Close or kill it first.',
   'hint.closePrograms': 'Close some programs, then start the producer again.',
   'hint.rerunScenario': 'Run the scenario again, then export it.',
+  'hint.startBroker': 'Start the broker, then try again.',
+  'hint.freeBrokerPort': 'Close any program that uses its port or data folder, then start it again.',
   'hint.selectPart': 'Select at least one part to include.',
   'hint.finishDownloads': 'Save or discard them first.',
   'hint.exportAgain': 'Export it again.',

@@ -3,7 +3,7 @@
 import { KafkaAdmin, type NewTopic } from '#core/client/admin/kafka-admin.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import type { Cluster } from './cluster/cluster.ts';
+import { type Cluster, requireRunningBroker } from './cluster/cluster.ts';
 
 /** The client ID of `writePlain`. */
 export const SEED_CLIENT_ID = 'fencepost-seed';
@@ -43,6 +43,7 @@ async function withAdmin(
   { platform, cluster }: LabClientOptions,
   run: (admin: KafkaAdmin) => Promise<void>,
 ): Promise<void> {
+  requireRunningBroker(cluster);
   const admin = new KafkaAdmin({
     platform,
     config: { 'bootstrap.servers': cluster.bootstrap, 'client.id': ADMIN_CLIENT_ID },
@@ -60,6 +61,7 @@ export async function writePlain(
   topic: string,
   records: readonly PartitionedRecord[],
 ): Promise<void> {
+  requireRunningBroker(cluster);
   const producer = new KafkaProducer({
     platform,
     config: {

@@ -9,7 +9,7 @@ import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worke
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
-import type { Cluster } from './cluster/cluster.ts';
+import { type Cluster, isBrokerRunning } from './cluster/cluster.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
@@ -183,6 +183,11 @@ export class Lab implements LabContext {
       logs: this.logs,
     });
     cluster.brokerEvents?.observe((exchange) => this.frames.add(exchange));
+    this.scope.add(
+      bus.subscribe(({ type, data }) => {
+        if (type === 'broker.stateChanged' && data.state !== 'running') this.faults.dropHeld();
+      }),
+    );
     this.scans = options.scans ?? new InlineScanWorker(platform);
     this.opened = new LogSourceRegistry({ disk, clock, bus, scans: this.scans });
     this.demo = new Demo(this);
@@ -213,7 +218,8 @@ export class Lab implements LabContext {
   async #stop(): Promise<void> {
     await this.snapshots?.close();
     await this.experiments.cancel();
-    await this.scenarios.close();
+    // Deleting the scenarios' data needs the broker. Otherwise the next launch deletes it.
+    if (isBrokerRunning(this.cluster)) await this.scenarios.close();
     await this.#launcher.close();
     await this.consumers.close();
     await this.opened.closeAll();
@@ -223,6 +229,7 @@ export class Lab implements LabContext {
 
   /** Cancels all runs and deletes every process, topic, transactional ID and group, and the recorded history. */
   async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+    await this.cluster.control?.start();
     await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
     this.faults.clear();
     await this.workspaces.clearAll();

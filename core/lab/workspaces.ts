@@ -44,7 +44,7 @@ interface WorkspacesOptions {
  */
 export class Workspaces {
   readonly #options: WorkspacesOptions;
-  readonly #clientIds = new Set([SEED_CLIENT_ID]);
+  readonly #clientIds = new Set([SEED_CLIENT_ID, ADMIN_CLIENT_ID]);
   #claims: readonly OwnershipClaim[];
 
   constructor(options: WorkspacesOptions) {
@@ -215,8 +215,7 @@ export class Workspaces {
 
   /** Returns whether a client is a lab process or runs inside the lab. */
   isLabClient(clientId: string): boolean {
-    const isInternal =
-      clientId === ADMIN_CLIENT_ID || isLabConsumer(clientId) || this.#clientIds.has(clientId);
+    const isInternal = isLabConsumer(clientId) || this.#clientIds.has(clientId);
     return isInternal || this.#options.processes.findProcessId(clientId) !== null;
   }
 
@@ -230,7 +229,7 @@ export class Workspaces {
   }
 
   /**
-   * Returns whether another client wrote to a claimed topic. A temporary workspace never writes after a restart, so records from a
+   * Returns whether another client wrote to a claimed topic. A temporary workspace never writes after its lab exits, so records from a
    * later broker run (such as `fencepost broker`) count as external.
    */
   #hasExternalRecords({ kind, id, hasExternalWrites }: OwnershipClaim): boolean {

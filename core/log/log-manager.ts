@@ -256,6 +256,14 @@ export class LogManager {
     return this.#closing;
   }
 
+  /** Releases the directory without writing anything, like a killed process. The next startup runs recovery. */
+  abandon(): void {
+    this.#closing ??= Promise.resolve();
+    this.#stopTimers();
+    for (const log of this.partitions()) log.closeWithoutFlush();
+    this.#lock.release();
+  }
+
   async #close(): Promise<void> {
     this.#stopTimers();
     try {

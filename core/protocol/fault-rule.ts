@@ -8,6 +8,13 @@ import { ERRORS, type ErrorName } from './errors.ts';
 export const FAULT_APIS = APIS.map(({ name }) => name);
 /** The values of `action.error`. */
 export const FAULT_ERRORS = Object.keys(ERRORS).filter((name) => name !== 'NONE') as ErrorName[];
+/** The inclusive ranges of the numeric fields. */
+export const FAULT_RANGES = {
+  delayMs: { min: 1, max: 600_000 },
+  n: { min: 1, max: 1_000_000 },
+  probability: { min: 0, max: 1 },
+  seed: { min: 0, max: 2 ** 32 - 1 },
+};
 
 /** Rejects unknown fields: a misspelled condition would otherwise match every request. */
 function fields<Entries extends v.ObjectEntries>(entries: Entries) {
@@ -17,9 +24,10 @@ function fields<Entries extends v.ObjectEntries>(entries: Entries) {
   });
 }
 
-function integer(min: number, max: number) {
-  const message = `must be an integer from ${min} to ${max}`;
-  return v.pipe(v.number(message), v.integer(message), v.minValue(min, message), v.maxValue(max, message));
+function numeric(field: keyof typeof FAULT_RANGES) {
+  const { min, max } = FAULT_RANGES[field];
+  const message = `must be a number from ${min} to ${max}`;
+  return v.pipe(v.number(message), v.minValue(min, message), v.maxValue(max, message));
 }
 
 const name = v.optional(v.pipe(v.string(), v.maxLength(32_767)));
@@ -47,7 +55,7 @@ export const FAULT_RULE = fields({
     fields({ kind: v.literal('loseResponse') }),
     fields({ kind: v.literal('hold'), phase }),
     fields({ kind: v.literal('disconnect'), phase }),
-    fields({ kind: v.literal('delay'), delayMs: integer(1, 600_000), phase }),
+    fields({ kind: v.literal('delay'), delayMs: v.pipe(numeric('delayMs'), v.integer()), phase }),
     fields({
       kind: v.literal('error'),
       error: v.picklist(
@@ -61,11 +69,11 @@ export const FAULT_RULE = fields({
     v.variant('kind', [
       fields({ kind: v.literal('once') }),
       fields({ kind: v.literal('always') }),
-      fields({ kind: v.literal('nth'), n: integer(1, 1_000_000) }),
+      fields({ kind: v.literal('nth'), n: v.pipe(numeric('n'), v.integer()) }),
       fields({
         kind: v.literal('probability'),
-        probability: v.pipe(v.number(), v.minValue(0), v.maxValue(1)),
-        seed: integer(0, 2 ** 32 - 1),
+        probability: numeric('probability'),
+        seed: v.pipe(numeric('seed'), v.integer()),
       }),
     ]),
   ),

@@ -15,7 +15,6 @@ export const appEn = {
   'bar.rules': 'Kafka {version} rules',
   'bar.transactionVersion': 'transaction.version {version}',
   'bar.search': 'Jump to a record, a transaction, a producer',
-  'bar.brokerStopped': 'stopped',
   'bar.disconnected': 'disconnected',
   'bar.language': 'Language',
   'bar.theme': 'Theme: {theme, select, light {light} dark {dark} other {system}}',
@@ -41,12 +40,6 @@ export const appEn = {
     'The access key changes on every start. Open the latest address printed in the terminal.',
   'connection.noKey.title': 'The address has no access key',
   'connection.rejected.title': 'Invalid access key',
-
-  'start.broker': 'Starting the broker',
-  'start.long': 'Opening the log directory and loading the coordinators',
-
-  'broker.down':
-    'The broker stopped{reason, select, none {} other { ({reason})}}. Restart Fencepost to continue.',
 
   'toast.unknownSettings':
     'Some retention settings of this data folder are unknown, so the affected data never expires. To enable cleanup, set retention.ms on each topic.',

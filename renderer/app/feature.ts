@@ -101,7 +101,9 @@ export function connectFeatures(
       if (batch.dropped > 0) categories.add('log').add('produce');
       for (const feature of features) feature.onEvents?.(batch);
       for (const { view, invalidatedBy } of views) {
-        if (invalidatedBy?.some((category) => categories.has(category))) view.invalidate();
+        // A broker restart can change any live view.
+        if (invalidatedBy?.some((category) => categories.has(category) || categories.has('broker')))
+          view.invalidate();
       }
     },
   });

@@ -17,7 +17,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'bar.rules': 'Kafka {version} 규칙',
   'bar.transactionVersion': 'transaction.version {version}',
   'bar.search': '레코드, 트랜잭션, 프로듀서로 이동하기',
-  'bar.brokerStopped': '멈춤',
   'bar.disconnected': '연결 끊김',
   'bar.language': '언어',
   'bar.theme': '테마: {theme, select, light {라이트} dark {다크} other {시스템 설정}}',
@@ -42,12 +41,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'connection.rejected': '접속 키는 실행할 때마다 바뀝니다. 터미널에 출력된 최신 주소를 여세요.',
   'connection.noKey.title': '주소에 접속 키가 없습니다',
   'connection.rejected.title': '접속 키가 올바르지 않습니다',
-
-  'start.broker': '브로커를 시작하는 중입니다',
-  'start.long': '로그 디렉터리를 열고 코디네이터를 불러오고 있습니다',
-
-  'broker.down':
-    '브로커가 중지되었습니다{reason, select, none {} other {({reason})}}. 계속하려면 Fencepost를 다시 시작하세요.',
 
   'toast.unknownSettings':
     '이 데이터 폴더의 보존 설정 일부를 알 수 없어 해당 데이터는 자동으로 삭제되지 않습니다. 정리하려면 토픽마다 retention.ms를 설정하세요.',

@@ -4,6 +4,7 @@ import { createDemoFeature } from './demo/feature.ts';
 import { createDiagramsFeature } from './diagrams/feature.ts';
 import { createDoctorFeature } from './doctor/feature.ts';
 import { createExperimentsFeature } from './experiments/feature.ts';
+import { createFaultsFeature } from './faults/feature.ts';
 import { createLabFeature } from './lab/feature.ts';
 import { createLogsFeature } from './logs/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
@@ -19,6 +20,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createDemoFeature,
   createLabFeature,
   createSandboxFeature,
+  createFaultsFeature,
   createDiagramsFeature,
   createLogsFeature,
   createTransactionsFeature,

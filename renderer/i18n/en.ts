@@ -6,6 +6,7 @@ import { diagramsEn } from '../features/diagrams/en.ts';
 import { sequenceEn } from '../features/diagrams/sequence/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
 import { experimentsEn } from '../features/experiments/en.ts';
+import { faultsEn } from '../features/faults/en.ts';
 import { labEn } from '../features/lab/en.ts';
 import { logsEn } from '../features/logs/en.ts';
 import { clientsEn } from '../features/sandbox/clients/en.ts';
@@ -29,6 +30,7 @@ export const en = {
   ...sequenceEn,
   ...doctorEn,
   ...experimentsEn,
+  ...faultsEn,
   ...termsEn,
   ...labEn,
   ...logsEn,

@@ -6,6 +6,7 @@ import { diagramsKo } from '../features/diagrams/ko.ts';
 import { sequenceKo } from '../features/diagrams/sequence/ko.ts';
 import { doctorKo } from '../features/doctor/ko.ts';
 import { experimentsKo } from '../features/experiments/ko.ts';
+import { faultsKo } from '../features/faults/ko.ts';
 import { labKo } from '../features/lab/ko.ts';
 import { logsKo } from '../features/logs/ko.ts';
 import { clientsKo } from '../features/sandbox/clients/ko.ts';
@@ -30,6 +31,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...sequenceKo,
   ...doctorKo,
   ...experimentsKo,
+  ...faultsKo,
   ...termsKo,
   ...labKo,
   ...logsKo,

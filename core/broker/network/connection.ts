@@ -102,6 +102,12 @@ export class Connection {
     this.#clock.schedule(LINGER_MS, () => this.#socket.destroy());
   }
 
+  /** Closes the connection at once and discards unsent responses. */
+  destroy(): void {
+    this.#markClosed();
+    this.#socket.destroy();
+  }
+
   #receive(chunk: Buffer): void {
     if (this.#isClosed || this.#hasFrameError) return;
     this.#lastActiveMs = this.#clock.monotonicMs();

@@ -46,6 +46,7 @@ export interface DispatcherOptions {
   readonly bus: EventBus;
   readonly interceptor: Interceptor;
   readonly services: BrokerServices;
+  readonly counters: { frame: number };
   readonly apis: readonly ServedApi[];
 }
 
@@ -62,12 +63,13 @@ export class Dispatcher {
   readonly #interceptor: Interceptor;
   readonly #services: BrokerServices;
   readonly #apisByKey: ReadonlyMap<number, ServedApi>;
-  #frameCount = 0;
+  readonly #counters: DispatcherOptions['counters'];
 
   constructor(options: DispatcherOptions) {
     this.#clock = options.clock;
     this.#bus = options.bus;
     this.#interceptor = options.interceptor;
+    this.#counters = options.counters;
     this.#services = options.services;
     this.#apisByKey = new Map(options.apis.map((served) => [served.api.key, served]));
   }
@@ -82,7 +84,7 @@ export class Dispatcher {
       return { kind: 'close', reason: `malformed request: ${error.message}` };
     }
     if ('kind' in request) return request;
-    this.#frameCount++;
+    this.#counters.frame++;
     const exchange = this.#isObserved ? this.#createExchange(request, frame, connection) : undefined;
     const result = exchange === undefined ? this.#runHandler(request) : this.#runObserved(request, exchange);
     if (!(result instanceof Promise)) return this.#complete(request, result, exchange);
@@ -220,7 +222,7 @@ export class Dispatcher {
     connection: Connection,
   ): TrackedExchange {
     return {
-      frame: this.#frameCount,
+      frame: this.#counters.frame,
       connection: connection.id,
       clientId: header.clientId,
       api: served.api,

@@ -1,5 +1,5 @@
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { ActiveFault, FaultPhase } from '#core/protocol/fault-rule.ts';
+import type { ActiveFault, FAULT_RANGES, FaultPhase } from '#core/protocol/fault-rule.ts';
 
 /** A request or response that waits for `faults.release`. */
 export type HeldMessageView = {
@@ -15,5 +15,9 @@ export type FaultsView = {
   readonly held: readonly HeldMessageView[];
 };
 
-/** The API and error names that a rule may contain. */
-export type FaultChoicesView = { readonly apis: readonly string[]; readonly errors: readonly ErrorName[] };
+/** The API names, error names and numbers that a rule may contain. */
+export type FaultChoicesView = {
+  readonly apis: readonly string[];
+  readonly errors: readonly ErrorName[];
+  readonly ranges: typeof FAULT_RANGES;
+};

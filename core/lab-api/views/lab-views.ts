@@ -25,13 +25,15 @@ export type Sequenced<T> = { readonly seq: number; readonly value: T };
 
 export type TransactionVersion = 0 | 1 | 2;
 
+/** The state of the lab's broker. Unless it is `running`, views show the state at which the broker went down. */
+export type BrokerState = EventPayload<'broker.stateChanged'>['state'];
+
 export type LabView = {
   readonly startedAtMs: number;
   readonly nowMs: number;
   readonly broker: {
-    readonly state: 'starting' | 'running' | 'stopped';
+    readonly state: BrokerState;
     readonly port: number;
-    readonly reason: string | null;
   };
   readonly bootstrap: string;
   readonly clusterId: string;

@@ -1,6 +1,6 @@
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { FAULT_APIS, FAULT_ERRORS } from '#core/protocol/fault-rule.ts';
+import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES } from '#core/protocol/fault-rule.ts';
 import type { Lab } from '../lab.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
@@ -19,7 +19,11 @@ export function createFaultCalls({ faults, bus }: Lab): NamespaceHandlers<'fault
           phase: response === undefined ? 'request' : 'response',
         })),
       }),
-    'faults.choices': () => ({ apis: FAULT_APIS.toSorted(), errors: FAULT_ERRORS.toSorted() }),
+    'faults.choices': () => ({
+      apis: FAULT_APIS.toSorted(),
+      errors: FAULT_ERRORS.toSorted(),
+      ranges: FAULT_RANGES,
+    }),
     'faults.add': (rule) => {
       if (faults.rules.length >= RULES_MAX) {
         throw labError('TOO_MANY_FAULTS', labMessage('lab.tooManyFaults', { max: RULES_MAX }));

@@ -8,9 +8,17 @@ import type { NamespaceHandlers } from './handler-support.ts';
 const KAFKA_VERSION = '4.3.1';
 const WINDOW_SETTINGS_KEY = 'windowSettings';
 
-/** Returns the handlers of the `lab.*` calls. */
-export function createLabCalls(lab: Lab): NamespaceHandlers<'lab'> {
+/** Returns the handlers of the `lab.*` and `broker.*` calls. */
+export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
+  const stopBroker = (mode: 'clean' | 'crash'): Promise<void> => {
+    lab.scenarios.assertIdle();
+    lab.experiments.assertIdle();
+    return requireCapability(lab.cluster, 'control').stop(mode);
+  };
   return {
+    'broker.stop': () => stopBroker('clean'),
+    'broker.crash': () => stopBroker('crash'),
+    'broker.start': () => requireCapability(lab.cluster, 'control').start(),
     'lab.describe': () => toLabView(lab),
     'lab.ownership': () => lab.workspaces.describe(),
     'lab.reset': (options) => lab.reset(options),
@@ -29,11 +37,11 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab'> {
 }
 
 function toLabView(lab: Lab): LabView {
-  const { bootstrap, port, metadata, files } = lab.cluster;
+  const { bootstrap, port, metadata, files, control } = lab.cluster;
   return {
     startedAtMs: lab.startedAtMs,
     nowMs: lab.clock.nowMs(),
-    broker: { state: lab.isStopped ? 'stopped' : 'running', port, reason: null },
+    broker: { state: control?.state() ?? 'running', port },
     bootstrap,
     clusterId: metadata.clusterId(),
     dataDirectory: lab.directory,

@@ -1,3 +1,4 @@
+import { requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { COURSE_TEXT } from '../scenarios/catalogue.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
@@ -8,16 +9,24 @@ export function createRunCalls({
   scenarios,
   experiments,
   bus,
+  cluster,
 }: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'experiments'> {
   return {
     'demo.describe': () => readWithSequence(bus, () => demo.describe()),
     'demo.checkpoint': ({ step }) => demo.findCheckpoint(step),
-    'demo.act': (action) => demo.act(action),
-    'demo.reset': () => demo.reset(),
+    'demo.act': (action) => {
+      requireRunningBroker(cluster);
+      return demo.act(action);
+    },
+    'demo.reset': () => {
+      requireRunningBroker(cluster);
+      return demo.reset();
+    },
 
     'scenarios.list': () => withSequence(bus, scenarios.list()),
     'scenarios.text': () => COURSE_TEXT,
     'scenarios.run': ({ scenario, variant, settings }) => {
+      requireRunningBroker(cluster);
       experiments.assertIdle();
       const { scenarioRun } = scenarios.start({
         scenario,
@@ -27,6 +36,7 @@ export function createRunCalls({
       return scenarioRun.view();
     },
     'scenarios.runAll': () => {
+      requireRunningBroker(cluster);
       experiments.assertIdle();
       scenarios.startAll();
     },
@@ -36,6 +46,7 @@ export function createRunCalls({
 
     'experiments.describe': () => withSequence(bus, experiments.describe()),
     'experiments.run': ({ experiment }) => {
+      requireRunningBroker(cluster);
       // Scenarios also run loads in the experiment workspace, and each would distort the other's timings.
       scenarios.assertIdle();
       experiments.start(experiment);

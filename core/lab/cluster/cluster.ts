@@ -2,7 +2,7 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
-import type { TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerState, TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
@@ -81,7 +81,7 @@ export interface ClusterFiles {
   snapshot(selects: PartitionFilter): Promise<LogSnapshot>;
   /** Returns warnings about settings that could not be determined from the directory. */
   warnings(): readonly string[];
-  /** Returns true if records were written to a topic after the broker run that created it. */
+  /** Returns true if records were written to a topic after the run of the lab that created it. */
   hasRecordsFromLaterRun(topicId: string): boolean;
   /** Returns a partition's stored batches from an offset on. Does not yield, so it suits only short ranges. */
   readBatches(partition: TopicPartition, fromOffset: number): readonly RecordBatch[];
@@ -89,6 +89,17 @@ export interface ClusterFiles {
 
 /** Direct control over the broker and its timers. */
 export interface BrokerControl {
+  state(): BrokerState;
+  /**
+   * Shuts the broker down cleanly or crashes it, unless it is already down. `metadata` and `logs` then keep their last state, and
+   * operations that need the broker throw BROKER_DOWN.
+   */
+  stop(mode: 'clean' | 'crash'): Promise<void>;
+  /**
+   * Starts the broker on its previous port, unless it is running.
+   * @throws {LabError} BROKER_DOWN if the port or the directory is no longer available.
+   */
+  start(): Promise<void>;
   setTransactionVersion(version: TransactionVersion): void;
   /**
    * Times out the open transaction of one transactional ID now; does nothing if it has already ended. Markers follow asynchronously.
@@ -151,4 +162,15 @@ export function requireCapability<Name extends keyof ClusterCapabilities>(
     labMessage('lab.missingCapability', { bootstrap: cluster.bootstrap, capability: name }),
     'hint.useEmbeddedBroker',
   );
+}
+
+/** Returns false while the user has the broker stopped. */
+export function isBrokerRunning({ control }: Cluster): boolean {
+  return control === undefined || control.state() === 'running';
+}
+
+/** Fails an operation at once instead of letting its client time out. @throws {LabError} BROKER_DOWN */
+export function requireRunningBroker(cluster: Cluster): void {
+  if (!isBrokerRunning(cluster))
+    throw labError('BROKER_DOWN', labMessage('lab.brokerDown'), 'hint.startBroker');
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Status banners: a lost connection, a stopped broker, a failed refresh, or temporary data. */
+  /** Status banners: a lost connection, a failed refresh, or temporary data. */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
@@ -9,17 +9,12 @@
 
   const { session } = useLabWindow();
   const text = useText();
-  const isDown = $derived(session.connectionState === 'connected' && session.lab?.broker.state === 'stopped');
   const failed = $derived([...refreshFailures.values()][0]);
   let isFallbackDismissed = $state(false);
 </script>
 
 {#if session.connectionState === 'lost' && session.lab !== null}
   <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('connection.lost')} /></div>
-{:else if isDown}
-  <div role="alert">
-    <ErrorBlock isBar title={text.t('broker.down', { reason: session.lab?.broker.reason ?? 'none' })} />
-  </div>
 {:else if failed !== undefined}
   <div>
     <ErrorBlock

@@ -7,16 +7,6 @@
 
   const { session } = useLabWindow();
   const text = useText();
-  const SLOW_START_MS = 5000;
-  let isSlow = $state(false);
-  const isStarting = $derived(session.lab?.broker.state === 'starting');
-
-  $effect(() => {
-    const timer = setTimeout(() => {
-      isSlow = true;
-    }, SLOW_START_MS);
-    return () => clearTimeout(timer);
-  });
 </script>
 
 <div class="start">
@@ -25,10 +15,7 @@
   {:else if session.connectionState === 'rejected'}
     <ErrorBlock title={text.t('connection.rejected.title')} text={text.t('connection.rejected')} />
   {:else}
-    <Progress label={text.t(isStarting ? 'start.broker' : 'connection.connecting')} value={null} />
-    {#if isSlow && isStarting}
-      <p>{text.t('start.long')}</p>
-    {/if}
+    <Progress label={text.t('connection.connecting')} value={null} />
   {/if}
 </div>
 

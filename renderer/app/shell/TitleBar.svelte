@@ -30,8 +30,8 @@
         <span class="mono">{lab.bootstrap}</span>
         {#if session.connectionState === 'lost'}
           <span>{text.t('bar.disconnected')}</span>
-        {:else if lab.broker.state === 'stopped'}
-          <span>{text.t('bar.brokerStopped')}</span>
+        {:else if lab.broker.state !== 'running'}
+          <span>{text.t('broker.state', { state: lab.broker.state })}</span>
         {/if}
       </li>
       <li class="rules">{text.t('bar.rules', { version: lab.kafkaVersion })}</li>

@@ -10,24 +10,30 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { captureLiveLogs } from '#core/snapshot/source/captured-logs.ts';
 import { findPreparedTransactions } from '#core/snapshot/source/prepared-transactions.ts';
 import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
-import type {
-  BrokerControl,
-  Cluster,
-  ClusterAdmin,
-  ClusterCapabilities,
-  ClusterFiles,
-  ClusterMetadata,
+import {
+  type BrokerControl,
+  type Cluster,
+  type ClusterAdmin,
+  type ClusterCapabilities,
+  type ClusterFiles,
+  type ClusterMetadata,
+  type ClusterTransaction,
+  requireRunningBroker,
 } from '../cluster.ts';
+import { BrokerLifecycle } from './broker-lifecycle.ts';
 import { describeGroups } from './embedded-groups.ts';
 import { createEmbeddedLogs } from './embedded-logs.ts';
 
 const MARKER_POLL_MS = 5;
 const MARKER_POLLS_MAX = 1_000;
 
+interface CoordinatorState {
+  readonly transactions: readonly ClusterTransaction[];
+  readonly groups: ReturnType<ClusterMetadata['groups']>;
+}
+
 /** A cluster of one broker that runs in the lab's process. It has every capability. */
 export class EmbeddedCluster implements Cluster {
-  /** Members look the broker up on every call and never keep its components. */
-  readonly broker: Broker;
   readonly bootstrap: string;
   readonly port: number;
   readonly logs: Cluster['logs'];
@@ -35,38 +41,60 @@ export class EmbeddedCluster implements Cluster {
   readonly brokerEvents: ClusterCapabilities['brokerEvents'];
   readonly #clock: Clock;
   readonly #disk: Disk;
+  readonly #lifecycle: BrokerLifecycle;
+  /** The restart count at which `admin` created each topic, by topic ID. */
+  readonly #createdAtRestart = new Map<string, number>();
+  #stateAtStop: CoordinatorState | undefined;
 
   /**
    * Starts the broker.
    * @throws The error of `Broker.start` if the port is in use or the directory is unusable.
    */
   static async start(options: BrokerOptions): Promise<EmbeddedCluster> {
-    return new EmbeddedCluster(await Broker.start(options), options);
+    const shared = { ...options, counters: { frame: 0, connection: 0 } };
+    return new EmbeddedCluster(await Broker.start(shared), shared);
   }
 
   private constructor(broker: Broker, options: BrokerOptions) {
-    this.broker = broker;
+    this.#lifecycle = new BrokerLifecycle(broker, options, () => {
+      this.#stateAtStop = { transactions: this.metadata.transactions(), groups: this.metadata.groups() };
+    });
     this.bootstrap = `${HOST}:${broker.port}`;
     this.port = broker.port;
-    this.logs = createEmbeddedLogs(() => this.broker, options.platform.disk, options.directory);
+    this.logs = createEmbeddedLogs(this.#lifecycle, options.platform.disk, options.directory);
     this.faults = broker.interceptor;
     this.brokerEvents = broker.interceptor;
     this.#disk = options.platform.disk;
     this.#clock = options.platform.clock;
   }
 
+  /** The running broker. A restart replaces it, so its components must not be kept. @throws {LabError} BROKER_DOWN */
+  get broker(): Broker {
+    requireRunningBroker(this);
+    return this.#latest;
+  }
+
+  get #latest(): Broker {
+    return this.#lifecycle.latest;
+  }
+
+  /** Defined while the broker is down, because stopping unloads the coordinators. */
+  get #lastKnown(): CoordinatorState | undefined {
+    return this.#lifecycle.state === 'running' ? undefined : this.#stateAtStop;
+  }
+
   readonly metadata: ClusterMetadata = {
-    clusterId: () => this.broker.clusterId,
-    transactionVersion: () => this.broker.transactionVersion,
-    topics: () => [...this.broker.topics.all()],
-    topic: (name) => this.broker.topics.get(name),
+    clusterId: () => this.#latest.clusterId,
+    transactionVersion: () => this.#latest.transactionVersion,
+    topics: () => [...this.#latest.topics.all()],
+    topic: (name) => this.#latest.topics.get(name),
     partitions: (topic) =>
       Array.from(
         { length: this.metadata.topic(topic)?.partitionCount ?? 0 },
         (_, partition) => this.metadata.partition({ topic, partition }) ?? [],
       ).flat(),
     partition: (partition) => {
-      const log = this.broker.topics.log(partition);
+      const log = this.#latest.topics.log(partition);
       if (log === undefined) return undefined;
       const {
         topicPartition,
@@ -88,23 +116,36 @@ export class EmbeddedCluster implements Cluster {
       };
     },
     isTopicNameTaken: (name) =>
-      this.broker.topics.whenRemoved(name) !== undefined ||
+      this.#latest.topics.whenRemoved(name) !== undefined ||
       this.metadata.topics().some((topic) => namesCollide(topic.name.toLowerCase(), name.toLowerCase())),
-    transactions: () => this.broker.transactions.transactions(),
-    transaction: (id) => this.broker.transactions.describe(id).transaction,
-    findTransactionalId: (producerId) => this.broker.transactions.findTransactionalId(producerId),
-    coordinatorPartition: (id) => this.broker.transactions.partitionFor(id),
-    groups: () => describeGroups(this.broker),
+    transactions: () => this.#lastKnown?.transactions ?? this.#latest.transactions.transactions(),
+    transaction: (id) =>
+      this.#lastKnown?.transactions.find(({ transactionalId }) => transactionalId === id) ??
+      this.#latest.transactions.describe(id).transaction,
+    findTransactionalId: (producerId) =>
+      this.#lastKnown?.transactions.find((entry) => entry.producerId === producerId)?.transactionalId ??
+      this.#latest.transactions.findTransactionalId(producerId),
+    coordinatorPartition: (id) => this.#latest.transactions.partitionFor(id),
+    groups: () => this.#lastKnown?.groups ?? describeGroups(this.#latest),
   };
 
   /** Calls the broker directly, so that the lab's housekeeping does not appear among the recorded requests. */
   readonly admin: ClusterAdmin = {
-    validateTopic: async (name) => this.broker.validateNewTopic(name),
-    createTopic: async (topic) => this.broker.topics.create(topic),
+    validateTopic: async (name) => this.#latest.validateNewTopic(name),
+    createTopic: async (topic) => {
+      const created = this.broker.topics.create(topic);
+      this.#createdAtRestart.set(created.id, this.#lifecycle.restartCount);
+      return created;
+    },
     deleteTopics: async (names) => {
       const { topics } = this.broker;
-      topics.deleteAll(names.flatMap((name) => topics.get(name) ?? []));
-      await Promise.all(names.map((name) => topics.whenRemoved(name)));
+      const deleted = names.flatMap((name) => topics.get(name) ?? []);
+      topics.deleteAll(deleted);
+      for (const { id } of deleted) this.#createdAtRestart.delete(id);
+      // Stopping the broker would cancel the timers that this waits for.
+      await this.#lifecycle.enqueue(() =>
+        Promise.all(names.map((name) => this.broker.topics.whenRemoved(name))),
+      );
     },
     releaseTransactionalId: async (id) => {
       // The coordinator writes markers asynchronously, and an ID cannot expire before they are written.
@@ -121,8 +162,8 @@ export class EmbeddedCluster implements Cluster {
   };
 
   readonly files: ClusterFiles = {
-    capture: () => captureLiveLogs(this.broker.logs),
-    snapshot: (selects) => {
+    capture: () => this.#lifecycle.whenReadable().then(() => captureLiveLogs(this.#latest.logs)),
+    snapshot: async (selects) => {
       const { logs, transactions } = this.broker;
       const decided = () =>
         findPreparedTransactions(
@@ -130,17 +171,36 @@ export class EmbeddedCluster implements Cluster {
             .transactions()
             .map((entry) => ({ ...entry, partitions: entry.partitions.map(partitionName) })),
         );
-      return snapshotLiveLogs({ disk: this.#disk, clock: this.#clock, logs, selects, decided });
+      const snapshot = await snapshotLiveLogs({
+        disk: this.#disk,
+        clock: this.#clock,
+        logs,
+        selects,
+        decided,
+      });
+      // The next broker may rebuild or delete the captured files.
+      const assertUnchanged = (): void => {
+        if (this.broker.logs !== logs)
+          throw labError('SOURCE_CHANGED', labMessage('lab.brokerRestarted'), 'hint.exportAgain');
+      };
+      return { ...snapshot, assertUnchanged };
     },
-    warnings: () => this.broker.warnings,
-    hasRecordsFromLaterRun: (topicId) => hasRecordsFromLaterRun(this.broker, topicId),
+    warnings: () => this.#latest.warnings,
+    hasRecordsFromLaterRun: (topicId) => {
+      const { restartCount } = this.#lifecycle;
+      const ownRestarts = restartCount - (this.#createdAtRestart.get(topicId) ?? restartCount);
+      return hasRecordsFromLaterRun(this.#latest, topicId, INITIAL_LEADER_EPOCH + ownRestarts);
+    },
     readBatches: (partition, fromOffset) => {
-      const log = this.broker.topics.log(partition);
+      const log = this.#latest.topics.log(partition);
       return log === undefined ? [] : [...log.batchesFrom(Math.max(fromOffset, log.logStartOffset))];
     },
   };
 
   readonly control: BrokerControl = {
+    state: () => this.#lifecycle.state,
+    stop: (mode) => this.#lifecycle.stop(mode),
+    start: () => this.#lifecycle.start(),
     setTransactionVersion: (version) => {
       this.broker.transactionVersion = version;
     },
@@ -156,18 +216,18 @@ export class EmbeddedCluster implements Cluster {
   };
 
   close(): Promise<void> {
-    return this.broker.stop();
+    return this.#lifecycle.close();
   }
 }
 
-/** Every broker start bumps the leader epochs, so only the records of the run that created a topic have the initial epoch. */
-function hasRecordsFromLaterRun(broker: Broker, topicId: string): boolean {
+/** Every broker start bumps the leader epochs, so records above `lastOwnEpoch` are not from the lab that created the topic. */
+function hasRecordsFromLaterRun(broker: Broker, topicId: string, lastOwnEpoch: number): boolean {
   const logs = [...broker.logs.partitions()].filter((log) => log.topicId === topicId);
   const topicEpoch = Math.max(...logs.map(({ leaderEpoch }) => leaderEpoch));
   return logs.some((log) => {
     // A partition with a lower epoch than the others was added after a later start.
     const firstRunEndOffset =
-      log.leaderEpoch < topicEpoch ? 0 : log.endOffsetForEpoch(INITIAL_LEADER_EPOCH).endOffset;
+      log.leaderEpoch < topicEpoch ? 0 : log.endOffsetForEpoch(lastOwnEpoch).endOffset;
     const fromOffset = Math.max(firstRunEndOffset, log.logStartOffset);
     if (fromOffset >= log.logEndOffset) return false;
     for (const batch of log.batchesFrom(fromOffset)) if (!batch.isControl) return true;

@@ -1,6 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
 import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { Broker } from '#core/broker/broker.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
@@ -11,6 +10,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ClusterLogs } from '../../logs/log-source.ts';
+import type { BrokerLifecycle } from './broker-lifecycle.ts';
 import { createLiveReader, listOpenTransactions } from './live-partition-reader.ts';
 
 /** The files that belong to a partition rather than to one segment. */
@@ -23,13 +23,17 @@ const PARTITION_FILES: readonly { readonly name: string; readonly kind: FileKind
 const LOADED = { isEndKnown: true, isSurveyed: true, isChecked: false, corruptions: [] };
 
 /** Creates the log source of the embedded broker, whose data is in `directory`. */
-export function createEmbeddedLogs(getBroker: () => Broker, disk: Disk, directory: string): ClusterLogs {
+export function createEmbeddedLogs(
+  lifecycle: Pick<BrokerLifecycle, 'latest' | 'whenReadable'>,
+  disk: Disk,
+  directory: string,
+): ClusterLogs {
   let summary: RunningScan<OffsetSummaryView> | undefined;
   /** False while a log's topic is being created, and once it is deleted. */
-  const isServed = (log: PartitionLog): boolean => getBroker().topics.log(log.topicPartition) === log;
-  const listLogs = (): readonly PartitionLog[] => [...getBroker().logs.partitions()].filter(isServed);
+  const isServed = (log: PartitionLog): boolean => lifecycle.latest.topics.log(log.topicPartition) === log;
+  const listLogs = (): readonly PartitionLog[] => [...lifecycle.latest.logs.partitions()].filter(isServed);
   const getLog = (partition: TopicPartition): PartitionLog => {
-    const log = getBroker().topics.log(partition);
+    const log = lifecycle.latest.topics.log(partition);
     if (log !== undefined) return log;
     throw labError(
       'NO_SUCH_PARTITION',
@@ -40,7 +44,14 @@ export function createEmbeddedLogs(getBroker: () => Broker, disk: Disk, director
   return {
     path: directory,
     describePartition: (partition) => toPartitionView(getLog(partition), disk),
-    openPartition: async (partition) => createLiveReader(getLog(partition)),
+    async openPartition(partition) {
+      await lifecycle.whenReadable();
+      const opened = getLog(partition);
+      return createLiveReader(() => {
+        const current = lifecycle.latest.topics.log(partition);
+        return current?.topicId === opened.topicId ? current : opened;
+      });
+    },
     async listPartitions(task) {
       const views: SourcePartitionView[] = [];
       for (const log of listLogs()) {

@@ -13,27 +13,31 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 /** The amount read in one event loop tick. A chunk has at least one batch. */
 const CHUNK_BYTES = 128 * 1024;
 
-/** Creates a reader over a log of the embedded broker. A scan includes batches that are appended while it runs. */
-export function createLiveReader(log: PartitionLog): PartitionReader {
+/**
+ * Creates a reader over a log of the embedded broker. A scan includes batches that are appended while it runs.
+ * @param getLog Returns the partition's current log, which a broker restart replaces.
+ */
+export function createLiveReader(getLog: () => PartitionLog): PartitionReader {
   return {
-    topic: log.topicPartition.topic,
-    logStartOffset: log.logStartOffset,
+    topic: getLog().topicPartition.topic,
+    logStartOffset: getLog().logStartOffset,
     isLive: true,
     scan: (offset, task) => ({
-      isFromStart: offset <= log.firstSegmentOffset,
-      batches: scanBatches(log, offset, task),
+      isFromStart: offset <= getLog().firstSegmentOffset,
+      batches: scanBatches(getLog, offset, task),
     }),
-    listOpenTransactions: async () => listOpenTransactions(log),
-    listAbortedTransactions: (fromOffset, toOffset) => log.collectAbortedTransactions(fromOffset, toOffset),
+    listOpenTransactions: async () => listOpenTransactions(getLog()),
+    listAbortedTransactions: (fromOffset, toOffset) =>
+      getLog().collectAbortedTransactions(fromOffset, toOffset),
     async findUnindexedAborts(aborted) {
       const [first] = aborted;
       const last = aborted.at(-1);
       if (first === undefined || last === undefined) return [];
-      const entries = log.collectAbortedTransactions(first.baseOffset, last.baseOffset + 1);
+      const entries = getLog().collectAbortedTransactions(first.baseOffset, last.baseOffset + 1);
       return aborted.filter((batch) => findAbortEntry(entries, batch) === undefined);
     },
     async findOffsetByTimestamp(timestampMs) {
-      const found = await log.offsetForTimestamp(timestampMs, 'log-end');
+      const found = await getLog().offsetForTimestamp(timestampMs, 'log-end');
       return found && { offset: found.offset, timestampMs: found.timestamp };
     },
   };
@@ -55,12 +59,13 @@ export function listOpenTransactions(log: PartitionLog): PartitionView['openTran
 
 /** Seeks again for each chunk, because segments may be deleted or replaced whenever the scan or its consumer yields. */
 async function* scanBatches(
-  log: PartitionLog,
+  getLog: () => PartitionLog,
   fromOffset: number,
   task: YieldingTask,
 ): AsyncGenerator<ScannedBatch> {
   const head = new MutableBatchHeader();
   for (let offset = fromOffset; ; ) {
+    const log = getLog();
     const chunk = readChunk(log, Math.max(offset, log.firstSegmentOffset));
     if (chunk === undefined) return;
     let { position } = chunk;

@@ -43,7 +43,12 @@ async function createLabLog(codec: number): Promise<PagedLog> {
   });
   append(log, buildTestBatch({}));
   return {
-    read: (request) => readBatchPage(createLiveReader(log), request, new Task({ clock: new SimClock(0) })),
+    read: (request) =>
+      readBatchPage(
+        createLiveReader(() => log),
+        request,
+        new Task({ clock: new SimClock(0) }),
+      ),
     close: () => harness.remove(),
   };
 }

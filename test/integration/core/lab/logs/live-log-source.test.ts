@@ -86,7 +86,11 @@ async function readPage(
   request: Omit<BatchPageRequest, 'direction'>,
   task = NEVER_YIELDS,
 ) {
-  const logs = createEmbeddedLogs(() => testBroker.broker, testBroker.platform.disk, dirname(log.directory));
+  const logs = createEmbeddedLogs(
+    { latest: testBroker.broker, whenReadable: async () => undefined },
+    testBroker.platform.disk,
+    dirname(log.directory),
+  );
   const reader = await withHistory(logs, history).openPartition(log.topicPartition);
   return readBatchPage(reader, { ...request, direction }, task);
 }
@@ -124,7 +128,11 @@ describe('reading a range of batches from a live log', () => {
     for (let partition = 0; partition < 50; partition++) {
       const state = testBroker.broker.logs.get({ topic: '__transaction_state', partition });
       if (state === undefined) continue;
-      for (const { records } of await readBatchRange(createLiveReader(state), WHOLE_LOG, NEVER_YIELDS))
+      for (const { records } of await readBatchRange(
+        createLiveReader(() => state),
+        WHOLE_LOG,
+        NEVER_YIELDS,
+      ))
         for (const { stored } of records)
           if (stored?.key.params['id'] === 'first')
             states.push(`${stored.value?.params['state']} ${stored.value?.params['partitions']}`);
@@ -224,7 +232,11 @@ describe('reading a log during concurrent appends', () => {
       if (++yieldCount === 4) change(changing);
       await Promise.resolve();
     };
-    const views = await readBatchRange(createLiveReader(changing), WHOLE_LOG, { yieldIfDue });
+    const views = await readBatchRange(
+      createLiveReader(() => changing),
+      WHOLE_LOG,
+      { yieldIfDue },
+    );
     harness.remove();
     return views.map(({ baseOffset, verdict }) => `${baseOffset} ${verdict}`);
   }

@@ -28,7 +28,11 @@ it.each(['up', 'down'] as const)(
     if (files === undefined) throw new Error('The partition has no files.');
     const fileReader = createFileReader({ disk, files, logStartOffset: 0, openTransactions: async () => [] });
     const request = { fromOffset: 17, direction, recordsMax: 12 };
-    const page = await readBatchPage(createLiveReader(log), request, task);
+    const page = await readBatchPage(
+      createLiveReader(() => log),
+      request,
+      task,
+    );
     expect(new Set(page.map(({ segment }) => segment)).size).toBeGreaterThan(1);
     expect(page).toEqual(await readBatchPage(fileReader, request, task));
   },
@@ -37,7 +41,7 @@ it.each(['up', 'down'] as const)(
 it('continues at the log start offset if retention deletes segments during a scan', async () => {
   const { log } = await createSegmentedLog();
   const offsets: number[] = [];
-  for await (const { head } of createLiveReader(log).scan(0, task).batches) {
+  for await (const { head } of createLiveReader(() => log).scan(0, task).batches) {
     if (head.baseOffset === 0) log.applyRetention();
     offsets.push(head.baseOffset);
   }

@@ -86,7 +86,7 @@ async function startLive(harness: LogHarness) {
     log.becomeLeader(log.leaderEpoch);
     return describeOffsets(
       await readBatchRange(
-        createLiveReader(log),
+        createLiveReader(() => log),
         { fromOffset: log.logStartOffset, untilOffset: Infinity },
         { yieldIfDue: () => undefined },
       ),
@@ -269,7 +269,11 @@ describe('the status of a record', () => {
     appendMarker(log, 'ABORT', { producerId: 2 });
     const request = { fromOffset: 1, direction: 'up', recordsMax: 1 } as const;
     expect(
-      await readBatchPage(createLiveReader(log), request, { yieldIfDue: () => undefined }),
+      await readBatchPage(
+        createLiveReader(() => log),
+        request,
+        { yieldIfDue: () => undefined },
+      ),
     ).toMatchObject([{ verdict: 'aborted', markerOffset: 11 }]);
   });
 

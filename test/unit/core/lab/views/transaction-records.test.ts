@@ -63,7 +63,7 @@ class FakeTask {
 
 function toCluster(log: PartitionLog): StateLogAccess {
   return {
-    logs: { openPartition: async () => createLiveReader(log) },
+    logs: { openPartition: async () => createLiveReader(() => log) },
     metadata: { coordinatorPartition: () => 0, partition: () => log },
   };
 }

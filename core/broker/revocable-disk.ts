@@ -1,0 +1,69 @@
+import type { Disk, DiskFile } from '#core/base/disk.ts';
+
+/** A disk whose write access can be withdrawn. */
+export interface RevocableDisk extends Disk {
+  /** Closes every open file. From then on writes fail with EROFS, and each read opens and closes its file. */
+  revoke(): void;
+}
+
+/**
+ * Wraps the disk of one broker instance. Revoking it has the effect of a process exit: unfinished work cannot modify the directory
+ * that the next broker recovers. The instance's logs stay readable.
+ */
+export function createRevocableDisk(disk: Disk): RevocableDisk {
+  const openFiles = new Set<DiskFile>();
+  let isRevoked = false;
+
+  function writable<Target>(target: Target | undefined): Target {
+    if (!isRevoked && target !== undefined) return target;
+    throw Object.assign(new Error('EROFS: the broker has stopped'), { code: 'EROFS' });
+  }
+
+  function open(path: string, mode: 'read' | 'write'): DiskFile {
+    const file = isRevoked ? undefined : disk.open(path, mode);
+    if (file !== undefined) openFiles.add(file);
+    const read = (action: (opened: DiskFile) => number): number => {
+      if (!isRevoked && file !== undefined) return action(file);
+      const temporary = disk.open(path, 'read');
+      try {
+        return action(temporary);
+      } finally {
+        temporary.close();
+      }
+    };
+    return {
+      path,
+      read: (...range) => read((opened) => opened.read(...range)),
+      size: () => read((opened) => opened.size()),
+      write: (position, bytes) => writable(file).write(position, bytes),
+      truncate: (size) => writable(file).truncate(size),
+      sync: async () => writable(file).sync(),
+      close() {
+        if (file !== undefined && openFiles.delete(file)) file.close();
+      },
+    };
+  }
+
+  return {
+    open,
+    readFile: (path) => disk.readFile(path),
+    exists: (path) => disk.exists(path),
+    stat: (path) => disk.stat(path),
+    realPath: (path) => disk.realPath(path),
+    list: (path) => disk.list(path),
+    statVolume: (path) => disk.statVolume(path),
+    lockHolder: (path) => disk.lockHolder(path),
+    replace: (path, contents) => writable(disk).replace(path, contents),
+    makeDirectory: (path) => writable(disk).makeDirectory(path),
+    rename: (from, to) => writable(disk).rename(from, to),
+    setModified: (path, modifiedMs) => writable(disk).setModified(path, modifiedMs),
+    remove: (path) => writable(disk).remove(path),
+    removeDirectory: (path) => writable(disk).removeDirectory(path),
+    lock: (path) => writable(disk).lock(path),
+    revoke() {
+      isRevoked = true;
+      for (const file of openFiles) file.close();
+      openFiles.clear();
+    },
+  };
+}

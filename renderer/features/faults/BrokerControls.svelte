@@ -1,0 +1,21 @@
+<script lang="ts">
+  /** Stops or crashes the broker. The Start button is in `FaultBanner`, which every screen shows. */
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+
+  const labWindow = useLabWindow();
+  const { session } = labWindow;
+  const { t } = useText();
+</script>
+
+{#each ['broker.stop', 'broker.crash'] as const as call (call)}
+  <Button
+    size="small"
+    title={t(`${call}.hint`)}
+    disabled={session.lab?.broker.state !== 'running'}
+    onclick={() => labWindow.attempt(() => session.call(call, null))}
+  >
+    {t(call)}
+  </Button>
+{/each}

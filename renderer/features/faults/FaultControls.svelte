@@ -1,0 +1,99 @@
+<script lang="ts">
+  /** The one-click faults of a client, and the button that opens the fault editor. */
+  import type { FaultChoicesView } from '#core/lab-api/views/fault-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import FaultDialog from './FaultDialog.svelte';
+  import { findPreset, PRESETS } from './fault-rules.ts';
+  import { useFaults } from './feature.ts';
+
+  interface Props {
+    readonly clientId: string;
+    readonly isTransactional: boolean;
+    /** False for a consumer, to which no one-click fault applies. */
+    readonly isProducer?: boolean;
+    /** False with acks=0. */
+    readonly expectsAcks?: boolean;
+  }
+
+  const { clientId, isTransactional, isProducer = true, expectsAcks = true }: Props = $props();
+  const labWindow = useLabWindow();
+  const { session } = labWindow;
+  const { t } = useText();
+  const faults = useFaults();
+  const applies = $derived({ loseResponse: expectsAcks, loseRequest: true, hold: isTransactional });
+  /** Set while the editor is open. */
+  let choices: FaultChoicesView | undefined = $state.raw();
+  let isToggling = false;
+
+  async function toggle({ kind, api }: (typeof PRESETS)[number], id: number | undefined): Promise<void> {
+    if (isToggling) return;
+    isToggling = true;
+    await labWindow.attempt(() =>
+      id === undefined
+        ? session.call('faults.add', { match: { api, clientId }, action: { kind } })
+        : session.call('faults.remove', { id }),
+    );
+    await faults.reload();
+    isToggling = false;
+  }
+
+  async function openEditor(): Promise<void> {
+    choices = await session.call('faults.choices', null);
+  }
+</script>
+
+<fieldset aria-label={t('fault.title')}>
+  <span>{t('fault.title')}</span>
+  <div>
+    {#each isProducer ? PRESETS : [] as preset (preset.kind)}
+      {@const active = faults.value.rules.find(
+        (fault) => fault.rule.match.clientId === clientId && findPreset(fault) === preset,
+      )}
+      <Button
+        size="small"
+        isPressed={active !== undefined}
+        disabled={!applies[preset.kind] && active === undefined}
+        title={t(`fault.hint.${preset.kind}`)}
+        onclick={() => toggle(preset, active?.id)}
+      >
+        {t(`fault.preset.${preset.kind}`)}
+      </Button>
+    {/each}
+    <Button size="small" kind="quiet" aria-haspopup="dialog" onclick={() => labWindow.attempt(openEditor)}>
+      {t('fault.more')}
+    </Button>
+  </div>
+</fieldset>
+{#if choices}
+  <FaultDialog
+    {clientId}
+    api={isProducer ? 'Produce' : 'Fetch'}
+    {choices}
+    onClose={() => (choices = undefined)}
+  />
+{/if}
+
+<style>
+  fieldset {
+    display: flex;
+    align-items: baseline;
+    gap: 8px;
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  span {
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    white-space: nowrap;
+  }
+  div {
+    display: grid;
+    flex: 1;
+    grid-template-columns: repeat(auto-fit, minmax(7.5rem, 1fr));
+    gap: 6px;
+  }
+</style>

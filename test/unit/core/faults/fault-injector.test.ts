@@ -1,0 +1,87 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readFaultRules } from '#core/cli/read-fault-rules.ts';
+import { EventBus } from '#core/events/event-bus.ts';
+import { FaultInjector } from '#core/faults/fault-injector.ts';
+import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import type { FaultRule } from '#core/protocol/fault-rule.ts';
+import { Interceptor, PASS } from '#core/protocol/interceptor.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+
+const RULE: FaultRule = { match: {}, action: { kind: 'loseRequest' } };
+const EXCHANGE = {
+  connection: 1,
+  clientId: 'app',
+  api: Produce,
+  version: 13,
+  correlationId: 1,
+  requestFrame: Buffer.alloc(1),
+  receivedAtMs: 0,
+  request: { transactionalId: 'pay', topicData: [{ name: '', topicId: 'id', partitionData: [] }] },
+};
+
+function sendRequests(rule: Partial<FaultRule>, length: number) {
+  const interceptor = new Interceptor();
+  const faults = new FaultInjector({
+    interceptor,
+    bus: new EventBus(new SimClock()),
+    topics: { findName: () => 'orders' },
+  });
+  faults.add({ ...RULE, ...rule });
+  const actions = Array.from({ length }, (_, frame) => interceptor.interceptRequest({ ...EXCHANGE, frame }));
+  return {
+    faults,
+    interceptor,
+    actions,
+    affected: actions.flatMap((action, index) => (action === PASS ? [] : index + 1)),
+  };
+}
+
+test.each<[Partial<FaultRule>, number[]]>([
+  [{ match: { api: 'Produce', clientId: 'app', topic: 'orders', transactionalId: 'pay' } }, [1]],
+  [{ match: { api: 'Fetch' } }, []],
+  [{ match: { clientId: 'other' } }, []],
+  [{ match: { topic: 'other' } }, []],
+  [{ match: { transactionalId: 'other' } }, []],
+  [{ when: { kind: 'nth', n: 2 } }, [2]],
+  [{ when: { kind: 'always' } }, [1, 2, 3]],
+])('applies %j to requests %j', (rule, expected) => {
+  expect(sendRequests(rule, 3).affected).toEqual(expected);
+});
+
+test('selects the same share of requests for the same seed', () => {
+  const select = (seed: number) =>
+    sendRequests({ when: { kind: 'probability', probability: 0.2, seed } }, 1000).affected;
+  expect(select(1).length / 1000).toBeCloseTo(0.2, 1);
+  expect(select(1)).toEqual(select(1));
+  expect(select(1)).not.toEqual(select(2));
+});
+
+test('drops the oldest held request beyond the limit, and all of them when cleared', async () => {
+  const { faults, interceptor, actions } = sendRequests(
+    { action: { kind: 'hold' }, when: { kind: 'always' } },
+    101,
+  );
+  expect([await actions[0], faults.held.length]).toEqual([{ kind: 'close' }, 100]);
+  faults.clear();
+  expect([await actions[100], interceptor.hasHooks]).toEqual([{ kind: 'close' }, false]);
+});
+
+test.each([
+  [{ match: { client: 'a' } }, 'match.client: unknown field'],
+  [{ match: [] }, 'match: must be an object'],
+  [{ match: { api: 'produce' } }, 'match.api: unknown API "produce"'],
+  [{ action: { kind: 'explode' } }, 'action.kind:'],
+  [{ action: { kind: 'delay' } }, 'action.delayMs: is required'],
+  [{ action: { kind: 'error', error: 'NONE' } }, 'action.error: unknown error'],
+  [{ when: { kind: 'nth', n: 0 } }, 'when.n: must be a number from 1'],
+  [{ times: 2 }, 'times: unknown field'],
+])('names the invalid field of %j in a rules file', (fields, message) => {
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'faults-'));
+  onTestFinished(() => fs.rmSync(directory, { recursive: true }));
+  const file = path.join(directory, 'faults.json');
+  fs.writeFileSync(file, JSON.stringify([RULE, { ...RULE, ...fields }]));
+  expect(() => readFaultRules(file)).toThrow(`rule 2: ${message}`);
+});
