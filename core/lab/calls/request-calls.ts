@@ -22,15 +22,15 @@ export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 're
  * page.
  */
 function readTimeline(
-  { bus, journal, processes }: Lab,
+  lab: Lab,
   sinceSeq: number,
 ): { readonly seq: number; readonly value: readonly TimelineItem[] } {
   const items: TimelineItem[] = [];
-  for (const event of journal.since(sinceSeq)) {
-    items.push(...toTimelineItems(event, (clientId) => processes.findProcessId(clientId)));
+  for (const event of lab.journal.since(sinceSeq)) {
+    items.push(...toTimelineItems(event, (clientId) => lab.findProcessId(clientId)));
     if (items.length >= ITEMS_MAX) return { seq: event.seq, value: items };
   }
-  return { seq: bus.seq, value: items };
+  return { seq: lab.bus.seq, value: items };
 }
 
 function readFrameBytes({ frames }: Lab, frame: number, side: 'request' | 'response'): ByteView {

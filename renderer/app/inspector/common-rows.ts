@@ -1,5 +1,8 @@
 /** Key-value rows shared by several inspector panels. */
+
 import type { MarkerCause } from '#core/inspect/views/log-views.ts';
+import type { FencingView } from '#core/lab-api/views/client-views.ts';
+import { formatFencing } from '../../drawings/fencing-label.ts';
 import { formatRelativeTime } from '../../i18n/format-units.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 import { createMonoRow, type KeyValueRow } from '../../ui/key-value-row.ts';
@@ -17,6 +20,11 @@ export function createTimeRow(atMs: number, runStartMs: number, text: Translator
 }
 
 /** Returns the row that shows why a transaction marker was written. */
-export function createMarkerCauseRow(cause: MarkerCause | null, text: Translator): KeyValueRow {
-  return { label: text.t('markerCause.label'), value: text.t(`markerCause.${cause ?? 'unknown'}`) };
+export function createMarkerCauseRow(
+  cause: MarkerCause | null,
+  text: Translator,
+  fencing?: FencingView,
+): KeyValueRow {
+  const named = cause === 'fence' && fencing !== undefined ? formatFencing(text.t, fencing) : undefined;
+  return { label: text.t('markerCause.label'), value: named ?? text.t(`markerCause.${cause ?? 'unknown'}`) };
 }

@@ -1,10 +1,4 @@
 <script lang="ts">
-  /**
-   * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
-   * LSO, high watermark and LEO, two consumer rows, and rejected writes to the right of the log end.
-   *
-   * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
-   */
   import { untrack } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
@@ -17,6 +11,13 @@
   import { LaneAnimator } from './lane-animator.ts';
   import type { LaneSize } from './lane-geometry.ts';
   import { layoutLane } from './lane-layout.ts';
+  /**
+   * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
+   * LSO, high watermark and LEO, consumer rows, and rejected writes to the right of the log end.
+   *
+   * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
+   */
+  import { formatMemberName } from './lane-members.ts';
   import { getVisiblePart, type IncomingBatch, type LaneCell, type LaneTarget } from './lane-scene.ts';
 
   interface Props {
@@ -66,6 +67,7 @@
       }),
     ),
   );
+  const memberNames = $derived((lane.members ?? []).map((member) => formatMemberName(name, member, text.t)));
   const visibleWidth = $derived(Math.max(0, width - scene.labelWidth));
   const view = $derived({ from: scrollLeft - MARGIN, to: scrollLeft + visibleWidth + MARGIN });
   const part = $derived(getVisiblePart(scene, view));
@@ -140,11 +142,13 @@
         leo: lane.logEndOffset,
       })}
     </span>
-    {#each consumerNames as consumerName}
+    {#each memberNames.length > 0 ? memberNames : consumerNames as consumerName}
       <span class="sr-only" role="img" aria-label={consumerName}></span>
     {/each}
     <svg class="label" width={scene.labelWidth} height={scene.height} aria-hidden="true">
-      <title>{[...consumerNames, text.t('lane.consumersHint')].join('\n')}</title>
+      <title>
+        {(memberNames.length > 0 ? memberNames : [...consumerNames, text.t('lane.consumersHint')]).join('\n')}
+      </title>
       <Marks marks={scene.label} {hatchId} />
     </svg>
     <div class={['scroller', { scrolls }]} bind:this={scroller} onscroll={onScroll}>

@@ -1,9 +1,11 @@
 /** Draws the batches and transaction markers of a lane. */
+
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
 import { createCirclePath } from '../glyphs/glyph-shapes.ts';
 import { createCellPath, drawRect, drawText, type Mark } from '../marks/mark.ts';
-import { fitText, measureText } from '../marks/text-width.ts';
+import { findFittingLabel, fitText, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
 import { BATCH_GAP, CELL_WIDTH_BAR, CELL_WIDTH_MIN, CELL_WIDTH_NARROW } from './lane-geometry.ts';
 import { createLazyGroup, type LaneBlock, type LaneContext } from './lane-scene.ts';
@@ -33,6 +35,8 @@ export interface CellBox {
   readonly isFirst: boolean;
   readonly isLast: boolean;
   readonly text: string | null;
+  /** Drawn on a second line. */
+  readonly value?: string;
 }
 
 /** Draws a cell, including its key and glyph if they fit. */
@@ -77,6 +81,14 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   const start = cell.x + (isNarrow ? 5 : 7);
   const glyphX = cell.x + cell.width - glyphSize - 4;
   const room = glyphX - start - 2;
+  if (cell.value !== undefined) {
+    const value = fitText(cell.value, cell.width - 9, { size: 10 });
+    return [
+      ...drawKey(cell, { x: start, y: middle - 3, text: fitText(text, room, { size: 12 }), size: 12 }),
+      ...drawKey(cell, { x: start, y: middle + 12, text: value, size: 10 }),
+      ...drawGlyph(cell.verdict, { x: glyphX, y: middle - 7 - glyphSize / 2, size: glyphSize }),
+    ];
+  }
   const sizes = isNarrow ? [11] : [geometry.keySize, 12, 11];
   const fitting = sizes.find((fontSize) => measureText(text, { size: fontSize }) <= room);
   const size = fitting ?? 11;
@@ -169,7 +181,7 @@ function drawBatch(
   part: { readonly run: readonly LaneColumn[]; readonly from: number; readonly count: number },
 ): Mark[] {
   const { run, from, count } = part;
-  return run.slice(from, from + count).flatMap((column, at) => {
+  const cells = run.slice(from, from + count).flatMap((column, at) => {
     const isFirst = from + at === 0;
     const isLast = from + at === run.length - 1;
     const inset = isFirst ? 1 : 0;
@@ -180,8 +192,30 @@ function drawBatch(
       isFirst,
       isLast,
       text: column.record === null ? null : (column.record.key ?? column.record.value),
+      ...(context.showsValues &&
+        column.record !== null && {
+          text: column.record.key ?? 'null',
+          value: column.record.value ?? 'null',
+        }),
     });
   });
+  return from === 0 && context.showsValues ? [...cells, ...drawProducerName(context, batch, run)] : cells;
+}
+
+/** Names the producer above a non-transactional batch. A transaction's span has its own label. */
+function drawProducerName(
+  context: LaneContext,
+  batch: LaneBlock['batch'],
+  run: readonly LaneColumn[],
+): Mark[] {
+  if (batch.verdict !== 'plain' || batch.process === null) return [];
+  const style = { size: 11, font: 'ui' } as const;
+  const writer = toProcessLabel(batch.process);
+  const room = run.length * context.cellWidth - 10;
+  const label =
+    findFittingLabel([context.t('lane.fromProducer', { writer })], room, style) ??
+    fitText(writer, room, style);
+  return [drawText(label, [(run[0]?.x ?? 0) + 6, context.geometry.labelY], { ...style, fill: 'text-2' })];
 }
 
 function drawGap(context: LaneContext, column: LaneColumn): Mark[] {

@@ -75,6 +75,8 @@ export const TRACK_END = 8;
 export const CELL_WIDTH_MAX = 92;
 /** Minimum fitted cell width. The lane scrolls instead of shrinking further. */
 export const CELL_WIDTH_MIN = 44;
+/** Minimum width of a cell that shows a value below its key. */
+export const CELL_WIDTH_WITH_VALUE = 80;
 /** Narrower cells use a smaller font for the key. */
 export const CELL_WIDTH_NARROW = 57;
 /** Narrower cells are drawn without a key or glyph. */

@@ -4,9 +4,10 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { formatFencing } from '../fencing-label.ts';
 import type { LaneColumn } from './lane-columns.ts';
 
-/** Returns the label of the lab process that wrote a batch, or the PID of an external producer. */
+/** Returns the label of the client that wrote a batch, or its PID if the client is unknown. */
 export function formatProducer(
   batch: { readonly process: string | null; readonly producerId: number },
   t: Translate,
@@ -17,7 +18,12 @@ export function formatProducer(
 /** Returns the candidate labels for a transaction, longest first. */
 export function formatProducerLabels(batch: BatchView, t: Translate): string[] {
   const params = { writer: formatProducer(batch, t), epoch: batch.producerEpoch };
-  return [t('lane.writerEpoch', params), t('lane.writerEpochShort', params), `e${batch.producerEpoch}`];
+  return [
+    t('lane.writerEpoch', params),
+    t('lane.writerEpochShort', params),
+    params.writer,
+    `e${batch.producerEpoch}`,
+  ];
 }
 
 /** Returns the lab process that sent a rejected write, or else its client ID or PID. */
@@ -36,7 +42,15 @@ export function formatRejectionLabels(write: RejectedWriteView, t: Translate): s
   const short = t('lane.writerEpochShort', { writer, epoch });
   if (current === null)
     return write.producerId < 0 ? [writer] : [t('lane.writerEpoch', { writer, epoch }), short];
-  return [t('lane.rejectedEpoch', { writer, epoch, current }), `${short} < ${current}`, short, `e${epoch}`];
+  const labels = [
+    t('lane.rejectedEpoch', { writer, epoch, current }),
+    `${short} < ${current}`,
+    short,
+    `e${epoch}`,
+  ];
+  if (write.fencing === undefined) return labels;
+  const fencing = formatFencing(t, write.fencing);
+  return [`${fencing} (e${epoch} < ${current})`, fencing, ...labels];
 }
 
 /** Returns a cell's accessible name, such as `orders-0, offset 5, aborted, key o-20, A epoch 1`. */

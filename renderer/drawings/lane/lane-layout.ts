@@ -9,6 +9,7 @@ import { layoutCells } from './lane-cells.ts';
 import { LaneColumns } from './lane-columns.ts';
 import { layoutFlags } from './lane-flags.ts';
 import {
+  CELL_WIDTH_WITH_VALUE,
   fitCellWidth,
   getLabelWidth,
   LABEL_GAP,
@@ -19,6 +20,7 @@ import {
   SEGMENT_BAR_HEIGHT,
   TRACK_END,
 } from './lane-geometry.ts';
+import { drawMemberLabels, drawMemberRows, getMemberY } from './lane-members.ts';
 import { drawBarrier, drawIncomingBatch, drawRejectedWrite } from './lane-rejected-writes.ts';
 import {
   drawConsumerRows,
@@ -56,11 +58,16 @@ function countLaneCells(lane: LaneView, hasIncoming: boolean): number {
  */
 export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScene {
   const { size, width, t, incoming = null } = options;
-  const geometry = LANE_GEOMETRY[size];
+  const showsValues = lane.members !== undefined;
+  const memberCount = lane.members?.length ?? 0;
+  const geometry = LANE_GEOMETRY[showsValues && size === 'compact' ? 'normal' : size];
   const left = getLabelWidth(width) + measureLongCounts(lane);
   const cells = options.cellCount ?? countLaneCells(lane, incoming !== null);
   const visible = Math.max(0, width - left);
-  const cellWidth = Math.max(4, options.cellWidth ?? fitCellWidth({ trackWidth: visible, cells }));
+  const cellWidth = Math.max(
+    showsValues ? CELL_WIDTH_WITH_VALUE : 4,
+    options.cellWidth ?? fitCellWidth({ trackWidth: visible, cells }),
+  );
   const columns = new LaneColumns(lane.batches, lane, cellWidth);
   const needed = columns.endX + (cells - columns.columns.length) * cellWidth + TRACK_END;
   const context: LaneContext = {
@@ -71,13 +78,15 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     cellWidth,
     trackWidth: needed > visible + 1 ? needed : visible,
     incoming,
+    showsValues,
     t,
   };
-  const consumersBottom = geometry.consumerY[1] + geometry.consumerHeight;
+  const consumersBottom =
+    memberCount > 0 ? getMemberY(geometry, memberCount) : geometry.consumerY[1] + geometry.consumerHeight;
   const tabs = drawSegmentTabs(context, consumersBottom + 2);
   const { blocks, gaps } = layoutBlocks(context);
   return {
-    height: geometry.height + (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
+    height: Math.max(geometry.height, consumersBottom) + (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
     labelWidth: left,
     trackWidth: context.trackWidth,
     cellWidth,
@@ -85,7 +94,11 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     background: [...drawBackground(context), ...gaps],
     spans: drawTransactionSpans(context, groupTransactions(lane.batches, lane.logEndOffset)),
     blocks,
-    rows: [...drawOffsets(context), ...drawConsumerRows(context), ...tabs],
+    rows: [
+      ...drawOffsets(context),
+      ...(memberCount > 0 ? drawMemberRows(context) : drawConsumerRows(context)),
+      ...tabs,
+    ],
     flags: layoutFlags(context, consumersBottom),
     barrier: drawBarrier(context),
     rejections: drawRejectedWrite(context),
@@ -122,6 +135,14 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
     }),
     drawText(subtitle, [0, geometry.blockY + 22], { size: 10.5, fill: 'text-3' }),
   ];
+  if (lane.members?.length) {
+    const heading = drawText(t('lane.offset'), [0, geometry.offsetY], {
+      size: 10.5,
+      fill: 'text-3',
+      font: 'ui',
+    });
+    return [...marks, heading, ...drawMemberLabels(context, left - LABEL_GAP)];
+  }
   marks.push(
     drawText(
       lane.consumers.some(({ deliveredCount }) => deliveredCount === 'failed')

@@ -1,6 +1,7 @@
 /** Draws the rows below the batches: offsets, the two consumers and the segment tabs. */
 
 import { segmentFileName } from '#core/format/file-names.ts';
+import type { LaneMemberView } from '#core/lab-api/views/client-views.ts';
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
 import { createCirclePath } from '../glyphs/glyph-shapes.ts';
 import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
@@ -48,7 +49,12 @@ export function drawConsumerRows(context: LaneContext): MarkGroup[] {
   });
 }
 
-function drawConsumerRow(context: LaneContext, consumer: ConsumerView, y: number): MarkGroup[] {
+/** Draws one consumer's cells in the row whose top is `y`. */
+export function drawConsumerRow(
+  context: LaneContext,
+  consumer: ConsumerView | LaneMemberView,
+  y: number,
+): MarkGroup[] {
   const delivered = new Set(consumer.delivered);
   const groups: MarkGroup[] = [];
   const waitsAt = consumer.waitsAt;
@@ -63,9 +69,13 @@ function drawConsumerRow(context: LaneContext, consumer: ConsumerView, y: number
       column,
       isFirst: columns[index - 1]?.batch !== column.batch,
       isDelivered: delivered.has(column.first),
-      isPast: column.first < consumer.position,
+      isPast: consumer.isolation === 'read_committed' && column.first < (consumer.position ?? 0),
     };
-    const bounds = { key: `${consumer.isolation}${column.first}`, x: column.x, width: context.cellWidth };
+    const bounds = {
+      key: `${consumer.isolation}${column.first}@${y}`,
+      x: column.x,
+      width: context.cellWidth,
+    };
     groups.push(createLazyGroup(bounds, () => drawConsumerCell(context, cell)));
   });
   return groups;

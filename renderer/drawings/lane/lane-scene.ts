@@ -24,6 +24,8 @@ export interface LaneContext {
   readonly cellWidth: number;
   readonly trackWidth: number;
   readonly incoming: IncomingBatch | null;
+  /** Whether cells show values and non-transactional batches name their producer, as in the sandbox. */
+  readonly showsValues: boolean;
   readonly t: Translate;
 }
 

@@ -41,8 +41,8 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       // An external write to the demo's topic transfers it to the sandbox.
       { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },
-      { view: labStore.processes, invalidatedBy: ['log', 'txn', 'process'] },
-      { view: labStore.lanes, invalidatedBy: ['produce', 'log', 'topic'] },
+      { view: labStore.processes, invalidatedBy: ['topic', 'group', 'log', 'txn', 'process'] },
+      { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
     ],
     inspector: {

@@ -1,6 +1,7 @@
 /** Predicates for the events that match a filter. */
 
 import { partitionName } from '#core/base/topic-partition.ts';
+import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { ProcessView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { OwnedName, OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
 
@@ -89,7 +90,12 @@ export function scopeTimeline(
   const transactionalIds = select(resources.transactionalIds);
   return items.filter((item) => {
     if (item.kind === 'process') return processes.has(item.process);
-    if (item.kind === 'frame') return item.frame.process === null || processes.has(item.frame.process);
+    if (item.kind === 'frame') {
+      const { process } = item.frame;
+      if (process !== null && isExternalProcess(process))
+        return workspace === null || workspace === 'sandbox';
+      return process === null || processes.has(process);
+    }
     if (item.kind === 'state') return transactionalIds.has(item.transactionalId);
     return topics.has(item.topic) || (workspace === null && item.topic.startsWith('__'));
   });

@@ -103,7 +103,7 @@ export function formatRowLabel(row: TimelineRow, t: Translate): string {
       return workspace === null ? label : `${label} (${t(`workspace.${workspace}`)})`;
     }
     case 'frames':
-      return t('timeline.frames');
+      return row.client === undefined ? t('timeline.frames') : toProcessLabel(row.client);
     case 'states':
       return row.transactionalId;
     case 'appends':

@@ -1,7 +1,8 @@
-/** Groups events into rows: one for requests, and one per process, transactional ID and partition. */
+/** Groups events into rows: one for requests, and one per process, external client, transactional ID and partition. */
 
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
+import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 
@@ -39,7 +40,13 @@ export type TimelineRow =
       readonly process: TimelineProcess;
       readonly spans: readonly StateSpan<ProcessState, ProcessItem>[];
     }
-  | { readonly kind: 'frames'; readonly key: string; readonly frames: readonly FrameItem[] }
+  | {
+      readonly kind: 'frames';
+      readonly key: string;
+      /** The process ID of the external client whose requests these are. */
+      readonly client?: string;
+      readonly frames: readonly FrameItem[];
+    }
   | {
       readonly kind: 'states';
       readonly key: string;
@@ -64,10 +71,13 @@ export function buildTimelineRows(
 ): TimelineRow[] {
   const byProcess = new Map<string, ProcessItem[]>(processes.map(({ id }) => [id, []]));
   const frames: FrameItem[] = [];
+  const byClient = new Map<string, FrameItem[]>();
   const byId = new Map<string, StateItem[]>(expectedIds.map((id) => [id, []]));
   const byPartition = new Map<string, AppendItem[]>();
   for (const item of items) {
     if (item.kind === 'process') push(byProcess, item.process, item);
+    else if (item.kind === 'frame' && item.frame.process !== null && isExternalProcess(item.frame.process))
+      push(byClient, item.frame.process, item);
     else if (item.kind === 'frame') frames.push(item);
     else if (item.kind === 'state') push(byId, item.transactionalId, item);
     else push(byPartition, partitionName(item), item);
@@ -83,6 +93,9 @@ export function buildTimelineRows(
       }),
     ),
     { kind: 'frames', key: 'frames', frames },
+    ...[...byClient].map(
+      ([client, list]): TimelineRow => ({ kind: 'frames', key: `frames ${client}`, client, frames: list }),
+    ),
     ...[...byId].map(
       ([transactionalId, list]): TimelineRow => ({
         kind: 'states',
@@ -157,7 +170,7 @@ export function isRelated(row: TimelineRow, selected: TimelineItem | undefined):
         ? selected.process === row.process.id
         : selected.kind === 'frame' && selected.frame.process === row.process.id;
     case 'frames':
-      return selected.kind === 'frame';
+      return selected.kind === 'frame' && (row.client === undefined || row.client === selected.frame.process);
     case 'states':
       return selected.kind === 'state'
         ? selected.transactionalId === row.transactionalId

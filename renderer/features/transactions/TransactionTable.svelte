@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists transactional IDs: open transactions first, oldest on top, then the rest by most recent update. */
-  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import StateGlyph from '../../drawings/glyphs/StateGlyph.svelte';
@@ -38,7 +38,10 @@
     const known = transaction.processes
       .flatMap((id) => labStore.findProcess(id) ?? [])
       .map(({ id, workspace }) => `${toProcessLabel(id)} (${text.t(`workspace.${workspace}`)})`);
-    return known.length === 0 ? text.t('transactions.outside') : known.join(', ');
+    const external = transaction.epochHistory.flatMap(({ process }) =>
+      process !== null && isExternalProcess(process) ? toProcessLabel(process) : [],
+    );
+    return [...known, ...new Set(external)].join(', ') || text.t('transactions.outside');
   }
 
   const columns: readonly TableColumn<TransactionView>[] = $derived([

@@ -1,6 +1,7 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import { formatFencing } from '../../drawings/fencing-label.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 
 /** Returns whether a transaction has started and is not yet complete. */
@@ -42,6 +43,10 @@ export function formatTransactionNote(
   );
   if (isPaused) return text.t('transactions.note.paused');
   const cause = transaction.epochHistory.at(-1)?.cause;
+  // Fencing an open transaction takes two epochs: one for the abort and one for the new instance.
+  const fencing = transaction.epochHistory.slice(-2).findLast((entry) => entry.fencing)?.fencing;
+  if (transaction.state === 'Empty' && fencing?.cause === 'newInstance')
+    return formatFencing(text.t, fencing);
   switch (transaction.state) {
     case 'Empty':
       return text.t('transactions.note.empty');

@@ -1,4 +1,5 @@
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
+import type { FencingView } from '#core/lab-api/views/client-views.ts';
 import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
@@ -24,6 +25,13 @@ export class TransactionsStore {
 
   find(transactionalId: string): TransactionView | null {
     return this.list.value.find((transaction) => transaction.transactionalId === transactionalId) ?? null;
+  }
+
+  /** Returns the fencing or timeout that raised a producer ID to `epoch`, if it is in the epoch history. */
+  findFencing(producerId: number, epoch: number): FencingView | undefined {
+    return this.list.value
+      .flatMap(({ epochHistory }) => epochHistory)
+      .find((entry) => entry.producerId === producerId && entry.epoch === epoch)?.fencing;
   }
 
   /** Selects a transactional ID and loads its records. */

@@ -52,6 +52,20 @@ export class SimLab {
     this.#clock = clock;
   }
 
+  /** Advances simulated time until `assertion` no longer throws. Rethrows its error after two simulated minutes. */
+  async waitFor(assertion: () => unknown): Promise<void> {
+    const deadlineMs = this.#clock.monotonicMs() + 120_000;
+    for (;;) {
+      try {
+        await this.settle(Promise.resolve().then(assertion));
+        return;
+      } catch (error) {
+        if (this.#clock.monotonicMs() >= deadlineMs) throw error;
+        await this.#clock.advance(200);
+      }
+    }
+  }
+
   /** Advances simulated time until the promise settles. */
   settle<T>(promise: Promise<T>): Promise<T> {
     return advanceUntilSettled(this.#clock, promise, STEP_MS);

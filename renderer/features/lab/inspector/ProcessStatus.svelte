@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** Explains the current state of a process and what can happen next. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+  /** Explains the current state of a process and what can happen next. */
+  import FencingNote from '../../../drawings/FencingNote.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { classifyProcess } from './process-details.ts';
 
@@ -17,6 +18,7 @@
   const status = $derived(classifyProcess(process, transaction?.epochHistory.at(-1)));
 </script>
 
+<FencingNote fencing={process.fencing} />
 <p class={['prose', status]}>{text.t(`processStatus.${status}`, { process: toProcessLabel(process.id) })}</p>
 
 <style>

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** A rejected write: its request, the response, and the checks that the broker recorded. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { FrameView, RejectedWriteDetails } from '#core/lab-api/views/lab-views.ts';
   import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
@@ -10,6 +9,8 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
   import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
+  /** A rejected write: its request, the response, and the checks that the broker recorded. */
+  import FencingNote from '../../../drawings/FencingNote.svelte';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { formatErrorCode } from '../../../i18n/format-errors.ts';
   import { formatOffsets } from '../../../i18n/format-units.ts';
@@ -94,6 +95,7 @@
     <InspectorHeader glyph="rejected" title={text.t('rejection.title')} />
     <InspectorSection>
       <b class="mono">{formatErrorLabel(write.errorCode)}</b>
+      <FencingNote fencing={write.fencing} />
       {#if failedCheck?.outcome === 'failed'}
         <p class="failed">
           {text.t('rejection.failedCheck', { check: text.t(`rejection.check.${failedCheck.check}`) })}

@@ -37,12 +37,13 @@ export function hasEpochMismatch(
 
 const FENCING_EXCEPTIONS = ['ProducerFencedException', 'InvalidProducerEpochException'];
 
-/** Returns the glyph and label of a process's state. A fatal error is shown as fencing only if an old epoch caused it. */
+/** Returns the glyph and label of a process's state. A fatal error is shown as fencing only if another instance caused it. */
 export function describeProcessState(
-  { state, fatalException }: Pick<ProcessView, 'state' | 'fatalException'>,
+  { state, fatalException, fencing }: Pick<ProcessView, 'state' | 'fatalException' | 'fencing'>,
   t: Translate,
 ): { readonly glyph: GlyphName; readonly label: string } {
-  return fatalException === undefined || FENCING_EXCEPTIONS.includes(fatalException)
+  return fatalException === undefined ||
+    (FENCING_EXCEPTIONS.includes(fatalException) && fencing?.cause !== 'timeout')
     ? { glyph: state, label: t(`glyph.${state}`) }
     : { glyph: 'fails', label: t('process.fatalError') };
 }

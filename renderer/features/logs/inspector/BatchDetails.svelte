@@ -119,7 +119,11 @@
         ...(batch.marker
           ? [
               createMonoRow(text.t('inspector.markerType'), batch.marker.type),
-              createMarkerCauseRow(batch.marker.cause, text),
+              createMarkerCauseRow(
+                batch.marker.cause,
+                text,
+                labWindow.transactions.findFencing(batch.producerId, batch.producerEpoch),
+              ),
               createMonoRow(text.t('inspector.coordinatorEpoch'), batch.marker.coordinatorEpoch),
             ]
           : []),

@@ -3,26 +3,22 @@
   import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
   import { createProducerRow } from '../../../app/inspector/common-rows.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatFencing } from '../../../drawings/fencing-label.ts';
+  import FencingNote from '../../../drawings/FencingNote.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import Chip from '../../../ui/Chip.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
 
   const { client }: { readonly client: ExternalClientView } = $props();
   const labWindow = useLabWindow();
   const text = useText();
-  const { clientId, software, producer, transactionalId, groupId, topics, fencing, isFenced } =
-    $derived(client);
+  const { clientId, software, producer, transactionalId, groupId, topics, fencing } = $derived(client);
 
   function openTransaction(): void {
     if (transactionalId !== null) void labWindow.openTransaction(transactionalId);
   }
 </script>
 
-{#if fencing}
-  <p><Chip glyph={isFenced ? 'fenced' : null} label={formatFencing(text.t, fencing)} wraps /></p>
-{/if}
+<FencingNote {fencing} />
 <KeyValueList
   isDense
   rows={[

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** One epoch: its cause and the processes that last used it. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
@@ -7,6 +6,8 @@
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
+  /** One epoch: its cause and the processes that last used it. */
+  import FencingNote from '../../../drawings/FencingNote.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
@@ -37,6 +38,7 @@
     title={text.t('inspector.epoch', { epoch: entry.epoch })}
   />
   <InspectorSection>
+    <FencingNote fencing={entry.fencing} />
     <p class="prose">
       {text.t(`inspector.epoch.${entry.cause}`, {
         process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),

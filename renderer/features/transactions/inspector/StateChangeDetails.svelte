@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** Inspector panel for a transaction state change on the timeline. */
   import { createProducerRow, createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { StateChangeItem } from '../../../app/selection/selection-store.svelte.ts';
+  /** Inspector panel for a transaction state change on the timeline. */
+  import FencingNote from '../../../drawings/FencingNote.svelte';
   import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
   import { getStateGlyph } from '../../../drawings/glyphs/state-style.ts';
   import { hasMessage } from '../../../i18n/messages.svelte.ts';
@@ -28,6 +29,11 @@
 <InspectorHeader glyph={getStateGlyph(state.state)} title={state.state} isMono />
 <InspectorSection>
   <StateGlyph state={state.state} />
+  <FencingNote
+    fencing={state.cause === 'fence' || state.cause === 'initProducerId'
+      ? labWindow.transactions.findFencing(state.producerId, state.epoch)
+      : null}
+  />
   <p class="prose">{causeLabel}</p>
 </InspectorSection>
 <InspectorSection>

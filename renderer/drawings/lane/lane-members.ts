@@ -1,0 +1,85 @@
+/** Draws a row for each of the user's consumers: the records it received, its group's committed offset and its lag. */
+import type { LaneMemberView } from '#core/lab-api/views/client-views.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
+import { fitMiddle, measureText } from '../marks/text-width.ts';
+import { type LaneGeometry, TRACK_START } from './lane-geometry.ts';
+import { drawConsumerRow } from './lane-rows.ts';
+import type { LaneContext, MarkGroup } from './lane-scene.ts';
+
+const LAG_LINE_HEIGHT = 24;
+/** Keeps the label of a long lag arrow near the log end, where the lane is scrolled to. */
+const LAG_LABEL_REACH = 160;
+const NAME_STYLE = { size: 12, weight: 600, font: 'ui' } as const;
+const NOTE_STYLE = { size: 11.5, font: 'ui' } as const;
+
+/** Returns the top of a member's row, or the bottom of all rows if `row` is their count. */
+export function getMemberY({ consumerY, consumerHeight }: LaneGeometry, row: number): number {
+  return consumerY[0] + row * (consumerHeight + LAG_LINE_HEIGHT);
+}
+
+/** Returns the accessible name of a member's row. */
+export function formatMemberName(partition: string, member: LaneMemberView, t: Translate): string {
+  const waiting = member.waitsAt === null ? [] : [t('lane.waitsAt', { offset: member.waitsAt })];
+  return [partition, ...formatLabels(member, t), ...formatProgress(member, t), ...waiting].join(', ');
+}
+
+function formatLabels(
+  { role, name, isolation, groupId, isAssigned }: LaneMemberView,
+  t: Translate,
+): [string, string] {
+  const detail = isolation ?? t('lane.group', { groupId });
+  return [t('lane.member', { role: role ?? 'external', name }), isAssigned ? detail : t('lane.notAssigned')];
+}
+
+function formatProgress({ committedOffset, lag }: LaneMemberView, t: Translate): string[] {
+  if (committedOffset === null || lag === null) return [t('lane.noCommit')];
+  return [t('lane.committed', { offset: committedOffset }), t('lane.lag', { lag })];
+}
+
+/** Draws the members' names in a label column of `width` pixels. */
+export function drawMemberLabels({ lane, geometry, t }: LaneContext, width: number): Mark[] {
+  return (lane.members ?? []).flatMap((member, row) => {
+    const y = getMemberY(geometry, row);
+    const [name, detail] = formatLabels(member, t);
+    return [
+      drawText(fitMiddle(name, width, NAME_STYLE), [0, y + 12], { ...NAME_STYLE, fill: 'text-1' }),
+      drawText(fitMiddle(detail, width, { size: 10.5 }), [0, y + 27], { size: 10.5, fill: 'text-2' }),
+    ];
+  });
+}
+
+/** Draws the members' rows on the track. */
+export function drawMemberRows(context: LaneContext): MarkGroup[] {
+  const { lane, geometry, trackWidth } = context;
+  return (lane.members ?? []).flatMap((member, row) => {
+    const y = getMemberY(geometry, row);
+    // An external consumer has no received records to draw above its lag.
+    const isExternal = member.role === null;
+    const marks = drawLag(context, member, y + (isExternal ? 0 : geometry.consumerHeight) + 11);
+    const cells = isExternal ? [] : drawConsumerRow(context, member, y);
+    return [...cells, { key: `lag${row}`, x: 0, width: trackWidth, marks }];
+  });
+}
+
+/** Draws an arrow from the committed offset to the high watermark, and labels both. */
+function drawLag({ lane, columns, t }: LaneContext, member: LaneMemberView, y: number): Mark[] {
+  const end = columns.getX(lane.highWatermark) - 3;
+  const start = Math.min(end, columns.getX(member.committedOffset ?? lane.highWatermark));
+  const measure = (text: string): number => measureText(text, NOTE_STYLE) + 8;
+  const drawNote = (text: string, x: number): Mark[] => [
+    drawRect([x, y - 8], [measure(text), 16], { fill: 'bg-2' }),
+    drawText(text, [x + 4, y + 4], { ...NOTE_STYLE, fill: 'text-1' }),
+  ];
+  const whole = formatProgress(member, t).join(', ');
+  const leftX = start - measure(whole) - 4;
+  const beside = drawNote(whole, leftX >= 0 ? leftX : Math.max(TRACK_START, end + 6));
+  if (start === end) return beside;
+  const arrow: Mark[] = [
+    drawLine([start, y], [end, y], { stroke: 'text-2' }),
+    { kind: 'path', d: `M${start} ${y}l7-4v8zM${end} ${y}l-7-4v8z`, fill: 'text-2' },
+  ];
+  if (measure(whole) + 16 > end - start) return [...arrow, ...beside];
+  const centre = Math.max((start + end) / 2, end - LAG_LABEL_REACH);
+  return [...arrow, ...drawNote(whole, centre - measure(whole) / 2)];
+}
