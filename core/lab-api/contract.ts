@@ -248,7 +248,7 @@ export const labContract = {
   'topics.create': command(object({ topic, partitions: partitionCount })).returns<null>(),
   /** Raises the partition count of a sandbox topic to `partitions`. */
   'topics.grow': command(object({ topic, partitions: partitionCount })).returns<null>(),
-  /** Deletes a sandbox topic and the lab processes that use it. The caller must have obtained confirmation. */
+  /** Deletes a sandbox topic and the lab processes that write to it. The caller must have obtained confirmation. */
   'topics.delete': command(object({ topic })).returns<null>(),
   /** Creates topics and producers in the sandbox. Topic names and transactional IDs that are taken get a numeric suffix. */
   'sandbox.load': command(

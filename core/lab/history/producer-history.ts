@@ -1,9 +1,15 @@
 import type { Cancel } from '#core/base/clock.ts';
-import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
+import {
+  comparePartitions,
+  parsePartitionName,
+  partitionName,
+  type TopicPartition,
+} from '#core/base/topic-partition.ts';
 import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
 import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
+import { BatchSenders } from './batch-senders.ts';
 import { MarkerCauses } from './marker-causes.ts';
 
 /** Producer IDs retained; the oldest are evicted. */
@@ -29,6 +35,7 @@ interface KnownProducer {
  */
 export class ProducerHistory {
   readonly markerCauses = new MarkerCauses();
+  readonly #senders = new BatchSenders();
   readonly #producers = new Map<number, KnownProducer>();
   /** The latest frame number by client ID, API and error code (top-level or per partition). */
   readonly #lastFrames = new Map<string, number>();
@@ -62,6 +69,11 @@ export class ProducerHistory {
     return this.#producers.get(producerId)?.processes.get(epoch) ?? null;
   }
 
+  /** Like `findProcessId`, for a batch without a producer ID. */
+  findSender(partition: TopicPartition, baseOffset: number): string | null {
+    return this.#findProcessId(this.#senders.find(partition, baseOffset));
+  }
+
   findTransactionalId(producerId: number): string | null {
     return this.#producers.get(producerId)?.transactionalId ?? this.#findStoredId(producerId) ?? null;
   }
@@ -81,6 +93,7 @@ export class ProducerHistory {
 
   #onEvent(event: AnyEvent): void {
     this.markerCauses.record(event);
+    this.#senders.record(event);
     switch (event.type) {
       case 'process.belief': {
         const { process, producerId, producerEpoch } = event.data;

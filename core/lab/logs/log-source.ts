@@ -61,7 +61,10 @@ export function withHistory(logs: ClusterLogs, history: ProducerHistory): Cluste
       ...(await logs.openPartition(partition)),
       annotate(batch) {
         batch.marker &&= { ...batch.marker, cause: history.markerCauses.find(partition, batch.baseOffset) };
-        batch.process = history.findProcessId(batch.producerId, batch.producerEpoch);
+        batch.process =
+          batch.producerId < 0
+            ? history.findSender(partition, batch.baseOffset)
+            : history.findProcessId(batch.producerId, batch.producerEpoch);
         batch.transactionalId = history.findTransactionalId(batch.producerId);
       },
     }),

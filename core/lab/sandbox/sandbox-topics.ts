@@ -30,16 +30,16 @@ export async function ensureTopic(lab: Lab, topic: string): Promise<void> {
     await createSandboxTopic(lab, topic, DEFAULT_PARTITIONS);
 }
 
-/** Deletes a topic after removing its lab processes, whose next Metadata request would create it again. */
+/** Deletes a topic after removing the lab processes that write to it, whose next Metadata request would create it again. */
 export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void> {
   checkSandboxTopic(lab, topic);
-  const users = lab.processes
+  const writers = lab.processes
     .all()
     .filter(
       ({ workspace, settings }) =>
-        workspace === 'sandbox' && [settings.topic, settings.consumer?.topic].includes(topic),
+        workspace === 'sandbox' && settings.topic === topic && settings.consumer?.role !== 'consumer',
     );
-  await Promise.all(users.map((process) => lab.processes.remove(process)));
+  await Promise.all(writers.map((process) => lab.processes.remove(process)));
   await lab.cluster.admin.deleteTopics([topic]);
 }
 

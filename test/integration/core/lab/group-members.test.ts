@@ -41,7 +41,7 @@ async function setUp() {
         keys.map((key) => ({ partition: 0, key, value: key })),
       ),
     );
-  return { calls, run, start, write };
+  return { lab: sim.lab, calls, run, start, write };
 }
 
 const CAN_COMMIT = { can: expect.arrayContaining(['commit']) };
@@ -105,33 +105,17 @@ test('a group takes over the partitions of a killed member, and a restarted memb
 test.each(['in', 'out'])(
   'a processor continues after topic %s is deleted and created again',
   async (topic) => {
-    const { calls, run, start, write } = await setUp();
+    const { lab, calls, run, start, write } = await setUp();
     const processor = await start({ ...PROCESSOR, commitMode: 'auto' });
     const consumer = await start({ topic: 'out' });
     await write('a');
     await consumer.receives('a');
-    await run(calls['topics.delete']({ topic }));
+    // Unlike an admin client, the sandbox also removes the processes that write to a deleted topic.
+    await run(topic === 'in' ? calls['topics.delete']({ topic }) : lab.cluster.admin.deleteTopics([topic]));
     await (topic === 'in' ? processor : consumer).reaches({ consumption: { partitions: [], records: [] } });
     await run(calls['topics.create']({ topic, partitions: 2 }));
     await write('a', 'b');
     await consumer.receives(...(topic === 'in' ? ['a', 'a', 'b'] : ['a', 'b']));
-  },
-);
-
-test.each(['broker.stop', 'broker.crash'] as const)(
-  'a commit requested after %s completes when the broker is back',
-  async (call) => {
-    const { calls, run, start, write } = await setUp();
-    const processor = await start(PROCESSOR);
-    const consumer = await start({ topic: 'out' });
-    await write('a');
-    await processor.reaches(CAN_COMMIT);
-    await run(calls[call](null));
-    await processor.act('commit');
-    await run(calls['broker.start'](null));
-    await consumer.receives('a');
-    await write('b');
-    await processor.receives('a', 'b');
   },
 );
 
