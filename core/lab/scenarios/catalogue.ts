@@ -31,6 +31,7 @@ import { beginIsLocal } from './transactions/begin-is-local/scenario.ts';
 import { consumeProcessProduce } from './transactions/consume-process-produce/scenario.ts';
 import { coordinatorOfAnId } from './transactions/coordinator-of-an-id/scenario.ts';
 import { coordinatorSurvives } from './transactions/coordinator-survives/scenario.ts';
+import { delayedEndTxn } from './transactions/delayed-end-txn/scenario.ts';
 import { epochsOfASession } from './transactions/epochs-of-a-session/scenario.ts';
 import { firstRecordAddsPartition } from './transactions/first-record-adds-partition/scenario.ts';
 import { killedMidTransaction } from './transactions/killed-mid-transaction/scenario.ts';
@@ -85,6 +86,7 @@ export const CATALOGUE: readonly Scenario[] = [
   zombieIsFenced,
   killedMidTransaction,
   epochsOfASession,
+  delayedEndTxn,
   whatProduceCarries,
   consumeProcessProduce,
   coordinatorSurvives,
