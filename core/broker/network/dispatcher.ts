@@ -124,7 +124,7 @@ export class Dispatcher {
     const body = requestCodec(served.api, apiVersion).read(reader);
     const context = createRequestContext(header, connection, this.#services);
     if (served.api !== Produce || !this.#bus.isObserved) return { header, served, body, context };
-    const produceTrace = new ProduceTrace(body as RequestData<typeof Produce>, this.#frameCount + 1);
+    const produceTrace = new ProduceTrace(body as RequestData<typeof Produce>, this.#counters.frame + 1);
     return { header, served, body, context: { ...context, produceTrace } };
   }
 
