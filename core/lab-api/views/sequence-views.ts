@@ -2,6 +2,7 @@
 import type { EventPayload } from '#core/events/events.ts';
 import type { ProduceCheck } from '#core/events/produce-checks.ts';
 import type { RecordPreview } from '#core/events/sent-batch.ts';
+import type { FencingView } from './client-views.ts';
 
 /** A role of the broker. Each has its own lifeline, although one broker performs them all. */
 export type BrokerRole = 'leader' | 'transactionCoordinator' | 'groupCoordinator';
@@ -78,7 +79,7 @@ type ItemFields = {
     readonly lastSequence: number | null;
   };
   rejected: LeaderNote & { readonly check: ProduceCheck['check'] | null };
-  state: { readonly change: EventPayload<'txn.stateChanged'> };
+  state: { readonly change: EventPayload<'txn.stateChanged'>; readonly fencing: FencingView | undefined };
   offsetCommitted: PartitionNote & {
     readonly frame: number;
     readonly offset: number;

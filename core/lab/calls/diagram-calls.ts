@@ -8,6 +8,7 @@ export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
     'diagrams.sequence': (query) =>
       buildSequenceView(lab.recordedEvents(query.run), query, {
         findProcessId: (clientId) => lab.processes.findProcessId(clientId),
+        epochHistory: lab.epochHistory,
         startedAtMs: lab.startedAtMs,
       }),
   };

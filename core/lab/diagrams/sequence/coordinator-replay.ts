@@ -2,6 +2,7 @@ import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { BrokerRole, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
+import type { EpochHistory } from '../../history/epoch-history.ts';
 
 const COORDINATOR = 'transactionCoordinator';
 
@@ -9,10 +10,12 @@ const COORDINATOR = 'transactionCoordinator';
 export class CoordinatorReplay {
   readonly #items: SequenceItem[];
   readonly #transactionalIds: ReadonlySet<string>;
+  readonly #epochs: EpochHistory;
   readonly #producerIds = new Set<number>();
 
   /** @param items Receives the items. */
-  constructor(items: SequenceItem[], transactionalIds: ReadonlySet<string>) {
+  constructor(items: SequenceItem[], transactionalIds: ReadonlySet<string>, epochs: EpochHistory) {
+    this.#epochs = epochs;
     this.#items = items;
     this.#transactionalIds = transactionalIds;
   }
@@ -21,7 +24,11 @@ export class CoordinatorReplay {
     const { seq, atMs, type, data } = event;
     if (type === 'txn.stateChanged' && this.#transactionalIds.has(data.transactionalId)) {
       this.#producerIds.add(data.producerId);
-      this.#items.push({ kind: 'state', seq, atMs, change: data });
+      const mayFence = data.cause === 'fence' || data.cause === 'initProducerId';
+      const fencing = mayFence
+        ? this.#epochs.findFencing(data.producerId, data.producerEpoch - 1)
+        : undefined;
+      this.#items.push({ kind: 'state', seq, atMs, change: data, fencing });
     } else if (type === 'log.appended' && data.marker !== '' && this.#producerIds.has(data.producerId)) {
       const { topic, partition, marker, baseOffset: offset, producerEpoch } = data;
       const to = findOwner(topic);

@@ -41,7 +41,7 @@ function isNotable(item: SequenceItem): boolean {
         (item.errorCode !== 0 && item.errorCode !== ERRORS.CONCURRENT_TRANSACTIONS.code)
       );
     case 'state':
-      return !ROUTINE_CAUSES.has(item.change.cause);
+      return item.fencing !== undefined || !ROUTINE_CAUSES.has(item.change.cause);
     case 'process':
       return item.change !== 'began';
     default:

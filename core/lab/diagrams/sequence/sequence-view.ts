@@ -1,6 +1,7 @@
 import { comparePartitions, parsePartitionName } from '#core/base/topic-partition.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { SequenceItem, SequenceLog, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+import type { EpochHistory } from '../../history/epoch-history.ts';
 import type { RecordedEvents } from '../recorded-events.ts';
 import { CoordinatorReplay } from './coordinator-replay.ts';
 import { ExchangeReplay } from './exchange-replay.ts';
@@ -13,6 +14,7 @@ const LOGS_MAX = 3;
 
 interface SequenceContext {
   readonly findProcessId: (clientId: string) => string | null;
+  readonly epochHistory: EpochHistory;
   /** The start of the lab, which is the origin of times once the first item has been evicted. */
   readonly startedAtMs: number;
 }
@@ -21,12 +23,12 @@ interface SequenceContext {
 export function buildSequenceView(
   { events, isComplete }: RecordedEvents,
   query: InputOf<'diagrams.sequence'>,
-  { findProcessId, startedAtMs }: SequenceContext,
+  { findProcessId, epochHistory, startedAtMs }: SequenceContext,
 ): SequenceView {
   const participants = findParticipants(events, query, findProcessId);
   const all: SequenceItem[] = [];
   const exchanges = new ExchangeReplay(all, participants, query.showsPolling ?? false);
-  const coordinator = new CoordinatorReplay(all, participants.transactionalIds);
+  const coordinator = new CoordinatorReplay(all, participants.transactionalIds, epochHistory);
   const lifecycle = new LifecycleReplay(all, participants.clients);
   for (const event of events) {
     if (query.untilSeq !== null && event.seq > query.untilSeq) break;

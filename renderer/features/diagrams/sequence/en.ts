@@ -44,8 +44,8 @@ export const sequenceEn = {
   'sequence.release': 'Release',
   'sequence.drop': 'Drop',
 
-  'sequence.appended': 'Appended at {count, plural, one {offset} other {offsets}} {offsets}',
-  'sequence.appendedAgain': 'Appended again, at {count, plural, one {offset} other {offsets}} {offsets}',
+  'sequence.appended': 'Appended at offset {offsets}',
+  'sequence.appendedAgain': 'Appended again, at offset {offsets}',
   'sequence.deduplicated': 'Sequence {sequence} again: not appended',
   'sequence.rejected': 'Rejected: not appended',
   'sequence.epoch': 'Epoch',

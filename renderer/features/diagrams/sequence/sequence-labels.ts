@@ -2,6 +2,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+import { formatFencing } from '../../../drawings/fencing-label.ts';
 import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
 import { getStateGlyph } from '../../../drawings/glyphs/state-style.ts';
 import { formatCount } from '../../../i18n/format.ts';
@@ -77,10 +78,7 @@ export function describeItem(item: SequenceItem, namesPartition: boolean, t: Tra
         detail: t('sequence.marker', { ...item, partition: partitionName(item) }),
       };
     case 'appended': {
-      const params = {
-        offsets: formatOffsets(item.baseOffset, item.lastOffset),
-        count: item.lastOffset - item.baseOffset + 1,
-      };
+      const params = { offsets: formatOffsets(item.baseOffset, item.lastOffset) };
       return item.duplicate === 'certain'
         ? { title: t('sequence.appendedAgain', params), detail, glyph: 'fails' }
         : { title: t('sequence.appended', params), detail };
@@ -180,11 +178,13 @@ function describeDelivery(item: SequenceItem<'request' | 'response'>, t: Transla
   return item.delivery === 'delivered' ? undefined : t(`sequence.delivery.${item.delivery}`, { what });
 }
 
-function describeState({ change }: SequenceItem<'state'>, t: Translate): SequenceLabel {
+function describeState({ change, fencing }: SequenceItem<'state'>, t: Translate): SequenceLabel {
   const cause = change.to === 'Ongoing' && change.from !== 'Ongoing' ? 'opened' : change.cause;
   return {
     title: t('sequence.state', { state: change.to, epoch: change.producerEpoch }),
-    remark: t('sequence.stateCause', { cause, seconds: change.timeoutMs / 1000 }),
+    remark: fencing
+      ? formatFencing(t, fencing)
+      : t('sequence.stateCause', { cause, seconds: change.timeoutMs / 1000 }),
     detail: t('sequence.stateRecord', { partition: change.logPartition, offset: change.logOffset }),
     glyph: getStateGlyph(change.to),
   };

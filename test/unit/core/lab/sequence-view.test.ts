@@ -69,6 +69,9 @@ describe('sequence view', () => {
     await expect(lab.send(zombie, 'B')).rejects.toThrow();
     const { clients, items, logs } = await lab.view(zombie);
     expect(await lab.outline(zombie)).toContain(steps);
+    expect(items.flatMap((item) => (item.kind === 'state' && item.fencing) || [])).toMatchObject([
+      { fenced: zombie.id, by: successor.id },
+    ]);
     expect(clients.map(({ process }) => process)).toEqual([zombie.id, successor.id]);
     expect(logs[0]?.cells.map(({ status }) => status)).toEqual(['aborted', 'marker-abort']);
     expect(items.find((item) => item.kind === 'rejected')?.producers).toMatchObject([
