@@ -54,6 +54,7 @@ import type {
   TransactionView,
 } from './views/lab-views.ts';
 import type { LogSourceView } from './views/log-source-views.ts';
+import type { ProducerDiagramView } from './views/producer-diagram-views.ts';
 import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SequenceView } from './views/sequence-views.ts';
@@ -321,6 +322,9 @@ export const labContract = {
   'opened.offsetGaps': query(object({ id: sourceId, ...partition })).returns<
     Sequenced<readonly OffsetGap[] | null>
   >(),
+
+  /** Null if no producer in the scope has a recorded record. */
+  'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),
 
   'transactions.list': query(noInput).returns<Sequenced<readonly TransactionView[]>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */

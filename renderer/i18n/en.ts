@@ -3,6 +3,7 @@ import { drawingsEn } from '../drawings/en.ts';
 import { hexViewEn } from '../drawings/hex-view/en.ts';
 import { demoEn } from '../features/demo/en.ts';
 import { diagramsEn } from '../features/diagrams/en.ts';
+import { producerDiagramEn } from '../features/diagrams/producer/en.ts';
 import { sequenceEn } from '../features/diagrams/sequence/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
 import { experimentsEn } from '../features/experiments/en.ts';
@@ -35,6 +36,7 @@ export const en = {
   ...labEn,
   ...logsEn,
   ...clientsEn,
+  ...producerDiagramEn,
   ...sandboxEn,
   ...scenariosEn,
   ...snapshotsEn,

@@ -3,6 +3,7 @@ import { hexViewKo } from '../drawings/hex-view/ko.ts';
 import { drawingsKo } from '../drawings/ko.ts';
 import { demoKo } from '../features/demo/ko.ts';
 import { diagramsKo } from '../features/diagrams/ko.ts';
+import { producerDiagramKo } from '../features/diagrams/producer/ko.ts';
 import { sequenceKo } from '../features/diagrams/sequence/ko.ts';
 import { doctorKo } from '../features/doctor/ko.ts';
 import { experimentsKo } from '../features/experiments/ko.ts';
@@ -36,6 +37,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...labKo,
   ...logsKo,
   ...clientsKo,
+  ...producerDiagramKo,
   ...sandboxKo,
   ...scenariosKo,
   ...snapshotsKo,

@@ -1,3 +1,4 @@
+import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
 import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -5,6 +6,7 @@ import type { NamespaceHandlers } from './handler-support.ts';
 /** Returns the handlers that build diagrams from recorded events. */
 export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
   return {
+    'diagrams.producer': (scope) => buildProducerDiagram(lab.recordedEvents(scope.run).events, scope),
     'diagrams.sequence': (query) =>
       buildSequenceView(lab.recordedEvents(query.run), query, {
         findProcessId: (clientId) => lab.processes.findProcessId(clientId),

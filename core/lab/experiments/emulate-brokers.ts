@@ -13,7 +13,7 @@ import { type Cluster, requireCapability } from '../cluster/cluster.ts';
 type MetadataResponse = ResponseData<typeof Metadata>;
 
 /** ID of the first emulated node. The real broker is node 1. */
-const FIRST_NODE = 101;
+export const FIRST_EMULATED_NODE = 101;
 
 /** Advertises `count` brokers to the given clients only. Partition n is led by broker n modulo `count`. */
 export function emulateBrokers(
@@ -29,13 +29,13 @@ export function emulateBrokers(
       if (!clientIds.has(clientId) || realBroker === undefined) return PASS;
       const nodes = Array.from({ length: count }, (_unused, n) => ({
         ...realBroker,
-        nodeId: FIRST_NODE + n,
+        nodeId: FIRST_EMULATED_NODE + n,
       }));
       const topics = metadata.topics.map((topic) => ({
         ...topic,
         partitions: topic.partitions.map((partition) => ({
           ...partition,
-          leaderId: FIRST_NODE + (partition.partitionIndex % count),
+          leaderId: FIRST_EMULATED_NODE + (partition.partitionIndex % count),
         })),
       }));
       return { kind: 'respond', response: { ...metadata, brokers: [...metadata.brokers, ...nodes], topics } };

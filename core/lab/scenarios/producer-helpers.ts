@@ -9,12 +9,12 @@ export const BATCH_SIZE = 16_384;
 /** A linger.ms long enough that any batch sent during a scenario was closed for another reason. */
 export const LONG_LINGER_MS = 60_000;
 
-/** Creates keyless records with the values `record1`, `record2`, …, padded to `size` bytes. */
+/** Creates keyless records with the values `record1`, `record2`, …, padded with spaces to `size` bytes. */
 export function createKeylessRecords(count: number, size = 0): readonly PlannedRecord[] {
   return Array.from({ length: count }, (_, i) => ({
     partition: null,
     key: null,
-    value: `record${i + 1}`.padEnd(size, '.'),
+    value: `record${i + 1}`.padEnd(size),
   }));
 }
 

@@ -7,6 +7,7 @@
   import Tabs from '../../../ui/controls/Tabs.svelte';
   import Panel from '../../../ui/Panel.svelte';
   import { useDiagrams } from '../../diagrams/diagrams-store.svelte.ts';
+  import ProducerDiagram from '../../diagrams/producer/ProducerDiagram.svelte';
   import SequenceDiagram from '../../diagrams/sequence/SequenceDiagram.svelte';
   import Lanes from '../../lab/Lanes.svelte';
   import { sumTotals } from './lesson-headline.ts';
@@ -57,7 +58,9 @@
       />
     {/if}
   {/snippet}
-  {#if shown !== 'lanes'}
+  {#if shown === 'producer'}
+    <ProducerDiagram {...{ scope }} />
+  {:else if shown !== 'lanes'}
     <SequenceDiagram {...{ scope }} highlightAfterSeq={afterSeq} />
   {:else}
     <Lanes {lanes} size={lanes.length === 1 ? 'large' : layout.laneSize} />

@@ -1,0 +1,86 @@
+/** View types for the producer diagram. */
+import type { BatchCloseReason } from '#core/events/batching.ts';
+import type { EventPayload } from '#core/events/events.ts';
+
+/** A record as the producer appended it. */
+export type AppendedRecordView = EventPayload<'producer.recordAppended'>;
+
+/** The stage of a producer batch. */
+export type ProducerBatchState =
+  | 'open'
+  | 'closed'
+  | 'inFlight'
+  | 'retrying'
+  | 'acknowledged'
+  /** Completed without an offset, as with acks=0. */
+  | 'unconfirmed'
+  | 'failed'
+  | 'split'
+  /** The process ended before the batch was sent. */
+  | 'lost'
+  /** The process ended after the batch was sent and before it completed. */
+  | 'abandoned';
+
+/** A batch as its producer reported it. */
+export type ProducerBatchView = {
+  readonly batch: number;
+  readonly partition: number;
+  readonly state: ProducerBatchState;
+  readonly createdAtMs: number;
+  readonly recordCount: number;
+  /** The first few records. Empty for a batch created by a split. */
+  readonly records: readonly AppendedRecordView[];
+  /** The size that counts towards batch.size, which is an estimate with compression. */
+  readonly filledBytes: number;
+  /** The size on the wire. Null until sent. */
+  readonly sentBytes: number | null;
+  readonly closed: { readonly reason: BatchCloseReason; readonly waitedMs: number } | null;
+  /** The error that failed the batch or caused the pending retry. */
+  readonly error: string | null;
+  /** Null until acknowledged. */
+  readonly baseOffset: number | null;
+  /** The latest request that carried the batch, once the broker has completed it. */
+  readonly frame: number | null;
+};
+
+/** A Produce request and the batches in it. */
+export type ProduceRequestView = {
+  readonly correlationId: number;
+  readonly frame: number | null;
+  readonly nodeId: number;
+  readonly isRetry: boolean;
+  readonly batches: readonly ProducerBatchView[];
+};
+
+/** A partition's queue in the accumulator. */
+export type PartitionQueueView = {
+  readonly partition: number;
+  /** The newest batch. */
+  readonly batch: ProducerBatchView | null;
+  /** Older batches that have not completed. */
+  readonly waitingCount: number;
+};
+
+/** One producer at a position in the recorded events. All lists are bounded and ordered oldest first. */
+export type ProducerDiagramView = {
+  readonly topic: string;
+  readonly accumulator: EventPayload<'producer.accumulatorChanged'>;
+  /** The time at which the clocks stand. Null while they run. */
+  readonly stoppedAtMs: number | null;
+  readonly records: readonly { readonly record: AppendedRecordView; readonly batch: ProducerBatchView }[];
+  /** The most recently used partitions, in partition order. */
+  readonly queues: readonly PartitionQueueView[];
+  readonly partitionCount: number;
+  /** Every request if there are few, otherwise the latest. */
+  readonly requests: readonly ProduceRequestView[];
+  readonly requestCount: number;
+  /** The number of sent batches by close reason, most frequent first. */
+  readonly reasons: readonly { readonly reason: BatchCloseReason; readonly count: number }[];
+  /** The latest batches, without their records. */
+  readonly batches: readonly ProducerBatchView[];
+  /** The latest `send()`, if it is blocked on buffer memory or has timed out. */
+  readonly blockedSend: { readonly sinceMs: number; readonly hasFailed: boolean } | null;
+  readonly hasEmulatedBrokers: boolean;
+  /** True if some batches were not recorded, so that the counts of batches and requests are too low. */
+  readonly isPartial: boolean;
+};

@@ -1,0 +1,57 @@
+<script lang="ts">
+  /** The time for which a batch has been open, against linger.ms. It stops when the batch closes. */
+  import type { ProducerBatchView } from '#core/lab-api/views/producer-diagram-views.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+
+  interface Props {
+    readonly batch: ProducerBatchView;
+    readonly lingerMs: number;
+    readonly nowMs: number;
+  }
+
+  const { batch, lingerMs, nowMs }: Props = $props();
+  const text = useText();
+  const isRunning = $derived(batch.state === 'open');
+  const waitedMs = $derived(isRunning ? Math.max(0, nowMs - batch.createdAtMs) : batch.closed?.waitedMs);
+  const shownMs = $derived(Math.min(lingerMs, Math.round(waitedMs ?? 0)));
+</script>
+
+<div class="clock" role="timer">
+  linger.ms
+  <div class="dial" style:--elapsed="{lingerMs === 0 ? 1 : shownMs / lingerMs}turn">
+    <strong>{waitedMs === undefined ? '–' : shownMs}</strong>/{lingerMs}
+  </div>
+  <strong>{text.t(`batches.state.${isRunning && shownMs === lingerMs ? 'closed' : batch.state}`)}</strong>
+</div>
+
+<style>
+  .clock {
+    display: grid;
+    align-self: end;
+    justify-items: center;
+    gap: 1px;
+    width: 70px;
+    margin-bottom: -0.6rem;
+    background: var(--bg-well);
+    color: var(--text-3);
+    font-size: var(--fs-micro);
+    text-align: center;
+  }
+  .dial {
+    display: grid;
+    place-content: center;
+    width: 3.5rem;
+    height: 3.5rem;
+    border: 4px solid transparent;
+    border-radius: 50%;
+    background:
+      linear-gradient(var(--bg-2), var(--bg-2)) padding-box,
+      conic-gradient(var(--tone) var(--elapsed), var(--bg-4) 0) border-box;
+    font-variant-numeric: tabular-nums;
+    line-height: 1.1;
+  }
+  strong {
+    color: var(--tone);
+    font-size: var(--fs-dense);
+  }
+</style>

@@ -1,0 +1,76 @@
+/** The geometry of the producer diagram, in CSS pixels. */
+import type {
+  AppendedRecordView,
+  ProducerBatchView,
+  ProducerDiagramView,
+} from '#core/lab-api/views/producer-diagram-views.ts';
+
+const RECORD_SLOTS = 5;
+const CLOCK_WIDTH = 72;
+const COLUMN_WITH_CLOCK_MIN = 150;
+const BAR_WIDTH_MAX = 150;
+const RECORD_HEIGHT_MIN = 16;
+/** An oversized batch is drawn to scale up to this multiple of batch.size. */
+const OVERSIZE_MAX = 1.4;
+const BUFFER_CELLS_MAX = 16;
+
+/** Places the partitions and the arrows from the records to them. If space is short, the partitions share one clock. */
+export function layOutColumns({ queues, partitionCount, records }: ProducerDiagramView, width: number) {
+  const count = queues.length + (partitionCount > queues.length ? 1 : 0);
+  const hasOwnClocks = width / count >= COLUMN_WITH_CLOCK_MIN;
+  const pitch = (hasOwnClocks ? width : width - CLOCK_WIDTH) / count;
+  const usable = hasOwnClocks ? pitch - CLOCK_WIDTH : pitch;
+  const barWidth = Math.min(BAR_WIDTH_MAX, usable - 6);
+  const getX = (index: number) => index * pitch + usable / 2 + 4;
+  const columns = queues.map((queue, index) => ({
+    ...queue,
+    x: getX(index),
+    clockX: (hasOwnClocks ? getX(index) + barWidth / 2 : width - CLOCK_WIDTH) + CLOCK_WIDTH / 2,
+  }));
+  const arrows = columns.flatMap(({ partition, x }) => {
+    const own = records.filter(({ record }) => record.partition === partition);
+    const gap = Math.min(20, barWidth / own.length);
+    return own.map((entry, index) => ({
+      record: entry.record.record,
+      isSent: entry.batch.sentBytes !== null,
+      fromX: ((records.indexOf(entry) + 0.5) * width) / RECORD_SLOTS,
+      toX: x + (index - (own.length - 1) / 2) * gap,
+    }));
+  });
+  return { hasOwnClocks, barWidth, columns, arrows, overflowX: getX(queues.length) };
+}
+
+/** The result of `layOutColumns`. */
+export type ColumnLayout = ReturnType<typeof layOutColumns>;
+
+/** Returns the bytes that the full height of a bar represents. */
+export function getScaleBytes({ queues, accumulator: { batchSize } }: ProducerDiagramView): number {
+  const largest = Math.max(batchSize, ...queues.map(({ batch }) => batch?.filledBytes ?? 0));
+  return Math.max(1, Math.min(largest, batchSize * OVERSIZE_MAX));
+}
+
+/** Divides a batch's height among its records, bottom first. Returns none if any is unknown or too thin for a label. */
+export function stackRecords(
+  batch: ProducerBatchView,
+  height: number,
+): readonly { readonly record: AppendedRecordView; readonly height: number }[] {
+  const blocks = batch.records.map((record, index) => {
+    const bytes = record.batchSizeBytes - (batch.records[index - 1]?.batchSizeBytes ?? 0);
+    return { record, height: (bytes / batch.filledBytes) * height };
+  });
+  const isLegible =
+    blocks.length === batch.recordCount && blocks.every((block) => block.height >= RECORD_HEIGHT_MIN);
+  return isLegible ? blocks : [];
+}
+
+/** Returns the filled fraction of each cell of the memory gauge: one cell per buffer, or a single one if there are many. */
+export function listBufferCells({
+  bufferMemory,
+  batchSize,
+  reservedBytes,
+}: ProducerDiagramView['accumulator']): readonly number[] {
+  const buffers = Math.floor(bufferMemory / batchSize);
+  const length = buffers >= 1 && buffers <= BUFFER_CELLS_MAX ? buffers : 1;
+  const used = (reservedBytes / bufferMemory) * length;
+  return Array.from({ length }, (_, cell) => Math.max(0, Math.min(1, used - cell)));
+}

@@ -1,0 +1,144 @@
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
+import { requireCapability } from '#core/lab/cluster/cluster.ts';
+import { buildProducerDiagram } from '#core/lab/diagrams/producer-diagram.ts';
+import { send, sendLoad } from '#core/lab/runs/producer-actions.ts';
+import { Run } from '#core/lab/runs/runner.ts';
+import {
+  createKeyedRecords,
+  createKeylessRecords,
+  createKeys,
+} from '#core/lab/scenarios/producer-helpers.ts';
+import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
+import { SeededRandom } from '../support/fakes/seeded-random.ts';
+import { SimLab } from '../support/lab/sim-lab.ts';
+
+type Config = Record<string, string>;
+
+async function start(config: Config, { partitions = 1, release = '4.3', topicConfig = {} as Config } = {}) {
+  const sim = await SimLab.start();
+  const run = new Run(sim.lab, 'scenario');
+  const topic = await sim.settle(run.createTopic('orders', partitions, topicConfig));
+  const { process, ready } = await sim.settle(run.startProducer({ name: 'orders', topic, config, release }));
+  await sim.settle(ready);
+  const draw = (untilSeq: number | null = null) => {
+    const scope = { run: null, clientIds: [process.clientId], topics: [], untilSeq };
+    return requireNonNull(buildProducerDiagram(sim.lab.journal.since(0), scope), 'a diagram');
+  };
+  const read = (partition: number) =>
+    requireCapability(sim.lab.cluster, 'files').readBatches({ topic, partition }, 0);
+  return { sim, process, draw, read };
+}
+
+test.each(Array.from({ length: 20 }, (_, i) => i + 1))(
+  'draws the batches and offsets on disk with the settings of seed %i',
+  async (seed) => {
+    const random = new SeededRandom(seed);
+    const pick = <T>(...values: T[]) => values[random.nextInt(values.length)] as T;
+    const partitions = pick(1, 3, 5, 20);
+    const config = {
+      'batch.size': pick('0', '200', '1000', '16384'),
+      'linger.ms': pick('0', '5', '100'),
+      'buffer.memory': pick('32768', '33554432'),
+      'compression.type': pick('none', 'gzip', 'lz4', 'snappy', 'zstd'),
+      acks: pick('1', 'all'),
+      ...pick<Config>({}, { 'partitioner.class': 'RoundRobinPartitioner' }),
+    };
+    const { sim, process, draw, read } = await start(config, {
+      partitions,
+      release: pick('2.8', '3.9', '4.3'),
+    });
+    for (let round = 0; round < 3; round++) {
+      const count = 1 + random.nextInt(30);
+      const records = pick(
+        createKeylessRecords(count, random.nextInt(300)),
+        createKeyedRecords(createKeys(count), 'paid'),
+      );
+      await sim.settle(send(process, records));
+    }
+
+    const view = draw();
+    for (let partition = 0; partition < partitions; partition++) {
+      const stored = read(partition).map(({ baseOffset, recordCount, batchBytes }) => ({
+        baseOffset,
+        recordCount,
+        sentBytes: batchBytes.length,
+      }));
+      expect(view.batches.filter((batch) => batch.partition === partition)).toMatchObject(stored);
+      const queue = view.queues.find((shown) => shown.partition === partition);
+      if (queue) expect(queue.batch?.baseOffset).toBe(stored.at(-1)?.baseOffset);
+    }
+    for (const { record, batch } of view.records) {
+      const holder = requireNonNull(
+        read(batch.partition).find(({ baseOffset }) => baseOffset === batch.baseOffset),
+        'a batch',
+      );
+      const stored = (await readRecordsAsync(holder))[record.recordIndex];
+      expect([record.key, record.value?.trim()]).toEqual([
+        stored?.key?.toString() ?? null,
+        stored?.value?.toString().trim(),
+      ]);
+      expect(batch.frame).not.toBeNull();
+    }
+    expect(view.queues).toHaveLength(partitions === 20 ? 11 : partitions);
+    expect(view).toMatchObject({ isPartial: false, accumulator: { reservedBytes: 0, waitingRecords: 0 } });
+  },
+);
+
+test.each([
+  ['stickyBytes', '4.3', {}, {}],
+  ['stickyBatch', '3.2', {}, {}],
+  ['roundRobin', '2.3', {}, {}],
+  ['keyHash', '2.3', {}, { key: 'a' }],
+  ['keyHash', '4.3', {}, { key: 'a' }],
+  ['stickyBytes', '4.3', { 'partitioner.ignore.keys': 'true' }, { key: 'a' }],
+  ['explicit', '4.3', {}, { key: 'a', partition: 0 }],
+])('names the rule %s for release %s with %j and %j', async (rule, release, config, record) => {
+  const { sim, process, draw } = await start(config, { release });
+  await sim.settle(send(process, [{ key: null, partition: null, value: 'v', ...record }]));
+  expect(draw().records).toMatchObject([{ record: { rule } }]);
+});
+
+test('replays earlier positions, and shows the open batch of a killed producer as lost', async () => {
+  const { sim, process, draw } = await start({ 'linger.ms': '60000' });
+  await sim.settle(process.command({ kind: 'sendAsync', count: 20, template: undefined }));
+  await sim.settle(sleep(sim.lab.clock, 500));
+  const position = sim.lab.bus.seq;
+  expect(draw().stoppedAtMs).toBeNull();
+  await sim.settle(process.kill());
+
+  expect(draw(0)).toMatchObject({
+    records: [],
+    queues: [{ batch: null }],
+    accumulator: { reservedBytes: 0 },
+  });
+  expect(draw(position)).toMatchObject({
+    batches: [{ state: 'open', recordCount: 20 }],
+    accumulator: { reservedBytes: 16_384 },
+  });
+  expect(draw()).toMatchObject({ batches: [{ state: 'lost' }], accumulator: { reservedBytes: 0 } });
+});
+
+test('releases the memory of a split batch', async () => {
+  const { sim, process, draw } = await start(
+    { 'batch.size': '2000' },
+    { topicConfig: { 'max.message.bytes': '1000' } },
+  );
+  await sim.settle(send(process, createKeylessRecords(4, 300)));
+  expect(draw().batches[0]?.state).toBe('split');
+  expect(draw()).toMatchObject({
+    queues: [{ waitingCount: 0 }],
+    accumulator: { reservedBytes: 0, sentRecords: 4 },
+  });
+});
+
+test('omits batches under load but keeps the totals and the latest record exact', async () => {
+  const { sim, process, draw } = await start({ 'batch.size': '0' });
+  await sim.settle(sendLoad(process, { count: 3_000 }));
+  expect(sim.lab.journal.since(0).filter(({ type }) => type.startsWith('producer.')).length).toBeLessThan(
+    3_000,
+  );
+  expect(draw()).toMatchObject({ isPartial: true, accumulator: { sentRecords: 3_000, reservedBytes: 0 } });
+  expect(draw().records.at(-1)).toMatchObject({ record: { record: 3_000 }, batch: { baseOffset: 2_999 } });
+});
