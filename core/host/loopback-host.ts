@@ -62,6 +62,8 @@ export async function openLoopbackHost(options: LoopbackHostOptions): Promise<Lo
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
     // sirv throws on a reversed range, which would stop the lab. The UI needs no ranges.
     request.headers.range = undefined;
+    // sirv does not handle errors of its read stream, which would stop the lab. It has already set the status to 200.
+    response.once('pipe', (file) => file.on('error', () => response.destroy()));
     serveFile(request, response, notFound);
   });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {

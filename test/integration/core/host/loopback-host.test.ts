@@ -1,9 +1,10 @@
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
-import { connect as connectRaw } from 'node:net';
+import { connect as connectRaw, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
@@ -81,6 +82,15 @@ describe('static files', () => {
     expect(policy).toContain(`connect-src ws://127.0.0.1:${host.port};`);
     expect(policy).not.toMatch(/unsafe-(eval|inline)/);
     expect((await get('/assets/index.js')).headers['content-type']).toContain('javascript');
+  });
+
+  it.skipIf(process.platform === 'win32')('keeps serving after a file cannot be read', async () => {
+    // Unlike a file without read permission, a socket cannot be opened even by root.
+    const socket = createServer().listen(join(root, 'renderer', 'socket.js'));
+    onTestFinished(() => void socket.close());
+    await once(socket, 'listening');
+    await expect(get('/socket.js')).rejects.toMatchObject({ code: 'ECONNRESET' });
+    expect((await get('/')).status).toBe(200);
   });
 
   it.each([
