@@ -42,6 +42,7 @@ import type { KeyPartitionsView, ProducerValidationView } from './views/config-v
 import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
 import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
 import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
+import type { GroupView, PartitionLagView } from './views/group-views.ts';
 import type {
   LabView,
   LaneView,
@@ -325,6 +326,10 @@ export const labContract = {
 
   /** Null if no producer in the scope has a recorded record. */
   'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),
+
+  'groups.list': query(noInput).returns<readonly GroupView[]>(),
+  /** Returns a group's partitions with the composition of their lag; none if the group does not exist. */
+  'groups.lag': query(object({ groupId: string() })).returns<readonly PartitionLagView[]>(),
 
   'transactions.list': query(noInput).returns<Sequenced<readonly TransactionView[]>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */

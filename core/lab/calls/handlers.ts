@@ -4,6 +4,7 @@ import { createClientCalls } from './client-calls.ts';
 import { createConfigCalls } from './config-calls.ts';
 import { createDiagramCalls } from './diagram-calls.ts';
 import { createFaultCalls } from './fault-calls.ts';
+import { createGroupCalls } from './group-calls.ts';
 import { createLabCalls } from './lab-calls.ts';
 import { createLaneCalls } from './lane-calls.ts';
 import { createLogCalls } from './log-calls.ts';
@@ -27,6 +28,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createLogCalls(lab),
     ...createLaneCalls(lab),
     ...createTransactionCalls(lab),
+    ...createGroupCalls(lab),
     ...createRequestCalls(lab),
     ...createSnapshotCalls(lab),
     ...createDiagramCalls(lab),

@@ -1,0 +1,43 @@
+import { Task } from '#core/base/task.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
+import type { PartitionLagView } from '#core/lab-api/views/group-views.ts';
+import { countLag } from '../groups/count-lag.ts';
+import type { Lab } from '../lab.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
+
+/** The limits of one call, shared equally by the partitions that have a lag. */
+const OFFSETS_MAX = 100_000;
+const BYTES_MAX = 8 * 1024 * 1024;
+
+/** Returns the handlers that describe consumer groups. */
+export function createGroupCalls(lab: Lab): NamespaceHandlers<'groups'> {
+  return {
+    'groups.list': () => lab.cluster.metadata.groups(),
+    'groups.lag': ({ groupId }) => readLag(lab, groupId),
+  };
+}
+
+async function readLag({ cluster, logs, clock }: Lab, groupId: string): Promise<PartitionLagView[]> {
+  const partitions = cluster.metadata.groups().find((group) => group.groupId === groupId)?.partitions ?? [];
+  const shares = Math.max(1, partitions.filter(({ lag }) => lag !== null && lag > 0).length);
+  const limits = { offsetsMax: Math.ceil(OFFSETS_MAX / shares), bytesMax: BYTES_MAX / shares };
+  const task = new Task({ clock });
+  const views: PartitionLagView[] = [];
+  for (const partition of partitions) {
+    const { committedOffset: fromOffset, highWatermark: toOffset } = partition;
+    let counts = null;
+    try {
+      if (fromOffset !== null && toOffset !== null && fromOffset <= toOffset)
+        counts = await countLag(
+          await logs.openPartition(partition),
+          { fromOffset, toOffset, ...limits },
+          task,
+        );
+    } catch (error) {
+      // The broker is down or the topic has just been deleted. The last known offsets are still shown.
+      if (!(error instanceof LabError)) throw error;
+    }
+    views.push({ ...partition, counts });
+  }
+  return views;
+}
