@@ -40,6 +40,8 @@ function getKeyName(event: KeyboardEvent): string {
 /** Runs the first shortcut that applies to a key press. Returns whether there was one. */
 export function runShortcut(shortcuts: readonly Shortcut[], event: KeyboardEvent): boolean {
   const name = getKeyName(event);
+  // A dialog, menu or tooltip that handled Escape has already closed when the event reaches the window.
+  if (name === 'Esc' && event.defaultPrevented) return false;
   // Text fields keep Alt+Arrow too: on a Mac it moves the caret by one word.
   const isGlobalOnly =
     isTargetWithin(event, TEXT_FIELDS) || (!event.altKey && document.querySelector(OPEN_DIALOG) !== null);
