@@ -11,13 +11,13 @@
   import LiveRegions from './app/shell/LiveRegions.svelte';
   import NavigationRail from './app/shell/NavigationRail.svelte';
   import PointerRing from './app/shell/PointerRing.svelte';
-  import ResetDialog from './app/shell/ResetDialog.svelte';
   import ResizeHandle from './app/shell/ResizeHandle.svelte';
   import ShortcutsDialog from './app/shell/ShortcutsDialog.svelte';
   import StartScreen from './app/shell/StartScreen.svelte';
   import TitleBar from './app/shell/TitleBar.svelte';
   import FaultBanner from './features/faults/FaultBanner.svelte';
   import { FEATURES } from './features/index.ts';
+  import ResetDialog from './features/settings/ResetDialog.svelte';
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
   import { setText } from './i18n/use-text.svelte.ts';

@@ -7,6 +7,13 @@ export const AREAS = [
   'experiments',
   'doctor',
   'snapshots',
+  'groups',
+  'settings',
 ] as const;
 
 export type Area = (typeof AREAS)[number];
+
+/** Returns the digit key that opens an area. The tenth area has 0, as on the keyboard. */
+export function getAreaKey(area: Area): string {
+  return String((AREAS.indexOf(area) + 1) % 10);
+}

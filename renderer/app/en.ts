@@ -17,7 +17,6 @@ export const appEn = {
   'bar.search': 'Jump to a record, a transaction, a producer',
   'bar.disconnected': 'disconnected',
   'bar.language': 'Language',
-  'bar.theme': 'Theme: {theme, select, light {light} dark {dark} other {system}}',
   'bar.transactionVersions': 'transaction.version',
   'bar.oldProtocol': 'transaction.version 1, the protocol before KIP-890',
   'bar.newProtocol': 'transaction.version 2, the protocol of KIP-890',

@@ -45,6 +45,8 @@ export interface Feature {
   /** Views that are loaded after every connection and invalidated by events. */
   readonly views?: readonly {
     readonly view: Pick<LiveView<unknown>, 'reload' | 'invalidate'>;
+    /** Restricts loading to the time that this area is shown. Its screen must reload the view when it is mounted. */
+    readonly area?: Area;
     readonly invalidatedBy?: readonly EventCategory[];
   }[];
   /** Called after every connection, once the views of all features have loaded. */
@@ -77,18 +79,17 @@ export function findInspectorPanel<Kind extends keyof SelectedByKind>(
 }
 
 /** Connects to the lab and keeps the features' views up to date. */
-export function connectFeatures(
-  { session, settings, timeline }: LabWindow,
-  features: readonly Feature[],
-): void {
+export function connectFeatures(labWindow: LabWindow, features: readonly Feature[]): void {
   const views = features.flatMap((feature) => feature.views ?? []);
+  const { session, settings, timeline } = labWindow;
+  const listActiveViews = () => views.filter(({ area }) => area === undefined || area === labWindow.area);
   let loadCount = 0;
   session.start({
     async load() {
       settings.restore(session.lab?.windowSettings ?? {});
       // Events resume from the timeline's position, so it must not be newer than any view.
       const seq = await timeline.reload();
-      await Promise.all(views.map(({ view }) => view.reload()));
+      await Promise.all(listActiveViews().map(({ view }) => view.reload()));
       // Unregistered views may have failed while the connection was down.
       await retryFailedRefreshes();
       const isFirstLoad = loadCount++ === 0;
@@ -100,7 +101,7 @@ export function connectFeatures(
       // The types of dropped events are unknown.
       if (batch.dropped > 0) categories.add('log').add('produce');
       for (const feature of features) feature.onEvents?.(batch);
-      for (const { view, invalidatedBy } of views) {
+      for (const { view, invalidatedBy } of listActiveViews()) {
         // A broker restart can change any live view.
         if (invalidatedBy?.some((category) => categories.has(category) || categories.has('broker')))
           view.invalidate();

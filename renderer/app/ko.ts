@@ -19,7 +19,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'bar.search': '레코드, 트랜잭션, 프로듀서로 이동하기',
   'bar.disconnected': '연결 끊김',
   'bar.language': '언어',
-  'bar.theme': '테마: {theme, select, light {라이트} dark {다크} other {시스템 설정}}',
   'bar.transactionVersions': 'transaction.version',
   'bar.oldProtocol': 'transaction.version 1, KIP-890 이전 프로토콜',
   'bar.newProtocol': 'transaction.version 2, KIP-890 프로토콜',

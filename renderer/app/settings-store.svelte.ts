@@ -63,6 +63,10 @@ export class SettingsStore {
     if (Object.keys(this.#pending).length > 0) void this.#storePending();
   }
 
+  get theme(): Theme {
+    return this.#saved.theme;
+  }
+
   /** The effective theme, with `system` resolved. */
   get shownTheme(): 'dark' | 'light' {
     if (this.#saved.theme !== 'system') return this.#saved.theme;
@@ -83,7 +87,11 @@ export class SettingsStore {
 
   /** Switches between the dark and the light theme. */
   toggleTheme(): void {
-    this.#change({ theme: this.shownTheme === 'dark' ? 'light' : 'dark' });
+    this.setTheme(this.shownTheme === 'dark' ? 'light' : 'dark');
+  }
+
+  setTheme(theme: Theme): void {
+    this.#change({ theme });
   }
 
   setLanguage(language: Language): void {

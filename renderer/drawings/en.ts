@@ -59,12 +59,6 @@ export const drawingsEn = {
     '{partition}, rejected with {code}, not appended, {hasCount, select, yes {{count, plural, one {# record} other {# records}}} other {unreadable batch}}, {writer}{epoch, select, none {} other { epoch {epoch}}}{current, select, none {} other {, current epoch {current}}}{isInjected, select, yes {, injected fault} other {}}{earlier, select, 0 {} other {, {earlier} more rejected}}',
   'lane.writer': 'PID {pid}',
 
-  'term.LSO':
-    'LSO (last stable offset): the first offset of the oldest open transaction, or the HW if none is open. read_committed reads only below it.',
-  'term.HW':
-    'HW (high watermark): the offset after the last fully replicated record. Consumers read only below it.',
-  'term.LEO': 'LEO (log end offset): the offset that the next record will get.',
-
   'fencing.newInstance': '{by} fenced {fenced}',
   'fencing.sameName': '{by} fenced its previous instance',
   'fencing.timeout': '{fenced}’s transaction timed out',

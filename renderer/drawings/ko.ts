@@ -61,12 +61,6 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
     '{partition}, 오류 {code}번으로 거부됨, 기록되지 않음, {hasCount, select, yes {레코드 {count}개} other {읽을 수 없는 배치}}, {writer}{epoch, select, none {} other { 에포크 {epoch}}}{current, select, none {} other {, 현재 에포크 {current}}}{isInjected, select, yes {, 주입된 장애} other {}}{earlier, select, 0 {} other {, 외 {earlier}건 거부}}',
   'lane.writer': 'PID {pid}',
 
-  'term.LSO':
-    'LSO(last stable offset): 진행 중인 가장 오래된 트랜잭션의 첫 오프셋이며, 진행 중인 트랜잭션이 없으면 HW와 같습니다. read_committed는 그 직전까지만 읽습니다.',
-  'term.HW':
-    'HW(하이 워터마크): 복제가 끝난 마지막 레코드의 다음 오프셋입니다. 컨슈머는 그 직전까지만 읽습니다.',
-  'term.LEO': 'LEO(로그 끝 오프셋): 다음 레코드가 기록될 오프셋입니다.',
-
   'fencing.newInstance': '{by:이/가} {fenced:을/를} 펜싱했습니다',
   'fencing.sameName': '{by:이/가} 이전 인스턴스를 펜싱했습니다',
   'fencing.timeout': '{fenced}의 트랜잭션이 타임아웃되었습니다',

@@ -5,10 +5,12 @@ import { createDiagramsFeature } from './diagrams/feature.ts';
 import { createDoctorFeature } from './doctor/feature.ts';
 import { createExperimentsFeature } from './experiments/feature.ts';
 import { createFaultsFeature } from './faults/feature.ts';
+import { createGroupsFeature } from './groups/feature.ts';
 import { createLabFeature } from './lab/feature.ts';
 import { createLogsFeature } from './logs/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
 import { createScenariosFeature } from './scenarios/feature.ts';
+import { createSettingsFeature } from './settings/feature.ts';
 import { createSnapshotsFeature } from './snapshots/feature.ts';
 import { createTimelineFeature } from './timeline/feature.ts';
 import { createTraceFeature } from './trace/feature.ts';
@@ -28,6 +30,8 @@ export const FEATURES: readonly FeatureFactory[] = [
   createExperimentsFeature,
   createDoctorFeature,
   createSnapshotsFeature,
+  createGroupsFeature,
+  createSettingsFeature,
   createTraceFeature,
   createTimelineFeature,
   createShellFeature,

@@ -8,11 +8,13 @@ import { sequenceEn } from '../features/diagrams/sequence/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
 import { experimentsEn } from '../features/experiments/en.ts';
 import { faultsEn } from '../features/faults/en.ts';
+import { groupsEn } from '../features/groups/en.ts';
 import { labEn } from '../features/lab/en.ts';
 import { logsEn } from '../features/logs/en.ts';
 import { clientsEn } from '../features/sandbox/clients/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
 import { scenariosEn } from '../features/scenarios/en.ts';
+import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
 import { timelineEn } from '../features/timeline/en.ts';
 import { traceEn } from '../features/trace/en.ts';
@@ -33,6 +35,8 @@ export const en = {
   ...experimentsEn,
   ...faultsEn,
   ...termsEn,
+  ...settingsEn,
+  ...groupsEn,
   ...labEn,
   ...logsEn,
   ...clientsEn,

@@ -8,11 +8,13 @@ import { sequenceKo } from '../features/diagrams/sequence/ko.ts';
 import { doctorKo } from '../features/doctor/ko.ts';
 import { experimentsKo } from '../features/experiments/ko.ts';
 import { faultsKo } from '../features/faults/ko.ts';
+import { groupsKo } from '../features/groups/ko.ts';
 import { labKo } from '../features/lab/ko.ts';
 import { logsKo } from '../features/logs/ko.ts';
 import { clientsKo } from '../features/sandbox/clients/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
 import { scenariosKo } from '../features/scenarios/ko.ts';
+import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
 import { timelineKo } from '../features/timeline/ko.ts';
 import { traceKo } from '../features/trace/ko.ts';
@@ -34,6 +36,8 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...experimentsKo,
   ...faultsKo,
   ...termsKo,
+  ...settingsKo,
+  ...groupsKo,
   ...labKo,
   ...logsKo,
   ...clientsKo,

@@ -1,14 +1,12 @@
 import net from 'node:net';
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { AREAS } from '../../renderer/app/areas.ts';
+import { AREAS, getAreaKey } from '../../renderer/app/areas.ts';
 import { en } from '../../renderer/i18n/en.ts';
 import { ko } from '../../renderer/i18n/ko.ts';
+import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
-
-const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
 /** Multi-word English messages that have no placeholders and differ from their Korean translation. */
 const ENGLISH = new Set(
@@ -30,12 +28,6 @@ function collectTexts(page: Page): Promise<string[]> {
     }
     return texts.filter((text) => text !== '');
   });
-}
-
-async function expectNoViolations(page: Page, label: string): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).withTags(AXE_TAGS).analyze();
-  const found = violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`);
-  expect(found, label).toEqual([]);
 }
 
 test('Space starts the demo from the first screen', async ({ page, lab }) => {
@@ -205,8 +197,8 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
   await ui.playDemo();
   for (const theme of ['dark', 'light'] as const) {
     await look(page, theme, 'en');
-    for (const [i, area] of AREAS.entries()) {
-      await goTo(page, String(i + 1));
+    for (const area of AREAS) {
+      await goTo(page, getAreaKey(area));
       await expect(ui.area(en[`area.${area}`])).toHaveAttribute('aria-current', /page|true/);
       await expectNoViolations(page, `${area}, ${theme}`);
     }
@@ -218,8 +210,8 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
     }
   }
   await look(page, 'dark', 'ko');
-  for (const [i, area] of AREAS.entries()) {
-    await goTo(page, String(i + 1));
+  for (const area of AREAS) {
+    await goTo(page, getAreaKey(area));
     const english = (await collectTexts(page)).filter((text) => ENGLISH.has(text));
     expect(english, area).toEqual([]);
   }
@@ -235,8 +227,8 @@ test('nothing is clipped at 1280x800 in either language, and focus is always vis
   await ui.playDemo();
   for (const language of ['en', 'ko'] as const) {
     await look(page, 'dark', language);
-    for (const [i, area] of AREAS.entries()) {
-      await goTo(page, String(i + 1));
+    for (const area of AREAS) {
+      await goTo(page, getAreaKey(area));
       expect(await findClippedElements(page), `${area}, ${language}`).toEqual([]);
       await page.keyboard.press('Tab');
       for (let step = 0; step < 12; step++) {

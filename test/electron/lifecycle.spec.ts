@@ -32,6 +32,7 @@ test('closing the window shuts the broker down cleanly and kills all producers, 
 test('Reset lab reloads the window and returns to the demo', { tag: '@long' }, async ({ desktop }) => {
   const { labPage } = await desktop.start();
   await labPage.openSandbox();
+  await labPage.area('Settings').click();
   await labPage.button('Reset lab').click();
   await labPage.button('Delete and reset').click();
   await expect(labPage.step('Start producer A')).toBeEnabled();

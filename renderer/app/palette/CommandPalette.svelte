@@ -3,6 +3,7 @@
   import Search from '@lucide/svelte/icons/search';
   import { Command, Dialog } from 'bits-ui';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { getAreaKey } from '../areas.ts';
   import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
   import { findMatches, type PaletteGroup, searchPalette } from './palette-search.ts';
@@ -19,9 +20,9 @@
   });
 
   function listGroups(): readonly PaletteGroup[] {
-    const areas = listAreas(features).map(({ id, icon }, i) => ({
+    const areas = listAreas(features).map(({ id, icon }) => ({
       title: text.t(`area.${id}`),
-      hint: String(i + 1),
+      hint: getAreaKey(id),
       icon,
       run: () => labWindow.goTo(id),
     }));

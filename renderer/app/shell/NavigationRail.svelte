@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Navigation buttons for the areas, in the order of their number shortcuts. */
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { getAreaKey } from '../areas.ts';
   import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
@@ -10,11 +11,11 @@
 </script>
 
 <nav class="rail" aria-label={text.t('areas.label')} data-region>
-  {#each listAreas(features) as { id: area, icon: AreaIcon }, i (area)}
+  {#each listAreas(features) as { id: area, icon: AreaIcon } (area)}
     <button
       type="button"
       aria-current={labWindow.area === area ? 'page' : undefined}
-      aria-keyshortcuts={String(i + 1)}
+      aria-keyshortcuts={getAreaKey(area)}
       onclick={() => labWindow.goTo(area)}
     >
       <AreaIcon size={18} strokeWidth={1.5} aria-hidden="true" />
@@ -48,6 +49,9 @@
     color: var(--text-3);
     font-size: 0.6563rem;
     line-height: 1;
+  }
+  button:last-child {
+    margin-top: auto;
   }
   button:hover {
     background: var(--bg-2);

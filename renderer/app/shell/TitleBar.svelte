@@ -1,19 +1,17 @@
 <script lang="ts">
-  /** The title bar: broker status, command palette, transaction version, presenter mode, language and theme. */
-  import Moon from '@lucide/svelte/icons/moon';
   import Presentation from '@lucide/svelte/icons/presentation';
   import Search from '@lucide/svelte/icons/search';
-  import Sun from '@lucide/svelte/icons/sun';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
+  /** The title bar: broker status, command palette, transaction version, presenter mode and language. */
+  import LanguageControl from '../../features/settings/LanguageControl.svelte';
+  import TransactionVersionControl from '../../features/settings/TransactionVersionControl.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
-  import IconButton from '../../ui/controls/IconButton.svelte';
-  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import { formatShortcut } from '../../ui/shortcuts.ts';
+  import Term from '../../ui/terms/Term.svelte';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
-  const labWindow = useLabWindow();
-  const { session, settings, panels, layout } = labWindow;
+  const { session, panels, layout } = useLabWindow();
   const text = useText();
   const lab = $derived(session.lab);
   const isUp = $derived(session.connectionState === 'connected' && lab?.broker.state === 'running');
@@ -35,7 +33,11 @@
         {/if}
       </li>
       <li class="rules">{text.t('bar.rules', { version: lab.kafkaVersion })}</li>
-      <li class="version">{text.t('bar.transactionVersion', { version: lab.transactionVersion })}</li>
+      <li class="version">
+        <Term id="transactionVersion"
+          >{text.t('bar.transactionVersion', { version: lab.transactionVersion })}</Term
+        >
+      </li>
     </ul>
   {/if}
   <span class="space"></span>
@@ -45,18 +47,9 @@
     <kbd>{formatShortcut('Ctrl K')}</kbd>
   </button>
   {#if lab}
-    <SegmentedControl
-      label={text.t('bar.transactionVersions')}
-      options={[
-        { value: '1', label: 'TV1', title: text.t('bar.oldProtocol') },
-        { value: '2', label: 'TV2', title: text.t('bar.newProtocol') },
-      ]}
-      value={String(lab.transactionVersion)}
-      onChange={(version) => void labWindow.setTransactionVersion(version === '1' ? 1 : 2)}
-    />
+    <TransactionVersionControl />
   {/if}
   <Button
-    kind="quiet"
     size="small"
     icon={Presentation}
     isPressed={layout.isPresenting}
@@ -64,21 +57,7 @@
   >
     {text.t('demo.present')}
   </Button>
-  <SegmentedControl
-    label={text.t('bar.language')}
-    options={[
-      { value: 'en', label: 'EN' },
-      { value: 'ko', label: '한국어' },
-    ]}
-    value={settings.language}
-    onChange={(language) => settings.setLanguage(language)}
-  />
-  <IconButton
-    size="small"
-    icon={settings.shownTheme === 'dark' ? Sun : Moon}
-    label={text.t('bar.theme', { theme: settings.shownTheme })}
-    onclick={() => settings.toggleTheme()}
-  />
+  <LanguageControl />
 </div>
 
 <style>

@@ -2,7 +2,7 @@ import Keyboard from '@lucide/svelte/icons/keyboard';
 import Languages from '@lucide/svelte/icons/languages';
 import Presentation from '@lucide/svelte/icons/presentation';
 import SunMoon from '@lucide/svelte/icons/sun-moon';
-import { AREAS } from '../areas.ts';
+import { AREAS, getAreaKey } from '../areas.ts';
 import type { FeatureFactory } from '../feature.ts';
 
 const FOCUSABLE = 'button:not(:disabled):not([tabindex="-1"]), a[href], input:not(:disabled), [tabindex="0"]';
@@ -24,8 +24,8 @@ export const createNavigationFeature: FeatureFactory = (labWindow) => {
       { description: 'keys.filter', keys: { '/': focusFilter } },
       {
         description: 'keys.areas',
-        keys: Object.fromEntries(AREAS.map((area, i) => [i + 1, () => labWindow.goTo(area)])),
-        labels: [`1–${AREAS.length}`],
+        keys: Object.fromEntries(AREAS.map((area) => [getAreaKey(area), () => labWindow.goTo(area)])),
+        labels: ['0–9'],
       },
     ],
   };

@@ -8,7 +8,7 @@ const HEIGHT = 15;
 
 interface FlagPlan {
   readonly key: string;
-  readonly terms: readonly ('LSO' | 'HW' | 'LEO')[];
+  readonly terms: readonly ('lso' | 'hw' | 'leo')[];
   readonly offset: number;
   readonly isPennant: boolean;
 }
@@ -18,19 +18,19 @@ function planFlags(context: LaneContext): FlagPlan[] {
   const { lastStableOffset: lso, highWatermark: hw, logEndOffset: leo } = context.lane;
   const ends: FlagPlan[] =
     hw === leo
-      ? [{ key: 'leo', terms: ['HW', 'LEO'], offset: leo, isPennant: false }]
+      ? [{ key: 'leo', terms: ['hw', 'leo'], offset: leo, isPennant: false }]
       : [
-          { key: 'hw', terms: ['HW'], offset: hw, isPennant: false },
-          { key: 'leo', terms: ['LEO'], offset: leo, isPennant: false },
+          { key: 'hw', terms: ['hw'], offset: hw, isPennant: false },
+          { key: 'leo', terms: ['leo'], offset: leo, isPennant: false },
         ];
   if (lso === leo && hw === leo) {
-    return [{ key: 'leo', terms: ['LSO', 'HW', 'LEO'], offset: leo, isPennant: false }];
+    return [{ key: 'leo', terms: ['lso', 'hw', 'leo'], offset: leo, isPennant: false }];
   }
-  return [{ key: 'lso', terms: ['LSO'], offset: lso, isPennant: true }, ...ends];
+  return [{ key: 'lso', terms: ['lso'], offset: lso, isPennant: true }, ...ends];
 }
 
 function formatLabel({ terms, offset }: FlagPlan): string {
-  return `${terms.join(' = ')} ${offset}`;
+  return `${terms.join(' = ').toUpperCase()} ${offset}`;
 }
 
 /** Positions the offset flags. A flag points left if its label does not fit on the right. */

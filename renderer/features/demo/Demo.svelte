@@ -1,16 +1,17 @@
 <script lang="ts">
-  /** The fencing demo: narration, actions and progress above the producers and partitions. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Progress from '../../ui/Progress.svelte';
   import Stepper from '../../ui/Stepper.svelte';
+  import TermText from '../../ui/terms/TermText.svelte';
   import DemoActions from './DemoActions.svelte';
   import DemoNavigation from './DemoNavigation.svelte';
   import DemoScene from './DemoScene.svelte';
-  import { formatNarration, formatSteps } from './demo-text.ts';
   import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
+  import { formatNarration, formatSteps } from './demo-text.ts';
+  /** The fencing demo: narration, actions and progress above the producers and partitions. */
 
   const { demo, panels } = useLabWindow();
   const text = useText();
@@ -21,11 +22,11 @@
   {@const { headline, explanation } = formatNarration(view, text)}
   <section class={['demo', { first: view.situation === 'ready' }]} aria-label={text.t('demo.title')}>
     <div class="row">
-      <h1>{headline}</h1>
+      <h1><TermText text={headline} /></h1>
       <DemoActions {view} />
     </div>
     <div class="row">
-      <p>{explanation}</p>
+      <p><TermText text={explanation} /></p>
       <DemoNavigation />
     </div>
     <Stepper

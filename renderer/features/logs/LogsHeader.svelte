@@ -1,11 +1,12 @@
 <script lang="ts">
-  /** The open log's name and offsets, the jump field, and the Open button. */
   import FolderOpen from '@lucide/svelte/icons/folder-open';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatId } from '../../i18n/format.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  /** The open log's name and offsets, the jump field, and the Open button. */
+  import Term from '../../ui/terms/Term.svelte';
   import JumpField from './JumpField.svelte';
   import { assignDisplayNames } from './opened/opened-names.ts';
   import { formatPartitionLabel } from './partition-reader.ts';
@@ -45,15 +46,15 @@
     <JumpField {partition} />
     <dl>
       <div>
-        <dt class="lso" title={text.t('term.LSO')}>LSO</dt>
+        <dt class="lso"><Term id="lso">LSO</Term></dt>
         {@render offsetValue(partition.lastStableOffset, isLsoKnown)}
       </div>
       <div>
-        <dt title={text.t('term.HW')}>HW</dt>
+        <dt><Term id="hw">HW</Term></dt>
         {@render offsetValue(partition.highWatermark, isEndKnown)}
       </div>
       <div>
-        <dt title={text.t('term.LEO')}>LEO</dt>
+        <dt><Term id="leo">LEO</Term></dt>
         {@render offsetValue(partition.logEndOffset, isEndKnown)}
       </div>
     </dl>

@@ -17,7 +17,7 @@
   import TopicChooser from './TopicChooser.svelte';
 
   const labWindow = useLabWindow();
-  const { labStore, session, panels, layout, ticker } = labWindow;
+  const { labStore, panels, layout, ticker } = labWindow;
   const text = useText();
   const byTopic = $derived(
     labStore.topics
@@ -38,7 +38,6 @@
     : text.t('lab.summary', { producers: labStore.sandboxProcesses.length, topics: labStore.topics.length })}
 >
   <Button icon={BookOpen} onclick={() => (labStore.mode = 'demo')}>{text.t('lab.demo')}</Button>
-  <Button onclick={() => (panels.isResetOpen = true)}>{text.t('reset.action')}</Button>
   <TopicChooser />
   <Button onclick={() => (panels.isAddTopicOpen = true)}>{text.t('lab.addTopic')}</Button>
   <Button
@@ -89,10 +88,6 @@
     {/if}
   </Panel>
 {/each}
-
-{#if session.lab !== null && labStore.sandboxProcesses.length === 0}
-  <p class="note">{text.t('sandbox.dataFolder', { directory: session.lab.dataDirectory })}</p>
-{/if}
 
 <style>
   .cards {

@@ -51,20 +51,9 @@ export const sandboxEn = {
   'topic.create': 'Create topic',
   'topic.problem.partitions': 'Enter 1 to 50 partitions.',
 
-  'sandbox.dataFolder': 'Data folder: {directory}',
   'sandbox.allHidden': 'All topics are hidden',
   'sandbox.allHidden.body': 'Choose the topics to show in the Topics menu.',
   'sandbox.detached': 'Other open transactions',
   'sandbox.detached.earlierLaunch': 'Still open from before Fencepost was restarted.',
   'sandbox.detached.otherClient': 'Opened by an external client or a removed producer.',
-
-  'reset.action': 'Reset lab',
-  'reset.title': 'Reset the lab?',
-  'reset.warning': 'This stops everything that is running and permanently deletes:',
-  'reset.topics': 'All topics and their records, including those of external clients',
-  'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
-  'reset.history': 'The timeline, the demo run and experiment results',
-  'reset.progress': 'Also delete my course progress',
-  'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
-  'reset.confirm': 'Delete and reset',
 };

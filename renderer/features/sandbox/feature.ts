@@ -1,6 +1,5 @@
 import Fence from '@lucide/svelte/icons/fence';
 import Plus from '@lucide/svelte/icons/plus';
-import Trash from '@lucide/svelte/icons/trash-2';
 import type { FeatureFactory } from '../../app/feature.ts';
 
 /** Registers the sandbox, which the Lab area shows. */
@@ -16,7 +15,6 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
     commands: () => [
       { title: t('demo.sandbox'), hint: t('area.lab'), icon: Fence, run: () => labWindow.openLab('sandbox') },
       { title: t('lab.addProducer'), hint: t('area.lab'), icon: Plus, run: addProducer },
-      { title: t('reset.action'), icon: Trash, run: () => (panels.isResetOpen = true) },
     ],
     shortcuts: [
       {

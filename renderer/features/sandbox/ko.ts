@@ -51,20 +51,9 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'topic.create': '토픽 만들기',
   'topic.problem.partitions': '파티션은 1개에서 50개까지입니다.',
 
-  'sandbox.dataFolder': '데이터 폴더: {directory}',
   'sandbox.allHidden': '모든 토픽이 숨겨져 있습니다',
   'sandbox.allHidden.body': '토픽 메뉴에서 표시할 토픽을 고르세요.',
   'sandbox.detached': '그 밖의 열린 트랜잭션',
   'sandbox.detached.earlierLaunch': 'Fencepost를 다시 시작하기 전부터 열려 있습니다.',
   'sandbox.detached.otherClient': '외부 클라이언트나 제거된 프로듀서가 열었습니다.',
-
-  'reset.action': '실습 초기화',
-  'reset.title': '실습을 초기화할까요?',
-  'reset.warning': '실행 중인 작업을 모두 멈추고 다음 항목을 영구 삭제합니다.',
-  'reset.topics': '모든 토픽과 레코드(외부 클라이언트가 쓴 것 포함)',
-  'reset.clients': '모든 프로듀서 프로세스, transactional.id, 컨슈머 그룹, 커밋된 오프셋',
-  'reset.history': '타임라인, 데모 실행 기록, 실험 결과',
-  'reset.progress': '학습 진도도 삭제',
-  'reset.kept': '설정, 내보낸 파일, 다른 폴더에서 연 로그는 그대로 유지됩니다.',
-  'reset.confirm': '삭제하고 초기화',
 };

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** Inspector panel for a trace node: its description, time, causes, effects and bytes. */
   import Binary from '@lucide/svelte/icons/binary';
   import { partitionName } from '#core/base/topic-partition.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
@@ -15,6 +14,8 @@
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
   import KeyValueList from '../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../ui/key-value-row.ts';
+  /** Inspector panel for a trace node: its description, time, causes, effects and bytes. */
+  import TermText from '../../ui/terms/TermText.svelte';
   import { formatTraceNode, getNodeGlyph } from './trace-labels.ts';
 
   interface Props {
@@ -68,7 +69,7 @@
     title={text.t(`traceView.column.${node.column}`)}
   />
   <InspectorSection>
-    <p class="prose">{formatTraceNode(node, text)}</p>
+    <p class="prose"><TermText text={formatTraceNode(node, text)} /></p>
     <KeyValueList
       rows={[
         createMonoRow(text.t('inspector.time'), formatTime(node.atMs), {

@@ -1,5 +1,6 @@
 <script lang="ts" generics="T">
   /** The sticky header row of a table. */
+  import TermText from '../terms/TermText.svelte';
   import type { TableColumn } from './table-column.ts';
 
   interface Props {
@@ -14,7 +15,7 @@
   <tr aria-rowindex={1}>
     {#each columns as column}
       <th scope="col" style:text-align={column.isNumeric ? 'right' : 'left'} style:width={getWidth(column)}>
-        {column.title}
+        <TermText text={column.title} />
       </th>
     {/each}
   </tr>

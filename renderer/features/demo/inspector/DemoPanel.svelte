@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The inspector during the demo: recorded values, the quiz, the coordinator's records and the latest requests. */
   import { untrack } from 'svelte';
   import type { DemoSituation, DemoView } from '#core/lab-api/views/demo-views.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
@@ -9,6 +8,8 @@
   import LegendList from '../../../drawings/glyphs/LegendList.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  /** The inspector during the demo: recorded values, the quiz, the coordinator's records and the latest requests. */
+  import TermText from '../../../ui/terms/TermText.svelte';
   import RequestList from '../../timeline/inspector/RequestList.svelte';
   import { listSetupRows, listStateRows } from './demo-rows.ts';
   import PredictQuestion from './PredictQuestion.svelte';
@@ -67,7 +68,7 @@
     <InspectorSection><KeyValueList rows={listSetupRows(session.lab, view, text)} /></InspectorSection>
   {/if}
   <InspectorSection title={text.t('inspector.whatYouWillSee')}>
-    <p class="prose">{text.t('inspector.legend')}</p>
+    <p class="prose"><TermText text={text.t('inspector.legend')} /></p>
     <LegendList layout="list" />
   </InspectorSection>
 {:else}

@@ -1,10 +1,12 @@
 <script lang="ts">
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
-  /** Explains the current state of a process and what can happen next. */
   import FencingNote from '../../../drawings/FencingNote.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import TermText from '../../../ui/terms/TermText.svelte';
   import { classifyProcess } from './process-details.ts';
+
+  /** Explains the current state of a process and what can happen next. */
 
   interface Props {
     readonly process: ProcessView;
@@ -19,7 +21,9 @@
 </script>
 
 <FencingNote fencing={process.fencing} />
-<p class={['prose', status]}>{text.t(`processStatus.${status}`, { process: toProcessLabel(process.id) })}</p>
+<p class={['prose', status]}>
+  <TermText text={text.t(`processStatus.${status}`, { process: toProcessLabel(process.id) })} />
+</p>
 
 <style>
   .zombie,

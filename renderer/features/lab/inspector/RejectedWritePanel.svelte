@@ -19,6 +19,8 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow, type KeyValueRow } from '../../../ui/key-value-row.ts';
+  /** A rejected write: its request, the response, and the checks that the broker recorded. */
+  import TermText from '../../../ui/terms/TermText.svelte';
   import RequestList from '../../timeline/inspector/RequestList.svelte';
   import {
     formatDescribeCommand,
@@ -135,7 +137,7 @@
     {#if fencedRequests.length > 0}
       <InspectorSection title={text.t('rejection.fencedRequests')}>
         <RequestList frames={fencedRequests} />
-        <p>{text.t('rejection.fencingCodes')}</p>
+        <p><TermText text={text.t('rejection.fencingCodes')} /></p>
       </InspectorSection>
     {/if}
     {#if write.producerId >= 0}

@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** Explains which open transaction, if any, holds back the last stable offset. */
   import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  /** Explains which open transaction, if any, holds back the last stable offset. */
+  import TermText from '../../../ui/terms/TermText.svelte';
   import type { PartitionRef } from '../partition-reader.ts';
 
   interface Props {
@@ -32,8 +33,8 @@
 </script>
 
 <p>
-  <b>{text.t('offsetSummary.pinned')}</b>
-  {explanation}
+  <b><TermText text={text.t('offsetSummary.pinned')} /></b>
+  <TermText text={explanation} />
   {#if blocker}
     <button
       type="button"

@@ -1,9 +1,10 @@
 <script lang="ts">
-  /** A stacked bar of a partition's offsets by kind, with a legend of counts. */
   import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { formatCount } from '../../../i18n/format.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  /** A stacked bar of a partition's offsets by kind, with a legend of counts. */
+  import TermText from '../../../ui/terms/TermText.svelte';
   import { listOffsetKinds } from './offset-kinds.ts';
 
   interface Props {
@@ -35,7 +36,9 @@
   <dl>
     {#each shares as { kind, count, look } (kind)}
       <div>
-        <dt><Glyph name={look.glyph} size={12} /> {text.t(`offsetSummary.kind.${kind}`)}</dt>
+        <dt>
+          <Glyph name={look.glyph} size={12} /> <TermText text={text.t(`offsetSummary.kind.${kind}`)} />
+        </dt>
         <dd class="mono">{formatCount(count)}</dd>
       </div>
     {/each}

@@ -202,7 +202,7 @@
                   <tr class="line">
                     <td colspan={columns.length}>
                       <span class="lso"
-                        ><b class="mono" title={text.t('term.LSO')}>LSO {row.offset}</b>
+                        ><b class="mono" title={text.t('term.lso')}>LSO {row.offset}</b>
                         {text.t('logs.lsoLine')}</span
                       >
                     </td>

@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** The age of an open transaction and the time until the coordinator aborts it. */
   import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
   import { toWholeSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  /** The age of an open transaction and the time until the coordinator aborts it. */
+  import TermText from '../../../ui/terms/TermText.svelte';
   import AgeMeter from '../AgeMeter.svelte';
   import TimeoutCountdown from '../TimeoutCountdown.svelte';
 
@@ -34,7 +35,7 @@
   nowMs={ticker.nowMs}
   onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(transaction.transactionalId))}
 />
-<p class="prose">{text.t('inspector.transaction.countdown')}</p>
+<p class="prose"><TermText text={text.t('inspector.transaction.countdown')} /></p>
 
 <style>
   .line {

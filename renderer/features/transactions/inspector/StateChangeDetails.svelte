@@ -4,7 +4,6 @@
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { StateChangeItem } from '../../../app/selection/selection-store.svelte.ts';
-  /** Inspector panel for a transaction state change on the timeline. */
   import FencingNote from '../../../drawings/FencingNote.svelte';
   import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
   import { getStateGlyph } from '../../../drawings/glyphs/state-style.ts';
@@ -12,6 +11,9 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
+  import TermText from '../../../ui/terms/TermText.svelte';
+
+  /** Inspector panel for a transaction state change on the timeline. */
 
   interface Props {
     readonly state: StateChangeItem;
@@ -34,7 +36,7 @@
       ? labWindow.transactions.findFencing(state.producerId, state.epoch)
       : null}
   />
-  <p class="prose">{causeLabel}</p>
+  <p class="prose"><TermText text={causeLabel} /></p>
 </InspectorSection>
 <InspectorSection>
   <KeyValueList

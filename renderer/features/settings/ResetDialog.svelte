@@ -1,9 +1,9 @@
 <script lang="ts">
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   /** Lists the data that resetting the lab deletes and requires confirmation. */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
-  import { useLabWindow } from '../lab-window.svelte.ts';
 
   const labWindow = useLabWindow();
   const { panels, session, labStore } = labWindow;
@@ -33,7 +33,7 @@
     <label><input type="checkbox" bind:checked={includeProgress}>{text.t('reset.progress')}</label>
     <p>{text.t('reset.kept')}</p>
     {#if session.lab !== null}
-      <p>{text.t('sandbox.dataFolder', { directory: session.lab.dataDirectory })}</p>
+      <p>{text.t('settings.dataFolder')}: {session.lab.dataDirectory}</p>
     {/if}
   </div>
   {#snippet actions()}

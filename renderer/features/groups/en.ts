@@ -1,0 +1,47 @@
+/** English text for the Groups area. */
+export const groupsEn = {
+  'area.groups': 'Groups',
+  'groups.list': 'Consumer groups',
+  'groups.empty': 'No consumer groups yet',
+  'groups.empty.body': 'Add a consumer in the sandbox, or connect your own to {bootstrap} with a group.id.',
+  'groups.state': 'State',
+  'groups.protocol': 'Rebalance protocol',
+  'groups.assignor': 'Assignor',
+  'groups.topics': 'Topics',
+  'groups.members': 'Members',
+  'groups.totalLag': 'Total lag (offsets)',
+  'groups.partialLag': '{lag, number} in {known} of {count} partitions',
+
+  'groups.membersOf': 'Members of {groupId}',
+  'groups.noMembers': 'No members. The consumers have left or assign their partitions manually.',
+  'groups.memberId': 'Member ID',
+  'groups.assignment': 'Assigned partitions',
+  'groups.targetAssignment': 'Target assignment',
+
+  'groups.offsetsOf': 'Offsets of {groupId}',
+  'groups.noOffsets': 'No partition is assigned and no offset is committed yet.',
+  'groups.partition': 'Partition',
+  'groups.committed': 'Committed offset',
+  'groups.pending': 'Pending offset',
+  'groups.lag': 'Lag',
+  'groups.composition': 'Composition',
+  'groups.openOffset': 'Open offset {offset} of {partition} in Logs',
+  'groups.notCommitted': 'No offset committed yet',
+  'groups.beyondEnd': 'The committed offset is beyond the end of the log',
+  'groups.unavailable': 'The log is unavailable',
+  'groups.caughtUp': 'Caught up',
+  'groups.lag.records': '{count, plural, one {# record} other {# records}}',
+  'groups.lag.markers': '{count, plural, one {# marker} other {# markers}}',
+  'groups.lag.aborted': '{count, number} aborted',
+  'groups.lag.open': '{count, number} open',
+  'groups.lag.removed': '{count, number} deleted',
+  'groups.lag.uncounted': '{count, number} not examined',
+  'groups.note.lag':
+    'Lag counts offsets. Markers are never delivered and read_committed skips aborted records, so a consumer that has read everything can still have a lag.',
+  'groups.note.open':
+    'An open transaction holds the LSO. Until it ends, read_committed receives neither its records nor any that follow them.',
+  'groups.note.pending':
+    'A pending offset takes effect when its transaction commits. Until then, a consumer that requests stable offsets gets UNSTABLE_OFFSET_COMMIT and retries.',
+  'groups.note.uncounted':
+    'Only part of the lag is examined here. The offset summary in Logs counts a whole partition.',
+};

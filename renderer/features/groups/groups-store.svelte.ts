@@ -1,0 +1,34 @@
+import type { GroupView, PartitionLagView } from '#core/lab-api/views/group-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+
+const REFRESH_MS = 500;
+
+interface Groups {
+  readonly groups: readonly GroupView[];
+  /** The chosen group or, if it does not exist, the first. */
+  readonly shown?: GroupView | undefined;
+  readonly lag: readonly PartitionLagView[];
+}
+
+/** Holds the consumer groups and the lag of one of them. */
+export class GroupsStore {
+  readonly live: LiveView<Groups>;
+  #groupId: string | undefined;
+
+  constructor(session: LabSession) {
+    this.live = new LiveView({ groups: [], lag: [] }, () => this.#load(session), REFRESH_MS);
+  }
+
+  show(groupId: string): void {
+    this.#groupId = groupId;
+    void this.live.reload();
+  }
+
+  async #load(session: LabSession): Promise<Groups> {
+    const groups = await session.call('groups.list', null);
+    const shown = groups.find(({ groupId }) => groupId === this.#groupId) ?? groups[0];
+    this.#groupId = shown?.groupId;
+    return { groups, shown, lag: shown ? await session.call('groups.lag', { groupId: shown.groupId }) : [] };
+  }
+}

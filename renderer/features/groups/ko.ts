@@ -1,0 +1,50 @@
+import type { groupsEn } from './en.ts';
+
+/** Korean text for the Groups area. */
+export const groupsKo: Record<keyof typeof groupsEn, string> = {
+  'area.groups': '그룹',
+  'groups.list': '컨슈머 그룹',
+  'groups.empty': '아직 컨슈머 그룹이 없습니다',
+  'groups.empty.body':
+    '자유 실습에서 컨슈머를 추가하거나, group.id를 지정한 컨슈머를 {bootstrap}에 연결하세요.',
+  'groups.state': '상태',
+  'groups.protocol': '리밸런스 프로토콜',
+  'groups.assignor': '할당 전략',
+  'groups.topics': '토픽',
+  'groups.members': '멤버',
+  'groups.totalLag': '전체 랙(오프셋 수)',
+  'groups.partialLag': '{lag, number} (파티션 {count}개 중 {known}개)',
+
+  'groups.membersOf': '{groupId}의 멤버',
+  'groups.noMembers': '멤버가 없습니다. 컨슈머가 모두 나갔거나 파티션을 직접 할당하고 있습니다.',
+  'groups.memberId': '멤버 ID',
+  'groups.assignment': '할당된 파티션',
+  'groups.targetAssignment': '목표 할당',
+
+  'groups.offsetsOf': '{groupId}의 오프셋',
+  'groups.noOffsets': '할당된 파티션과 커밋된 오프셋이 아직 없습니다.',
+  'groups.partition': '파티션',
+  'groups.committed': '커밋된 오프셋',
+  'groups.pending': '커밋 대기 오프셋',
+  'groups.lag': '랙',
+  'groups.composition': '구성',
+  'groups.openOffset': '로그에서 {partition}의 오프셋 {offset} 열기',
+  'groups.notCommitted': '아직 커밋한 오프셋 없음',
+  'groups.beyondEnd': '커밋된 오프셋이 로그 끝보다 큼',
+  'groups.unavailable': '로그를 읽을 수 없음',
+  'groups.caughtUp': '모두 읽음',
+  'groups.lag.records': '레코드 {count, number}개',
+  'groups.lag.markers': '마커 {count, number}개',
+  'groups.lag.aborted': '중단 {count, number}개',
+  'groups.lag.open': '진행 중 {count, number}개',
+  'groups.lag.removed': '삭제됨 {count, number}개',
+  'groups.lag.uncounted': '미집계 {count, number}개',
+  'groups.note.lag':
+    '랙은 오프셋의 개수입니다. 마커는 전달되지 않고 read_committed는 중단된 레코드를 건너뛰므로, 모두 읽은 컨슈머에도 랙이 남을 수 있습니다.',
+  'groups.note.open':
+    '진행 중인 트랜잭션이 LSO를 막고 있습니다. 이 트랜잭션이 끝날 때까지 read_committed는 해당 레코드와 그 이후의 레코드를 받지 못합니다.',
+  'groups.note.pending':
+    '커밋 대기 오프셋은 트랜잭션이 커밋될 때 반영됩니다. 그 전에 확정된 오프셋을 요청한 컨슈머는 UNSTABLE_OFFSET_COMMIT을 받고 재시도합니다.',
+  'groups.note.uncounted':
+    '여기서는 랙의 일부만 집계했습니다. 파티션 전체는 로그 화면의 오프셋 요약에서 볼 수 있습니다.',
+};

@@ -1,0 +1,66 @@
+<script lang="ts">
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import CommandBlock from '../../ui/CommandBlock.svelte';
+  import Button from '../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
+  import Switch from '../../ui/controls/Switch.svelte';
+  import Panel from '../../ui/Panel.svelte';
+  import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import LanguageControl from './LanguageControl.svelte';
+  import SettingRow from './SettingRow.svelte';
+  /** The Settings area. Changes apply immediately. */
+  import TransactionVersionControl from './TransactionVersionControl.svelte';
+
+  const THEMES = ['system', 'light', 'dark'] as const;
+  const { session, settings, layout, panels } = useLabWindow();
+  const { t } = useText();
+  const presenterId = $props.id();
+</script>
+
+<ScreenHeader title={t('area.settings')} />
+<div class="panels">
+  <Panel title={t('settings.appearance')}>
+    <SettingRow name={t('bar.language')} help={t('settings.language.help')}><LanguageControl /></SettingRow>
+    <SettingRow name={t('settings.theme')} help={t('settings.theme.help')}>
+      <SegmentedControl
+        label={t('settings.theme')}
+        options={THEMES.map((value) => ({ value, label: t(`settings.theme.${value}`) }))}
+        value={settings.theme}
+        onChange={(theme) => settings.setTheme(theme)}
+      />
+    </SettingRow>
+    <SettingRow name={t('settings.presenter')} help={t('settings.presenter.help')} controlId={presenterId}>
+      <Switch id={presenterId} isOn={layout.isPresenting} onTurn={() => layout.togglePresenting()} />
+    </SettingRow>
+    <SettingRow name={t('keys.title')} help={t('settings.shortcuts.help')}>
+      <Button onclick={() => (panels.isShortcutsOpen = true)}>{t('settings.shortcuts.show')}</Button>
+    </SettingRow>
+  </Panel>
+  {#if session.lab}
+    <Panel title={t('inspector.broker')}>
+      <SettingRow name="transaction.version" help={t('settings.transactionVersion.help')}>
+        <TransactionVersionControl />
+      </SettingRow>
+      <SettingRow name="bootstrap.servers" help={t('settings.bootstrap.help')}>
+        <CommandBlock command={session.lab.bootstrap} />
+      </SettingRow>
+    </Panel>
+    <Panel title={t('settings.data')}>
+      <SettingRow name={t('settings.dataFolder')} help={t('settings.dataFolder.help')}>
+        <CommandBlock command={session.lab.dataDirectory} />
+      </SettingRow>
+      <SettingRow name={t('reset.action')} help={t('settings.reset.help')}>
+        <Button kind="danger" onclick={() => (panels.isResetOpen = true)}>{t('reset.action')}</Button>
+      </SettingRow>
+    </Panel>
+  {/if}
+</div>
+
+<style>
+  .panels {
+    display: grid;
+    gap: var(--gutter);
+    max-width: 1000px;
+  }
+</style>

@@ -1,0 +1,34 @@
+/** English text for the Settings area. */
+export const settingsEn = {
+  'area.settings': 'Settings',
+  'settings.appearance': 'Appearance',
+  'settings.language.help': 'The names of Kafka’s settings, APIs and errors are not translated.',
+  'settings.theme': 'Theme',
+  'settings.theme.help': 'System follows the setting of your operating system.',
+  'settings.theme.system': 'System',
+  'settings.theme.light': 'Light',
+  'settings.theme.dark': 'Dark',
+  'settings.presenter': 'Presenter mode',
+  'settings.presenter.help':
+    'Enlarges the content, hides the timeline and highlights the pointer. Press P to turn it on or off.',
+  'settings.shortcuts.help': 'Press ? on any screen to list them.',
+  'settings.shortcuts.show': 'Show shortcuts',
+  'settings.transactionVersion.help':
+    'TV2, the default since Kafka 4.0, bumps the epoch after every transaction. Restart running producers after a change.',
+  'settings.bootstrap.help': 'Connect your own Kafka client to this address.',
+  'settings.data': 'Data',
+  'settings.dataFolder': 'Data folder',
+  'settings.dataFolder.help':
+    'Holds the logs, settings and course progress. To use another folder, start Fencepost with --data.',
+  'settings.reset.help': 'Deletes all topics, clients and recorded requests after you confirm.',
+
+  'reset.action': 'Reset lab',
+  'reset.title': 'Reset the lab?',
+  'reset.warning': 'This stops everything that is running and permanently deletes:',
+  'reset.topics': 'All topics and their records, including those of external clients',
+  'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
+  'reset.history': 'The timeline, the demo run and experiment results',
+  'reset.progress': 'Also delete my course progress',
+  'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
+  'reset.confirm': 'Delete and reset',
+};

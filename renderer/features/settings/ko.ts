@@ -1,0 +1,36 @@
+import type { settingsEn } from './en.ts';
+
+/** Korean text for the Settings area. */
+export const settingsKo: Record<keyof typeof settingsEn, string> = {
+  'area.settings': '설정',
+  'settings.appearance': '화면',
+  'settings.language.help': 'Kafka의 설정, API, 오류 이름은 번역하지 않습니다.',
+  'settings.theme': '테마',
+  'settings.theme.help': '시스템을 선택하면 운영체제의 설정을 따릅니다.',
+  'settings.theme.system': '시스템',
+  'settings.theme.light': '라이트',
+  'settings.theme.dark': '다크',
+  'settings.presenter': '발표 모드',
+  'settings.presenter.help':
+    '내용을 확대하고 타임라인을 숨기며 포인터를 강조합니다. P 키로 켜고 끌 수 있습니다.',
+  'settings.shortcuts.help': '어느 화면에서든 ? 키를 누르면 목록이 열립니다.',
+  'settings.shortcuts.show': '단축키 보기',
+  'settings.transactionVersion.help':
+    'Kafka 4.0부터 기본값인 TV2는 트랜잭션이 끝날 때마다 에포크를 올립니다. 변경한 뒤에는 실행 중인 프로듀서를 재시작하세요.',
+  'settings.bootstrap.help': '직접 만든 Kafka 클라이언트를 이 주소로 연결할 수 있습니다.',
+  'settings.data': '데이터',
+  'settings.dataFolder': '데이터 폴더',
+  'settings.dataFolder.help':
+    '로그, 설정, 학습 진도를 저장합니다. 다른 폴더를 쓰려면 --data 옵션으로 시작하세요.',
+  'settings.reset.help': '확인을 거친 뒤 모든 토픽, 클라이언트, 요청 기록을 삭제합니다.',
+
+  'reset.action': '실습 초기화',
+  'reset.title': '실습을 초기화할까요?',
+  'reset.warning': '실행 중인 작업을 모두 멈추고 다음 항목을 영구 삭제합니다.',
+  'reset.topics': '모든 토픽과 레코드(외부 클라이언트가 쓴 것 포함)',
+  'reset.clients': '모든 프로듀서 프로세스, transactional.id, 컨슈머 그룹, 커밋된 오프셋',
+  'reset.history': '타임라인, 데모 실행 기록, 실험 결과',
+  'reset.progress': '학습 진도도 삭제',
+  'reset.kept': '설정, 내보낸 파일, 다른 폴더에서 연 로그는 그대로 유지됩니다.',
+  'reset.confirm': '삭제하고 초기화',
+};

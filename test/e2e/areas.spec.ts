@@ -1,0 +1,82 @@
+import { expect, type Page } from '@playwright/test';
+import { createLaggingGroup } from '../support/lab/lagging-group.ts';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+test.beforeEach(({ page, lab }) => new LabPage(page).open(lab.url));
+
+async function runClient(page: Page) {
+  const bootstrap = await page.getByRole('banner').getByText(/:\d+$/).textContent();
+  return createLaggingGroup(bootstrap ?? '');
+}
+
+test('Groups shows members and the composition of the lag, and links to the log', { tag: '@long' }, async ({
+  page,
+}) => {
+  const ui = new LabPage(page);
+  await ui.area('Groups').click();
+  await expect(page.getByText('No consumer groups yet')).toBeVisible();
+  const consumer = (await runClient(page)).consumer({ groupId: 'billing', maxWaitTimeInMs: 100 });
+  try {
+    await consumer.subscribe({ topic: 'payments' });
+    await consumer.run({ autoCommit: false, eachMessage: async () => {} });
+    await expect(page.getByRole('table', { name: 'Members' })).toContainText(/pay-app.*payments-0/);
+    await expect(page.getByRole('table', { name: 'Offsets of billing' })).toContainText(
+      /3\s+\(pay-tx\).*2 records.*2 markers.*1 aborted.*1 open/,
+    );
+    await expectNoViolations(page, 'Groups');
+  } finally {
+    await consumer.disconnect();
+  }
+  await ui.button('Open offset 1 of payments-0 in Logs').click();
+  await expect(ui.inspector).toContainText('paid-2');
+});
+
+test('Escape closes a dialog or a definition and keeps the selection', { tag: '@long' }, async ({ page }) => {
+  const ui = new LabPage(page);
+  await runClient(page);
+  await ui.area('Transactions').click();
+  await expect(ui.inspector).toContainText('pay-tx');
+  for (const [role, open] of [
+    ['dialog', () => page.keyboard.press('?')],
+    ['tooltip', () => page.locator('main [data-term="pid"]').first().focus()],
+    ['tooltip', () => page.locator('main [data-term="epoch"]').first().hover()],
+  ] as const) {
+    await open();
+    await expect(page.getByRole(role)).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole(role)).toBeHidden();
+    await expect(ui.inspector).toContainText('pay-tx');
+  }
+  await page.keyboard.press('Escape');
+  await expect(ui.inspector).toContainText('Nothing selected');
+});
+
+test('Settings applies changes at once, and the navigation rail always fits', { tag: '@long' }, async ({
+  page,
+}) => {
+  const main = page.getByRole('main');
+  await page.keyboard.press('0');
+  await main.getByRole('radio', { name: 'Dark' }).click();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  for (const name of ['EN', '한국어']) {
+    await main.getByRole('radio', { name, exact: true }).click();
+    for (const isPresenting of [false, true]) {
+      await main.getByRole('switch').setChecked(isPresenting);
+      await expect(page.getByRole('banner').getByRole('button', { pressed: true })).toHaveCount(
+        Number(isPresenting),
+      );
+      const overflowing = await page
+        .locator('nav[data-region], nav[data-region] button')
+        .evaluateAll((elements) =>
+          elements
+            .filter((each) => each.scrollHeight > each.clientHeight || each.scrollWidth > each.clientWidth)
+            .map((each) => each.textContent),
+        );
+      expect(overflowing).toEqual([]);
+    }
+  }
+  await expectNoViolations(page, 'Settings');
+});
