@@ -1,7 +1,7 @@
 /** The views of the sequence diagram. */
 import type { EventPayload } from '#core/events/events.ts';
 import type { ProduceCheck } from '#core/events/produce-checks.ts';
-import type { RecordPreview } from '#core/events/sent-batch.ts';
+import type { RecordPreview, SentBatch } from '#core/events/sent-batch.ts';
 import type { FencingView } from './client-views.ts';
 
 /** A role of the broker. Each has its own lifeline, although one broker performs them all. */
@@ -12,8 +12,8 @@ export type Lifeline = BrokerRole | number;
 /** An inclusive range of event sequence numbers. */
 export type EventRange = { readonly fromSeq: number; readonly toSeq: number };
 
-/** The fate of a message. A held message has a second item once it is `released` or `dropped`. */
-export type MessageDelivery = 'delivered' | 'delayed' | 'lost' | 'held' | 'released' | 'dropped';
+/** The fate of a message. A held message gets a second item when it is `released`, and becomes `lost` if it is dropped. */
+export type MessageDelivery = 'delivered' | 'delayed' | 'lost' | 'held' | 'released';
 
 /**
  * The evidence that a batch was sent before. `certain`: it has the same CRC, or the same PID, epoch, sequence numbers and
@@ -110,13 +110,14 @@ export type SequenceItem<Kind extends keyof ItemFields = keyof ItemFields> = {
   [K in Kind]: { readonly kind: K; readonly seq: number; readonly atMs: number } & ItemFields[K];
 }[Kind];
 
-/** A record, a marker, or the records of a batch that have no preview. */
+/** A record, a marker, or a whole batch if it has too many records to show. */
 export type LogCell = {
   /** The base offset of its batch. */
   readonly baseOffset: number;
   readonly offset: number;
   readonly lastOffset: number;
   readonly producerId: number;
+  /** The first record, if it has a preview. */
   readonly record: RecordPreview | null;
   readonly status: 'plain' | 'open' | 'committed' | 'aborted' | 'marker-commit' | 'marker-abort';
   readonly duplicate: Resend | null;
@@ -124,12 +125,13 @@ export type LogCell = {
 
 /** The result of a partition's latest lost, rejected or resent batch. */
 export type DeliveryOutcome =
-  | { readonly kind: 'lost' | 'rejected' }
+  | { readonly kind: 'lost' | 'rejected'; readonly batch: SentBatch }
   | { readonly kind: 'retried' | 'deduplicated'; readonly offset: number }
   | {
       readonly kind: 'duplicated' | 'likelyDuplicated';
       readonly offset: number;
       readonly originalOffset: number;
+      readonly copies: number;
     };
 
 /** The end of a partition's log, including other clients' records. */

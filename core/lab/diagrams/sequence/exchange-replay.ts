@@ -22,7 +22,7 @@ interface OpenExchange {
   readonly request: Mutable<SequenceItem<'request'>>;
   readonly offsets: number[];
   responseDelivery: MessageDelivery;
-  held?: 'request' | 'response' | undefined;
+  held?: Mutable<SequenceItem<'request' | 'response'>> | undefined;
   isInjected?: boolean;
   isDisconnected?: boolean;
   isTimeout?: boolean;
@@ -96,6 +96,7 @@ export class ExchangeReplay {
           if (log.toView().topic === event.data.topic) this.partitions.delete(name);
         break;
       case 'broker.stopped':
+        for (const { held } of this.#open.values()) if (held !== undefined) held.delivery = 'lost';
         this.#open.clear();
         this.#awaited.clear();
     }
@@ -151,30 +152,34 @@ export class ExchangeReplay {
       return;
     }
     const delivery = FAULT_DELIVERIES[action];
-    if (delivery === 'held') exchange.held = phase;
-    if (phase === 'request') {
-      exchange.request.delivery = delivery;
-      if (delivery === 'lost') this.#markLost(frame);
-    } else if (delivery === 'delayed') exchange.responseDelivery = delivery;
-    else this.#items.push(createResponse(event, exchange, delivery));
+    if (phase === 'response' && delivery === 'delayed') {
+      exchange.responseDelivery = delivery;
+      return;
+    }
+    const message: OpenExchange['held'] =
+      phase === 'request' ? exchange.request : createResponse(event, exchange, delivery);
+    message.delivery = delivery;
+    if (delivery === 'held') exchange.held = message;
+    if (phase === 'response') this.#items.push(message);
+    else if (delivery === 'lost') this.#markLost(frame);
   }
 
-  #onReleased(event: LabEvent<'fault.released'>): void {
-    const { seq, atMs, data } = event;
+  #onReleased({ seq, atMs, data }: LabEvent<'fault.released'>): void {
     const exchange = this.#open.get(data.frame);
-    if (exchange === undefined) return;
-    if (exchange.held === 'request') {
-      this.#items.push({ ...exchange.request, seq, atMs, delivery: data.outcome });
-      if (data.outcome === 'dropped') this.#markLost(data.frame);
-    } else if (data.outcome === 'dropped') this.#items.push(createResponse(event, exchange, 'dropped'));
-    else exchange.responseDelivery = 'released';
+    if (exchange?.held === undefined) return;
+    const { held } = exchange;
     exchange.held = undefined;
+    if (data.outcome === 'dropped') {
+      held.delivery = 'lost';
+      if (held.kind === 'request') this.#markLost(data.frame);
+    } else if (held.kind === 'request') this.#items.push({ ...held, seq, atMs, delivery: 'released' });
+    else exchange.responseDelivery = 'released';
   }
 
   #markLost(frame: number): void {
     for (const { batch, stored } of this.#attempts.get(frame) ?? []) {
       const log = this.#findPartition(batch);
-      if (log !== undefined && stored.offset === undefined) log.outcome = { kind: 'lost' };
+      if (log !== undefined && stored.offsets.length === 0) log.outcome = { kind: 'lost', batch };
     }
   }
 
@@ -235,7 +240,13 @@ export class ExchangeReplay {
     exchange.offsets.push(baseOffset);
     if (duplicate !== null) {
       const kind = duplicate === 'certain' ? 'duplicated' : 'likelyDuplicated';
-      log.outcome = { kind, offset: baseOffset, originalOffset: attempt?.stored.offset ?? baseOffset };
+      const offsets = attempt?.stored.offsets ?? [];
+      log.outcome = {
+        kind,
+        offset: baseOffset,
+        originalOffset: offsets[0] ?? baseOffset,
+        copies: offsets.length,
+      };
     } else if (attempt?.resend) log.outcome = { kind: 'retried', offset: baseOffset };
     const producers = log.describeProducers(data.producerId);
     this.#items.push({
@@ -281,7 +292,7 @@ export class ExchangeReplay {
     const log = this.#findPartition(data);
     if (log === undefined || this.#findClient(data.clientId) < 0) return;
     const attempt = this.#completedAttempts.find(({ batch }) => isSamePartition(batch, data));
-    if (attempt?.stored.offset === undefined) log.outcome = { kind: 'rejected' };
+    if (attempt?.stored.offsets.length === 0) log.outcome = { kind: 'rejected', batch: attempt.batch };
     const check = data.checks.find(({ outcome }) => outcome === 'failed')?.check ?? null;
     const item = {
       kind: 'rejected' as const,

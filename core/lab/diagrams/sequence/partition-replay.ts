@@ -23,7 +23,7 @@ export interface Attempt {
   readonly batch: SentBatch;
   readonly resend: Resend | null;
   /** Shared by all attempts of a batch, because a delayed original can be appended after its retry. */
-  readonly stored: { offset?: number; resend?: Resend };
+  readonly stored: { readonly offsets: number[]; resend?: Resend };
   /** Whether the client has no reason to send it again. */
   isSettled: boolean;
 }
@@ -47,7 +47,7 @@ export class PartitionReplay {
     this.#attemptsByClient.set(request.clientId, attempts);
     const identical = attempts.findLast((earlier) => isSameBatch(earlier, request, batch));
     const original = identical ?? attempts.findLast((earlier) => mayBeReencoded(earlier, request, batch));
-    const stored = original?.stored ?? {};
+    const stored = original?.stored ?? { offsets: [] };
     if (original !== undefined) {
       original.isSettled = true;
       stored.resend = identical === undefined ? 'likely' : (stored.resend ?? 'certain');
@@ -60,8 +60,8 @@ export class PartitionReplay {
   /** Applies an append. Returns the evidence that it duplicates a stored batch, if any. */
   append(data: EventPayload<'log.appended'>, attempt: Attempt | undefined): Resend | null {
     const { baseOffset, lastOffset, producerId, marker } = data;
-    const duplicate = attempt?.stored.offset === undefined ? null : (attempt.stored.resend ?? null);
-    if (attempt !== undefined) attempt.stored.offset ??= baseOffset;
+    const duplicate = attempt?.stored.offsets.length ? (attempt.stored.resend ?? null) : null;
+    attempt?.stored.offsets.push(baseOffset);
     if (producerId !== NONE) this.#updateProducer(data);
     let status: LogCell['status'] = data.isTransactional ? 'open' : 'plain';
     if (marker !== '') {
@@ -71,19 +71,20 @@ export class PartitionReplay {
         cell.status === 'open' && cell.producerId === producerId ? { ...cell, status: ended } : cell,
       );
     }
-    for (let offset = baseOffset; offset <= lastOffset; offset++) {
-      const record = attempt?.batch.records[offset - baseOffset] ?? null;
+    const records = attempt?.batch.records ?? [];
+    const isWhole = records.length < data.recordCount;
+    for (const [index, record] of (isWhole ? [records[0] ?? null] : records).entries()) {
+      const offset = baseOffset + index;
       const cell = {
         baseOffset,
         offset,
-        lastOffset: record ? offset : lastOffset,
+        lastOffset: isWhole ? lastOffset : offset,
         producerId,
         record,
         status,
         duplicate,
       };
       if (this.#cells.push(cell) > CELLS_MAX) this.#cells.shift();
-      if (record === null) break;
     }
     return duplicate;
   }

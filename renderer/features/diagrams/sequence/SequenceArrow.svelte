@@ -16,7 +16,7 @@
 
   const { item, label, isLeftward }: Props = $props();
   const delivery = $derived('delivery' in item ? item.delivery : 'delivered');
-  const isLost = $derived(delivery === 'lost' || delivery === 'dropped');
+  const isLost = $derived(delivery === 'lost');
 </script>
 
 <span
@@ -59,7 +59,7 @@
   }
   .main {
     color: var(--text-1);
-    font-size: var(--fs-base);
+    font-size: var(--title-size);
   }
   .rejected {
     color: var(--status-rejected);
@@ -75,7 +75,6 @@
   .rejected .title {
     font-weight: var(--fw-strong);
   }
-  .dropped .title,
   .response.lost .title {
     color: var(--text-3);
     font-weight: var(--fw-normal);
@@ -83,7 +82,7 @@
   }
   .detail {
     color: var(--text-2);
-    font-size: var(--fs-micro);
+    font-size: var(--detail-size);
   }
   .track,
   .fault {
@@ -111,7 +110,7 @@
   .start {
     flex: 0 1 42%;
   }
-  :is(.released, .dropped) .start {
+  .released .start {
     visibility: hidden;
   }
   .end {

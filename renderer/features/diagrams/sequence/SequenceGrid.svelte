@@ -7,7 +7,6 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
-  import { ListTail } from '../../../ui/table/list-tail.svelte.ts';
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
   import SequenceArrow from './SequenceArrow.svelte';
   import SequenceNote from './SequenceNote.svelte';
@@ -31,7 +30,8 @@
   const text = useText();
   const labWindow = useLabWindow();
   const { ticker, session } = labWindow;
-  const tail = new ListTail();
+  let isFollowing = $state(true);
+  let lastScrollTop = 0;
   let scroller: HTMLElement | undefined = $state();
   let contentHeight = $state(0);
   let viewportHeight = $state(0);
@@ -41,26 +41,29 @@
   const items = $derived(placeItems(view));
   const endRow = $derived(items.at(-1)?.endRow ?? 1);
   const stepRow = $derived(items.find(({ item }) => item.seq > (highlightAfterSeq ?? Infinity))?.row);
-  const columns = $derived(
-    heads
-      .map((_, index) =>
-        index < view.clients.length - 1
-          ? 'minmax(6rem, 0.4fr)'
-          : index === view.clients.length - 1
-            ? 'minmax(8.5rem, 1.15fr)'
-            : 'minmax(9.5rem, 1fr)',
-      )
-      .join(' '),
-  );
+  const columns = $derived(heads.map((_, index) => getColumnWidth(index)).join(' '));
   const scopeKey = $derived(JSON.stringify(scope));
 
   $effect(() => {
     void scopeKey;
-    tail.isFollowing = true;
+    isFollowing = true;
   });
   $effect(() => {
-    if (tail.isFollowing && viewportHeight > 0) scroller?.scrollTo({ top: contentHeight });
+    if (isFollowing && viewportHeight > 0) scroller?.scrollTo({ top: contentHeight });
   });
+
+  /** Only scrolling up stops following: new rows can arrive between a scroll to the end and its event. */
+  function onScroll({ scrollTop, clientHeight, scrollHeight }: HTMLElement): void {
+    if (Math.ceil(scrollTop + clientHeight) + 1 >= scrollHeight) isFollowing = true;
+    else if (scrollTop < lastScrollTop) isFollowing = false;
+    lastScrollTop = scrollTop;
+  }
+
+  /** Returns the width to the right of a lifeline. Clients exchange no messages, so they stand close together. */
+  function getColumnWidth(lifeline: number): string {
+    if (lifeline < view.clients.length - 1) return 'minmax(6rem, 0.4fr)';
+    return lifeline < view.clients.length ? 'minmax(8rem, 1.1fr)' : 'minmax(8rem, 1fr)';
+  }
 
   function toColumn({ shape, from, to }: PlacedItem): string {
     if (shape === 'band') return '1 / -1';
@@ -76,7 +79,8 @@
   style:--columns={columns}
   bind:this={scroller}
   bind:clientHeight={viewportHeight}
-  onscroll={({ currentTarget }) => tail.handleScroll('bottom', currentTarget)}
+  onscroll={({ currentTarget }) => onScroll(currentTarget)}
+  class:roomy={heads.length <= 2}
 >
   <div class="heads">
     {#each heads as { title, detail }, index (index)}
@@ -168,6 +172,9 @@
 
 <style>
   .scroller {
+    --title-size: var(--fs-base);
+    --detail-size: var(--fs-micro);
+    --row-gap: 3px;
     display: grid;
     flex: 1;
     grid-template: max-content minmax(max-content, 1fr) / minmax(min-content, 1fr);
@@ -178,10 +185,18 @@
     background: var(--bg-2);
     isolation: isolate;
   }
+  .roomy {
+    --title-size: var(--fs-read);
+    --detail-size: var(--fs-dense);
+    --row-gap: 6px;
+  }
   .heads,
   .rows {
     display: grid;
     grid-template-columns: 4.5rem var(--columns);
+  }
+  .rows {
+    row-gap: var(--row-gap);
   }
   .heads {
     position: sticky;
@@ -217,6 +232,7 @@
   }
   .step {
     grid-column: 1 / -1;
+    margin-bottom: calc(-1 * var(--row-gap));
     background: var(--bg-well);
     box-shadow: inset 3px 0 var(--brand-dim);
   }

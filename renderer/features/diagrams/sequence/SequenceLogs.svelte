@@ -1,14 +1,19 @@
 <script lang="ts">
   /** The end of each partition's log, and the result of its latest lost, rejected or resent batch. */
   import { partitionName } from '#core/base/topic-partition.ts';
-  import type { LogCell, SequenceLog, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+  import type {
+    DeliveryOutcome,
+    LogCell,
+    SequenceLog,
+    SequenceView,
+  } from '#core/lab-api/views/sequence-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
   import { formatOffsets } from '../../../i18n/format-units.ts';
-  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { type MessageParams, useText } from '../../../i18n/use-text.svelte.ts';
   import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
-  import { formatRecord } from './sequence-labels.ts';
+  import { formatRecords } from './sequence-labels.ts';
 
   interface Props {
     readonly view: SequenceView;
@@ -32,13 +37,16 @@
   function formatCell({ record, status, offset, lastOffset }: LogCell): string {
     if (status === 'marker-commit') return 'COMMIT';
     if (status === 'marker-abort') return 'ABORT';
-    return record === null
-      ? text.t('sequence.records', { count: lastOffset - offset + 1 })
-      : formatRecord(record);
+    return formatRecords(record, lastOffset - offset + 1, text.t);
   }
 
   function formatStatus({ duplicate, status }: LogCell): string {
     return text.t(duplicate === null ? `glyph.${status}` : `sequence.duplicate.${duplicate}`);
+  }
+
+  function toParams(outcome: DeliveryOutcome): MessageParams {
+    if (!('batch' in outcome)) return outcome;
+    return { records: formatRecords(outcome.batch.records[0], outcome.batch.recordCount, text.t) };
   }
 
   function select(log: SequenceLog, cell: LogCell): void {
@@ -82,11 +90,12 @@
     </div>
     {#if log.outcome}
       {@const glyph = OUTCOME_GLYPHS[log.outcome.kind]}
+      {@const params = toParams(log.outcome)}
       <div class="outcome">
         <b style:color="var(--{GLYPH_COLOURS[glyph]})"
-          ><Glyph name={glyph} size={14} /> {text.t(`sequence.outcome.${log.outcome.kind}`)}</b
+          ><Glyph name={glyph} size={14} /> {text.t(`sequence.outcome.${log.outcome.kind}`, params)}</b
         >
-        {text.t(`sequence.outcome.${log.outcome.kind}.detail`, log.outcome)}
+        {text.t(`sequence.outcome.${log.outcome.kind}.detail`, params)}
       </div>
     {/if}
   {/each}
@@ -98,7 +107,7 @@
 <style>
   .logs {
     display: grid;
-    grid-template-columns: fit-content(6.5rem) minmax(0, 1fr) fit-content(30%);
+    grid-template-columns: fit-content(22%) minmax(0, 1fr) fit-content(36%);
     align-items: center;
     gap: 3px 10px;
     padding: 6px var(--pad-panel);

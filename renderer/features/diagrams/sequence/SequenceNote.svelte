@@ -24,18 +24,18 @@
   class:client={'client' in item}
   class:leader={'producers' in item}
   class:band={item.kind === 'fold' || item.kind === 'broker'}
-  style:--tone={label.glyph && `var(--${GLYPH_COLOURS[label.glyph]})`}
+  style:--tone={label.glyph && `var(--${GLYPH_COLOURS[label.isFailure ? 'fails' : label.glyph]})`}
 >
   <b class="title">
     {#if label.glyph}
-      <Glyph name={label.glyph} size={14} />
+      <Glyph name={label.glyph} size={14} isInherited />
     {/if}
-    {label.title}
+    <span>{label.title} <span class="detail">{'topic' in item ? label.detail : ''}</span></span>
   </b>
   {#if label.remark}
     <span class:link={item.kind === 'fold'}>{label.remark}</span>
   {/if}
-  {#if label.detail}
+  {#if item.kind === 'state'}
     <span class="detail">{label.detail}</span>
   {/if}
   {#if 'producers' in item && (item.producers.length > 0 || item.kind === 'appended')}
@@ -109,12 +109,16 @@
     align-items: center;
     gap: 6px;
     color: var(--tone, var(--text-1));
-    font-size: var(--fs-base);
+    font-size: var(--title-size);
   }
   .detail,
   .heading {
     color: var(--text-3);
     font-size: var(--fs-micro);
+    font-weight: var(--fw-normal);
+  }
+  .detail {
+    display: inline-block;
   }
   .state {
     display: grid;

@@ -15,8 +15,9 @@ export interface SequenceLabel {
   readonly detail?: string | undefined;
   /** A fault that affected a message, or the cause of a note. */
   readonly remark?: string | undefined;
-  /** Also determines the colour. */
+  /** Also determines the colour, except for a failure. */
   readonly glyph?: GlyphName | undefined;
+  readonly isFailure?: boolean;
 }
 
 const RECORD_CHARACTERS_MAX = 22;
@@ -24,7 +25,7 @@ const PROCESS_GLYPHS = {
   began: 'plain',
   paused: 'frozen',
   resumed: 'running',
-  killed: 'fails',
+  killed: 'dead',
   exited: 'dead',
   restarted: 'running',
   failed: 'fenced',
@@ -32,11 +33,14 @@ const PROCESS_GLYPHS = {
 
 const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
 
-/** Formats a record as `key=value`, or as one of them if the other adds nothing. */
-export function formatRecord({ key, value }: NonNullable<LogCell['record']>): string {
+/** Formats records by their count and the first one, as `key=value` or as its value if the key adds nothing. */
+export function formatRecords(first: LogCell['record'] | undefined, count: number, t: Translate): string {
+  if (!first) return t('sequence.records', { count });
+  const { key, value } = first;
   const characters = [...(key === null || key === value ? (value ?? 'null') : `${key}=${value}`)];
-  if (characters.length <= RECORD_CHARACTERS_MAX) return characters.join('') || '""';
-  return `${characters.slice(0, RECORD_CHARACTERS_MAX - 1).join('')}…`;
+  const start = characters.slice(0, RECORD_CHARACTERS_MAX).join('');
+  const record = characters.length > RECORD_CHARACTERS_MAX ? `${start.trimEnd()}…` : start || '""';
+  return count === 1 ? record : t('sequence.moreRecords', { record, count: count - 1 });
 }
 
 /** Returns the heads of the lifelines, from left to right. */
@@ -80,7 +84,7 @@ export function describeItem(item: SequenceItem, namesPartition: boolean, t: Tra
     case 'appended': {
       const params = { offsets: formatOffsets(item.baseOffset, item.lastOffset) };
       return item.duplicate === 'certain'
-        ? { title: t('sequence.appendedAgain', params), detail, glyph: 'fails' }
+        ? { title: t('sequence.appendedAgain', params), detail, glyph: 'duplicate', isFailure: true }
         : { title: t('sequence.appended', params), detail };
     }
     case 'deduplicated':
@@ -113,7 +117,11 @@ function describeNotice(
 ): SequenceLabel {
   switch (item.kind) {
     case 'process':
-      return { title: t(`sequence.process.${item.change}`), glyph: PROCESS_GLYPHS[item.change] };
+      return {
+        title: t(`sequence.process.${item.change}`),
+        glyph: PROCESS_GLYPHS[item.change],
+        isFailure: item.change === 'killed',
+      };
     case 'noResponse':
       return {
         title: t(item.isTimeout ? 'sequence.timedOut' : 'sequence.disconnected', {
@@ -126,7 +134,8 @@ function describeNotice(
     case 'broker':
       return {
         title: t(`sequence.broker.${item.change}`),
-        glyph: item.change === 'started' ? 'running' : 'fails',
+        glyph: item.change === 'started' ? 'running' : 'dead',
+        isFailure: item.change === 'crashed',
       };
     case 'fold':
       return {
@@ -145,11 +154,10 @@ function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, 
   if (batches.length === 0)
     return { title: api, detail: join(formatPartitions(details.partitions, t) || session) };
   const count = batches.reduce((sum, batch) => sum + batch.recordCount, 0);
-  const only = count === 1 ? batches[0]?.records[0] : undefined;
   const ranges = batches.slice(0, 3).map((batch) => formatOffsets(batch.baseSequence, batch.lastSequence));
   const range = ranges.join(' / ') + (batches.length > ranges.length ? ' / …' : '');
   return {
-    title: `${resend === 'certain' ? t('sequence.retry') : api}: ${only ? formatRecord(only) : t('sequence.records', { count })}`,
+    title: `${resend === 'certain' ? t('sequence.retry') : api}: ${formatRecords(batches[0]?.records[0], count, t)}`,
     detail:
       details.acks === 0
         ? t('sequence.noAck')
