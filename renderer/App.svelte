@@ -41,7 +41,13 @@
   const isInspectorOverlaid = $derived(layout.isNarrow && selection.current !== null);
   const isInspectorShown = $derived(
     inspectorWidth > 0 &&
-      (selection.current !== null || !(layout.isNarrow || layout.isPresenting || labWindow.isLessonShown)),
+      (selection.current !== null ||
+        !(
+          layout.isNarrow ||
+          layout.isPresenting ||
+          labWindow.isLessonShown ||
+          labWindow.workspace === 'sandbox'
+        )),
   );
 
   $effect(() => labWindow.ticker.start());

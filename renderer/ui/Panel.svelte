@@ -5,6 +5,8 @@
 
   interface Props {
     readonly title: string;
+    /** The accessible name, if it differs from the title. */
+    readonly label?: string;
     readonly subtitle?: string | undefined;
     readonly count?: number | undefined;
     readonly tools?: Snippet | undefined;
@@ -17,6 +19,7 @@
 
   const {
     title,
+    label,
     subtitle,
     count,
     tools,
@@ -54,7 +57,11 @@
   });
 </script>
 
-<section class={['panel', { filled: isFilled }]} aria-labelledby={id} aria-busy={isLoading || undefined}>
+<section
+  class={['panel', { filled: isFilled }]}
+  aria-label={label ?? title}
+  aria-busy={isLoading || undefined}
+>
   <header class={{ scrolled: scrollTop > 0 }}>
     <h2 class="truncate" {id} {title}>{title}</h2>
     {#if count !== undefined}

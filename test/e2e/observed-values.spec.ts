@@ -94,7 +94,6 @@ test('draws the remaining records of a scrolled lane after DeleteRecords', { tag
   await admin.deleteTopicRecords({ topic: 'pay', partitions: [{ partition: 0, offset: '997' }] });
   await admin.disconnect();
   await expect(ui.lane('pay-0').getByRole('gridcell')).toHaveCount(3);
-  await expect(page.getByText('earlier offsets')).toBeHidden();
 });
 
 test('creates a topic with Enter and opens topics with unusual names from the palette', {

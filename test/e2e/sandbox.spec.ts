@@ -27,7 +27,7 @@ test.describe('the sandbox', () => {
     const first = await ui.addProducer({ name: 'billing', transactionalId: 'billing-1' });
     await first.press('Begin');
     await first.press('Send');
-    const lane = ui.lane('payments-0');
+    const lane = ui.lane('payments');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
     await first.press('Pause');
@@ -39,11 +39,13 @@ test.describe('the sandbox', () => {
     await second.press('Commit');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, committed/ }).first()).toBeVisible();
 
+    await ui.selectClient(first.id);
     await first.press('Resume');
     await first.expectState('running');
     await first.press('Commit');
     await first.expectState('fenced');
-    await expect(first.region).toContainText('PRODUCER_FENCED');
+    await expect(page.getByRole('list', { name: 'Output of A' })).toContainText('PRODUCER_FENCED');
+    await ui.selectClient(second.id);
     await second.expectState('running');
   });
 
@@ -57,6 +59,7 @@ test.describe('the sandbox', () => {
     const card = await ui.addProducer({ transactionalId: 'billing-1' });
     await card.press('Begin');
     await card.press('Send');
+    await expect(ui.status).toContainText('blocks the LSO');
     const osPid = await parseOsPid(await card.region.textContent());
     expect(isAlive(osPid)).toBe(true);
 
@@ -64,14 +67,14 @@ test.describe('the sandbox', () => {
     await card.expectState('dead');
     await expect(card.region).toContainText('killed by SIGKILL');
     expect(isAlive(osPid)).toBe(false);
-    const lane = ui.lane('payments-0');
+    const lane = ui.lane('payments');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
-    await expect(card.region.getByRole('timer')).toContainText('Times out in');
+    await expect(page.getByRole('timer')).toContainText('billing-1');
     await card.button('Restart').click();
     await expect(lane.getByRole('gridcell', { name: /ABORT marker/ }).first()).toBeVisible();
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ })).toHaveCount(0);
-    await expect(card.region).toContainText('PID 0 transactional.id=billing-1');
+    await expect(card.region).toContainText(/PID 0.*transactional.id=billing-1/s);
     await lane.getByRole('gridcell', { name: /ABORT marker/ }).click();
     await expect(ui.inspector).toContainText('fenced by a new instance');
   });
@@ -83,12 +86,12 @@ test.describe('the sandbox', () => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
-    await expect(page.getByText('No topics yet')).toBeVisible();
+    await expect(page.getByRole('list', { name: 'Things to try' })).toBeVisible();
     const card = await ui.addProducer();
-    for (const action of ['Begin', 'Send', 'Kill', 'Remove']) await card.press(action);
+    for (const action of ['Begin', 'Send', 'Flush', 'Kill', 'Remove']) await card.press(action);
     await page.reload();
     await ui.button('Skip to the timeout').click();
-    const marker = ui.lane('payments-0').getByRole('gridcell', { name: /ABORT marker/ });
+    const marker = ui.lane('payments').getByRole('gridcell', { name: /ABORT marker/ });
     await marker.click();
     await expect(ui.inspector).toContainText('transaction timeout');
 
@@ -102,7 +105,7 @@ test.describe('the sandbox', () => {
     await ui.button('Reset lab').click();
     await ui.button('Delete and reset').click();
     await ui.openSandbox();
-    await expect(page.getByText('No topics yet')).toBeVisible();
+    await expect(page.getByRole('list', { name: 'Things to try' })).toBeVisible();
   });
 
   test('opens the palette with an empty query after it was dismissed', { tag: '@long' }, async ({
@@ -120,6 +123,42 @@ test.describe('the sandbox', () => {
     await expect(query).toHaveValue('');
   });
 
+  test('kills an auto-mode producer in a transaction, and stops all auto modes', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    const card = await ui.addProducer();
+    await card.press('Auto mode');
+    await card.press('Kill during the next transaction');
+    await expect(ui.status).toContainText('Its transaction is still open');
+    await card.press('Restart');
+    await expect(ui.status).toContainText('1 producer is in auto mode');
+    await ui.button('Stop all auto modes').click();
+    await expect(card.button('Begin')).toBeEnabled();
+  });
+
+  test('grows a topic and deletes it after confirmation', { tag: '@long' }, async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await ui.addProducer();
+    await expect(page.getByText(/retention.bytes: 16/)).toBeVisible();
+    await ui.button('Edit topic').click();
+    await page.getByRole('dialog').getByLabel('partitions').fill('6');
+    await ui.button('Add partitions').click();
+    await page.getByRole('button', { name: 'payments-5 LSO' }).click();
+    await expect(ui.lane('payments-5')).toBeAttached();
+    await ui.button('Edit topic').click();
+    await ui.button('Delete topic…').click();
+    await expect(page.getByRole('dialog')).toContainText('also removed: A');
+    await ui.button('Delete permanently').click();
+    await expect(page.getByRole('list', { name: 'Things to try' })).toBeVisible();
+    await expect(ui.clients).toHaveCount(0);
+  });
+
   test('validates the settings before a producer is started', async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
@@ -127,12 +166,13 @@ test.describe('the sandbox', () => {
     await ui.button('Add producer').click();
     const form = page.getByRole('dialog');
     await expect(form).toContainText('The configuration is valid.');
-    await form.getByLabel('more producer.properties').fill('acks=1');
-    await expect(form).toContainText('without also enabling idempotence');
+    await form.getByRole('radio', { name: '1', exact: true }).click();
+    await expect(form).toContainText('Idempotence requires acks=all');
+    await form.getByRole('radio', { name: 'false' }).click();
     await form.getByLabel('more producer.properties').fill('transaction.timeout.ms=900001');
     await expect(form).toContainText('Remove that line.');
-    await form.getByLabel('more producer.properties').fill('compression.type=brotli');
-    await expect(form).toContainText('Invalid value brotli');
+    await form.getByLabel('more producer.properties').fill('retries=many');
+    await expect(form).toContainText('Invalid value many');
     await expect(form.getByRole('button', { name: 'Start the producer' })).toBeDisabled();
   });
 });

@@ -58,9 +58,9 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
       }),
     'producers.configure': async ({ process: id, settings }) => {
       const process = processes.get(id);
-      const prepared = await prepareLaunch(lab, settings, process.workspace);
+      await prepareLaunch(lab, settings, process.workspace);
       await process.kill();
-      process.settings = prepared;
+      process.settings = settings;
       await processes.restart(process);
       return toView(process);
     },
@@ -74,19 +74,15 @@ export async function startProcess(
   settings: ProducerSettings,
   workspace: Workspace,
 ): Promise<ProcessView> {
-  const { process } = await lab.processes.start(await prepareLaunch(lab, settings, workspace), { workspace });
+  await prepareLaunch(lab, settings, workspace);
+  const { process } = await lab.processes.start(settings, { workspace });
   return describeProcess(lab, process);
 }
 
-async function prepareLaunch(
-  lab: Lab,
-  settings: ProducerSettings,
-  workspace: Workspace,
-): Promise<ProducerSettings> {
+async function prepareLaunch(lab: Lab, settings: ProducerSettings, workspace: Workspace): Promise<void> {
   // Checked first, so that no topic is created for a rejected producer.
   lab.workspaces.checkAccess(workspace, settings);
   await ensureTopic(lab, settings.topic);
-  return { ...settings, tellsOfBatches: true };
 }
 
 function describeProcess(lab: Lab, process: LabProcess): ProcessView {

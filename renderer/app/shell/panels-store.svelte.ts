@@ -4,8 +4,6 @@ import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 export class PanelsStore {
   isPaletteOpen = $state(false);
   isShortcutsOpen = $state(false);
-  isAddProducerOpen = $state(false);
-  isAddTopicOpen = $state(false);
   isResetOpen = $state(false);
   /** The protocol switch that awaits confirmation because it restarts the demo. */
   protocolToConfirm: TransactionVersion | null = $state(null);

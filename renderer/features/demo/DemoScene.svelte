@@ -75,7 +75,6 @@
     <ProcessCard
       {process}
       {nowMs}
-      layout="demo"
       {lineCount}
       {isCompact}
       note={text.t(i === 0 ? 'demo.waitA' : 'demo.waitB')}

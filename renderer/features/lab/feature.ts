@@ -16,9 +16,15 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
   const { labStore, selection } = labWindow;
   let killPressedAtMs = 0;
 
+  function findSelected(): string | undefined {
+    if (selection.current?.kind === 'process') return selection.current.process;
+    if (labStore.mode !== 'sandbox') return undefined;
+    return labStore.sandboxProcesses.find(({ clientId }) => clientId === labStore.chosenClientId)?.id;
+  }
+
   function runOnSelected(action: 'pause' | 'resume' | 'kill'): void {
-    if (selection.current?.kind === 'process')
-      void labWindow.runProcessAction(selection.current.process, action);
+    const process = findSelected();
+    if (process !== undefined) void labWindow.runProcessAction(process, action);
   }
 
   function killOnDoublePress(): void {
@@ -41,7 +47,8 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       // An external write to the demo's topic transfers it to the sandbox.
       { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },
-      { view: labStore.processes, invalidatedBy: ['topic', 'group', 'log', 'txn', 'process'] },
+      { view: labStore.sandboxTopics, invalidatedBy: ['topic', 'demo', 'scenario'] },
+      { view: labStore.processes, invalidatedBy: ['topic', 'group', 'log', 'txn', 'process', 'producer'] },
       { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
     ],
@@ -57,7 +64,7 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
         description: 'keys.process',
         keys: { F: () => runOnSelected('pause'), T: () => runOnSelected('resume'), K: killOnDoublePress },
         labels: ['F', 'T', 'K K'],
-        when: () => labWindow.area === 'lab' && selection.current?.kind === 'process',
+        when: () => labWindow.area === 'lab' && findSelected() !== undefined,
       },
     ],
   };

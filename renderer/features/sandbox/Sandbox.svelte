@@ -1,106 +1,119 @@
 <script lang="ts">
-  /** The sandbox: the user's producers, and the topics created by the user or by external clients. */
+  /** The sandbox: the user’s clients and topics, and what is happening to them. */
   import BookOpen from '@lucide/svelte/icons/book-open';
-  import Play from '@lucide/svelte/icons/play';
-  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import Square from '@lucide/svelte/icons/square';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import LegendList from '../../drawings/glyphs/LegendList.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
-  import EmptyState from '../../ui/EmptyState.svelte';
+  import Dialog from '../../ui/overlays/Dialog.svelte';
   import Panel from '../../ui/Panel.svelte';
-  import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  import BrokerControls from '../faults/BrokerControls.svelte';
+  import FaultControls from '../faults/FaultControls.svelte';
   import RejectedWriteList from '../lab/inspector/RejectedWriteList.svelte';
-  import Lanes from '../lab/Lanes.svelte';
-  import ProcessCard from '../lab/process/ProcessCard.svelte';
-  import DetachedTransactions from './DetachedTransactions.svelte';
-  import TopicChooser from './TopicChooser.svelte';
+  import ClientList from './ClientList.svelte';
+  import ExternalClientPanel from './clients/ExternalClientPanel.svelte';
+  import ProcessPanel from './ProcessPanel.svelte';
+  import ProducerDialog from './producer/ProducerDialog.svelte';
+  import SandboxTabs from './SandboxTabs.svelte';
+  import Suggestions from './Suggestions.svelte';
+  import { useSandbox } from './sandbox-store.svelte.ts';
+  import StatusHeader from './status/StatusHeader.svelte';
 
   const labWindow = useLabWindow();
-  const { labStore, panels, layout, ticker } = labWindow;
+  const { labStore } = labWindow;
+  const sandbox = useSandbox();
   const text = useText();
-  const byTopic = $derived(
-    labStore.topics
-      .filter((topic) => !labStore.hiddenTopics.includes(topic))
-      .map((topic) => ({ topic, lanes: labStore.lanes.value.filter((lane) => lane.topic === topic) })),
-  );
-
-  function formatSubtitle(lanes: readonly LaneView[]): string {
-    const count = Math.max(0, ...lanes.map((lane) => lane.fromOffset - lane.logStartOffset));
-    return count === 0 ? text.t('lab.following') : text.t('lab.followingFrom', { count });
-  }
+  const presetId = $derived(sandbox.process && sandbox.presetIds[sandbox.process.id]);
+  let isSuggesting = $state(false);
 </script>
 
-<ScreenHeader
-  title={text.t('lab.title')}
-  subtitle={layout.density === 'compact' || !labStore.lanes.isLoaded || !labStore.processes.isLoaded
-    ? undefined
-    : text.t('lab.summary', { producers: labStore.sandboxProcesses.length, topics: labStore.topics.length })}
->
-  <Button icon={BookOpen} onclick={() => (labStore.mode = 'demo')}>{text.t('lab.demo')}</Button>
-  <TopicChooser />
-  <Button onclick={() => (panels.isAddTopicOpen = true)}>{text.t('lab.addTopic')}</Button>
-  <Button
-    kind="primary"
-    icon={Play}
-    keyHint="N"
-    data-primary
-    onclick={() => (panels.isAddProducerOpen = true)}
+<div class="toolbar">
+  <h1>{text.t('lab.title')}</h1>
+  <Button kind="quiet" size="small" icon={BookOpen} onclick={() => (labStore.mode = 'demo')}
+    >{text.t('lab.demo')}</Button
   >
-    {text.t('lab.addProducer')}
-  </Button>
-</ScreenHeader>
-
-{#if labStore.sandboxProcesses.length > 0}
-  {@const isCompact = layout.density === 'compact'}
-  <div class="cards">
-    {#each labStore.sandboxProcesses as process (process.id)}
-      <ProcessCard {process} nowMs={ticker.nowMs} layout="lab" lineCount={isCompact ? 2 : 3} {isCompact} />
-    {/each}
+  <Button kind="quiet" size="small" onclick={() => (isSuggesting = true)}
+    >{text.t('sandbox.suggestions')}</Button
+  >
+  <p class="space">{presetId ? text.t(`preset.${presetId}.steps`) : ''}</p>
+  {#if sandbox.autoProducers.length > 0}
+    <Button size="small" icon={Square} onclick={() => void labWindow.attempt(() => sandbox.stopAll())}
+      >{text.t('sandbox.stopAll')}</Button
+    >
+  {/if}
+  <BrokerControls />
+</div>
+{#if labStore.processes.isLoaded && labStore.sandboxTopics.isLoaded}
+  <StatusHeader />
+  <div class="columns">
+    <div class="column">
+      <ClientList />
+      {#if sandbox.process}
+        {#key sandbox.clientId}
+          <ProcessPanel process={sandbox.process} />
+        {/key}
+      {:else if sandbox.external}
+        {@const client = sandbox.external}
+        <Panel title={client.clientId} subtitle={text.t('sandbox.external')} isFilled isPadded>
+          <div class="column">
+            <ExternalClientPanel {client} />
+            <FaultControls
+              isProducer={client.role !== 'consumer'}
+              clientId={client.clientId}
+              isTransactional={client.transactionalId !== null}
+            />
+          </div>
+        </Panel>
+      {/if}
+    </div>
+    <div class="column">
+      <SandboxTabs />
+      {#if labStore.rejectedWithoutLane.value.length > 0}
+        <Panel title={text.t('rejection.withoutLane')}>
+          <div class="rejected"><RejectedWriteList writes={labStore.rejectedWithoutLane.value} /></div>
+        </Panel>
+      {/if}
+    </div>
   </div>
-{:else if labStore.topics.length > 0}
-  <p class="note">{text.t('lab.noProducer')}</p>
 {/if}
-<DetachedTransactions />
-
-{#if labStore.rejectedWithoutLane.value.length > 0}
-  <Panel title={text.t('rejection.withoutLane')}>
-    <RejectedWriteList writes={labStore.rejectedWithoutLane.value} />
-  </Panel>
+{#if isSuggesting}
+  <Dialog bind:isOpen={isSuggesting} title={text.t('sandbox.suggestions')} width={720}>
+    <Suggestions onChosen={() => (isSuggesting = false)} />
+  </Dialog>
+{:else if sandbox.producerDialog}
+  <ProducerDialog {...sandbox.producerDialog} />
 {/if}
-
-{#each byTopic as { topic, lanes } (topic)}
-  <Panel title={topic} subtitle={formatSubtitle(lanes)} isFilled={byTopic.length === 1}>
-    {#snippet tools()}
-      <LegendList />
-    {/snippet}
-    <Lanes {lanes} size={layout.laneSize} />
-  </Panel>
-{:else}
-  <Panel title={text.t('lab.topics')} isFilled>
-    {#if labStore.topics.length > 0}
-      <EmptyState title={text.t('sandbox.allHidden')} text={text.t('sandbox.allHidden.body')} />
-    {:else if labStore.ownership.isLoaded}
-      <EmptyState
-        title={text.t('lab.noTopic')}
-        text={text.t('lab.noTopic.body', { bootstrap: labWindow.bootstrap })}
-      />
-    {/if}
-  </Panel>
-{/each}
 
 <style>
-  .cards {
-    display: grid;
-    flex: none;
-    grid-auto-columns: minmax(296px, calc((100% - 2 * var(--gutter)) / 3));
-    grid-auto-flow: column;
-    gap: var(--gutter);
-    overflow-x: auto;
+  .toolbar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px;
+    margin-block: -6px -10px;
   }
-  .note {
-    color: var(--text-3);
+  h1 {
+    margin-inline: 4px;
+    font-size: var(--fs-base);
+  }
+  p {
+    min-width: 240px;
+    color: var(--accent);
     font-size: var(--fs-dense);
-    overflow-wrap: anywhere;
+  }
+  .columns {
+    display: grid;
+    flex: 1 0 440px;
+    grid-template: minmax(0, 1fr) / 364px minmax(320px, 1fr);
+    gap: var(--gutter);
+    min-height: 0;
+  }
+  .column {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+  }
+  .rejected {
+    max-height: 96px;
   }
 </style>

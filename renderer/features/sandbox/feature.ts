@@ -1,17 +1,22 @@
 import Fence from '@lucide/svelte/icons/fence';
 import Plus from '@lucide/svelte/icons/plus';
 import type { FeatureFactory } from '../../app/feature.ts';
+import { SandboxStore, setSandbox } from './sandbox-store.svelte.ts';
 
 /** Registers the sandbox, which the Lab area shows. */
 export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
-  const { panels } = labWindow;
+  const sandbox = setSandbox(new SandboxStore(labWindow));
 
   function addProducer(): void {
     labWindow.openLab('sandbox');
-    panels.isAddProducerOpen = true;
+    sandbox.addProducer();
   }
 
   return {
+    views: [
+      { view: sandbox.externalClients, invalidatedBy: ['client', 'txn'] },
+      { view: sandbox.lastWrite, invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault'] },
+    ],
     commands: () => [
       { title: t('demo.sandbox'), hint: t('area.lab'), icon: Fence, run: () => labWindow.openLab('sandbox') },
       { title: t('lab.addProducer'), hint: t('area.lab'), icon: Plus, run: addProducer },

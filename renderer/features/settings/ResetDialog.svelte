@@ -23,8 +23,8 @@
     <ul>
       <li>
         {text.t('reset.topics')}
-        {#if labStore.topics.length > 0}
-          <p class="mono">{labStore.topics.join(', ')}</p>
+        {#if labStore.sandboxTopics.value.length > 0}
+          <p class="mono">{labStore.sandboxTopics.value.map(({ name }) => name).join(', ')}</p>
         {/if}
       </li>
       <li>{text.t('reset.clients')}</li>

@@ -9,7 +9,7 @@
     readonly transaction: Pick<TransactionView, 'startedAtMs' | 'timeoutMs'>;
     readonly nowMs: number;
     /** Undefined hides the button. */
-    readonly onSkip: (() => void) | undefined;
+    readonly onSkip?: () => void;
   }
 
   const { transaction, nowMs, onSkip }: Props = $props();

@@ -10,14 +10,16 @@
     value: V;
     readonly onChange?: (value: V) => void;
     readonly isMono?: boolean;
+    /** Places the label before the dropdown instead of above it. */
+    readonly isInline?: boolean;
   }
 
-  let { label, options, value = $bindable(), onChange, isMono = false }: Props = $props();
+  let { label, options, value = $bindable(), onChange, isMono = false, isInline = false }: Props = $props();
   const id = $props.id();
   const chosen = $derived(options.find((option) => option.value === value));
 </script>
 
-<div class="select">
+<div class={['select', { inline: isInline }]}>
   <span class="label" id="{id}-label">{label}</span>
   <Select.Root type="single" bind:value onValueChange={(next) => onChange?.(next as V)}>
     <Select.Trigger aria-labelledby="{id}-label">
@@ -62,11 +64,18 @@
     gap: 4px;
     min-width: 0;
   }
+  .inline {
+    flex-direction: row;
+    align-items: center;
+    gap: 8px;
+    white-space: nowrap;
+  }
   .label {
     color: var(--text-2);
     font-size: var(--fs-dense);
   }
   .trigger {
+    min-width: 0;
     display: flex;
     align-items: center;
     justify-content: space-between;

@@ -11,6 +11,7 @@
     readonly placeholder?: string;
     readonly isLabelHidden?: boolean;
     readonly isMono?: boolean;
+    readonly disabled?: boolean;
     readonly size?: 'normal' | 'header';
     readonly type?: 'text' | 'number' | 'search';
     readonly icon?: Icon | undefined;
@@ -26,6 +27,7 @@
     placeholder,
     isLabelHidden = false,
     isMono = false,
+    disabled = false,
     size = 'normal',
     type = 'text',
     icon: IconComponent,
@@ -66,6 +68,7 @@
       {type}
       {value}
       {placeholder}
+      {disabled}
       autocomplete="off"
       spellcheck="false"
       aria-label={isLabelHidden ? label : undefined}

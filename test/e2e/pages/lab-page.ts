@@ -14,6 +14,8 @@ export const DEMO_BUTTONS = [
 
 /** Values for the "Add producer" form. Omitted fields keep their defaults. */
 export interface ProducerFormValues {
+  /** Defaults to `Transactional`. */
+  readonly guarantee?: 'At most once' | 'At least once' | 'Idempotent' | 'Transactional';
   readonly name?: string;
   readonly transactionalId?: string;
   readonly topic?: string;
@@ -21,7 +23,7 @@ export interface ProducerFormValues {
   readonly timeoutMs?: number;
 }
 
-/** Page object for the card of a producer process. */
+/** Page object for a producer's card in the demo, or its panel in the sandbox while it is selected. */
 export class ProcessCard {
   /** The producer's label, such as `A` or `B`. */
   readonly id: string;
@@ -105,40 +107,55 @@ export class LabPage {
     await expect(this.button('Add producer')).toBeVisible();
   }
 
-  /** Fills in the form and waits for the new card. */
+  /** The sandbox's state sentence. */
+  get status(): Locator {
+    return this.page.getByRole('status', { name: 'Sandbox state' });
+  }
+
+  /** The rows of the sandbox's client list. */
+  get clients(): Locator {
+    return this.page.getByRole('region', { name: 'Clients' }).getByRole('listitem');
+  }
+
+  /** Selects a lab process by its label, or an external client by its client.id. */
+  async selectClient(label: string): Promise<void> {
+    await this.clients.getByText(label, { exact: true }).click();
+  }
+
+  /** Fills in the form and waits until the new producer is running. */
   async addProducer(values: ProducerFormValues = {}): Promise<ProcessCard> {
-    const cards = this.page.getByRole('region', { name: /^Producer [A-Z]+,/ });
-    const before = await cards.count();
     await this.button('Add producer').click();
     const form = this.page.getByRole('dialog');
+    await form.getByRole('radio', { name: values.guarantee ?? 'Transactional' }).click();
     if (values.name !== undefined) await form.getByLabel('name', { exact: true }).fill(values.name);
     if (values.transactionalId !== undefined) {
       await form.getByLabel('transactional.id', { exact: true }).fill(values.transactionalId);
     }
     if (values.topic !== undefined) await form.getByLabel('topic', { exact: true }).fill(values.topic);
-    if (values.recordCount !== undefined) await form.getByLabel(/^records/i).fill(String(values.recordCount));
     if (values.timeoutMs !== undefined)
       await form.getByLabel('transaction.timeout.ms').fill(String(values.timeoutMs));
     await form.getByRole('button', { name: 'Start the producer' }).click();
-    await expect(cards).toHaveCount(before + 1);
-    return this.#waitForNewestCard(cards);
+    await expect(form).toBeHidden();
+    if (values.recordCount !== undefined)
+      await this.page.getByLabel('Count', { exact: true }).fill(String(values.recordCount));
+    return this.#waitForSelectedProducer();
   }
 
-  /** Returns the last card once its producer is running. */
-  async #waitForNewestCard(cards: Locator): Promise<ProcessCard> {
-    const name = (await cards.last().getAttribute('aria-label')) ?? '';
+  async #waitForSelectedProducer(): Promise<ProcessCard> {
+    const name =
+      (await this.page.getByRole('region', { name: /^Producer [A-Z]+,/ }).getAttribute('aria-label')) ?? '';
     const card = new ProcessCard(this.page, /^Producer ([A-Z]+),/.exec(name)?.[1] ?? '');
     await card.expectState('running');
     return card;
   }
 
-  /** Starts a second instance with the same transactional.id and returns its card. */
+  /** Starts a second instance with the same transactional.id and selects it. */
   async startSecondInstance(card: ProcessCard): Promise<ProcessCard> {
-    const cards = this.page.getByRole('region', { name: /^Producer [A-Z]+,/ });
-    const before = await cards.count();
+    const before = await this.clients.count();
     await card.button('Second instance').click();
-    await expect(cards).toHaveCount(before + 1);
-    return this.#waitForNewestCard(cards);
+    await expect(this.clients).toHaveCount(before + 1);
+    await this.clients.filter({ hasNotText: 'External' }).last().click();
+    return this.#waitForSelectedProducer();
   }
 
   get inspector(): Locator {

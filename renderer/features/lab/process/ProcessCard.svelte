@@ -10,7 +10,6 @@
   import type { KeyValueRow } from '../../../ui/key-value-row.ts';
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
   import { formatExit } from '../inspector/process-details.ts';
-  import type { ProcessAction } from '../lab-store.svelte.ts';
   import ProcessActions from './ProcessActions.svelte';
   import ProcessOutput from './ProcessOutput.svelte';
   import ProducerStateComparison from './ProducerStateComparison.svelte';
@@ -19,8 +18,6 @@
   interface Props {
     readonly process: ProcessView;
     readonly nowMs: number;
-    /** `demo` shows only the lifecycle buttons; `lab` shows every command. */
-    readonly layout: 'demo' | 'lab';
     /** Output lines shown. */
     readonly lineCount: number;
     readonly isCompact: boolean;
@@ -29,20 +26,15 @@
     readonly facts?: readonly KeyValueRow[];
   }
 
-  const { process, nowMs, layout, lineCount, isCompact, note, facts = [] }: Props = $props();
+  const { process, nowMs, lineCount, isCompact, note, facts = [] }: Props = $props();
   const labWindow = useLabWindow();
   const { selection } = labWindow;
   const text = useText();
-  let busyAction = $state<ProcessAction | null>(null);
   const isSelected = $derived(
     selection.current?.kind === 'process' && selection.current.process === process.id,
   );
   const label = $derived(toProcessLabel(process.id));
   const { transactionalId } = $derived(process.settings);
-  /** A running producer in auto mode ends its transactions too quickly for a countdown to be readable. */
-  const isAutoCommitting = $derived(
-    process.state === 'running' && process.settings.transactionsPerSecond > 0,
-  );
   const isStarted = $derived(process.state !== 'notStarted');
   const { glyph, label: stateLabel } = $derived(describeProcessState(process, text.t));
   const seconds = $derived(formatSeconds(nowMs - process.sinceMs));
@@ -54,12 +46,6 @@
     if (exit) return formatExit(process, text);
     return osPid === null ? '' : text.t('process.osProcess', { osPid });
   });
-
-  async function onAction(action: ProcessAction): Promise<void> {
-    if (layout === 'lab') busyAction = action;
-    await labWindow.runProcessAction(process.id, action);
-    busyAction = null;
-  }
 </script>
 
 {#snippet heading()}
@@ -68,7 +54,7 @@
 {/snippet}
 
 <section
-  class={['card', process.state, { compact: isCompact, selected: isSelected, lab: layout === 'lab' }]}
+  class={['card', process.state, { compact: isCompact, selected: isSelected }]}
   aria-label={text.t('process.name', { id: label, state: stateLabel })}
 >
   <header>
@@ -97,26 +83,22 @@
           : `transactional.id=${transactionalId}`}
       </span>
     </p>
-    <ProducerStateComparison {process} isTall={layout === 'lab'} />
+    <ProducerStateComparison {process} />
     <ProcessOutput
       label={text.t('process.output', { id: label })}
       lines={process.output}
       startedAtMs={labWindow.runStartMs}
       {lineCount}
       isPaused={process.state === 'frozen'}
-      silence={process.state === 'frozen' && layout === 'demo' ? text.t('process.silent', { seconds }) : null}
+      silence={process.state === 'frozen' ? text.t('process.silent', { seconds }) : null}
       {isCompact}
       onOpenFrame={(frame) => labWindow.selectFrame(frame)}
     />
     <div class="controls">
-      <ProcessActions {process} {busyAction} {onAction} isLifecycleOnly={layout !== 'lab'} />
-      {#if process.openTransaction !== null && !isAutoCommitting}
+      <div class="actions"><ProcessActions {process} /></div>
+      {#if process.openTransaction !== null}
         <div class="timeout">
-          <TimeoutCountdown
-            transaction={process.openTransaction}
-            {nowMs}
-            onSkip={layout === 'lab' ? () => onAction('skipToTimeout') : undefined}
-          />
+          <TimeoutCountdown transaction={process.openTransaction} {nowMs} />
         </div>
       {/if}
     </div>
@@ -146,9 +128,6 @@
   }
   .compact {
     min-height: 146px;
-  }
-  .lab {
-    min-height: 0;
   }
   header {
     display: flex;
@@ -217,15 +196,14 @@
     justify-content: space-between;
     border-top: 1px solid var(--line);
   }
-  .lab .controls {
-    display: block;
+  .actions {
+    display: flex;
+    gap: 5px;
+    padding: 7px 10px;
   }
   .timeout {
     margin-left: auto;
     padding-right: 10px;
-  }
-  .lab .timeout {
-    padding: 0 10px 7px;
   }
   .notStarted {
     border-style: dashed;

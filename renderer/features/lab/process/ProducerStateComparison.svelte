@@ -8,11 +8,9 @@
 
   interface Props {
     readonly process: ProcessView;
-    /** Lets the transaction state wrap below the epoch. */
-    readonly isTall: boolean;
   }
 
-  const { process, isTall }: Props = $props();
+  const { process }: Props = $props();
   const text = useText();
   const isStale = $derived(
     process.state !== 'dead' && hasEpochMismatch(process.clientState, process.coordinatorState),
@@ -37,7 +35,7 @@
   </div>
 {/snippet}
 
-<div class={['comparison', { tall: isTall }]}>
+<div class="comparison">
   {@render column(text.t('process.producerView', { id: toProcessLabel(process.id) }), process.clientState, {
     wrong: isStale,
   })}
@@ -84,12 +82,6 @@
   }
   .wrong b {
     color: var(--status-rejected);
-  }
-  .tall .half {
-    padding-block: 4px 5px;
-  }
-  .tall .state-values {
-    height: auto;
   }
   @container (max-width: 350px) {
     .half {

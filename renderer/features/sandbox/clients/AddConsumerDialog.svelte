@@ -45,7 +45,7 @@
   });
 
   function suggestValues(): void {
-    input = topic ?? labStore.topics[0] ?? 'events';
+    input = topic ?? 'events';
     output = `${input}-out`;
     commitMode = isProcessor ? 'manual' : 'auto';
     const used = new Set(labStore.processes.value.map(({ settings }) => settings.consumer?.groupId));
@@ -59,7 +59,9 @@
   }
 
   function findTopicHint(name: string): string | undefined {
-    return labStore.topics.includes(name) ? undefined : text.t('member.newTopic');
+    return labStore.sandboxTopics.value.some((known) => known.name === name)
+      ? undefined
+      : text.t('member.newTopic');
   }
 
   async function start(event: SubmitEvent): Promise<void> {

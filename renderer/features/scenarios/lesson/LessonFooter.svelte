@@ -42,7 +42,8 @@
   async function openInSandbox(): Promise<void> {
     isOpening = true;
     await labWindow.attempt(async () => {
-      await session.call('sandbox.load', toSandboxSetup(run));
+      const [first] = await session.call('sandbox.load', toSandboxSetup(run));
+      labWindow.labStore.chosenClientId = first?.clientId ?? null;
       labWindow.openLab('sandbox');
     });
     isOpening = false;

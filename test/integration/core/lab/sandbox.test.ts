@@ -118,10 +118,12 @@ describe('a sandbox producer', () => {
     const { id } = await client.call('producers.start', createProducerSettings({ transactionalId: 'twins' }));
     await waitForProcess(client, id, (view) => view.state === 'running');
     await client.call('producers.begin', { process: id });
+    await client.call('producers.send', { process: id, count: 1 });
+    await client.call('producers.flush', { process: id });
     const secondInstance = await client.call('producers.startSecondInstance', { process: id });
     expect(secondInstance.settings.transactionalId).toBe('twins');
     await waitForProcess(client, secondInstance.id, (view) => view.state === 'running');
-    await expect(client.call('producers.send', { process: id, count: 1 })).rejects.toMatchObject({
+    await expect(client.call('producers.commit', { process: id })).rejects.toMatchObject({
       failure: {
         exception: expect.stringMatching(/ProducerFenced|InvalidProducerEpoch/),
         localizable: {

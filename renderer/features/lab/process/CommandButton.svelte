@@ -1,0 +1,40 @@
+<script lang="ts">
+  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  /** A button that runs a process command and is busy until it completes. */
+  import Button from '../../../ui/controls/Button.svelte';
+  import type { Icon } from '../../../ui/icon.ts';
+  import type { ProcessAction } from '../lab-store.svelte.ts';
+
+  interface Props {
+    readonly process: ProcessView;
+    readonly action: ProcessAction;
+    /** Defaults to whether the process lists the command as available. */
+    readonly isEnabled?: boolean;
+    readonly icon?: Icon;
+    readonly title?: string | undefined;
+  }
+
+  const { process, action, isEnabled, icon, title }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  let running = $state<ProcessAction | null>(null);
+
+  async function run(): Promise<void> {
+    running = action;
+    await labWindow.runProcessAction(process.id, action);
+    running = null;
+  }
+</script>
+
+<Button
+  size="small"
+  {icon}
+  {title}
+  isBusy={running === action}
+  disabled={!(isEnabled ?? process.can.some((command) => command === action))}
+  onclick={run}
+>
+  {text.t(`process.${action}`)}
+</Button>

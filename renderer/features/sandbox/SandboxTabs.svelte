@@ -1,0 +1,127 @@
+<script lang="ts">
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  /** The partitions and diagrams of the selected client, above its latest output. */
+  import Button from '../../ui/controls/Button.svelte';
+  import Tabs from '../../ui/controls/Tabs.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import ProducerDiagram from '../diagrams/producer/ProducerDiagram.svelte';
+  import SequenceDiagram from '../diagrams/sequence/SequenceDiagram.svelte';
+  import ProcessOutput from '../lab/process/ProcessOutput.svelte';
+  import Suggestions from './Suggestions.svelte';
+  import { TABS, useSandbox } from './sandbox-store.svelte.ts';
+  import TopicPartitions from './topics/TopicPartitions.svelte';
+  import TopicTools from './topics/TopicTools.svelte';
+
+  const labWindow = useLabWindow();
+  const { labStore, selection } = labWindow;
+  const sandbox = useSandbox();
+  const text = useText();
+  const { process, clientId, topic, tab } = $derived(sandbox);
+  const scopedTo = (clientIds: string[]) => ({ scope: { run: null, clientIds, topics: [], untilSeq: null } });
+  /** Fencing involves every instance of a transactional.id. */
+  const otherInstances = $derived(
+    labStore.sandboxProcesses
+      .filter(
+        (other) =>
+          other !== process &&
+          other.settings.transactionalId !== null &&
+          other.settings.transactionalId === process?.settings.transactionalId,
+      )
+      .slice(-1)
+      .map((other) => other.clientId),
+  );
+</script>
+
+<section aria-label={text.t('sandbox.views')}>
+  <div class="bar">
+    <Tabs
+      label={text.t('sandbox.views')}
+      tabs={TABS.map((id) => ({ id, label: text.t(`sandbox.tab.${id}`) }))}
+      selected={tab}
+      onSelect={(id) => (sandbox.tab = id)}
+    />
+    <span class="space"></span>
+    {#if tab === 'partitions'}
+      <TopicTools />
+    {/if}
+  </div>
+  <div class="body" role="tabpanel" aria-label={text.t(`sandbox.tab.${tab}`)}>
+    {#if tab === 'partitions' && topic}
+      <TopicPartitions {topic} />
+    {:else if tab === 'partitions' || clientId === undefined}
+      <div class="empty">
+        <h2>{text.t('sandbox.suggestions')}</h2>
+        <Suggestions />
+      </div>
+    {:else if tab === 'sequence'}
+      <SequenceDiagram {...scopedTo([clientId, ...otherInstances])} highlightAfterSeq={null} />
+    {:else if process && process.role !== 'consumer'}
+      <ProducerDiagram {...scopedTo([clientId])} />
+    {:else}
+      <EmptyState title={text.t('sandbox.noBatches')} text={text.t('sandbox.noBatches.body')} />
+    {/if}
+  </div>
+  {#if process}
+    {@const label = text.t('process.output', { id: toProcessLabel(process.id) })}
+    <div class="output">
+      <ProcessOutput
+        {label}
+        lines={process.output}
+        startedAtMs={labWindow.runStartMs}
+        lineCount={tab === 'partitions' ? 3 : 1}
+        isPaused={process.state === 'frozen'}
+        silence={null}
+        isCompact
+        onOpenFrame={(frame) => labWindow.selectFrame(frame)}
+      />
+      <Button size="small" onclick={() => selection.select({ kind: 'process', process: process.id })}
+        >{text.t('sandbox.details')}</Button
+      >
+    </div>
+  {/if}
+</section>
+
+<style>
+  section,
+  .body {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+    overflow: auto;
+  }
+  section {
+    border: 1px solid var(--line);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+    box-shadow: var(--shadow-1);
+  }
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px;
+    padding: 4px 8px;
+    border-bottom: 1px solid var(--line);
+  }
+  .empty {
+    display: grid;
+    gap: 14px;
+    margin: auto;
+    padding: 16px;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    font-size: var(--fs-lead);
+  }
+  .output {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    padding-right: 8px;
+    border-top: 1px solid var(--line);
+    background: var(--bg-well);
+  }
+</style>

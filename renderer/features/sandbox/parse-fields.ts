@@ -1,0 +1,25 @@
+/** Parsers for the sandbox's text fields. */
+
+/** The characters and length allowed by Kafka's `Topic.validate`. */
+export const TOPIC_NAME = /^[a-zA-Z0-9._-]{1,249}$/;
+
+/** Returns the integer in `text`, or null unless it is one from `min` to `max`, inclusive. */
+export function parseInteger(text: string, min: number, max: number): number | null {
+  const value = /^\d+$/.test(text.trim()) ? Number(text) : Number.NaN;
+  return value >= min && value <= max ? value : null;
+}
+
+/** Parses `key=value` items, skipping blank ones and `#` comments. `badItem` numbers the first malformed one, from 1. */
+export function parsePairs(
+  text: string,
+  separator: string,
+): { readonly pairs: readonly [string, string][]; readonly badItem: number | null } {
+  const pairs: [string, string][] = [];
+  for (const [i, item] of text.split(separator).entries()) {
+    if (/^\s*(#|$)/.test(item)) continue;
+    const [, key, value] = /^([^\s=]+)\s*=\s*(.*)$/.exec(item.trim()) ?? [];
+    if (key === undefined || value === undefined) return { pairs, badItem: i + 1 };
+    pairs.push([key, value]);
+  }
+  return { pairs, badItem: null };
+}

@@ -1,0 +1,252 @@
+<script lang="ts">
+  /** The dialog that adds or reconfigures a producer, validated on every change. */
+  import Play from '@lucide/svelte/icons/play';
+  import { untrack } from 'svelte';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import Glyph from '../../../drawings/glyphs/Glyph.svelte';
+  import { formatFailure } from '../../../i18n/format-errors.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
+  import Select from '../../../ui/controls/Select.svelte';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import { type SandboxStore, useSandbox } from '../sandbox-store.svelte.ts';
+  import {
+    classifyGuarantee,
+    findProblems,
+    GUARANTEES,
+    type Guarantee,
+    toForm,
+    toSettings,
+  } from './producer-form.ts';
+
+  const ROUND_ROBIN = 'org.apache.kafka.clients.producer.RoundRobinPartitioner';
+
+  const given: NonNullable<SandboxStore['producerDialog']> = $props();
+  const { settings: initial, processId, presetId } = untrack(() => ({ ...given }));
+  const labWindow = useLabWindow();
+  const { labStore, session } = labWindow;
+  const sandbox = useSandbox();
+  const text = useText();
+  const formId = $props.id();
+  const form = $state(toForm(initial, labStore.suggestTransactionalId(initial.name)));
+  let isStarting = $state(false);
+  const settings = $derived(toSettings(form, initial));
+  const problems = $derived(findProblems(form));
+  const guarantee = $derived(classifyGuarantee(settings));
+  const validation = new InputQuery(() => session.call('producers.validate', settings));
+  const errors = $derived.by(() => {
+    if (problems.length > 0) return problems.map(({ key, params }) => text.t(key, params));
+    if (validation.failure === null) return validation.result?.errors ?? [];
+    const message = formatFailure(validation.failure, text);
+    return [`${message.title} ${message.text ?? ''}`];
+  });
+  const toOptions = (...values: string[]) => values.map((value) => ({ value, label: value }));
+  const close = () => (sandbox.producerDialog = null);
+
+  $effect(() => {
+    if (problems.length === 0) void validation.run();
+  });
+
+  function chooseGuarantee(chosen: Guarantee): void {
+    Object.assign(form.config, GUARANTEES[chosen]);
+    form.isTransactional = chosen === 'transactional';
+  }
+
+  async function start(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (isStarting) return;
+    isStarting = true;
+    await labWindow.attempt(async () => {
+      await validation.run();
+      if (errors.length > 0) return;
+      const process = await (processId === undefined
+        ? session.call('producers.start', settings)
+        : session.call('producers.configure', { process: processId, settings }));
+      await labStore.processes.reload();
+      sandbox.selectClient(process);
+      sandbox.presetIds[process.id] = presetId;
+      if (presetId !== undefined) sandbox.tab = presetId === 'batch' ? 'batches' : 'partitions';
+      close();
+    });
+    isStarting = false;
+  }
+</script>
+
+{#snippet choice(key: 'acks' | 'enable.idempotence', values: string[])}
+  <div class="field">
+    {key}
+    <SegmentedControl
+      label={key}
+      isMono
+      options={toOptions(...values)}
+      value={form.config[key]}
+      onChange={(value) => (form.config[key] = value)}
+    />
+  </div>
+{/snippet}
+
+{#snippet number(key: 'batch.size' | 'linger.ms' | 'request.timeout.ms')}
+  <TextField
+    label={key}
+    isMono
+    type="number"
+    placeholder={text.t('producer.default')}
+    hint={text.t(`producer.hint.${key}`)}
+    bind:value={form.config[key]}
+  />
+{/snippet}
+
+<Dialog
+  isOpen
+  onClose={close}
+  title={processId === undefined
+    ? text.t('producer.title')
+    : text.t('producer.configureTitle', { process: toProcessLabel(processId) })}
+  description={processId === undefined ? undefined : text.t('producer.configureWarning')}
+  width={720}
+>
+  <form id={formId} onsubmit={start}>
+    <div class="field wide">
+      {text.t('producer.guarantee')}
+      <SegmentedControl
+        label={text.t('producer.guarantee')}
+        options={(Object.keys(GUARANTEES) as Guarantee[]).map((value) => ({
+          value,
+          label: text.t(`guarantee.${value}`),
+        }))}
+        value={guarantee}
+        onChange={chooseGuarantee}
+      />
+      {text.t(`guarantee.${guarantee}.about`)}
+    </div>
+    <div class="column">
+      <TextField label={text.t('producer.name')} disabled={processId !== undefined} bind:value={form.name} />
+      <TextField
+        label={text.t('producer.topic')}
+        isMono
+        bind:value={form.topic}
+        hint={text.t('producer.topicHint')}
+      />
+      <label class="field">
+        {text.t('producer.more')}
+        <textarea
+          class="mono"
+          rows="5"
+          placeholder="retries=0"
+          spellcheck="false"
+          bind:value={form.more}
+        ></textarea>
+      </label>
+    </div>
+    <div class="column">
+      <div class="pair">
+        {@render choice('acks', ['0', '1', 'all'])}
+        {@render choice('enable.idempotence', ['false', 'true'])}
+      </div>
+      {@render number('request.timeout.ms')}
+      {#if form.isTransactional}
+        <TextField label="transactional.id" isMono bind:value={form.transactionalId} />
+        <TextField label="transaction.timeout.ms" isMono type="number" bind:value={form.transactionTimeout} />
+      {/if}
+    </div>
+    <div class="column">
+      <Select
+        label="partitioner.class"
+        options={[
+          { value: 'default', label: text.t('producer.partitioner.default') },
+          { value: ROUND_ROBIN, label: 'RoundRobinPartitioner' },
+        ]}
+        value={form.config['partitioner.class'] || 'default'}
+        onChange={(value) => (form.config['partitioner.class'] = value === 'default' ? '' : value)}
+      />
+      {@render number('batch.size')}
+      {@render number('linger.ms')}
+      <Select
+        label="compression.type"
+        isMono
+        options={toOptions('none', 'gzip', 'snappy', 'lz4', 'zstd')}
+        value={form.config['compression.type'] || 'none'}
+        onChange={(value) => (form.config['compression.type'] = value)}
+      />
+    </div>
+    <div class={['result wide', { bad: errors.length > 0 }]} aria-live="polite">
+      {#each errors as error (error)}
+        <p><Glyph name="fails" /> {error}</p>
+      {:else}
+        {#if validation.result !== null}
+          <p><Glyph name="holds" /> {text.t('producer.ok')}</p>
+          {#each validation.result.notes as note (note)}
+            <p><Glyph name="depends" /> <code>{note}</code></p>
+          {/each}
+        {/if}
+      {/each}
+    </div>
+  </form>
+  {#snippet actions()}
+    <Button onclick={close}>{text.t('action.cancel')}</Button>
+    <Button
+      kind="primary"
+      icon={Play}
+      isBusy={isStarting}
+      disabled={errors.length > 0}
+      type="submit"
+      form={formId}
+    >
+      {text.t(processId === undefined ? 'producer.start' : 'producer.apply')}
+    </Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+    gap: 14px 16px;
+  }
+  .wide {
+    grid-column: 1 / -1;
+  }
+  .column {
+    display: flex;
+    flex-direction: column;
+    gap: 10px;
+  }
+  .pair {
+    display: flex;
+    justify-content: space-between;
+  }
+  .field {
+    display: flex;
+    flex-direction: column;
+    align-items: start;
+    gap: 4px;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  textarea,
+  .result {
+    width: 100%;
+    padding: 6px 9px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--r-2);
+    background: var(--bg-well);
+    color: var(--text-1);
+    resize: vertical;
+  }
+  .result {
+    min-height: 4em;
+    border-color: var(--line);
+  }
+  .bad {
+    border-color: var(--status-aborted);
+  }
+  p {
+    display: flex;
+    align-items: baseline;
+    gap: 8px;
+  }
+</style>

@@ -1,0 +1,39 @@
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { GUARANTEES } from './producer-form.ts';
+
+/** The settings of a new producer. */
+export const DEFAULT_SETTINGS: ProducerSettings = {
+  name: 'payment-service',
+  topic: 'payments',
+  transactionalId: null,
+  transactionTimeoutMs: 60_000,
+  recordsPerTransaction: 1,
+  transactionsPerSecond: 0,
+  config: {
+    'batch.size': '16384',
+    'linger.ms': '5',
+    // Much shorter than Kafka's defaults, so that a retry and a new partition are seen within seconds.
+    'request.timeout.ms': '3000',
+    'metadata.max.age.ms': '10000',
+  },
+};
+
+/** A suggestion of the empty sandbox, with the settings that differ from the defaults. */
+export interface Preset extends Partial<Pick<ProducerSettings, 'config' | 'template'>> {
+  readonly id: 'duplicate' | 'idempotence' | 'loss' | 'batch' | 'lso' | 'zombie';
+  readonly isTransactional?: boolean;
+}
+
+/** The suggestions, in the order shown. */
+export const PRESETS: readonly Preset[] = [
+  { id: 'duplicate', config: GUARANTEES.atLeastOnce },
+  { id: 'idempotence', config: GUARANTEES.idempotent },
+  { id: 'loss', config: GUARANTEES.atMostOnce },
+  {
+    id: 'batch',
+    config: { 'batch.size': '200', 'linger.ms': '60000' },
+    template: { key: null, value: 'item-{n} of a sticky batch', headers: [] },
+  },
+  { id: 'lso', isTransactional: true },
+  { id: 'zombie', isTransactional: true },
+];

@@ -1,0 +1,122 @@
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { MessageKey } from '../../../i18n/en.ts';
+import { parseInteger, parsePairs, TOPIC_NAME } from '../parse-fields.ts';
+
+/** The delivery guarantees, from weakest to strongest, with the properties that select them. */
+export const GUARANTEES = {
+  atMostOnce: { acks: '0', 'enable.idempotence': 'false' },
+  atLeastOnce: { acks: 'all', 'enable.idempotence': 'false' },
+  idempotent: { acks: 'all', 'enable.idempotence': 'true' },
+  transactional: { acks: 'all', 'enable.idempotence': 'true' },
+} as const;
+
+/** The name of a delivery guarantee. */
+export type Guarantee = keyof typeof GUARANTEES;
+
+/** The properties that have their own control. */
+const CONTROLLED_KEYS = [
+  'acks',
+  'enable.idempotence',
+  'partitioner.class',
+  'compression.type',
+  'batch.size',
+  'linger.ms',
+  'request.timeout.ms',
+] as const;
+const RESERVED_KEYS: readonly string[] = [
+  ...CONTROLLED_KEYS,
+  'bootstrap.servers',
+  'client.id',
+  'transactional.id',
+  'transaction.timeout.ms',
+];
+const TRANSACTION_TIMEOUT_MAX_MS = 900_000;
+const NAME_MAX = 200;
+const TRANSACTIONAL_ID_MAX = 32_767;
+
+/** The fields of the producer dialog, as typed. */
+export interface ProducerForm {
+  name: string;
+  topic: string;
+  isTransactional: boolean;
+  transactionalId: string;
+  transactionTimeout: string;
+  /** An empty value leaves the property unset. */
+  config: Record<(typeof CONTROLLED_KEYS)[number], string>;
+  /** The remaining properties, one per line. */
+  more: string;
+}
+
+type Problem = { readonly key: MessageKey; readonly params?: { readonly [name: string]: string | number } };
+
+/** Returns the guarantee that a producer's settings give. Idempotence is the default since Kafka 3.0 unless it conflicts (KIP-679). */
+export function classifyGuarantee({ transactionalId, config, profile }: ProducerSettings): Guarantee {
+  if (transactionalId !== null) return 'transactional';
+  if (config['acks'] === '0' || config['retries'] === '0') return 'atMostOnce';
+  const isEnabled = (config['enable.idempotence'] ?? String(profile !== '2.x')) === 'true';
+  return isEnabled && config['acks'] !== '1' ? 'idempotent' : 'atLeastOnce';
+}
+
+/** Returns the form for a producer's settings. `freeId` is used if the user enables transactions. */
+export function toForm(settings: ProducerSettings, freeId: string): ProducerForm {
+  const config: ProducerSettings['config'] = {
+    ...GUARANTEES[classifyGuarantee(settings)],
+    ...settings.config,
+  };
+  const defaultAcks = settings.profile === '2.x' && config['enable.idempotence'] === 'false' ? '1' : 'all';
+  const controlled = Object.fromEntries(CONTROLLED_KEYS.map((key) => [key, config[key] ?? '']));
+  return {
+    name: settings.name,
+    topic: settings.topic,
+    isTransactional: settings.transactionalId !== null,
+    transactionalId: settings.transactionalId ?? freeId,
+    transactionTimeout: String(settings.transactionTimeoutMs),
+    config: {
+      ...(controlled as ProducerForm['config']),
+      acks: settings.config['acks']?.replace('-1', 'all') ?? defaultAcks,
+    },
+    more: Object.entries(config)
+      .filter(([key]) => !RESERVED_KEYS.includes(key))
+      .map((pair) => pair.join('='))
+      .join('\n'),
+  };
+}
+
+/** Returns `base` with the form's values. The result is only meaningful if `findProblems` returns none. */
+export function toSettings(form: ProducerForm, base: ProducerSettings): ProducerSettings {
+  const controlled = Object.entries(form.config).filter(([, value]) => value !== '');
+  return {
+    ...base,
+    name: form.name.trim(),
+    topic: form.topic,
+    transactionalId: form.isTransactional ? form.transactionalId.trim() : null,
+    transactionTimeoutMs: form.isTransactional ? Number(form.transactionTimeout) : base.transactionTimeoutMs,
+    config: Object.fromEntries([...controlled, ...parsePairs(form.more, '\n').pairs]),
+  };
+}
+
+/** Returns the malformed fields and the conflicts between controls. The lab validates the remaining configuration. */
+export function findProblems(form: ProducerForm): readonly Problem[] {
+  const { isTransactional, config } = form;
+  const isIdempotent = config['enable.idempotence'] === 'true';
+  const { pairs, badItem } = parsePairs(form.more, '\n');
+  const hasLength = (text: string, max: number): boolean => text.trim() !== '' && text.length <= max;
+  const timeoutMs = parseInteger(form.transactionTimeout, 1, TRANSACTION_TIMEOUT_MAX_MS);
+  const reserved = pairs.find(([key]) => RESERVED_KEYS.includes(key));
+  const problems: (Problem | false)[] = [
+    !hasLength(form.name, NAME_MAX) && { key: 'producer.problem.name', params: { max: NAME_MAX } },
+    !TOPIC_NAME.test(form.topic) && { key: 'producer.problem.topic' },
+    isIdempotent && config.acks !== 'all' && { key: 'producer.conflict.acks', params: { acks: config.acks } },
+    isTransactional && !isIdempotent && { key: 'producer.conflict.idempotence' },
+    isTransactional &&
+      !hasLength(form.transactionalId, TRANSACTIONAL_ID_MAX) && {
+        key: 'producer.problem.id',
+        params: { max: TRANSACTIONAL_ID_MAX },
+      },
+    isTransactional &&
+      timeoutMs === null && { key: 'producer.problem.timeout', params: { max: TRANSACTION_TIMEOUT_MAX_MS } },
+    badItem !== null && { key: 'producer.problem.line', params: { line: badItem } },
+    reserved !== undefined && { key: 'producer.problem.reserved', params: { name: reserved[0] } },
+  ];
+  return problems.filter((problem) => problem !== false);
+}

@@ -1,0 +1,53 @@
+import type { ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
+import { parseInteger, parsePairs } from '../parse-fields.ts';
+
+const COUNT_MAX = 1000;
+const RATE = { min: 0.1, max: 100 };
+const DEFAULT_TEMPLATE: RecordTemplate = { key: 'o-1', value: 'item-{n}', headers: [] };
+
+/** The fields of the record composer, as typed. */
+export interface RecordDraft {
+  key: string;
+  isKeyNull: boolean;
+  value: string;
+  /** Comma-separated `key=value` pairs. */
+  headers: string;
+  count: string;
+  /** Auto-mode sends per second. */
+  rate: string;
+}
+
+/** Returns the initial composer fields of a producer. */
+export function createDraft(settings: ProducerSettings): RecordDraft {
+  const { key, value, headers } = settings.template ?? DEFAULT_TEMPLATE;
+  return {
+    key: key ?? '',
+    isKeyNull: key === null,
+    value,
+    headers: headers.map((header) => `${header.key}=${header.value}`).join(', '),
+    count: String(settings.recordsPerTransaction),
+    rate: String(settings.transactionsPerSecond || 1),
+  };
+}
+
+/** Returns the records and rate of a draft, or the name of its first invalid field. */
+export function parseDraft(
+  draft: RecordDraft,
+):
+  | { readonly count: number; readonly template: RecordTemplate; readonly perSecond: number }
+  | 'count'
+  | 'headers'
+  | 'rate' {
+  const count = parseInteger(draft.count, 1, COUNT_MAX);
+  const { pairs, badItem } = parsePairs(draft.headers, ',');
+  const perSecond = Number(draft.rate);
+  if (count === null) return 'count';
+  if (badItem !== null) return 'headers';
+  if (!(perSecond >= RATE.min && perSecond <= RATE.max)) return 'rate';
+  const headers = pairs.map(([key, value]) => ({ key, value }));
+  return {
+    count,
+    perSecond,
+    template: { key: draft.isKeyNull ? null : draft.key, value: draft.value, headers },
+  };
+}

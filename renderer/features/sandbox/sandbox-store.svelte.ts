@@ -1,0 +1,135 @@
+import { createContext } from 'svelte';
+import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
+import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import { DEFAULT_SETTINGS, type Preset } from './producer/presets.ts';
+import { createDraft, type RecordDraft } from './producer/record-draft.ts';
+import { describeLastWrite } from './status/last-write.ts';
+import type { Status } from './status/status.ts';
+
+const LAST_WRITE_INTERVAL_MS = 200;
+
+/** The tabs beside the client list. */
+export const TABS = ['partitions', 'sequence', 'batches'] as const;
+
+/** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */
+export class SandboxStore {
+  tab: (typeof TABS)[number] = $state('partitions');
+  chosenTopic: string | null = $state(null);
+  /** The initial values of the producer dialog, and the ID of the process to configure, if any. */
+  producerDialog: {
+    readonly settings: ProducerSettings;
+    readonly processId?: string;
+    readonly presetId?: Preset['id'] | undefined;
+  } | null = $state.raw(null);
+  /** The suggestion from which each process was started, by process ID. */
+  readonly presetIds: Record<string, Preset['id'] | undefined> = $state({});
+  readonly externalClients = new LiveView<readonly ExternalClientView[]>(
+    [],
+    async () => (await this.#labWindow.session.call('clients.external', null)).value,
+  );
+  /** The result of the selected client's latest write. Not loaded in auto mode, where it changes too quickly to read. */
+  readonly lastWrite: LiveView<{ clientId: string; status: Status | undefined } | null> = new LiveView(
+    null,
+    () => this.#loadLastWrite(),
+    LAST_WRITE_INTERVAL_MS,
+  );
+  readonly #drafts = new Map<string, RecordDraft>();
+  readonly #labWindow: LabWindow;
+
+  constructor(labWindow: LabWindow) {
+    this.#labWindow = labWindow;
+  }
+
+  /** The selected client, if it is external. */
+  readonly external = $derived.by(() => {
+    const { sandboxProcesses, chosenClientId } = this.#labWindow.labStore;
+    const clients = this.externalClients.value;
+    return (
+      clients.find(({ clientId }) => clientId === chosenClientId) ??
+      (sandboxProcesses.length === 0 ? clients[0] : undefined)
+    );
+  });
+
+  /** The selected lab process: the chosen one, or else the newest. */
+  readonly process = $derived.by(() => {
+    const { sandboxProcesses, chosenClientId } = this.#labWindow.labStore;
+    if (this.external !== undefined) return undefined;
+    return sandboxProcesses.find(({ clientId }) => clientId === chosenClientId) ?? sandboxProcesses.at(-1);
+  });
+
+  readonly clientId = $derived((this.process ?? this.external)?.clientId);
+
+  /** The topic shown: the chosen one, or else the selected client's. */
+  readonly topic = $derived.by(() => {
+    const topics = this.#labWindow.labStore.sandboxTopics.value;
+    const find = (wanted: string | null | undefined) => topics.find(({ name }) => name === wanted);
+    return (
+      find(this.chosenTopic) ?? find(this.process?.settings.topic ?? this.external?.topics[0]) ?? topics[0]
+    );
+  });
+
+  /** The live producers that are in auto mode. */
+  readonly autoProducers = $derived.by(() =>
+    this.#labWindow.labStore.sandboxProcesses.filter(
+      ({ state, settings }) => settings.transactionsPerSecond > 0 && state !== 'dead' && state !== 'fenced',
+    ),
+  );
+
+  /** Selects a client and shows its topic. */
+  selectClient({ clientId }: { readonly clientId: string }): void {
+    this.#labWindow.labStore.chosenClientId = clientId;
+    this.#labWindow.selection.removeWhere(({ kind }) => kind === 'process');
+    this.chosenTopic = null;
+  }
+
+  /** Returns the reactive composer fields of a producer. */
+  getDraft({ id, settings }: ProcessView): RecordDraft {
+    const draft = $state(this.#drafts.get(id) ?? createDraft(settings));
+    this.#drafts.set(id, draft);
+    return draft;
+  }
+
+  /** Opens the dialog for a new producer. */
+  addProducer(preset?: Preset): void {
+    const { name, topic, config } = DEFAULT_SETTINGS;
+    const settings = {
+      ...DEFAULT_SETTINGS,
+      topic: this.topic?.name ?? topic,
+      transactionalId: preset?.isTransactional ? this.#labWindow.labStore.suggestTransactionalId(name) : null,
+      template: preset?.template,
+      config: { ...config, ...preset?.config },
+    };
+    this.producerDialog = { settings, presetId: preset?.id };
+  }
+
+  async #loadLastWrite() {
+    const { clientId, process } = this;
+    const { session, workspace } = this.#labWindow;
+    if (
+      workspace !== 'sandbox' ||
+      clientId === undefined ||
+      process?.role === 'consumer' ||
+      process?.settings.transactionsPerSecond
+    )
+      return null;
+    const { items } = await session.call('diagrams.sequence', {
+      run: null,
+      clientIds: [clientId],
+      topics: [],
+      untilSeq: null,
+    });
+    return { clientId, status: describeLastWrite(items) };
+  }
+
+  /** Stops auto mode in every producer. */
+  async stopAll(): Promise<void> {
+    await Promise.all(
+      this.autoProducers.map(({ id }) => this.#labWindow.session.call('producers.stopAuto', { process: id })),
+    );
+  }
+}
+
+/** Gets and sets the `SandboxStore` in the Svelte context. */
+export const [useSandbox, setSandbox] = createContext<SandboxStore>();

@@ -1,0 +1,86 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import TermText from '../../../ui/terms/TermText.svelte';
+  import { useFaults } from '../../faults/feature.ts';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
+  /** The sentence that describes the sandbox, and the countdown of an open transaction. */
+  import Countdown from './Countdown.svelte';
+  import { describeSandbox, listLastingTransactions } from './describe-sandbox.ts';
+
+  const labWindow = useLabWindow();
+  const { labStore, session, transactions, ticker } = labWindow;
+  const sandbox = useSandbox();
+  const faults = useFaults();
+  const text = useText();
+  const ownIds = $derived(
+    new Set(
+      labStore.ownership.value.transactionalIds
+        .filter(({ workspace }) => workspace === 'sandbox')
+        .map(({ name }) => name),
+    ),
+  );
+  const ownTransactions = $derived(
+    transactions.list.value.filter(({ transactionalId }) => ownIds.has(transactionalId)),
+  );
+  const open = $derived(listLastingTransactions(ownTransactions, labStore.sandboxProcesses, ticker.nowMs));
+  const brokerState = $derived(session.lab?.broker.state ?? 'starting');
+  const status = $derived(
+    describeSandbox({
+      brokerState,
+      open,
+      held: faults.value.held,
+      processes: labStore.sandboxProcesses,
+      process: sandbox.process,
+      external: sandbox.external,
+      lastWrite:
+        sandbox.lastWrite.value?.clientId === sandbox.clientId ? sandbox.lastWrite.value?.status : undefined,
+      lanes: labStore.lanes.value,
+    }),
+  );
+  const params = $derived({ ...status.params, bootstrap: labWindow.bootstrap });
+  const headline = $derived(text.t(`status.${status.name}`, params));
+  const detail = $derived(text.t(`status.${status.name}.detail`, params));
+
+  $effect(() => {
+    if (sandbox.clientId !== undefined) untrack(() => void sandbox.lastWrite.reload());
+  });
+</script>
+
+<div class="status">
+  <div
+    class="space"
+    role="status"
+    aria-label={text.t('sandbox.status')}
+    aria-live={sandbox.autoProducers.length > 0 ? 'off' : 'polite'}
+  >
+    <h2>{headline}</h2>
+    <p><TermText text={detail} /></p>
+  </div>
+  {#if open[0] && brokerState === 'running'}
+    <Countdown transaction={open[0]} otherCount={open.length - 1} />
+  {/if}
+</div>
+
+<style>
+  .status {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 14px;
+    min-height: 56px;
+    margin-bottom: -6px;
+    padding-left: 4px;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    font-size: var(--fs-headline);
+    font-weight: var(--fw-strong);
+    line-height: 1.3;
+  }
+  p {
+    color: var(--text-2);
+    font-size: var(--fs-read);
+  }
+</style>

@@ -1,0 +1,153 @@
+import { partitionName } from '#core/base/topic-partition.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { ExternalClientView, FencingView } from '#core/lab-api/views/client-views.ts';
+import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
+import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { Status } from './status.ts';
+
+/** Transactions that end without the user are shown only from this age, so that the sentence does not flicker. */
+const AGE_MIN_MS = 2_000;
+/** Results of a write that rank below an open transaction. */
+const ROUTINE: readonly Status['name'][] = ['stored', 'committed', 'aborted'];
+
+/** The recorded state from which the sandbox's sentence is chosen. */
+export interface SandboxState {
+  readonly brokerState: LabView['broker']['state'];
+  readonly held: readonly HeldMessageView[];
+  readonly processes: readonly ProcessView[];
+  /** The selected client, if it is a lab process. */
+  readonly process: ProcessView | undefined;
+  /** The selected client, if it is external. */
+  readonly external: ExternalClientView | undefined;
+  /** The selected client's result of `describeLastWrite`. */
+  readonly lastWrite: Status | undefined;
+  /** The result of `listLastingTransactions`. */
+  readonly open: readonly TransactionView[];
+  readonly lanes: readonly LaneView[];
+}
+
+/** Returns the open transactions that last long enough to be shown, the first to expire first. */
+export function listLastingTransactions(
+  transactions: readonly TransactionView[],
+  processes: readonly ProcessView[],
+  nowMs: number,
+): readonly TransactionView[] {
+  return transactions
+    .filter((transaction) => {
+      const owner = findOwner(transaction, processes);
+      const endsByItself = owner === undefined || isAutomatic(owner);
+      return (
+        transaction.state === 'Ongoing' && (!endsByItself || nowMs - transaction.startedAtMs >= AGE_MIN_MS)
+      );
+    })
+    .sort((a, b) => a.startedAtMs + a.timeoutMs - (b.startedAtMs + b.timeoutMs));
+}
+
+/** Returns the most important fact about the sandbox. The `client` argument defaults to the selected client. */
+export function describeSandbox(state: SandboxState): Status {
+  const { process, external, lastWrite } = state;
+  const open = state.open.map((transaction) => describeTransaction(transaction, state));
+  const isRoutine = lastWrite === undefined || ROUTINE.includes(lastWrite.name);
+  const { name, params } =
+    describeOutage(state) ??
+    describeFencing(state) ??
+    open.find((status) => status.name === 'killedOpen' || status.name === 'pausedOpen') ??
+    describeStopped(process) ??
+    describePending(state) ??
+    (isRoutine ? undefined : lastWrite) ??
+    open[0] ??
+    describeActivity(state);
+  return {
+    name,
+    params: { client: process ? toProcessLabel(process.id) : (external?.clientId ?? ''), ...params },
+  };
+}
+
+function findOwner(
+  { transactionalId }: TransactionView,
+  processes: readonly ProcessView[],
+): ProcessView | undefined {
+  return processes.find(
+    ({ settings, openTransaction }) => openTransaction && settings.transactionalId === transactionalId,
+  );
+}
+
+function isAutomatic({ state, settings }: ProcessView): boolean {
+  return (
+    state === 'running' && (settings.transactionsPerSecond > 0 || settings.consumer?.commitMode === 'auto')
+  );
+}
+
+function describeOutage({ brokerState, held: [held], processes }: SandboxState): Status | undefined {
+  if (brokerState !== 'running') return { name: 'brokerDown', params: { state: brokerState } };
+  if (held === undefined) return undefined;
+  const sender = processes.find(({ clientId }) => clientId === held.clientId);
+  const client = sender ? toProcessLabel(sender.id) : (held.clientId ?? '?');
+  return { name: 'held', params: { client, api: held.api, phase: held.phase } };
+}
+
+function describeFencing({ process, external, lastWrite }: SandboxState): Status | undefined {
+  if (external?.isFenced && external.fencing)
+    return describeOldEpoch(external.fencing, lastWrite?.params?.['error']);
+  if (process?.fencing === undefined || process.state === 'dead') return undefined;
+  return describeOldEpoch(process.fencing, process.fatalException ?? lastWrite?.params?.['error']);
+}
+
+function describeOldEpoch({ cause, by }: FencingView, error: string | number | undefined): Status {
+  if (cause === 'timeout') return { name: 'timedOut' };
+  const params = { by: toProcessLabel(by) ?? '?' };
+  return error === undefined ? { name: 'zombie', params } : { name: 'fenced', params: { ...params, error } };
+}
+
+function describeTransaction(transaction: TransactionView, { processes, lanes }: SandboxState): Status {
+  const owner = findOwner(transaction, processes);
+  const client = owner ? toProcessLabel(owner.id) : transaction.transactionalId;
+  const lane = lanes.find(({ openTransactions }) =>
+    openTransactions.some(({ producerId }) => producerId === transaction.producerId),
+  );
+  if (lane === undefined) return { name: 'openEmpty', params: { client } };
+  const params = { client, partition: partitionName(lane), offset: lane.lastStableOffset };
+  if (owner?.state === 'dead') return { name: 'killedOpen', params };
+  return { name: owner?.state === 'frozen' ? 'pausedOpen' : 'open', params };
+}
+
+function describeStopped(process: ProcessView | undefined): Status | undefined {
+  switch (process?.state) {
+    case 'starting':
+      return { name: 'starting' };
+    case 'frozen':
+      return { name: 'paused' };
+    case 'fenced':
+      return { name: 'fatal', params: { error: process.fatalException ?? '' } };
+    case 'dead':
+      return { name: 'dead', params: { count: process.pendingRecords } };
+    default:
+      return undefined;
+  }
+}
+
+function describePending({ process, lastWrite }: SandboxState): Status | undefined {
+  const awaitsRetry = lastWrite?.name === 'ackLost' || lastWrite?.name === 'requestLost';
+  if (!process?.pendingRecords || isAutomatic(process) || awaitsRetry) return undefined;
+  return { name: 'pending', params: { count: process.pendingRecords } };
+}
+
+function describeActivity({ process, external, processes, lastWrite }: SandboxState): Status {
+  if (process === undefined) return { name: external ? 'external' : 'empty' };
+  const { consumption, settings } = process;
+  if (consumption) {
+    const params = { count: consumption.receivedCount, topic: settings.consumer?.topic ?? '' };
+    return consumption.lag
+      ? { name: 'lag', params: { lag: consumption.lag } }
+      : { name: 'consuming', params };
+  }
+  if (isAutomatic(process)) {
+    const rates = processes
+      .filter((other) => other.role === 'producer' && isAutomatic(other))
+      .map((other) => other.settings.transactionsPerSecond * other.settings.recordsPerTransaction);
+    return { name: 'auto', params: { count: rates.length, rate: rates.reduce((sum, rate) => sum + rate) } };
+  }
+  if (process.clientState?.transaction === 'IN_TRANSACTION') return { name: 'begun' };
+  const name = settings.transactionalId === null ? 'ready' : 'readyToBegin';
+  return lastWrite ?? { name, params: { topic: settings.topic } };
+}

@@ -1,0 +1,59 @@
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+import type { Status } from './status.ts';
+
+/** Describes the result of a client's latest Produce request or transaction, given its sequence diagram items, oldest first. */
+export function describeLastWrite(items: readonly SequenceItem[]): Status | undefined {
+  const last = items.findLast(
+    (item) =>
+      item.kind === 'marker' ||
+      (item.kind === 'request' && item.api === 'Produce') ||
+      (item.kind === 'process' && item.change === 'restarted'),
+  );
+  const later = items.slice(last === undefined ? 0 : items.indexOf(last));
+  if (last?.kind === 'marker') return describeMarker(last, items);
+  const result = last?.kind === 'request' ? describeRequest(last, later) : undefined;
+  const failure = later.findLast((item) => item.kind === 'sendFailed');
+  return failure && result?.name !== 'rejected'
+    ? { name: 'sendFailed', params: { error: failure.error } }
+    : result;
+}
+
+function describeMarker(marker: SequenceItem<'marker'>, items: readonly SequenceItem[]): Status {
+  const decision = items
+    .filter((item) => item.kind === 'state')
+    .findLast(({ change }) => change.to === 'PrepareAbort');
+  return {
+    name: marker.marker === 'COMMIT' ? 'committed' : 'aborted',
+    params: {
+      partition: partitionName(marker),
+      offset: marker.offset,
+      cause: decision?.change.cause ?? 'other',
+    },
+  };
+}
+
+function describeRequest(
+  request: SequenceItem<'request'>,
+  later: readonly SequenceItem[],
+): Status | undefined {
+  const isLost = (message?: SequenceItem<'request' | 'response'>) =>
+    message?.delivery === 'lost' || message?.delivery === 'dropped';
+  const count = request.details?.batches.reduce((sum, batch) => sum + batch.recordCount, 0) ?? 0;
+  if (isLost(request))
+    return { name: request.details?.acks === 0 ? 'recordsLost' : 'requestLost', params: { count } };
+  const effects = later.filter((item) => 'frame' in item && item.frame === request.frame);
+  const response = effects.findLast((item) => item.kind === 'response');
+  if (response?.errorCode)
+    return { name: 'rejected', params: { error: formatErrorLabel(response.errorCode) } };
+  const write = effects.find((item) => item.kind === 'appended' || item.kind === 'deduplicated');
+  if (write === undefined) return undefined;
+  const params = { count, partition: partitionName(write), offset: write.baseOffset };
+  if (isLost(response)) return { name: 'ackLost', params };
+  if (write.kind === 'deduplicated')
+    return { name: 'deduplicated', params: { ...params, sequence: write.baseSequence } };
+  if (write.duplicate !== null)
+    return { name: 'duplicated', params: { ...params, evidence: write.duplicate } };
+  return { name: request.resend === null ? 'stored' : 'retried', params };
+}

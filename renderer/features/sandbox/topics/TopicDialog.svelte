@@ -1,0 +1,106 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  /** The dialog that creates a topic, or grows or deletes an existing one. */
+  import Button from '../../../ui/controls/Button.svelte';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import { parseInteger, TOPIC_NAME } from '../parse-fields.ts';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
+
+  interface Props {
+    /** Undefined for a new topic. */
+    readonly topic: SandboxTopicView | undefined;
+    readonly onClose: () => void;
+  }
+
+  const PARTITIONS_MAX = 50;
+
+  const { topic, onClose }: Props = $props();
+  const labWindow = useLabWindow();
+  const { session, labStore } = labWindow;
+  const sandbox = useSandbox();
+  const text = useText();
+  const formId = $props.id();
+  const existing = untrack(() => topic);
+  const min = (existing?.partitionCount ?? 0) + 1;
+  let action: 'create' | 'grow' | 'delete' = $state(existing ? 'grow' : 'create');
+  let name = $state(existing?.name ?? '');
+  let count = $state(String(Math.max(2, min)));
+  let isBusy = $state(false);
+  const partitions = $derived(parseInteger(count, min, PARTITIONS_MAX));
+  const isNameValid = $derived(TOPIC_NAME.test(name));
+  const clients = $derived(
+    labStore.sandboxProcesses
+      .filter(({ role, settings }) => role !== 'consumer' && settings.topic === name)
+      .map(({ id }) => toProcessLabel(id)),
+  );
+
+  async function submit(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (isBusy) return;
+    isBusy = true;
+    await labWindow.attempt(async () => {
+      if (action === 'delete') await session.call('topics.delete', { topic: name });
+      else if (partitions !== null) await session.call(`topics.${action}`, { topic: name, partitions });
+      sandbox.chosenTopic = name;
+      onClose();
+    });
+    isBusy = false;
+  }
+</script>
+
+<Dialog isOpen {onClose} title={text.t(`topic.${action}.title`, { topic: name })} width={460}>
+  <form id={formId} onsubmit={submit}>
+    {#if action === 'create'}
+      <TextField
+        label={text.t('topic.name')}
+        isMono
+        bind:value={name}
+        error={name === '' || isNameValid ? undefined : text.t('producer.problem.topic')}
+      />
+    {/if}
+    {#if action !== 'delete'}
+      <TextField
+        label={text.t('topic.partitions')}
+        isMono
+        type="number"
+        bind:value={count}
+        error={partitions === null
+          ? text.t('topic.problem.partitions', { min, max: PARTITIONS_MAX })
+          : undefined}
+      />
+    {/if}
+    <p class="prose" aria-live="polite">
+      {text.t(`topic.${action}.about`, { count: min - 1 })}
+      {#if action === 'delete' && clients.length > 0}
+        {text.t('topic.delete.clients', { clients: clients.join(', ') })}
+      {/if}
+    </p>
+  </form>
+  {#snippet actions()}
+    {#if action === 'grow'}
+      <Button kind="danger" onclick={() => (action = 'delete')}>{text.t('topic.askDelete')}</Button>
+      <span class="space"></span>
+    {/if}
+    <Button onclick={onClose}>{text.t('action.cancel')}</Button>
+    <Button
+      kind={action === 'delete' ? 'danger' : 'primary'}
+      {isBusy}
+      disabled={action !== 'delete' && (!isNameValid || partitions === null)}
+      type="submit"
+      form={formId}
+      >{text.t(`topic.${action}`)}</Button
+    >
+  {/snippet}
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    gap: 12px;
+  }
+</style>

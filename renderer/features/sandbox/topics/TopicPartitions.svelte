@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import type { LaneView, SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import LegendList from '../../../drawings/glyphs/LegendList.svelte';
+  import { formatBytes } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  /** The lanes of a topic. With many partitions, one lane is drawn and all have a summary row. */
+  import Chip from '../../../ui/Chip.svelte';
+  import TermText from '../../../ui/terms/TermText.svelte';
+  import Lanes from '../../lab/Lanes.svelte';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
+
+  const LARGE_LANES_MAX = 2;
+  const LANES_MAX = 4;
+
+  const { topic }: { readonly topic: SandboxTopicView } = $props();
+  const { labStore } = useLabWindow();
+  const sandbox = useSandbox();
+  const text = useText();
+  let chosen = $state<number>();
+  const isBlocked = (lane: LaneView): boolean => lane.lastStableOffset < lane.highWatermark;
+  const lanes = $derived(labStore.lanes.value.filter((lane) => lane.topic === topic.name));
+  /** Auto mode blocks and releases partitions so quickly that sorted rows could not be clicked. */
+  const rows = $derived(
+    sandbox.autoProducers.length > 0
+      ? lanes
+      : lanes.toSorted((a, b) => Number(isBlocked(b)) - Number(isBlocked(a))),
+  );
+  const expanded = $derived(
+    rows.find(({ partition }) => partition === chosen) ??
+      rows.find(({ logEndOffset }) => logEndOffset > 0) ??
+      rows[0],
+  );
+</script>
+
+{#if lanes.length > LANES_MAX && expanded}
+  <div><Lanes lanes={[expanded]} size="large" /></div>
+  <ul class="scroll">
+    {#each rows as lane (lane.partition)}
+      <li>
+        <button
+          type="button"
+          class="menu-item"
+          aria-pressed={lane === expanded}
+          onclick={() => (chosen = lane.partition)}
+        >
+          <b class="mono truncate">{partitionName(lane)}</b>
+          <span class="mono"
+            >LSO {lane.lastStableOffset} · HW {lane.highWatermark} · LEO {lane.logEndOffset}</span
+          >
+          {#if isBlocked(lane)}
+            <Chip glyph="open" label={text.t('process.transactionOpen')} isFlat />
+          {/if}
+        </button>
+      </li>
+    {/each}
+  </ul>
+{:else}
+  <div class="scroll"><Lanes {lanes} size={lanes.length > LARGE_LANES_MAX ? 'compact' : 'large'} /></div>
+{/if}
+<div class="notes">
+  <LegendList items={['plain', 'open', 'committed', 'aborted', 'rejected']} />
+  <TermText text="LSO · HW · LEO" />
+  <span title={text.t('topic.create.about')}
+    >{topic.retentionBytes === null
+      ? text.t('topic.noRetention')
+      : text.t('topic.retention', { size: formatBytes(topic.retentionBytes) })}</span
+  >
+</div>
+
+<style>
+  .scroll {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+    overflow: auto;
+  }
+  ul {
+    border-top: 1px solid var(--line);
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: 24px;
+    width: 100%;
+    outline-offset: -2px;
+  }
+  button[aria-pressed="true"] {
+    background: var(--accent-tint);
+  }
+  .notes {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0 16px;
+    padding: 4px var(--pad-panel);
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+</style>

@@ -1,0 +1,65 @@
+import { expect, it, vi } from 'vitest';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { createProducerSettings } from '../../../support/lab/running-lab.ts';
+import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
+
+const A = { process: 'A' };
+const template = { key: null, value: 'item-{n}', headers: [{ key: 'n', value: '{n}' }] };
+
+async function startProducer(overrides: Partial<ProducerSettings>) {
+  const { lab, calls } = await SandboxLab.start();
+  const settings = createProducerSettings(overrides);
+  const setup = { topics: [{ name: 'orders', partitions: 1 }], producers: [settings] };
+  const waitUntilRunning = () => vi.waitUntil(() => lab.processes.get('A').state === 'running', 30_000);
+  await calls['sandbox.load'](setup);
+  await waitUntilRunning();
+  return { lab, calls, settings, setup, waitUntilRunning };
+}
+
+it('sends without flushing, and keeps the client.id and record numbers when reconfigured', async () => {
+  const { calls, settings, waitUntilRunning } = await startProducer({
+    transactionalId: null,
+    config: { 'linger.ms': '80000' },
+  });
+  await calls['producers.send']({ ...A, count: 1, template });
+  const { clientId, pendingRecords } = await calls['producers.send']({ ...A, count: 1, template });
+  expect(pendingRecords).toBe(2);
+  await calls['producers.flush'](A);
+  expect(
+    await calls['producers.configure']({ ...A, settings: { ...settings, config: { acks: '1' } } }),
+  ).toMatchObject({ clientId });
+  await waitUntilRunning();
+  await calls['producers.send']({ ...A, count: 1, template });
+  await calls['producers.flush'](A);
+  const { value } = await calls['lanes.list']({ topics: ['orders'], recordsMax: 10 });
+  expect(value[0]?.batches).toMatchObject([
+    { producerId: 0, records: [{ key: null, value: 'item-1' }, { value: 'item-2' }] },
+    { producerId: -1, records: [{ value: 'item-3' }] },
+  ]);
+});
+
+it('kills an auto-mode producer while its transaction is open', async () => {
+  const { lab, calls } = await startProducer({});
+  await calls['producers.startAuto']({ ...A, perSecond: 100, count: 3, template });
+  await vi.waitUntil(() => lab.cluster.metadata.partitions('orders')[0]?.lastStableOffset, 30_000);
+  expect(await calls['producers.killInTransaction'](A)).toMatchObject({
+    state: 'dead',
+    openTransaction: { timeoutMs: 60_000 },
+  });
+  await calls['producers.stopAuto'](A);
+  expect(lab.processes.get('A').settings.transactionsPerSecond).toBe(0);
+});
+
+it('loads a set-up under free names, grows a topic, and deletes a topic with its producers', async () => {
+  const { lab, calls, setup } = await startProducer({ transactionalId: 'tx' });
+  await calls['sandbox.load'](setup);
+  await calls['topics.grow']({ topic: 'orders-2', partitions: 3 });
+  await calls['topics.delete']({ topic: 'orders' });
+  expect(await calls['topics.list'](null)).toEqual([
+    { name: 'orders-2', partitionCount: 3, retentionBytes: 16 * 2 ** 20 },
+  ]);
+  expect(lab.processes.all().map(({ settings }) => settings)).toMatchObject([
+    { topic: 'orders-2', transactionalId: 'tx-2' },
+  ]);
+  await expect(calls['topics.delete']({ topic: '__transaction_state' })).rejects.toThrow('is internal');
+});
