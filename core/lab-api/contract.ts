@@ -56,6 +56,7 @@ import type {
 } from './views/lab-views.ts';
 import type { LogSourceView } from './views/log-source-views.ts';
 import type { ProducerDiagramView } from './views/producer-diagram-views.ts';
+import type { RequestDetailsView, RequestListView } from './views/request-views.ts';
 import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SequenceView } from './views/sequence-views.ts';
@@ -372,6 +373,22 @@ export const labContract = {
   'timeline.read': query(object({ sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<
     Sequenced<readonly TimelineItem[]>
   >(),
+  /** Returns the newest 500 captured requests that match. An empty list or text matches all. */
+  'requests.list': query(
+    object({
+      clientIds: array(string()),
+      apis: array(string()),
+      topics: array(string()),
+      /** Matches names, ignoring case, or the exact UTF-8 bytes anywhere in the request or response. */
+      text: string(),
+      /** Selects requests with an error, an injected fault or a missing response. */
+      onlyErrors: boolean(),
+      /** Includes heartbeats and empty fetches. Naming their API in `apis` also does. */
+      includeIdle: boolean(),
+      untilFrame: nullable(integerBetween(0, OFFSET_MAX)),
+    }),
+  ).returns<RequestListView>(),
+  'requests.read': query(object({ frame: integerBetween(1, OFFSET_MAX) })).returns<RequestDetailsView>(),
   /** Returns the annotated bytes of a captured request or response. */
   'requests.frameBytes': query(
     object({ frame: integerBetween(1, OFFSET_MAX), side: picklist(['request', 'response']) }),

@@ -13,7 +13,7 @@ export const labMessage = defineMessages({
   'lab.commandUnavailable': '{process} cannot {command}: it is {state}.',
   'lab.snapshotsUnavailable': 'Log snapshots are unavailable because this lab has no working directory.',
   'lab.snapshotNotOpen': 'Log snapshot {id} is not open.',
-  'lab.frameEvicted': 'Frame {frame} is no longer in the capture buffer.',
+  'lab.frameEvicted': 'Frame {frame} is not in the capture buffer.',
   'lab.noResponse': 'Frame {frame} has no response.',
   'lab.experimentRunning': 'An experiment is already running.',
   'lab.noPartitionIn': 'Partition {partition} does not exist in {path}.',
@@ -71,7 +71,8 @@ export const labMessage = defineMessages({
   'hint.deleted': 'It may have been deleted since the list was loaded.',
   'hint.resume': 'Resume the producer first.',
   'hint.reopen': 'Open it again.',
-  'hint.captureLimit': 'Only the latest 32 MB of frames are retained.',
+  'hint.captureLimit':
+    'A request is captured when it completes. Only the latest 20,000 are retained, up to 32 MB.',
   'hint.waitOrCancel': 'Wait for it to finish, or cancel it.',
   'hint.selectAnother': 'Select a different one.',
   'hint.useEmbeddedBroker': 'Use the built-in broker.',

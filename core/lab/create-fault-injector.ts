@@ -1,5 +1,5 @@
 import { FaultInjector, type FaultInjectorOptions } from '#core/faults/fault-injector.ts';
-import { requireCapability } from './cluster/cluster.ts';
+import { createTopicResolver, requireCapability } from './cluster/cluster.ts';
 import type { LabContext } from './runs/lab-context.ts';
 
 /**
@@ -10,12 +10,14 @@ export function createFaultInjector(
   { cluster, bus, frames }: Pick<LabContext, 'cluster' | 'bus' | 'frames'>,
   isExempt?: FaultInjectorOptions['isExempt'],
 ): FaultInjector {
+  const topics = createTopicResolver(cluster);
   return new FaultInjector({
     interceptor: requireCapability(cluster, 'faults'),
     bus,
-    topics: { findName: (topicId) => cluster.metadata.topics().find(({ id }) => id === topicId)?.name },
+    topics,
     isExempt,
     // Makes a held or delayed request readable before it completes.
-    onApplied: (exchange) => frames.add({ ...exchange, response: null, responseFrame: null, tookMs: 0 }),
+    onApplied: (exchange) =>
+      frames.add({ ...exchange, response: null, responseFrame: null, tookMs: 0 }, topics),
   });
 }

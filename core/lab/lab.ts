@@ -9,7 +9,7 @@ import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worke
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
-import { type Cluster, isBrokerRunning } from './cluster/cluster.ts';
+import { type Cluster, createTopicResolver, isBrokerRunning } from './cluster/cluster.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
@@ -18,7 +18,7 @@ import { createFaultInjector } from './create-fault-injector.ts';
 import { Demo } from './demo/demo.ts';
 import type { RecordedEvents } from './diagrams/recorded-events.ts';
 import { ExperimentRunner } from './experiments/experiment-runner.ts';
-import { FrameStore } from './frames/frame-store.ts';
+import { FrameStore, IDLE_FRAMES_MAX } from './frames/frame-store.ts';
 import { EpochHistory } from './history/epoch-history.ts';
 import { ExternalClients } from './history/external-clients.ts';
 import { ProducerHistory } from './history/producer-history.ts';
@@ -70,6 +70,8 @@ export class Lab implements LabContext {
   readonly brokers: BrokerLauncher;
   readonly bus: EventBus;
   readonly journal: Journal;
+  /** Heartbeats and empty fetches, which would otherwise fill the timeline and evict the journal's events. */
+  readonly #idleJournal: Journal;
   readonly frames: FrameStore;
   /** The user's faults. They apply to sandbox and external clients only. */
   readonly faults: FaultInjector;
@@ -108,7 +110,10 @@ export class Lab implements LabContext {
   static async start(options: LabOptions): Promise<Lab> {
     const { platform, directory, port, transactionVersion } = options;
     const bus = new EventBus(platform.clock);
-    const journal = new Journal(bus, { accepts: isUserVisibleEvent });
+    const frames = new FrameStore();
+    const journal = new Journal(bus, {
+      accepts: (event) => isUserVisibleEvent(event) && !frames.isIdleEvent(event),
+    });
     const unsubscribe = bus.subscribe(({ type, data }) => {
       if (type === 'log.recovering') options.onRecovering?.(data);
     });
@@ -120,7 +125,7 @@ export class Lab implements LabContext {
       config: {},
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     }).finally(unsubscribe);
-    const lab = new Lab(options, { bus, journal, cluster });
+    const lab = new Lab(options, { bus, journal, frames, cluster });
     // The coordinator may have resumed writing markers while the broker was starting.
     for (const event of journal.since(0)) lab.history.markerCauses.record(event);
     try {
@@ -135,7 +140,7 @@ export class Lab implements LabContext {
 
   private constructor(
     options: LabOptions,
-    { bus, journal, cluster }: Pick<Lab, 'bus' | 'journal' | 'cluster'>,
+    { bus, journal, frames, cluster }: Pick<Lab, 'bus' | 'journal' | 'frames' | 'cluster'>,
   ) {
     const { platform, launcher, directory } = options;
     const { clock, disk } = platform;
@@ -148,9 +153,13 @@ export class Lab implements LabContext {
     this.brokers = options.brokers;
     this.bus = bus;
     this.journal = journal;
+    this.#idleJournal = new Journal(bus, {
+      eventsMax: IDLE_FRAMES_MAX,
+      accepts: (event) => frames.isIdleEvent(event),
+    });
     this.startedAtMs = clock.nowMs();
     this.#launcher = launcher;
-    this.frames = new FrameStore();
+    this.frames = frames;
     this.faults = createFaultInjector(
       this,
       (clientId) => isLabConsumer(clientId) || this.workspaces.isTemporaryClient(clientId),
@@ -182,7 +191,8 @@ export class Lab implements LabContext {
       consumers: this.consumers,
       logs: this.logs,
     });
-    cluster.brokerEvents?.observe((exchange) => this.frames.add(exchange));
+    cluster.brokerEvents?.observe((exchange) => frames.add(exchange, createTopicResolver(cluster)));
+    this.scope.add(bus.subscribe((event) => frames.record(event)));
     this.scope.add(
       bus.subscribe(({ type, data }) => {
         if (type === 'broker.stateChanged' && data.state !== 'running') this.faults.dropHeld();
@@ -195,6 +205,7 @@ export class Lab implements LabContext {
     this.experiments = new ExperimentRunner(this, options.machine);
     for (const listener of [
       this.journal,
+      this.#idleJournal,
       this.history,
       this.rejectedWrites,
       this.epochHistory,
@@ -235,6 +246,7 @@ export class Lab implements LabContext {
     await this.workspaces.clearAll();
     for (const store of [
       this.journal,
+      this.#idleJournal,
       this.frames,
       this.epochHistory,
       this.externalClients,
@@ -250,7 +262,8 @@ export class Lab implements LabContext {
   /** Returns the retained events of a scenario run, or the lab's latest events if `run` is null. */
   recordedEvents(run: number | null): RecordedEvents {
     if (run !== null) return this.scenarios.findRecording(run)?.read() ?? { events: [], isComplete: false };
-    return { events: this.journal.since(0), isComplete: this.journal.hasAllSince(0) };
+    const events = [...this.journal.since(0), ...this.#idleJournal.since(0)].sort((a, b) => a.seq - b.seq);
+    return { events, isComplete: this.journal.hasAllSince(0) };
   }
 
   /** Returns the process ID of a lab process or external client; null for the lab's internal clients. */

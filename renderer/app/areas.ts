@@ -8,6 +8,7 @@ export const AREAS = [
   'doctor',
   'snapshots',
   'groups',
+  'requests',
   'settings',
 ] as const;
 

@@ -86,8 +86,6 @@ export const appEn = {
   'inspector.firstOffset': 'first offset',
   'inspector.lastMarker': 'last marker',
   'inspector.noMarker': 'the transaction is open',
-  'inspector.requestBytes': 'Request, {size} B',
-  'inspector.responseBytes': 'Response, {size} B',
   'inspector.resume': 'Resume producer {process}',
   'inspector.tookMs': '{ms} ms',
   'inspector.openBytes': 'Open in hex view',
@@ -108,7 +106,6 @@ export const appEn = {
   'inspector.output': 'Output',
   'inspector.client': 'client',
   'inspector.took': 'duration',
-  'inspector.response': 'response',
   'inspector.noResponse': 'no response sent',
 
   'palette.label': 'Command palette',

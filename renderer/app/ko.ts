@@ -87,8 +87,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'inspector.firstOffset': '첫 오프셋',
   'inspector.lastMarker': '마지막 마커',
   'inspector.noMarker': '트랜잭션이 열려 있습니다',
-  'inspector.requestBytes': '요청, {size} B',
-  'inspector.responseBytes': '응답, {size} B',
   'inspector.resume': '프로듀서 {process} 재개',
   'inspector.tookMs': '{ms} ms',
   'inspector.openBytes': '헥스 뷰로 보기',
@@ -109,7 +107,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'inspector.output': '출력',
   'inspector.client': '클라이언트',
   'inspector.took': '걸린 시간',
-  'inspector.response': '응답',
   'inspector.noResponse': '응답 없음',
 
   'palette.label': '명령 팔레트',

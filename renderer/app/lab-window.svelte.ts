@@ -145,12 +145,15 @@ export class LabWindow {
     this.labStore.mode = mode;
   }
 
-  /** Selects an exchange by its number; nothing happens when the timeline no longer has it. */
+  /** Selects a request by its number. Requests to a scenario's own broker have negative numbers and are not captured. */
   selectFrame(number: number): void {
-    const item = this.timeline.items.findLast(
-      (candidate) => candidate.kind === 'frame' && candidate.frame.frame === number,
-    );
-    if (item?.kind === 'frame') this.selection.select({ kind: 'frame', frame: item.frame });
+    if (number < 0) return;
+    void this.attempt(async () => {
+      const frame =
+        this.timeline.findFrame(number) ??
+        (await this.session.call('requests.read', { frame: number })).summary;
+      this.selection.select({ kind: 'frame', frame });
+    });
   }
 
   /** Runs a command from a process card. */

@@ -8,6 +8,7 @@ import { createFaultsFeature } from './faults/feature.ts';
 import { createGroupsFeature } from './groups/feature.ts';
 import { createLabFeature } from './lab/feature.ts';
 import { createLogsFeature } from './logs/feature.ts';
+import { createRequestsFeature } from './requests/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
 import { createScenariosFeature } from './scenarios/feature.ts';
 import { createSettingsFeature } from './settings/feature.ts';
@@ -31,6 +32,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createDoctorFeature,
   createSnapshotsFeature,
   createGroupsFeature,
+  createRequestsFeature,
   createSettingsFeature,
   createTraceFeature,
   createTimelineFeature,

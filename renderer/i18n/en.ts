@@ -11,6 +11,7 @@ import { faultsEn } from '../features/faults/en.ts';
 import { groupsEn } from '../features/groups/en.ts';
 import { labEn } from '../features/lab/en.ts';
 import { logsEn } from '../features/logs/en.ts';
+import { requestsEn } from '../features/requests/en.ts';
 import { clientsEn } from '../features/sandbox/clients/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
 import { scenariosEn } from '../features/scenarios/en.ts';
@@ -37,6 +38,7 @@ export const en = {
   ...termsEn,
   ...settingsEn,
   ...groupsEn,
+  ...requestsEn,
   ...labEn,
   ...logsEn,
   ...clientsEn,

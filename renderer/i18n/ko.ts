@@ -11,6 +11,7 @@ import { faultsKo } from '../features/faults/ko.ts';
 import { groupsKo } from '../features/groups/ko.ts';
 import { labKo } from '../features/lab/ko.ts';
 import { logsKo } from '../features/logs/ko.ts';
+import { requestsKo } from '../features/requests/ko.ts';
 import { clientsKo } from '../features/sandbox/clients/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
 import { scenariosKo } from '../features/scenarios/ko.ts';
@@ -38,6 +39,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...termsKo,
   ...settingsKo,
   ...groupsKo,
+  ...requestsKo,
   ...labKo,
   ...logsKo,
   ...clientsKo,

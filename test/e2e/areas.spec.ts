@@ -34,6 +34,44 @@ test('Groups shows members and the composition of the lag, and links to the log'
   await expect(ui.inspector).toContainText('paid-2');
 });
 
+test('Requests filters, follows and decodes requests', { tag: '@long' }, async ({ page }) => {
+  const ui = new LabPage(page);
+  const rows = (hasText: string) => page.getByRole('main').getByRole('row').filter({ hasText });
+  await ui.area('Requests').click();
+  const kafka = await runClient(page);
+  await expect(rows('TxnOffsetCommit').first()).toBeVisible();
+  await page.getByRole('searchbox').fill('declined');
+  await expect(rows('pay-app')).toHaveCount(1);
+  await rows('Produce').click();
+  await expect(ui.inspector).toContainText('key=card value=declined');
+  await ui.button('Clear filters').click();
+  await expect(rows('TxnOffsetCommit').first()).toBeVisible();
+  await expectNoViolations(page, 'Requests');
+  await page.getByRole('button', { name: 'Topic All' }).click();
+  await page.getByRole('checkbox', { name: 'payments' }).focus();
+  await page.keyboard.press('Escape');
+  await ui.inspector.getByRole('radio', { name: 'Response' }).click();
+  await expect(ui.inspector).toContainText('baseOffset: 4');
+  await ui.inspector.getByRole('radio', { name: 'Hex view' }).click();
+  await expect(ui.inspector).toContainText('correlationId');
+
+  await ui.button('Pause list').click();
+  const consumer = kafka.consumer({ groupId: 'audit', maxWaitTimeInMs: 100, heartbeatInterval: 100 });
+  try {
+    await consumer.subscribe({ topic: 'payments' });
+    await consumer.run({ eachMessage: async () => {} });
+    await expect(rows('SyncGroup')).toHaveCount(0);
+    await ui.button('Follow new requests').click();
+    await expect(rows('SyncGroup')).toBeVisible();
+    await page.getByRole('switch', { name: 'Show heartbeats' }).check();
+    await expect(rows('Heartbeat').first()).toBeVisible();
+    await page.getByRole('switch', { name: 'Show heartbeats' }).uncheck();
+    await expect(rows('Heartbeat')).toHaveCount(0);
+  } finally {
+    await consumer.disconnect();
+  }
+});
+
 test('Escape closes a dialog or a definition and keeps the selection', { tag: '@long' }, async ({ page }) => {
   const ui = new LabPage(page);
   await runClient(page);

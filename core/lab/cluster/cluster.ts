@@ -5,6 +5,7 @@ import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import type { BrokerState, TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
@@ -173,4 +174,9 @@ export function isBrokerRunning({ control }: Cluster): boolean {
 export function requireRunningBroker(cluster: Cluster): void {
   if (!isBrokerRunning(cluster))
     throw labError('BROKER_DOWN', labMessage('lab.brokerDown'), 'hint.startBroker');
+}
+
+/** Returns a resolver for the IDs of a cluster's current topics. */
+export function createTopicResolver(cluster: Cluster): TopicNameResolver {
+  return { findName: (topicId) => cluster.metadata.topics().find(({ id }) => id === topicId)?.name };
 }

@@ -1,8 +1,17 @@
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import type { RequestView } from '#core/lab-api/views/request-views.ts';
 import type { CompletedExchange } from '#core/protocol/interceptor.ts';
+import { findTopicName, listTopics, type TopicNameResolver } from '#core/protocol/request-resources.ts';
+import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { isLabConsumer } from '../consumers/consumer-client-id.ts';
+import { isIdleExchange } from './idle-exchange.ts';
 
 const BYTES_MAX = 32 * 1024 * 1024;
-const FRAMES_MAX = 50_000;
+const FRAMES_MAX = 20_000;
+const IDLE_BYTES_MAX = 1024 * 1024;
+/** Number of heartbeats and empty fetches that are retained. */
+export const IDLE_FRAMES_MAX = 1_000;
 
 /** A request and its response, both without the size prefix. */
 export interface StoredFrame {
@@ -18,64 +27,130 @@ export interface StoredFrame {
   readonly response: Buffer | null;
   /** The response that an injected fault kept from the client. */
   readonly lostResponse?: Buffer | undefined;
+  readonly api: ApiDefinition;
+  readonly clientId: string | null;
+  readonly correlationId: number;
+  readonly topics: readonly string[];
+  /** False for a Produce request with acks=0. */
+  readonly expectsResponse: boolean;
+  /** True for a successful heartbeat or an empty fetch without an injected fault. */
+  readonly isIdle: boolean;
+  faults: RequestView['faults'];
+  /** Null while a fault holds or delays the request or its response. */
+  completion: EventPayload<'frame.exchanged'> | null;
 }
 
-/**
- * A bounded store of recent request and response bytes for the hex view. Their summaries are in `frame.exchanged`
- * events.
- */
+/** A bounded store of recent requests and responses. Idle ones have their own limits, so they never evict the others. */
 export class FrameStore {
-  /** Oldest first. */
-  readonly #frames = new Map<number, StoredFrame>();
-  readonly #bytesMax: number;
-  #bytes = 0;
+  readonly #active: FramePool;
+  readonly #idle = new FramePool(IDLE_BYTES_MAX, IDLE_FRAMES_MAX);
 
   constructor(bytesMax = BYTES_MAX) {
-    this.#bytesMax = bytesMax;
+    this.#active = new FramePool(bytesMax, FRAMES_MAX);
   }
 
   get(frame: number): StoredFrame | undefined {
-    return this.#frames.get(frame);
+    return this.#active.frames.get(frame) ?? this.#idle.frames.get(frame);
   }
 
-  /** Total size of the stored frames. */
-  get sizeBytes(): number {
-    return this.#bytes;
+  /** Returns all stored exchanges, the last to arrive first. */
+  list(): readonly StoredFrame[] {
+    return [...this.#active.frames.values(), ...this.#idle.frames.values()].sort((a, b) => b.frame - a.frame);
+  }
+
+  /** Returns true if an event reports the completion of an idle exchange. */
+  isIdleEvent({ type, data }: AnyEvent): boolean {
+    return type === 'frame.exchanged' && this.#idle.frames.has(data.frame);
   }
 
   /** Discards all stored exchanges. */
   clear(): void {
-    this.#frames.clear();
-    this.#bytes = 0;
+    this.#active.clear();
+    this.#idle.clear();
   }
 
-  /** Stores an exchange and evicts the oldest ones that exceed the limits. Ignores the lab's own consumers. */
-  add(exchange: CompletedExchange): void {
+  /** Stores an exchange, or replaces a held one that has completed. Ignores the lab's own consumers. */
+  add(exchange: CompletedExchange, topicNames: TopicNameResolver): void {
     if (isLabConsumer(exchange.clientId)) return;
-    const { frame, api, version, requestFrame, responseFrame } = exchange;
+    const { frame, connection, clientId, correlationId, api, version, tookMs } = exchange;
+    const faults = this.get(frame)?.faults ?? [];
+    const isIdle = faults.length === 0 && isIdleExchange(exchange);
+    (isIdle ? this.#idle : this.#active).add({
+      frame,
+      connection,
+      clientId,
+      correlationId,
+      api,
+      apiKey: api.key,
+      version,
+      atMs: exchange.receivedAtMs,
+      tookMs,
+      request: exchange.requestFrame,
+      response: exchange.responseFrame && Buffer.concat(exchange.responseFrame),
+      lostResponse: exchange.lostResponseFrame ? Buffer.concat(exchange.lostResponseFrame) : undefined,
+      topics: listExchangeTopics(exchange, topicNames),
+      expectsResponse: exchange.request['acks'] !== 0,
+      isIdle,
+      faults,
+      completion: null,
+    });
+  }
 
-    const response = responseFrame === null ? null : Buffer.concat(responseFrame);
-    const { connection, receivedAtMs: atMs, tookMs } = exchange;
-    const metadata = { frame, connection, atMs, tookMs, apiKey: api.key, version };
-    const lostResponse = exchange.lostResponseFrame ? Buffer.concat(exchange.lostResponseFrame) : undefined;
-    const added = { ...metadata, request: requestFrame, response, lostResponse };
-    // A held request is stored again when it completes.
-    this.#delete(frame);
-    this.#frames.set(frame, added);
+  /** Attaches a fault or completion event to its exchange, which outlives the event in the journal. */
+  record({ type, data }: AnyEvent): void {
+    if (type !== 'frame.exchanged' && type !== 'fault.applied') return;
+    const stored = this.get(data.frame);
+    if (stored === undefined) return;
+    if (type === 'frame.exchanged') stored.completion = data;
+    else stored.faults = [...stored.faults, { action: data.action, phase: data.phase }];
+  }
+}
+
+/** Frames within a size and a count limit. The oldest are evicted first. */
+class FramePool {
+  readonly frames = new Map<number, StoredFrame>();
+  readonly #bytesMax: number;
+  readonly #framesMax: number;
+  #bytes = 0;
+
+  constructor(bytesMax: number, framesMax: number) {
+    this.#bytesMax = bytesMax;
+    this.#framesMax = framesMax;
+  }
+
+  add(added: StoredFrame): void {
+    this.#delete(added.frame);
+    this.frames.set(added.frame, added);
     this.#bytes += countBytes(added);
-    for (const oldest of this.#frames.keys()) {
-      if (this.#bytes <= this.#bytesMax && this.#frames.size <= FRAMES_MAX) break;
+    for (const oldest of this.frames.keys()) {
+      if (this.#bytes <= this.#bytesMax && this.frames.size <= this.#framesMax) break;
       this.#delete(oldest);
     }
   }
 
+  clear(): void {
+    this.frames.clear();
+    this.#bytes = 0;
+  }
+
   #delete(frame: number): void {
-    const stored = this.#frames.get(frame);
+    const stored = this.frames.get(frame);
     if (stored !== undefined) this.#bytes -= countBytes(stored);
-    this.#frames.delete(frame);
+    this.frames.delete(frame);
   }
 }
 
 function countBytes({ request, response, lostResponse }: StoredFrame): number {
   return request.length + ((response ?? lostResponse)?.length ?? 0);
+}
+
+function listExchangeTopics({ request, response }: CompletedExchange, names: TopicNameResolver): string[] {
+  // An incremental fetch may name a topic only in its response.
+  const entries = (response?.['responses'] ?? []) as readonly CompletedExchange['request'][];
+  return [
+    ...new Set([
+      ...listTopics(request, names),
+      ...entries.flatMap((entry) => findTopicName(entry, names) ?? []),
+    ]),
+  ];
 }

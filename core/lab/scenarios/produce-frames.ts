@@ -1,12 +1,10 @@
 /** Decodes a client's captured Produce requests and responses. */
 
 import { requireNonNull } from '#core/base/assert.ts';
-import { ByteReader } from '#core/protocol/byte-reader.ts';
 import { errorName } from '#core/protocol/errors.ts';
-import { readHeaderTags, readRequestHeader, readResponseHeaderTags } from '#core/protocol/headers.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
+import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
 import type { ScenarioContext } from './runner/scenario-context.ts';
 import { ScenarioFailure } from './runner/scenario-run.ts';
 
@@ -40,10 +38,7 @@ function decodeProducedBatch(context: ScenarioContext, frame: number): ProducedB
   const stored = context.lab.frames.get(frame);
   if (stored === undefined)
     throw new ScenarioFailure('The Produce request is no longer in the capture buffer.');
-  const reader = new ByteReader(stored.request);
-  readRequestHeader(reader);
-  if (isFlexible(Produce, stored.version)) readHeaderTags(reader);
-  const { transactionalId, topicData } = requestCodec(Produce, stored.version).read(reader);
+  const { transactionalId, topicData } = decodeRequestFrame(Produce, stored.version, stored.request);
   const bytes = requireNonNull(topicData[0]?.partitionData[0]?.records, 'a batch');
   const partitionResponse =
     stored.response === null ? undefined : decodePartitionResponse(stored.response, stored.version);
@@ -59,9 +54,6 @@ function decodeProducedBatch(context: ScenarioContext, frame: number): ProducedB
 }
 
 function decodePartitionResponse(response: Buffer, version: number) {
-  const reader = new ByteReader(response);
-  reader.int32();
-  readResponseHeaderTags(reader, Produce, version);
-  const { responses } = responseCodec(Produce, version).read(reader);
+  const { responses } = decodeResponseFrame(Produce, version, response);
   return requireNonNull(responses[0]?.partitionResponses[0], 'a response');
 }

@@ -4,7 +4,6 @@ import { type Message, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { Task, type TaskControl } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
-import type { Journal } from '#core/events/journal.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -26,6 +25,7 @@ import {
   resolveSelection,
 } from '#core/snapshot/source/resolve-selection.ts';
 import { requireCapability } from '../cluster/cluster.ts';
+import type { RecordedEvents } from '../diagrams/recorded-events.ts';
 import type { FrameStore } from '../frames/frame-store.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
@@ -45,7 +45,7 @@ export interface SnapshotPlatform {
 /** The parts of `Lab` that `SnapshotService` uses. */
 interface SnapshotServiceContext extends LogExportContext {
   readonly clock: Clock;
-  readonly journal: Journal;
+  recordedEvents(run: null): RecordedEvents;
   readonly frames: FrameStore;
   readonly processes: { findProcessId(clientId: string | null): string | null };
   /** The data directory. */
@@ -258,9 +258,9 @@ export class SnapshotService {
   }
 
   #getHistory(): SnapshotHistory {
-    const { journal, frames, processes, cluster } = this.#lab;
+    const { frames, processes, cluster } = this.#lab;
     return {
-      events: journal.since(0),
+      events: this.#lab.recordedEvents(null).events,
       frameOf: (frame) => frames.get(frame),
       processOf: (clientId) => processes.findProcessId(clientId),
       brokerPort: cluster.port,
@@ -268,7 +268,7 @@ export class SnapshotService {
   }
 
   #checkHistory(): readonly SnapshotCheck[] {
-    return this.#lab.journal.hasAllSince(0)
+    return this.#lab.recordedEvents(null).isComplete
       ? []
       : [{ check: 'timelineForgotten', outcome: 'note', params: {} }];
   }

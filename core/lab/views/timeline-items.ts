@@ -1,7 +1,8 @@
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { FrameView, ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 
-type ProcessLookup = (clientId: string | null) => string | null;
+/** Returns the ID of the process that uses a client ID. */
+export type ProcessLookup = (clientId: string | null) => string | null;
 
 /** Converts an event to its timeline items, if any. */
 export function toTimelineItems(event: AnyEvent, findProcessId: ProcessLookup): readonly TimelineItem[] {
@@ -16,7 +17,13 @@ export function toTimelineItems(event: AnyEvent, findProcessId: ProcessLookup): 
     }
     case 'frame.exchanged':
       return [
-        { kind: 'frame', id, seq, atMs: event.data.receivedAtMs, frame: toFrameView(event, findProcessId) },
+        {
+          kind: 'frame',
+          id,
+          seq,
+          atMs: event.data.receivedAtMs,
+          frame: toFrameView(event.data, findProcessId),
+        },
       ];
     case 'produce.rejected': {
       const { topic, partition, producerId, producerEpoch } = event.data;
@@ -56,8 +63,11 @@ function toAppendItem({ seq, atMs, data }: LabEvent<'log.appended'>): TimelineIt
   return { kind: 'append', id: `e${seq}`, seq, atMs, ...position, producerId, producerEpoch, mark };
 }
 
-/** Converts an exchange to a row of the request list. Uses the first partition error if there is no top-level error. */
-function toFrameView({ data }: LabEvent<'frame.exchanged'>, findProcessId: ProcessLookup): FrameView {
+/** Converts an exchange to a row of the request list. */
+export function toFrameView(
+  data: LabEvent<'frame.exchanged'>['data'],
+  findProcessId: ProcessLookup,
+): FrameView {
   return {
     frame: data.frame,
     atMs: data.receivedAtMs,
@@ -71,10 +81,15 @@ function toFrameView({ data }: LabEvent<'frame.exchanged'>, findProcessId: Proce
     correlationId: data.correlationId,
     requestSize: data.requestSize,
     responseSize: data.responseSize,
-    errorCode: data.errorCode !== 0 ? data.errorCode : (data.partitionErrors[0]?.errorCode ?? 0),
+    errorCode: findFirstErrorCode(data),
     transactionalId: data.transactionalId,
     producerId: data.producerId,
     producerEpoch: data.producerEpoch,
     partitions: data.partitions,
   };
+}
+
+/** Returns a response's top-level error code or, if that is 0, its first partition error. */
+export function findFirstErrorCode(data: LabEvent<'frame.exchanged'>['data']): number {
+  return data.errorCode !== 0 ? data.errorCode : (data.partitionErrors[0]?.errorCode ?? 0);
 }

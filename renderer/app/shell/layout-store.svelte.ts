@@ -51,7 +51,7 @@ export class LayoutStore {
   /** Returns the inspector's width in pixels, or 0 if it is hidden. */
   getInspectorWidth(area: Area): number {
     if (this.#settings.isInspectorHidden && !this.isPresenting) return 0;
-    return this.#settings.getSize('inspectorWidth', area) ?? this.#getDefaultInspectorWidth();
+    return this.#settings.getSize('inspectorWidth', area) ?? this.#getDefaultInspectorWidth(area);
   }
 
   /** Returns the timeline's height in pixels, including its header. */
@@ -87,8 +87,10 @@ export class LayoutStore {
     );
   }
 
-  #getDefaultInspectorWidth(): number {
+  #getDefaultInspectorWidth(area: Area): number {
     const width = this.width / this.zoom;
+    // Field trees and hex views need more room than other details.
+    if (area === 'requests') return Math.min(INSPECTOR_WIDTH.max, Math.round(width * 0.3));
     if (width <= 1360) return 288;
     return this.density === 'roomy' ? 400 : 336;
   }

@@ -9,8 +9,9 @@
   import DemoActions from './DemoActions.svelte';
   import DemoNavigation from './DemoNavigation.svelte';
   import DemoScene from './DemoScene.svelte';
-  import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
   import { formatNarration, formatSteps } from './demo-text.ts';
+  import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
+
   /** The fencing demo: narration, actions and progress above the producers and partitions. */
 
   const { demo, panels } = useLabWindow();

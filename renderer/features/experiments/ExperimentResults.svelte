@@ -3,15 +3,16 @@
   import type { ExperimentName } from '#core/lab-api/views/experiment-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Progress from '../../ui/Progress.svelte';
-  import Button from '../../ui/controls/Button.svelte';
   import TermText from '../../ui/terms/TermText.svelte';
   import BarChart from './BarChart.svelte';
-  import RunsTable from './RunsTable.svelte';
   import { useExperiments } from './experiments-store.svelte.ts';
+  import RunsTable from './RunsTable.svelte';
   import { buildRunRows, buildSections } from './result-sections.ts';
+
   /** The progress, charts and raw results of one experiment. */
 
   interface Props {

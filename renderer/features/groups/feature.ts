@@ -9,8 +9,6 @@ export const createGroupsFeature: FeatureFactory = ({ session }) => {
   return {
     area: { id: 'groups', icon: Users, screen: withProps(GroupsScreen, { store }) },
     // A heartbeat can change an assignment without changing the group's state.
-    views: [
-      { view: store.live, area: 'groups', invalidatedBy: ['group', 'log', 'topic', 'broker', 'frame'] },
-    ],
+    views: [{ view: store.live, area: 'groups', invalidatedBy: ['group', 'log', 'topic', 'frame'] }],
   };
 };

@@ -1,6 +1,5 @@
 import PanelBottom from '@lucide/svelte/icons/panel-bottom';
-import { type FeatureFactory, withProps } from '../../app/feature.ts';
-import RequestDetails from './inspector/RequestDetails.svelte';
+import type { FeatureFactory } from '../../app/feature.ts';
 import { findAdjacentItem, toSelection } from './timeline-selection.ts';
 
 /** Registers the timeline, which is docked below every area. */
@@ -17,7 +16,6 @@ export const createTimelineFeature: FeatureFactory = (
 
   return {
     onEvents: () => timeline.invalidate(),
-    inspector: { frame: ({ frame }) => withProps(RequestDetails, { frame }) },
     commands: () => [{ title: t('palette.foldTimeline'), hint: '`', icon: PanelBottom, run: toggleFolded }],
     shortcuts: [
       { description: 'keys.eventBefore', keys: { '[': () => selectAdjacent(-1) } },

@@ -23,6 +23,12 @@ export class TimelineStore {
     this.#session = session;
   }
 
+  /** Returns a completed request by its number, if the timeline still has it. */
+  findFrame(number: number): FrameView | undefined {
+    const found = this.items.findLast((item) => item.kind === 'frame' && item.frame.frame === number);
+    return found?.kind === 'frame' ? found.frame : undefined;
+  }
+
   /** Returns the last `count` matching requests up to `untilMs`, oldest first. */
   findLastFrames(
     count: number,

@@ -48,6 +48,9 @@ it('reports the members, pending offsets and lag of a KIP-848 group', async () =
     { committedOffset: null, lag: null, counts: null },
   ]);
   expect(await calls['groups.lag']({ groupId: 'absent' })).toEqual([]);
+
+  await calls['broker.crash'](null);
+  expect(await calls['groups.lag']({ groupId: 'billing' })).toMatchObject([{ lag: 6 }, { lag: null }]);
 });
 
 it('accounts for offsets that are deleted or beyond the scan limits', async () => {

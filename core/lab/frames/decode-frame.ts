@@ -1,0 +1,29 @@
+import { ByteReader } from '#core/protocol/byte-reader.ts';
+import { readHeaderTags, readRequestHeader, readResponseHeaderTags } from '#core/protocol/headers.ts';
+import type { ApiDefinition } from '#core/protocol/schema/api.ts';
+import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
+import type { Shape } from '#core/protocol/schema/field.ts';
+
+/** Decodes the body of a captured request. */
+export function decodeRequestFrame<Req extends Shape, Res extends Shape>(
+  api: ApiDefinition<Req, Res>,
+  version: number,
+  bytes: Buffer,
+) {
+  const reader = new ByteReader(bytes);
+  readRequestHeader(reader);
+  if (isFlexible(api, version)) readHeaderTags(reader);
+  return requestCodec(api, version).read(reader);
+}
+
+/** Decodes the body of a captured response. */
+export function decodeResponseFrame<Req extends Shape, Res extends Shape>(
+  api: ApiDefinition<Req, Res>,
+  version: number,
+  bytes: Buffer,
+) {
+  const reader = new ByteReader(bytes);
+  reader.int32();
+  readResponseHeaderTags(reader, api, version);
+  return responseCodec(api, version).read(reader);
+}

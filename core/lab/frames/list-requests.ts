@@ -1,0 +1,92 @@
+import type { YieldingTask } from '#core/base/task.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import type { RequestListView, RequestView } from '#core/lab-api/views/request-views.ts';
+import { errorName } from '#core/protocol/errors.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
+import { findFirstErrorCode, type ProcessLookup, toFrameView } from '../views/timeline-items.ts';
+import type { StoredFrame } from './frame-store.ts';
+
+const REQUESTS_MAX = 500;
+
+type RequestFilter = InputOf<'requests.list'>;
+
+/** Filters the captured requests, which must be ordered newest first. */
+export async function listRequests(
+  frames: readonly StoredFrame[],
+  filter: RequestFilter,
+  findProcessId: ProcessLookup,
+  task: YieldingTask,
+): Promise<RequestListView> {
+  const matching: StoredFrame[] = [];
+  const [clientIds, apis, topics] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  for (const stored of frames) {
+    if (stored.clientId) clientIds.add(stored.clientId);
+    apis.add(stored.api.name);
+    for (const topic of stored.topics) topics.add(topic);
+    if (matches(stored, filter)) matching.push(stored);
+    const pause = task.yieldIfDue();
+    if (pause !== undefined) await pause;
+  }
+  return {
+    requests: matching.slice(0, REQUESTS_MAX).map((stored) => toRequestView(stored, findProcessId)),
+    matchCount: matching.length,
+    lastFrame: frames[0]?.frame ?? 0,
+    choices: { clientIds: [...clientIds].sort(), apis: [...apis].sort(), topics: [...topics].sort() },
+  };
+}
+
+/** Summarises a captured request. A pending one has only its header fields and topics. */
+export function toRequestView(stored: StoredFrame, findProcessId: ProcessLookup): RequestView {
+  const { completion, topics, faults } = stored;
+  const summary = completion ?? {
+    ...stored,
+    api: stored.api.name,
+    receivedAtMs: stored.atMs,
+    requestSize: stored.request.length,
+    responseSize: NONE,
+    errorCode: 0,
+    partitionErrors: [],
+    transactionalId: null,
+    producerId: NONE,
+    producerEpoch: NONE,
+    partitions: [],
+  };
+  return { ...toFrameView(summary, findProcessId), topics, faults, outcome: getOutcome(stored) };
+}
+
+function getOutcome({ completion, response, expectsResponse }: StoredFrame): RequestView['outcome'] {
+  if (completion === null) return 'pending';
+  if (response !== null) return 'responded';
+  return expectsResponse ? 'noResponse' : 'acksZero';
+}
+
+function matches(stored: StoredFrame, filter: RequestFilter): boolean {
+  const { clientIds, apis, topics, untilFrame } = filter;
+  return (
+    (untilFrame === null || stored.frame <= untilFrame) &&
+    (apis.length === 0 ? filter.includeIdle || !stored.isIdle : apis.includes(stored.api.name)) &&
+    (clientIds.length === 0 || clientIds.includes(stored.clientId ?? '')) &&
+    (topics.length === 0 || topics.some((topic) => stored.topics.includes(topic))) &&
+    (!filter.onlyErrors || hasErrorOrFault(stored)) &&
+    containsText(stored, filter.text.trim())
+  );
+}
+
+function hasErrorOrFault(stored: StoredFrame): boolean {
+  if (stored.faults.length > 0 || getOutcome(stored) === 'noResponse') return true;
+  return stored.completion !== null && findFirstErrorCode(stored.completion) !== 0;
+}
+
+function containsText(
+  { api, clientId, topics, completion, request, response }: StoredFrame,
+  text: string,
+): boolean {
+  if (text === '') return true;
+  const error = completion && response && errorName(findFirstErrorCode(completion));
+  const names = [api.name, clientId, topics, completion?.partitions, completion?.transactionalId, error];
+  return (
+    names.join(' ').toLowerCase().includes(text.toLowerCase()) ||
+    request.includes(text) ||
+    response?.includes(text) === true
+  );
+}

@@ -1,0 +1,75 @@
+import type { InputOf } from '#core/lab-api/contract.ts';
+import type { RequestListView } from '#core/lab-api/views/request-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+
+type Filter = InputOf<'requests.list'>;
+
+const REFRESH_MS = 300;
+const DEFAULT_FILTER: Filter = {
+  clientIds: [],
+  apis: [],
+  topics: [],
+  text: '',
+  onlyErrors: false,
+  includeIdle: false,
+  untilFrame: null,
+};
+
+/** Holds the filter and the requests that match it. The list follows new requests unless it is paused. */
+export class RequestsStore {
+  filter = $state.raw(DEFAULT_FILTER);
+  readonly list: LiveView<RequestListView>;
+
+  constructor(session: LabSession) {
+    const empty = {
+      requests: [],
+      matchCount: 0,
+      lastFrame: 0,
+      choices: { clientIds: [], apis: [], topics: [] },
+    };
+    this.list = new LiveView<RequestListView>(
+      empty,
+      () => session.call('requests.list', this.filter),
+      REFRESH_MS,
+    );
+  }
+
+  get isPaused(): boolean {
+    return this.filter.untilFrame !== null;
+  }
+
+  reload(): Promise<void> {
+    return this.list.reload();
+  }
+
+  /** Schedules a reload. A paused list is reloaded only while one of its requests is pending. */
+  invalidate(): void {
+    if (!this.isPaused || this.list.value.requests.some(({ outcome }) => outcome === 'pending'))
+      this.list.invalidate();
+  }
+
+  setFilter(changes: Partial<Filter>): void {
+    this.filter = { ...this.filter, ...changes };
+    this.list.invalidate();
+  }
+
+  clearFilter(): void {
+    this.setFilter(DEFAULT_FILTER);
+  }
+
+  pause(): void {
+    if (!this.isPaused) this.setFilter({ untilFrame: this.list.value.lastFrame });
+  }
+
+  follow(): void {
+    this.filter = { ...this.filter, untilFrame: null };
+    void this.reload();
+  }
+
+  /** Shows the matches that precede the listed ones. */
+  showOlder(): void {
+    const oldest = this.list.value.requests.at(-1);
+    if (oldest !== undefined) this.setFilter({ untilFrame: oldest.frame - 1 });
+  }
+}
