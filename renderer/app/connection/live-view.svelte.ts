@@ -8,9 +8,9 @@ export class LiveView<T> {
   value: T = $state.raw() as T;
   /** False until the first successful load. */
   isLoaded = $state(false);
+  intervalMs: number;
 
   readonly #load: () => Promise<T>;
-  readonly #intervalMs: number;
   #isStale = false;
   #reading: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -18,7 +18,7 @@ export class LiveView<T> {
   constructor(initial: T, load: () => Promise<T>, intervalMs = 80) {
     this.value = initial;
     this.#load = load;
-    this.#intervalMs = intervalMs;
+    this.intervalMs = intervalMs;
   }
 
   /** Marks the value as stale and schedules a reload. */
@@ -28,7 +28,7 @@ export class LiveView<T> {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       void this.reload();
-    }, this.#intervalMs);
+    }, this.intervalMs);
   }
 
   /** Resolves when a read that began after this call is done. */

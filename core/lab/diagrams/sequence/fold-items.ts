@@ -89,5 +89,5 @@ function countRequests(items: readonly SequenceItem[]): Record<string, number> {
 }
 
 function findIndexes(items: readonly SequenceItem[], matches: (item: SequenceItem) => boolean): number[] {
-  return items.flatMap((item, index) => (matches(item) ? index : []));
+  return items.map((item, index) => (matches(item) ? index : -1)).filter((index) => index >= 0);
 }

@@ -36,7 +36,9 @@
   let contentHeight = $state(0);
   let viewportHeight = $state(0);
 
-  const isLive = $derived(scope.run === null && scope.untilSeq === null);
+  const isLive = $derived(
+    scope.run === null && scope.untilSeq === null && session.lab?.broker.state === 'running',
+  );
   const heads = $derived(describeLifelines(view, text.t));
   const items = $derived(placeItems(view));
   const endRow = $derived(items.at(-1)?.endRow ?? 1);
@@ -90,7 +92,7 @@
         style:grid-column={index + FIRST_LINE}
         title="{title} {detail}"
       >
-        <b class="truncate">{title}</b>
+        <b>{title}</b>
         <span class="mono truncate">{detail}</span>
       </div>
     {/each}
@@ -116,7 +118,7 @@
     {/each}
     {#each items as placed (placed.key)}
       {@const { item, shape, from, to, row } = placed}
-      {@const label = describeItem(item, view.logs.length > 1, text.t)}
+      {@const label = describeItem(item, view, text.t)}
       {#if item.kind === 'request'}
         <span class="time mono" style:grid-row={row}
           >{text.t('sequence.time', { seconds: formatSeconds(item.atMs - view.startedAtMs, 2) })}</span
@@ -125,6 +127,7 @@
       <div
         class="item {shape}"
         class:current={row >= (stepRow ?? endRow)}
+        class:forwarded={item.kind === 'verification'}
         class:reply={to < from}
         style:grid-column={toColumn(placed)}
         style:grid-row="{row} / {placed.endRow}"
@@ -222,8 +225,10 @@
   .head.client {
     max-width: min(8rem, 100% - 4px);
   }
-  .head:not(.client) b {
-    white-space: normal;
+  .head b {
+    max-height: 2.6em;
+    overflow: hidden;
+    overflow-wrap: anywhere;
   }
   .head span,
   .time {
@@ -271,6 +276,9 @@
   }
   .item.current {
     --row-background: var(--bg-well);
+  }
+  .item.forwarded {
+    padding-top: 12px;
   }
   .item.reply {
     align-self: end;

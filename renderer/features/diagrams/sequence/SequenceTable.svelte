@@ -20,7 +20,7 @@
   const heads = $derived(describeLifelines(view, text.t));
 
   function formatEvent({ item }: PlacedItem): string {
-    const { title, remark } = describeItem(item, true, text.t);
+    const { title, remark } = describeItem(item, view, text.t);
     return remark ? `${title} (${remark})` : title;
   }
 
@@ -34,7 +34,7 @@
     }),
     { title: text.t('sequence.where'), text: formatLifelines },
     { title: text.t('sequence.what'), text: formatEvent },
-    createMonoColumn(text.t('sequence.details'), ({ item }) => describeItem(item, true, text.t).detail ?? ''),
+    createMonoColumn(text.t('sequence.details'), ({ item }) => describeItem(item, view, text.t).detail ?? ''),
   ]);
 </script>
 

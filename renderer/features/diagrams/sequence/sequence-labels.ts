@@ -1,6 +1,6 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+import type { BrokerRole, LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
 import { formatFencing } from '../../../drawings/fencing-label.ts';
 import type { GlyphName } from '../../../drawings/glyphs/glyph-name.ts';
@@ -61,9 +61,11 @@ export function describeLifelines({ clients, roles }: SequenceView, t: Translate
   ];
 }
 
-/** Returns the text of an item. `namesPartition` is needed if the leader's lifeline stands for several partitions. */
-export function describeItem(item: SequenceItem, namesPartition: boolean, t: Translate): SequenceLabel {
-  const detail = namesPartition && 'topic' in item ? partitionName(item) : undefined;
+/** Returns the text of an item. It names the partition or transactional ID if the lifeline stands for several. */
+export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Translate): SequenceLabel {
+  const isShared = (lifeline: BrokerRole) =>
+    roles.some(({ role, subjects }) => role === lifeline && subjects.length > 1);
+  const detail = isShared('leader') && 'topic' in item ? partitionName(item) : undefined;
   switch (item.kind) {
     case 'request':
       return { ...describeRequest(item, t), remark: describeDelivery(item, t) };
@@ -97,7 +99,7 @@ export function describeItem(item: SequenceItem, namesPartition: boolean, t: Tra
         glyph: 'rejected',
       };
     case 'state':
-      return describeState(item, t);
+      return describeState(item, isShared('transactionCoordinator'), t);
     case 'offsetCommitted':
       return {
         title: t(item.isPending ? 'sequence.offsetPending' : 'sequence.offsetCommitted', {
@@ -186,10 +188,17 @@ function describeDelivery(item: SequenceItem<'request' | 'response'>, t: Transla
   return item.delivery === 'delivered' ? undefined : t(`sequence.delivery.${item.delivery}`, { what });
 }
 
-function describeState({ change, fencing }: SequenceItem<'state'>, t: Translate): SequenceLabel {
+function describeState(
+  { change, fencing }: SequenceItem<'state'>,
+  namesId: boolean,
+  t: Translate,
+): SequenceLabel {
   const cause = change.to === 'Ongoing' && change.from !== 'Ongoing' ? 'opened' : change.cause;
   return {
-    title: t('sequence.state', { state: change.to, epoch: change.producerEpoch }),
+    title: t('sequence.state', {
+      state: namesId ? `${change.transactionalId}: ${change.to}` : change.to,
+      epoch: change.producerEpoch,
+    }),
     remark: fencing
       ? formatFencing(t, fencing)
       : t('sequence.stateCause', { cause, seconds: change.timeoutMs / 1000 }),

@@ -28,7 +28,7 @@ function findLifeline(item: SequenceItem): Lifeline {
   return item.kind === 'offsetCommitted' ? 'groupCoordinator' : 'leader';
 }
 
-/** Gives each item its own row, except that a broker's note stands beside the messages before and after it. */
+/** Gives each item its own row, except that the broker's reaction to a request stands beside it and its response. */
 export function placeItems({ clients, roles, items }: SequenceView): readonly PlacedItem[] {
   const toIndex = (lifeline: Lifeline) =>
     typeof lifeline === 'number'
@@ -42,7 +42,8 @@ export function placeItems({ clients, roles, items }: SequenceView): readonly Pl
     const to = 'to' in item ? toIndex(item.to) : from;
     const last = placed.at(-1);
     let row = last?.endRow ?? 1;
-    if (shape === 'note' && last?.shape === 'arrow' && last.to === from && last.from < from) row = last.row;
+    const isEffect = shape === 'note' || (item.kind === 'verification' && to > from);
+    if (isEffect && last?.shape === 'arrow' && last.to === from && last.from < from) row = last.row;
     if (last?.shape === 'note' && last.from === from && to < from) last.endRow = row + 1;
     placed.push({ key: `${item.kind} ${item.seq}`, item, shape, from, to, row, endRow: row + 1 });
   }
@@ -55,6 +56,7 @@ export function findSpans(
   { clients, roles }: SequenceView,
 ): readonly LifelineSpan[] {
   const spans: LifelineSpan[] = [];
+  const ongoingIds = new Set<string>();
   const update = (kind: LifelineSpan['kind'], lifeline: number, row: number, isActive: boolean) => {
     const open = spans.find(
       (span) => span.kind === kind && span.lifeline === lifeline && span.endRow === null,
@@ -63,8 +65,11 @@ export function findSpans(
     if (!isActive && open !== undefined) open.endRow = row;
   };
   for (const { item, from, row } of placed) {
-    if (item.kind === 'state') update('transaction', from, row, item.change.to === 'Ongoing');
-    else if (item.kind === 'process') {
+    if (item.kind === 'state') {
+      if (item.change.to === 'Ongoing') ongoingIds.add(item.change.transactionalId);
+      else ongoingIds.delete(item.change.transactionalId);
+      update('transaction', from, row, ongoingIds.size > 0);
+    } else if (item.kind === 'process') {
       update('paused', from, row, item.change === 'paused');
       update('down', from, row, item.change === 'killed' || item.change === 'exited');
     } else if (item.kind === 'broker') {

@@ -42,6 +42,33 @@ describe('sequence view', () => {
     expect((await lab.view(producer, { untilSeq: items[1]?.seq ?? null })).logs[0]?.cells).toHaveLength(1);
   });
 
+  it('draws a broker crash, which loses a held ACK, and the deduplicated retry after recovery', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({ config: { 'request.timeout.ms': '30000' } });
+    await lab.addFault('Produce', { kind: 'hold', phase: 'response' });
+    const held = new Promise((resolve) =>
+      lab.sim.lab.bus.subscribe(({ type }) => type === 'fault.applied' && resolve(type)),
+    );
+    const sent = producer.command({ kind: 'send', count: 1, records: null });
+    await lab.sim.settle(held);
+    for (const call of ['broker.crash', 'broker.start'] as const)
+      await lab.sim.settle(Promise.resolve(lab.calls[call](null)));
+    await lab.sim.settle(sent);
+    expect(await lab.outline(producer)).toMatch(
+      /appended response:lost .*broker broker request deduplicated response$/,
+    );
+    expect((await lab.view(producer)).heldFrames).toEqual([]);
+  });
+
+  it('reports evicted events', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({});
+    expect((await lab.view(producer)).isComplete).toBe(true);
+    const { bus, journal } = lab.sim.lab;
+    while (journal.hasAllSince(0)) bus.publish('demo.changed', {});
+    expect((await lab.view(producer)).isComplete).toBe(false);
+  });
+
   it('marks a held original that is appended after its retry', async () => {
     const lab = await SequenceLab.start();
     const producer = await lab.startProducer({ config: NO_IDEMPOTENCE });
