@@ -12,6 +12,11 @@ import {
 /** A client that times out retries on a new connection, so held messages can accumulate. Beyond a limit, the oldest is dropped. */
 const HELD_MAX = 100;
 const HELD_REQUEST_BYTES_MAX = 128 * 1024 * 1024;
+/**
+ * TCP loses a message only together with its connection, so the connection must close eventually. kafkajs would otherwise keep retrying
+ * on it. This is longer than the sandbox's request.timeout.ms.
+ */
+const LOST_CLOSE_MS = 5_000;
 
 type Message = Exchange['request'];
 type Outcome = 'released' | 'dropped';
@@ -139,7 +144,7 @@ export class FaultInjector {
     switch (action.kind) {
       case 'loseRequest':
       case 'loseResponse':
-        return { kind: 'drop' };
+        return { kind: 'drop', closeAfterMs: LOST_CLOSE_MS };
       case 'disconnect':
         return { kind: 'close' };
       case 'delay':

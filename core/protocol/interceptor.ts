@@ -35,7 +35,7 @@ export interface CompletedExchange extends Exchange {
  * - `pass`: continue normally.
  * - `delay`: continue after `delayMs`.
  * - `respond`: send this response instead. From a request hook, this skips the handler.
- * - `drop`: never respond but keep the connection open, like a lost ACK.
+ * - `drop`: never respond but keep the connection open, for `closeAfterMs` if that is set.
  * - `close`: close the connection.
  *
  * A client expects no response with acks=0. There, `drop` continues with the next request and `respond` closes the connection, which
@@ -45,7 +45,7 @@ export type InterceptAction =
   | { readonly kind: 'pass' }
   | { readonly kind: 'delay'; readonly delayMs: number }
   | { readonly kind: 'respond'; readonly response: { readonly [field: string]: unknown } }
-  | { readonly kind: 'drop' }
+  | { readonly kind: 'drop'; readonly closeAfterMs?: number }
   | { readonly kind: 'close' };
 
 export const PASS: InterceptAction = { kind: 'pass' };

@@ -66,6 +66,12 @@ describe('faults', () => {
     expect(lab.frames.get(frame)?.lostResponse !== undefined).toBe(action.kind === 'loseResponse');
   });
 
+  test('closes the connection after a lost ACK if the client does not', async () => {
+    const { inject, send } = await start({ ...NOT_IDEMPOTENT, retries: '0', 'request.timeout.ms': '30000' });
+    inject({ kind: 'loseResponse' });
+    await expect(send()).rejects.toMatchObject({ error: 'NETWORK_EXCEPTION' });
+  });
+
   test('a lost acks=0 request does not block the next one', async () => {
     const { inject, send, countOffsets } = await start({ ...NOT_IDEMPOTENT, acks: '0' });
     inject({ kind: 'loseRequest' });

@@ -37,6 +37,7 @@ interface DecodedRequest {
 /** An exchange tracked for hooks or observers, with its monotonic start time. */
 type TrackedExchange = Exchange & {
   readonly startedMs: number;
+  readonly disconnect: () => void;
   /** The handler's response before the hooks ran. */
   handlerResponse?: Message;
 };
@@ -232,6 +233,7 @@ export class Dispatcher {
       requestFrame: Buffer.from(frame),
       request: body,
       receivedAtMs: this.#clock.nowMs(),
+      disconnect: () => connection.close(),
       startedMs: this.#clock.monotonicMs(),
     };
   }
@@ -241,22 +243,26 @@ export class Dispatcher {
    */
   async #runWithHooks(request: DecodedRequest, exchange: TrackedExchange): Promise<DispatchResult> {
     try {
-      const injected = await this.#applyAction(await this.#interceptor.interceptRequest(exchange));
-      if (injected !== undefined) {
-        if (exchange.api !== Produce || exchange.request['acks'] !== 0) return injected;
-        return injected === 'stall' ? 'noResponse' : 'close';
-      }
+      const injected = await this.#applyAction(exchange, await this.#interceptor.interceptRequest(exchange));
+      if (injected !== undefined) return injected;
       const result = await this.#runHandler(request);
       if (typeof result === 'string') return result;
       exchange.handlerResponse = result;
-      return (await this.#applyAction(await this.#interceptor.interceptResponse(exchange, result))) ?? result;
+      return (
+        (await this.#applyAction(exchange, await this.#interceptor.interceptResponse(exchange, result))) ??
+        result
+      );
     } catch (error) {
       return this.#handleFailure(request, error);
     }
   }
 
   /** Applies a hook's action. Returns the result to use instead, or undefined to continue normally. */
-  async #applyAction(action: InterceptAction): Promise<DispatchResult | undefined> {
+  async #applyAction(
+    exchange: TrackedExchange,
+    action: InterceptAction,
+  ): Promise<DispatchResult | undefined> {
+    const expectsResponse = exchange.api !== Produce || exchange.request['acks'] !== 0;
     switch (action.kind) {
       case 'pass':
         return undefined;
@@ -264,8 +270,10 @@ export class Dispatcher {
         await new Promise<void>((resolve) => this.#clock.schedule(action.delayMs, resolve));
         return undefined;
       case 'respond':
-        return action.response;
+        return expectsResponse ? action.response : 'close';
       case 'drop':
+        if (!expectsResponse) return 'noResponse';
+        if (action.closeAfterMs !== undefined) this.#clock.schedule(action.closeAfterMs, exchange.disconnect);
         return 'stall';
       case 'close':
         return 'close';

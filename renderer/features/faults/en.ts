@@ -6,7 +6,7 @@ export const faultsEn = {
   'fault.preset.loseRequest': 'Lose next request',
   'fault.preset.hold': 'Hold next EndTxn',
   'fault.hint.loseResponse':
-    'The broker stores the batch, but the producer times out. With acks=0 there is no ACK to lose.',
+    'The broker stores the batch, but the producer gets no response. With acks=0 there is no ACK to lose.',
   'fault.hint.loseRequest': 'The next Produce request does not reach the broker.',
   'fault.hint.hold': 'The next commit or abort request waits until you release it. Needs a transactional.id.',
   'fault.pending.loseResponse': 'The next ACK to {client} will be lost.',

@@ -8,7 +8,7 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'fault.preset.loseRequest': '다음 요청 유실',
   'fault.preset.hold': '다음 EndTxn 보류',
   'fault.hint.loseResponse':
-    '브로커는 배치를 저장하지만 프로듀서는 타임아웃됩니다. acks=0이면 유실될 ACK가 없습니다.',
+    '브로커는 배치를 저장하지만 프로듀서는 응답을 받지 못합니다. acks=0이면 유실될 ACK가 없습니다.',
   'fault.hint.loseRequest': '다음 Produce 요청이 브로커에 도달하지 않습니다.',
   'fault.hint.hold':
     '다음 커밋 또는 중단 요청을 직접 전달할 때까지 보류합니다. transactional.id가 필요합니다.',

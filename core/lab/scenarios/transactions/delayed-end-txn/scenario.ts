@@ -47,7 +47,11 @@ async function run(context: ScenarioContext): Promise<void> {
     const [firstEpoch = -1, secondEpoch = -1] = listDataBatches(context, topic, 0).map(
       (batch) => batch.producerEpoch,
     );
-    Object.assign(context.textParams, { firstEpoch, secondEpoch });
+    Object.assign(context.textParams, {
+      firstEpoch,
+      secondEpoch,
+      version: context.variant.transactionVersion,
+    });
     context.check('epoch', {
       expected: firstEpoch + (isTv2 ? 1 : 0),
       observed: secondEpoch,

@@ -5,14 +5,14 @@ const en = {
   intro:
     'A commit request is delayed in the network and arrives during the next transaction. Run it with transaction.version 1 and 2.',
   result:
-    '{outcome, select, commits {The delayed EndTxn committed a transaction that was meant to abort.} other {The delayed EndTxn was rejected and did not affect the next transaction.}}',
+    '{outcome, select, commits {Under TV1, the delayed EndTxn committed the next transaction.} other {Under TV2, the delayed EndTxn was rejected and had no effect.}}',
   cause:
     '{outcome, select, commits {Both transactions have the same PID and epoch, so the coordinator cannot distinguish them. Compare transaction.version=2.} other {With KIP-890 each commit raises the epoch, so the delayed request has an old one. Compare transaction.version=1.}}',
   keywords: ['EndTxn', 'KIP-890', 'KAFKA-17754', 'transaction.version', 'TV1', 'TV2', 'atomicity'],
   stepLabels: { first: 'Delayed commit', second: 'Next transaction', arrive: 'Late arrival', abort: 'Abort' },
   steps: {
     first: 'EndTxn with epoch {firstEpoch} is delayed. The producer times out, retries and commits o-1.',
-    second: 'The next transaction writes o-2 with epoch {secondEpoch} and stays open.',
+    second: 'Under TV{version}, the next transaction writes o-2 with epoch {secondEpoch} and stays open.',
     arrive: 'The delayed EndTxn arrives and {outcome, select, commits {commits o-2} other {is rejected}}.',
     abort:
       '{outcome, select, commits {abortTransaction() fails, and read_committed consumers receive o-2.} other {abortTransaction() succeeds, and read_committed consumers skip o-2.}}',
@@ -44,14 +44,14 @@ const ko: typeof en = {
   intro:
     '커밋 요청이 네트워크에서 지연되어 다음 트랜잭션 도중에 도착합니다. transaction.version 1과 2로 각각 실행해 보세요.',
   result:
-    '{outcome, select, commits {늦게 도착한 EndTxn이 중단하려던 트랜잭션을 커밋했습니다.} other {늦게 도착한 EndTxn은 거부되어 다음 트랜잭션에 영향이 없습니다.}}',
+    '{outcome, select, commits {TV1에서는 늦게 도착한 EndTxn이 다음 트랜잭션을 커밋했습니다.} other {TV2에서는 늦게 도착한 EndTxn이 거부되어 다음 트랜잭션에 영향이 없습니다.}}',
   cause:
     '{outcome, select, commits {두 트랜잭션의 PID와 에포크가 같아 코디네이터가 구분하지 못합니다. transaction.version=2와 비교해 보세요.} other {KIP-890에서는 커밋마다 에포크가 올라가므로 지연된 요청은 이전 에포크입니다. transaction.version=1과 비교해 보세요.}}',
   keywords: ['커밋 지연', '트랜잭션 종료', '트랜잭션 버전', '에포크', '원자성'],
   stepLabels: { first: '커밋 지연', second: '다음 트랜잭션', arrive: '늦은 도착', abort: '중단' },
   steps: {
     first: '에포크 {firstEpoch}의 EndTxn이 지연됩니다. 프로듀서는 타임아웃 후 재시도해 o-1을 커밋합니다.',
-    second: '다음 트랜잭션(에포크 {secondEpoch})이 o-2를 쓰고 열려 있습니다.',
+    second: 'TV{version}에서 다음 트랜잭션(에포크 {secondEpoch})이 o-2를 쓰고 열려 있습니다.',
     arrive:
       '지연된 EndTxn이 {outcome, select, commits {도착해 o-2를 커밋합니다} other {도착하지만 거부됩니다}}.',
     abort:
