@@ -41,13 +41,7 @@
   const isInspectorOverlaid = $derived(layout.isNarrow && selection.current !== null);
   const isInspectorShown = $derived(
     inspectorWidth > 0 &&
-      (selection.current !== null ||
-        !(
-          layout.isNarrow ||
-          layout.isPresenting ||
-          labWindow.isLessonShown ||
-          labWindow.workspace === 'sandbox'
-        )),
+      (selection.current !== null || !(layout.isNarrow || layout.isPresenting || labWindow.isScreenWide)),
   );
 
   $effect(() => labWindow.ticker.start());

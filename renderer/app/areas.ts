@@ -3,16 +3,19 @@ export const AREAS = [
   'lab',
   'logs',
   'transactions',
+  'groups',
+  'requests',
   'scenarios',
   'experiments',
   'doctor',
   'snapshots',
-  'groups',
-  'requests',
   'settings',
 ] as const;
 
 export type Area = (typeof AREAS)[number];
+
+/** The areas that show the inspector only while something is selected. */
+export const WIDE_AREAS: readonly Area[] = ['groups', 'requests', 'settings'];
 
 /** Returns the digit key that opens an area. The tenth area has 0, as on the keyboard. */
 export function getAreaKey(area: Area): string {

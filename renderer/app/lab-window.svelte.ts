@@ -15,7 +15,7 @@ import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TraceStore } from '../features/trace/trace-store.svelte.ts';
 import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
-import type { Area } from './areas.ts';
+import { type Area, WIDE_AREAS } from './areas.ts';
 import { LabSession, Ticker, toLabFailure } from './connection/lab-session.svelte.ts';
 import { loadView, saveView } from './saved-view.ts';
 import { SelectedBatchStore } from './selection/selected-batch-store.svelte.ts';
@@ -137,6 +137,11 @@ export class LabWindow {
 
   get isLessonShown(): boolean {
     return this.area === 'scenarios' && this.scenarios.shown !== null && !this.trace.isOpen;
+  }
+
+  /** Whether the current screen also takes the inspector's width while nothing is selected. */
+  get isScreenWide(): boolean {
+    return this.isLessonShown || this.workspace === 'sandbox' || WIDE_AREAS.includes(this.area);
   }
 
   /** Shows the demo or the sandbox. */

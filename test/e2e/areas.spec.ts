@@ -72,6 +72,19 @@ test('Requests filters, follows and decodes requests', { tag: '@long' }, async (
   }
 });
 
+test('Requests marks a lost ACK and shows the response that the client missed', { tag: '@long' }, async ({
+  page,
+}) => {
+  const ui = new LabPage(page);
+  await ui.openSandbox();
+  await page.getByRole('button', { name: 'Cause a duplicate' }).click();
+  for (const name of ['Start the producer', 'Lose next ACK', 'Send']) await ui.button(name).click();
+  await ui.area('Requests').click();
+  await page.getByRole('row', { name: 'No response Fault: response lost' }).click();
+  await ui.inspector.getByRole('radio', { name: 'Response' }).click();
+  await expect(ui.inspector).toContainText(/the client never received it.*baseOffset: 0/s);
+});
+
 test('Escape closes a dialog or a definition and keeps the selection', { tag: '@long' }, async ({ page }) => {
   const ui = new LabPage(page);
   await runClient(page);

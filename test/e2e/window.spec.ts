@@ -26,6 +26,9 @@ function collectTexts(page: Page): Promise<string[]> {
     for (const element of document.querySelectorAll('[aria-label], [title]')) {
       texts.push(element.getAttribute('aria-label') ?? '', element.getAttribute('title') ?? '');
     }
+    // Terms split a sentence into several text nodes.
+    for (const sentence of document.querySelectorAll(':has(> [data-term])'))
+      texts.push(sentence.textContent ?? '');
     return texts.filter((text) => text !== '');
   });
 }

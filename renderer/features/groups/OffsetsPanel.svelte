@@ -45,21 +45,19 @@
     {partitionName(row)}
   </button>
 {/snippet}
-{#snippet offsetLink(row: PartitionLagView, offset: number)}
-  <button
-    type="button"
-    class="link"
-    aria-label={t('groups.openOffset', { offset, partition: partitionName(row) })}
-    onclick={() => labWindow.openOffset(toRef(row), offset)}
-  >
-    {offset}
-  </button>
-{/snippet}
 {#snippet committedCell(row: PartitionLagView)}
   {#if row.committedOffset === null}
     –
   {:else}
-    {@render offsetLink(row, row.committedOffset)}
+    {@const offset = row.committedOffset}
+    <button
+      type="button"
+      class="link"
+      aria-label={t('groups.openOffset', { offset, partition: partitionName(row) })}
+      onclick={() => labWindow.openOffset(toRef(row), offset)}
+    >
+      {offset}
+    </button>
   {/if}
 {/snippet}
 {#snippet pendingCell(row: PartitionLagView)}

@@ -48,7 +48,6 @@ export const labEn = {
   'process.coordinatorView': 'coordinator',
   'process.epoch': 'epoch {epoch}',
   'process.pid': 'PID {pid}',
-  'process.pidHint': 'Producer ID, assigned by the broker',
   'process.noTransactionalId': 'no transactional.id',
   'process.osProcess': 'OS process {osPid}',
   'process.fatalError': 'fatal error',

@@ -48,7 +48,6 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'process.coordinatorView': '코디네이터',
   'process.epoch': '에포크 {epoch}',
   'process.pid': 'PID {pid}',
-  'process.pidHint': '브로커가 발급한 프로듀서 ID',
   'process.noTransactionalId': 'transactional.id 없음',
   'process.osProcess': 'OS 프로세스 {osPid}',
   'process.fatalError': '치명적 오류',

@@ -26,7 +26,7 @@ export const requestsKo: Record<keyof typeof requestsEn, string> = {
   'requests.clear': '필터 지우기',
 
   'requests.time': '시각',
-  'requests.duration': '소요 시간',
+  'requests.duration': '걸린 시간',
   'requests.request': '요청',
   'requests.response': '응답',
   'requests.outcome.responded': '성공',

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** A producer process: its identity, client and coordinator state, output and controls. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -8,6 +7,8 @@
   import Chip from '../../../ui/Chip.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import type { KeyValueRow } from '../../../ui/key-value-row.ts';
+  /** A producer process: its identity, client and coordinator state, output and controls. */
+  import TermText from '../../../ui/terms/TermText.svelte';
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
   import { formatExit } from '../inspector/process-details.ts';
   import ProcessActions from './ProcessActions.svelte';
@@ -74,9 +75,11 @@
   </header>
   {#if isStarted}
     <p class="ids truncate">
-      <b title={text.t('process.pidHint')}>
-        {text.t('process.pid', { pid: process.clientState?.producerId ?? text.t('process.nothing') })}
-      </b>
+      <b
+        ><TermText
+          text={text.t('process.pid', { pid: process.clientState?.producerId ?? text.t('process.nothing') })}
+        /></b
+      >
       <span title={transactionalId}>
         {transactionalId === null
           ? text.t('process.noTransactionalId')

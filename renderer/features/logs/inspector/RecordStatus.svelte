@@ -1,9 +1,10 @@
 <script lang="ts">
-  /** The transaction status of a batch, and the consumers that receive one of its offsets now. */
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { determineVisibility } from '#core/lab-api/record-visibility.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  /** The transaction status of a batch, and the consumers that receive one of its offsets now. */
+  import TermText from '../../../ui/terms/TermText.svelte';
   import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
 
   interface Props {
@@ -37,19 +38,23 @@
   });
 </script>
 
-{text.t(`inspector.why.${batch.isAbortUnindexed ? 'aborted-unindexed' : batch.verdict}`, {
-  marker: batch.markerOffset ?? 'unknown',
-  pid: batch.producerId,
-})}
-{text.t(`inspector.visibility.${determineVisibility(batch, offset, partition)}`, {
-  offset,
-  holder: lsoHolder,
-  ...(partition && {
-    start: partition.logStartOffset,
-    lso: partition.lastStableOffset,
-    hw: partition.highWatermark,
-  }),
-})}
+<TermText
+  text={text.t(`inspector.why.${batch.isAbortUnindexed ? 'aborted-unindexed' : batch.verdict}`, {
+    marker: batch.markerOffset ?? 'unknown',
+    pid: batch.producerId,
+  })}
+/>
+<TermText
+  text={text.t(`inspector.visibility.${determineVisibility(batch, offset, partition)}`, {
+    offset,
+    holder: lsoHolder,
+    ...(partition && {
+      start: partition.logStartOffset,
+      lso: partition.lastStableOffset,
+      hw: partition.highWatermark,
+    }),
+  })}
+/>
 {#if openedPartition !== null && openedPartition.corruptions.length > 0}
   {text.t('inspector.visibility.corruption')}
 {/if}

@@ -11,6 +11,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
+  import TermText from '../../../ui/terms/TermText.svelte';
   import ProcessStatus from '../../lab/inspector/ProcessStatus.svelte';
 
   interface Props {
@@ -40,9 +41,11 @@
   <InspectorSection>
     <FencingNote fencing={entry.fencing} />
     <p class="prose">
-      {text.t(`inspector.epoch.${entry.cause}`, {
-        process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),
-      })}
+      <TermText
+        text={text.t(`inspector.epoch.${entry.cause}`, {
+          process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),
+        })}
+      />
     </p>
     {#each holders as process (process.id)}
       <ProcessStatus {process} transactions={transactions.list.value} />
