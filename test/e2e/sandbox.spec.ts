@@ -27,7 +27,7 @@ test.describe('the sandbox', () => {
     const first = await ui.addProducer({ name: 'billing', transactionalId: 'billing-1' });
     await first.press('Begin');
     await first.press('Send');
-    const lane = ui.lane('payments');
+    const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
     await first.press('Pause');
@@ -67,7 +67,7 @@ test.describe('the sandbox', () => {
     await card.expectState('dead');
     await expect(card.region).toContainText('killed by SIGKILL');
     expect(isAlive(osPid)).toBe(false);
-    const lane = ui.lane('payments');
+    const lane = ui.lane('payments-0');
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ }).first()).toBeVisible();
 
     await expect(page.getByRole('timer')).toContainText('billing-1');
@@ -91,7 +91,7 @@ test.describe('the sandbox', () => {
     for (const action of ['Begin', 'Send', 'Flush', 'Kill', 'Remove']) await card.press(action);
     await page.reload();
     await ui.button('Skip to the timeout').click();
-    const marker = ui.lane('payments').getByRole('gridcell', { name: /ABORT marker/ });
+    const marker = ui.lane('payments-0').getByRole('gridcell', { name: /ABORT marker/ });
     await marker.click();
     await expect(ui.inspector).toContainText('transaction timeout');
 

@@ -73,7 +73,8 @@
           >
             <span class={['badge', { alive: row.isAlive }]}>{row.badge}</span>
             <span class="names truncate"
-              ><b class="truncate">{row.name}</b> <span class="truncate">{row.description}</span></span
+              ><b class="truncate">{row.name}</b>
+              <span class="truncate">{isDense ? row.facts[0] : row.facts.join(' · ')}</span></span
             >
             {#if faults.value.rules.some(({ rule }) => rule.match.clientId === row.clientId)}
               <TriangleAlert

@@ -38,6 +38,9 @@
   isFilled
 >
   {#snippet tools()}
+    {#if process.state === 'dead'}
+      <CommandButton {process} action="dismiss" isEnabled />
+    {/if}
     {#if role === 'producer'}
       <Button
         kind="quiet"
@@ -61,9 +64,6 @@
       <ProcessActions {process} />
       {#if process.can.includes('startSecondInstance')}
         <CommandButton {process} action="startSecondInstance" title={text.t('sandbox.secondInstanceHint')} />
-      {/if}
-      {#if process.state === 'dead'}
-        <CommandButton {process} action="dismiss" isEnabled />
       {/if}
     </div>
   </div>

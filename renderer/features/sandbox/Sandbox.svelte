@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The sandbox: the user’s clients and topics, and what is happening to them. */
   import BookOpen from '@lucide/svelte/icons/book-open';
-  import Square from '@lucide/svelte/icons/square';
+  import CircleStop from '@lucide/svelte/icons/circle-stop';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -37,7 +37,7 @@
   >
   <p class="space">{presetId ? text.t(`preset.${presetId}.steps`) : ''}</p>
   {#if sandbox.autoProducers.length > 0}
-    <Button size="small" icon={Square} onclick={() => void labWindow.attempt(() => sandbox.stopAll())}
+    <Button size="small" icon={CircleStop} onclick={() => void labWindow.attempt(() => sandbox.stopAll())}
       >{text.t('sandbox.stopAll')}</Button
     >
   {/if}
@@ -90,7 +90,7 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 4px;
-    margin-block: -6px -10px;
+    margin-block: 0 -8px;
   }
   h1 {
     margin-inline: 4px;

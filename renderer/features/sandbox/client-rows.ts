@@ -11,7 +11,8 @@ interface ClientRow {
   readonly clientId: string;
   readonly badge: string;
   readonly name: string;
-  readonly description: string;
+  /** Most important first. */
+  readonly facts: readonly string[];
   readonly isAlive: boolean;
   readonly chip: { readonly glyph: GlyphName; readonly label: string };
 }
@@ -26,7 +27,7 @@ export function toProcessRow(process: ProcessView, t: Translate): ClientRow {
     clientId,
     name,
     badge: toProcessLabel(process.id),
-    description: `${t(`sandbox.role.${role}`)} · ${detail}`,
+    facts: [t(`sandbox.role.${role}`), detail],
     isAlive: state !== 'dead',
     chip: (state === 'running' && describeActivity(process, t)) || describeProcessState(process, t),
   };
@@ -41,9 +42,9 @@ export function toExternalRow(
     clientId,
     name: clientId,
     badge: '↗',
-    description: [t('sandbox.external'), role && t(`sandbox.role.${role}`), software]
-      .filter(Boolean)
-      .join(' · '),
+    facts: [t('sandbox.external'), role && t(`sandbox.role.${role}`), software].filter(
+      (fact) => fact !== null,
+    ),
     isAlive: isConnected,
     chip:
       isFenced && fencing?.cause === 'newInstance'

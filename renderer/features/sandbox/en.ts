@@ -90,6 +90,7 @@ export const sandboxEn = {
   'topic.delete.clients': 'The lab clients that write to it are also removed: {clients}.',
   'topic.problem.partitions': 'Enter at least {min} partitions. The sandbox allows up to {max}.',
   'topic.retention': 'retention.bytes: {size} per partition',
+  'topic.offsets': 'LSO: last stable offset · HW: high watermark · LEO: log end offset',
   'topic.noRetention': 'retention.bytes is not set',
 
   'sandbox.clients': 'Clients',
@@ -121,7 +122,7 @@ export const sandboxEn = {
   'preset.loss': 'Lose a record',
   'preset.loss.steps': 'With acks=0: Lose next request → Send',
   'preset.batch': 'Watch a sticky batch fill',
-  'preset.batch.steps': 'With a null key and a long linger.ms: Send five times',
+  'preset.batch.steps': 'With a null key and a long linger.ms: Send repeatedly',
   'preset.lso': 'Block and release the LSO',
   'preset.lso.steps': 'In a transaction: Begin → Send → Kill → Restart',
   'preset.zombie': 'Fence a zombie',
@@ -142,18 +143,18 @@ export const sandboxEn = {
   'status.empty': 'Add a producer and send a record.',
   'status.empty.detail':
     'Or connect your own application to {bootstrap}. It appears here under its client.id.',
-  'status.external': '{client} is an external client.',
+  'status.external': '{subject} is an external client.',
   'status.external.detail': 'Follow its requests in the Sequence tab, or inject a fault.',
-  'status.starting': '{client} is starting.',
+  'status.starting': '{subject} is starting.',
   'status.starting.detail': 'Its OS process is connecting to {bootstrap}.',
-  'status.ready': '{client} is ready to send to {topic}.',
+  'status.ready': '{subject} is ready to send to {topic}.',
   'status.ready.detail': 'Press Send. To see what a network failure does, choose a fault first.',
-  'status.readyToBegin': '{client} is ready to begin a transaction.',
+  'status.readyToBegin': '{subject} is ready to begin a transaction.',
   'status.readyToBegin.detail': 'Press Begin and Send. Then commit, abort, or kill the producer.',
-  'status.begun': '{client} has begun a transaction locally.',
+  'status.begun': '{subject} has begun a transaction locally.',
   'status.begun.detail':
     'Begin sends no request. The coordinator opens the transaction with the first record.',
-  'status.pending': '{client} holds {count, plural, one {# record} other {# records}} in its buffer.',
+  'status.pending': '{subject} holds {count, plural, one {# record} other {# records}} in its buffer.',
   'status.pending.detail':
     'A batch is sent when it reaches batch.size, linger.ms expires or you press Flush. It stays in the buffer until its ACK arrives.',
   'status.stored': 'The broker stored {count, plural, one {# record} other {# records}} from {client}.',
@@ -164,20 +165,20 @@ export const sandboxEn = {
   'status.requestLost': 'The request from {client} was lost.',
   'status.requestLost.detail':
     'Nothing was stored. The producer waits for an ACK until request.timeout.ms expires.',
-  'status.recordsLost': '{client} lost {count, plural, one {# record} other {# records}} without an error.',
+  'status.recordsLost': '{subject} lost {count, plural, one {# record} other {# records}} without an error.',
   'status.recordsLost.detail':
     'The request never reached the broker. With acks=0 the producer expects no ACK, so it does not retry.',
-  'status.retried': '{client} retried, and the broker stored the batch once.',
+  'status.retried': '{subject} retried, and the broker stored the batch once.',
   'status.retried.detail':
     'The first attempt had stored nothing. The retry is at offset {offset} of {partition}.',
   'status.duplicated':
-    '{client} retried, and the broker {evidence, select, likely {probably stored} other {stored}} a duplicate.',
+    '{subject} retried, and the broker {evidence, select, likely {probably stored} other {stored}} a duplicate.',
   'status.duplicated.detail':
     'The copy starts at offset {offset} of {partition}. The broker detects a retry only by its PID and sequence number, which need idempotence.',
-  'status.deduplicated': '{client} retried, and idempotence prevented a duplicate.',
+  'status.deduplicated': '{subject} retried, and idempotence prevented a duplicate.',
   'status.deduplicated.detail':
     '{partition} already had sequence number {sequence} of this PID, so the broker only acknowledged offset {offset} again.',
-  'status.rejected': 'A write from {client} returned an error.',
+  'status.rejected': 'A request from {client} returned an error.',
   'status.rejected.detail': 'The response was {error}. The Sequence tab shows the request.',
   'status.sendFailed': 'A send() of {client} failed.',
   'status.sendFailed.detail': 'The producer reported {error} and does not retry.',
@@ -186,13 +187,13 @@ export const sandboxEn = {
     'read_committed consumers wait at offset {offset} of {partition} until it is committed or aborted.',
   'status.openEmpty': 'The transaction of {client} is open.',
   'status.openEmpty.detail': 'It has no records in the sandbox’s topics.',
-  'status.killedOpen': '{client} was killed. Its transaction is still open.',
+  'status.killedOpen': '{subject} was killed. Its transaction is still open.',
   'status.killedOpen.detail':
     'The LSO of {partition} stays at {offset} until the transaction times out or you restart {client}.',
-  'status.pausedOpen': '{client} is paused. Its transaction is still open.',
+  'status.pausedOpen': '{subject} is paused. Its transaction is still open.',
   'status.pausedOpen.detail':
     'The LSO of {partition} stays at {offset}. Resume {client}, or start a second instance to fence it.',
-  'status.committed': '{client} committed its transaction, which released the LSO.',
+  'status.committed': '{subject} committed its transaction, which released the LSO.',
   'status.committed.detail':
     'The COMMIT marker is at offset {offset} of {partition}. read_committed consumers receive the records.',
   'status.aborted':
@@ -207,11 +208,11 @@ export const sandboxEn = {
   'status.timedOut': 'The transaction of {client} timed out and was aborted.',
   'status.timedOut.detail':
     'The coordinator raised the epoch, so {client} can no longer commit it. Abort, or kill and restart {client}.',
-  'status.paused': '{client} is paused.',
+  'status.paused': '{subject} is paused.',
   'status.paused.detail': 'It sends no requests until you resume it, as in a long garbage collection pause.',
-  'status.fatal': '{client} received a fatal error.',
+  'status.fatal': '{subject} received a fatal error.',
   'status.fatal.detail': 'It closed its producer after {error}. Kill and restart it to continue.',
-  'status.dead': '{client} is not running.',
+  'status.dead': '{subject} is not running.',
   'status.dead.detail':
     '{count, plural, =0 {} one {Its buffer held # unacknowledged record. } other {Its buffer held # unacknowledged records. }}Restart or remove it.',
   'status.auto': '{count, plural, one {# producer is} other {# producers are}} in auto mode.',
@@ -219,7 +220,7 @@ export const sandboxEn = {
   'status.lag': 'The group of {client} has a lag of {lag, number}.',
   'status.lag.detail':
     'Lag is the high watermark minus the committed offset. It includes markers and aborted records.',
-  'status.consuming': '{client} has received {count, plural, one {# record} other {# records}}.',
+  'status.consuming': '{subject} has received {count, plural, one {# record} other {# records}}.',
   'status.consuming.detail': 'It reads {topic}. Send records to that topic with a producer.',
   'status.held': 'The {api} {phase, select, request {request from} other {response to}} {client} is held.',
   'status.held.detail':

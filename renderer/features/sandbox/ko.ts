@@ -90,6 +90,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'topic.delete.clients': '이 토픽에 쓰는 실습 클라이언트({clients})도 제거됩니다.',
   'topic.problem.partitions': '파티션을 {min}개 이상 입력하세요. 자유 실습에서는 {max}개까지 가능합니다.',
   'topic.retention': 'retention.bytes: 파티션당 {size}',
+  'topic.offsets': 'LSO: 마지막 안정 오프셋 · HW: 하이 워터마크 · LEO: 로그 끝 오프셋',
   'topic.noRetention': 'retention.bytes 설정 없음',
 
   'sandbox.clients': '클라이언트',
@@ -120,7 +121,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'preset.loss': '레코드 유실시키기',
   'preset.loss.steps': 'acks=0에서: 다음 요청 유실 → 전송',
   'preset.batch': '스티키 배치가 차는 과정 보기',
-  'preset.batch.steps': 'null 키와 긴 linger.ms로: 전송 다섯 번',
+  'preset.batch.steps': 'null 키와 긴 linger.ms로: 여러 번 전송',
   'preset.lso': 'LSO 멈추고 다시 진행시키기',
   'preset.lso.steps': '트랜잭션에서: 시작 → 전송 → 강제 종료 → 재시작',
   'preset.zombie': '좀비 펜싱하기',
@@ -141,56 +142,56 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
   'status.empty.detail':
     '직접 만든 애플리케이션을 {bootstrap}에 연결해도 됩니다. client.id로 여기에 표시됩니다.',
-  'status.external': '{client:은/는} 외부 클라이언트입니다.',
+  'status.external': '{subject:은/는} 외부 클라이언트입니다.',
   'status.external.detail': '시퀀스 탭에서 요청을 살펴보거나 장애를 주입해 보세요.',
-  'status.starting': '{client:을/를} 시작하는 중입니다.',
+  'status.starting': '{subject:을/를} 시작하는 중입니다.',
   'status.starting.detail': 'OS 프로세스가 {bootstrap}에 연결하고 있습니다.',
-  'status.ready': '{client:이/가} {topic}에 전송할 준비가 되었습니다.',
+  'status.ready': '{subject:이/가} {topic}에 전송할 준비가 되었습니다.',
   'status.ready.detail': '전송을 누르세요. 먼저 장애를 선택하면 네트워크 장애의 결과를 볼 수 있습니다.',
-  'status.readyToBegin': '{client:이/가} 트랜잭션을 시작할 준비가 되었습니다.',
+  'status.readyToBegin': '{subject:이/가} 트랜잭션을 시작할 준비가 되었습니다.',
   'status.readyToBegin.detail': '시작과 전송을 누른 뒤 커밋하거나, 중단하거나, 강제 종료해 보세요.',
-  'status.begun': '{client:이/가} 로컬에서 트랜잭션을 시작했습니다.',
+  'status.begun': '{subject:이/가} 로컬에서 트랜잭션을 시작했습니다.',
   'status.begun.detail': '아직 요청은 보내지 않았습니다. 첫 레코드를 보내면 코디네이터가 트랜잭션을 엽니다.',
-  'status.pending': '{client}의 버퍼에 레코드 {count, number}개가 있습니다.',
+  'status.pending': '{subject}의 버퍼에 레코드 {count, number}개가 있습니다.',
   'status.pending.detail':
     'batch.size가 차거나, linger.ms가 지나거나, 플러시하면 배치를 보냅니다. 배치는 ACK를 받을 때까지 버퍼에 남습니다.',
   'status.stored': '브로커가 {client}의 레코드 {count, number}개를 저장했습니다.',
   'status.stored.detail': '마지막 요청은 {partition}의 오프셋 {offset}부터 기록되었습니다.',
-  'status.ackLost': '{client}에게 보낸 ACK가 유실되었습니다.',
+  'status.ackLost': '{subject}에게 보낸 ACK가 유실되었습니다.',
   'status.ackLost.detail':
     '배치는 {partition}의 오프셋 {offset}에 저장되었지만, 프로듀서는 request.timeout.ms가 지나면 실패로 처리합니다.',
-  'status.requestLost': '{client}의 요청이 유실되었습니다.',
+  'status.requestLost': '{subject}의 요청이 유실되었습니다.',
   'status.requestLost.detail':
     '아무것도 저장되지 않았습니다. 프로듀서는 request.timeout.ms 동안 ACK를 기다립니다.',
-  'status.recordsLost': '{client}의 레코드 {count, number}개가 오류 없이 유실되었습니다.',
+  'status.recordsLost': '{subject}의 레코드 {count, number}개가 오류 없이 유실되었습니다.',
   'status.recordsLost.detail':
     '요청이 브로커에 도착하지 않았습니다. acks=0에서는 ACK를 기다리지 않으므로 재전송하지 않습니다.',
-  'status.retried': '{client:이/가} 재전송했고 배치는 한 번만 저장되었습니다.',
+  'status.retried': '{subject:이/가} 재전송했고 배치는 한 번만 저장되었습니다.',
   'status.retried.detail':
     '첫 시도는 저장되지 않았습니다. 재전송한 배치는 {partition}의 오프셋 {offset}에 있습니다.',
   'status.duplicated':
-    '{client:이/가} 재전송해 {evidence, select, likely {중복 저장된 것으로 보입니다} other {레코드가 중복 저장되었습니다}}.',
+    '{subject:이/가} 재전송해 {evidence, select, likely {중복 저장된 것으로 보입니다} other {레코드가 중복 저장되었습니다}}.',
   'status.duplicated.detail':
     '중복은 {partition}의 오프셋 {offset}부터입니다. 멱등성을 켜야 브로커가 PID와 시퀀스 번호로 재전송을 감지합니다.',
-  'status.deduplicated': '{client:이/가} 재전송했지만 멱등성이 중복을 막았습니다.',
+  'status.deduplicated': '{subject:이/가} 재전송했지만 멱등성이 중복을 막았습니다.',
   'status.deduplicated.detail':
     '{partition}에 이 PID의 시퀀스 번호 {sequence:이/가} 이미 있어, 브로커는 오프셋 {offset}의 ACK만 다시 보냈습니다.',
-  'status.rejected': '{client}의 쓰기 요청에 오류가 반환되었습니다.',
+  'status.rejected': '{subject}의 요청에 오류가 반환되었습니다.',
   'status.rejected.detail': '응답: {error}. 시퀀스 탭에서 요청을 볼 수 있습니다.',
-  'status.sendFailed': '{client}의 send()가 실패했습니다.',
+  'status.sendFailed': '{subject}의 send()가 실패했습니다.',
   'status.sendFailed.detail': '프로듀서가 {error} 오류를 보고했으며 더 이상 재전송하지 않습니다.',
-  'status.open': '{client}의 열린 트랜잭션이 LSO를 막고 있습니다.',
+  'status.open': '{subject}의 열린 트랜잭션이 LSO를 막고 있습니다.',
   'status.open.detail':
     '커밋하거나 중단할 때까지 read_committed 컨슈머는 {partition}의 오프셋 {offset}에서 기다립니다.',
-  'status.openEmpty': '{client}의 트랜잭션이 열려 있습니다.',
+  'status.openEmpty': '{subject}의 트랜잭션이 열려 있습니다.',
   'status.openEmpty.detail': '자유 실습 토픽에는 이 트랜잭션의 레코드가 없습니다.',
-  'status.killedOpen': '{client:은/는} 종료되었지만 트랜잭션은 아직 열려 있습니다.',
+  'status.killedOpen': '{subject:은/는} 종료되었지만 트랜잭션은 아직 열려 있습니다.',
   'status.killedOpen.detail':
     '타임아웃되거나 {client:을/를} 재시작할 때까지 {partition}의 LSO는 {offset}에 머뭅니다.',
-  'status.pausedOpen': '{client:은/는} 일시 정지되었고 트랜잭션은 아직 열려 있습니다.',
+  'status.pausedOpen': '{subject:은/는} 일시 정지되었고 트랜잭션은 아직 열려 있습니다.',
   'status.pausedOpen.detail':
     '{partition}의 LSO는 {offset}에 머뭅니다. {client:을/를} 재개하거나 같은 ID의 새 프로듀서로 펜싱해 보세요.',
-  'status.committed': '{client:이/가} 트랜잭션을 커밋해 LSO가 풀렸습니다.',
+  'status.committed': '{subject:이/가} 트랜잭션을 커밋해 LSO가 풀렸습니다.',
   'status.committed.detail':
     'COMMIT 마커는 {partition}의 오프셋 {offset}에 있습니다. read_committed 컨슈머가 레코드를 받습니다.',
   'status.aborted':
@@ -203,23 +204,23 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.fenced': '{by:이/가} 펜싱했으므로 브로커가 {client}의 요청을 거부했습니다.',
   'status.fenced.detail':
     '{client:은/는} 이전 에포크를 사용해 {error} 오류를 받았습니다. 아무것도 기록되지 않았습니다.',
-  'status.timedOut': '{client}의 트랜잭션이 타임아웃되어 중단되었습니다.',
+  'status.timedOut': '{subject}의 트랜잭션이 타임아웃되어 중단되었습니다.',
   'status.timedOut.detail':
     '코디네이터가 에포크를 올렸으므로 커밋할 수 없습니다. 중단하거나 {client:을/를} 강제 종료하고 재시작하세요.',
-  'status.paused': '{client:이/가} 일시 정지되었습니다.',
+  'status.paused': '{subject:이/가} 일시 정지되었습니다.',
   'status.paused.detail': '긴 GC 정지 때처럼 재개할 때까지 요청을 보내지 않습니다.',
-  'status.fatal': '{client}에 치명적 오류가 발생했습니다.',
+  'status.fatal': '{subject}에 치명적 오류가 발생했습니다.',
   'status.fatal.detail': '{error} 오류로 프로듀서를 닫았습니다. 계속하려면 강제 종료하고 재시작하세요.',
-  'status.dead': '{client:이/가} 종료되었습니다.',
+  'status.dead': '{subject:이/가} 종료되었습니다.',
   'status.dead.detail':
     '{count, plural, =0 {} other {버퍼에 ACK를 받지 못한 레코드 #개가 있었습니다. }}재시작하거나 제거하세요.',
   'status.auto': '프로듀서 {count, number}개가 자동 전송 중입니다.',
   'status.auto.detail': '목표 속도는 모두 합해 초당 레코드 {rate, number}개입니다.',
-  'status.lag': '{client:이/가} 속한 그룹의 랙은 {lag, number}입니다.',
+  'status.lag': '{subject:이/가} 속한 그룹의 랙은 {lag, number}입니다.',
   'status.lag.detail': '랙은 하이 워터마크에서 커밋된 오프셋을 뺀 값이며, 마커와 중단된 레코드도 포함합니다.',
-  'status.consuming': '{client:이/가} 레코드 {count, number}개를 받았습니다.',
+  'status.consuming': '{subject:이/가} 레코드 {count, number}개를 받았습니다.',
   'status.consuming.detail': '{topic} 토픽을 읽습니다. 프로듀서로 이 토픽에 레코드를 보내 보세요.',
-  'status.held': '{client}의 {api} {phase, select, request {요청} other {응답}}이 보류되었습니다.',
+  'status.held': '{subject}의 {api} {phase, select, request {요청} other {응답}}이 보류되었습니다.',
   'status.held.detail':
     '위 배너에서 전달하거나 폐기하세요. 클라이언트는 request.timeout.ms까지만 기다립니다.',
   'status.brokerDown':

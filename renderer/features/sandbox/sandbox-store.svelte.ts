@@ -3,7 +3,7 @@ import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
-import { DEFAULT_SETTINGS, type Preset } from './producer/presets.ts';
+import { DEFAULT_SETTINGS, OTHER_NAMES, type Preset } from './producer/presets.ts';
 import { createDraft, type RecordDraft } from './producer/record-draft.ts';
 import { describeLastWrite } from './status/last-write.ts';
 import type { Status } from './status/status.ts';
@@ -93,10 +93,16 @@ export class SandboxStore {
 
   /** Opens the dialog for a new producer. */
   addProducer(preset?: Preset): void {
-    const { name, topic, config } = DEFAULT_SETTINGS;
+    const { topic, config } = DEFAULT_SETTINGS;
+    const usedNames = this.#labWindow.labStore.sandboxProcesses.map((process) => process.name);
+    const name =
+      [DEFAULT_SETTINGS.name, ...OTHER_NAMES].find((free) => !usedNames.includes(free)) ??
+      DEFAULT_SETTINGS.name;
     const settings = {
       ...DEFAULT_SETTINGS,
-      topic: this.topic?.name ?? topic,
+      name,
+      // A suggestion gets its own topic, where earlier records cannot be mistaken for its result.
+      topic: this.topic === undefined ? topic : (preset?.id ?? this.topic.name),
       transactionalId: preset?.isTransactional ? this.#labWindow.labStore.suggestTransactionalId(name) : null,
       template: preset?.template,
       config: { ...config, ...preset?.config },

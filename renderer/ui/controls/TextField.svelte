@@ -163,4 +163,7 @@
     color: var(--text-3);
     font-size: var(--fs-dense);
   }
+  input:disabled {
+    color: var(--text-off);
+  }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts">
+  import CircleStop from '@lucide/svelte/icons/circle-stop';
   /** The record fields, producer API calls and auto mode of a producer. */
   import Play from '@lucide/svelte/icons/play';
-  import Square from '@lucide/svelte/icons/square';
   import { untrack } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
@@ -72,7 +72,7 @@
     <span>{text.t('compose.value')}</span>
     <div class="rest">{@render field('value', '')}</div>
     <span>{text.t('compose.headers')}</span>
-    {@render field('headers', 'a=1, b=2')}
+    {@render field('headers', 'key=value, …')}
     <span>{text.t('compose.count')}</span>
     {@render field('count', '')}
   </div>
@@ -99,7 +99,7 @@
   <div class="auto">
     <Button
       size="small"
-      icon={isAuto ? Square : Play}
+      icon={isAuto ? CircleStop : Play}
       isPressed={isAuto}
       disabled={!isAuto && typeof records === 'string'}
       onclick={toggleAuto}

@@ -1,6 +1,17 @@
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { GUARANTEES } from './producer-form.ts';
 
+/** The suggested names of further producers, so that they can be told apart in the client list. */
+export const OTHER_NAMES = [
+  'order-service',
+  'warehouse',
+  'checkout',
+  'shipping',
+  'refunds',
+  'invoicing',
+  'loyalty',
+];
+
 /** The settings of a new producer. */
 export const DEFAULT_SETTINGS: ProducerSettings = {
   name: 'payment-service',
@@ -31,8 +42,8 @@ export const PRESETS: readonly Preset[] = [
   { id: 'loss', config: GUARANTEES.atMostOnce },
   {
     id: 'batch',
-    config: { 'batch.size': '200', 'linger.ms': '60000' },
-    template: { key: null, value: 'item-{n} of a sticky batch', headers: [] },
+    config: { 'batch.size': '120', 'linger.ms': '60000' },
+    template: { key: null, value: 'item-{n}', headers: [] },
   },
   { id: 'lso', isTransactional: true },
   { id: 'zombie', isTransactional: true },

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import TermText from '../../../ui/terms/TermText.svelte';
@@ -39,7 +40,13 @@
       lanes: labStore.lanes.value,
     }),
   );
-  const params = $derived({ ...status.params, bootstrap: labWindow.bootstrap });
+  /** A sentence starts with "Producer A", because a bare "A" reads as an article. */
+  const subject = $derived.by(() => {
+    const client = status.params?.['client'] ?? '';
+    const role = labStore.sandboxProcesses.find(({ id }) => toProcessLabel(id) === client)?.role;
+    return role === undefined ? client : `${text.t(`sandbox.role.${role}`)} ${client}`;
+  });
+  const params = $derived({ ...status.params, subject, bootstrap: labWindow.bootstrap });
   const headline = $derived(text.t(`status.${status.name}`, params));
   const detail = $derived(text.t(`status.${status.name}.detail`, params));
 
@@ -70,7 +77,6 @@
     align-items: center;
     gap: 14px;
     min-height: 56px;
-    margin-bottom: -6px;
     padding-left: 4px;
     overflow-wrap: anywhere;
   }

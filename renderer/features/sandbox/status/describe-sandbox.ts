@@ -48,13 +48,13 @@ export function describeSandbox(state: SandboxState): Status {
   const { process, external, lastWrite } = state;
   const open = state.open.map((transaction) => describeTransaction(transaction, state));
   const isRoutine = lastWrite === undefined || ROUTINE.includes(lastWrite.name);
+  const stopped = describeStopped(process);
   const { name, params } =
     describeOutage(state) ??
     describeFencing(state) ??
+    (stopped ? undefined : (describePending(state) ?? (isRoutine ? undefined : lastWrite))) ??
     open.find((status) => status.name === 'killedOpen' || status.name === 'pausedOpen') ??
-    describeStopped(process) ??
-    describePending(state) ??
-    (isRoutine ? undefined : lastWrite) ??
+    stopped ??
     open[0] ??
     describeActivity(state);
   return {

@@ -1,6 +1,6 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
-import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
 import type { Status } from './status.ts';
 
 /** Describes the result of a client's latest Produce request or transaction, given its sequence diagram items, oldest first. */
@@ -8,16 +8,22 @@ export function describeLastWrite(items: readonly SequenceItem[]): Status | unde
   const last = items.findLast(
     (item) =>
       item.kind === 'marker' ||
+      (item.kind === 'response' && getErrorTone(item.errorCode ?? 0) === 'rejected') ||
       (item.kind === 'request' && item.api === 'Produce') ||
       (item.kind === 'process' && item.change === 'restarted'),
   );
   const later = items.slice(last === undefined ? 0 : items.indexOf(last));
   if (last?.kind === 'marker') return describeMarker(last, items);
+  if (last?.kind === 'response') return describeError(last);
   const result = last?.kind === 'request' ? describeRequest(last, later) : undefined;
   const failure = later.findLast((item) => item.kind === 'sendFailed');
   return failure && result?.name !== 'rejected'
     ? { name: 'sendFailed', params: { error: failure.error } }
     : result;
+}
+
+function describeError({ errorCode }: SequenceItem<'response'>): Status {
+  return { name: 'rejected', params: { error: formatErrorLabel(errorCode ?? 0) } };
 }
 
 function describeMarker(marker: SequenceItem<'marker'>, items: readonly SequenceItem[]): Status {
@@ -45,8 +51,7 @@ function describeRequest(
     return { name: request.details?.acks === 0 ? 'recordsLost' : 'requestLost', params: { count } };
   const effects = later.filter((item) => 'frame' in item && item.frame === request.frame);
   const response = effects.findLast((item) => item.kind === 'response');
-  if (response?.errorCode)
-    return { name: 'rejected', params: { error: formatErrorLabel(response.errorCode) } };
+  if (response?.errorCode) return describeError(response);
   const write = effects.find((item) => item.kind === 'appended' || item.kind === 'deduplicated');
   if (write === undefined) return undefined;
   const params = { count, partition: partitionName(write), offset: write.baseOffset };

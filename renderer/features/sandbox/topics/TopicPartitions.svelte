@@ -61,12 +61,12 @@
 {/if}
 <div class="notes">
   <LegendList items={['plain', 'open', 'committed', 'aborted', 'rejected']} />
-  <TermText text="LSO · HW · LEO" />
   <span title={text.t('topic.create.about')}
     >{topic.retentionBytes === null
       ? text.t('topic.noRetention')
       : text.t('topic.retention', { size: formatBytes(topic.retentionBytes) })}</span
   >
+  <p><TermText text={text.t('topic.offsets')} /></p>
 </div>
 
 <style>
@@ -99,5 +99,8 @@
     padding: 4px var(--pad-panel);
     color: var(--text-2);
     font-size: var(--fs-dense);
+  }
+  p {
+    width: 100%;
   }
 </style>

@@ -10,6 +10,7 @@
   import Button from '../../../ui/controls/Button.svelte';
   import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import Progress from '../../../ui/Progress.svelte';
+  import { useSandbox } from '../../sandbox/sandbox-store.svelte.ts';
   import { formatVariant } from '../claim-results.ts';
   import SourceLabels from '../SourceLabels.svelte';
   import RunResults from './RunResults.svelte';
@@ -22,6 +23,7 @@
   }
 
   const { run, scenario, messages }: Props = $props();
+  const sandbox = useSandbox();
   const labWindow = useLabWindow();
   const { scenarios, session } = labWindow;
   const { lesson } = scenarios;
@@ -43,7 +45,7 @@
     isOpening = true;
     await labWindow.attempt(async () => {
       const [first] = await session.call('sandbox.load', toSandboxSetup(run));
-      labWindow.labStore.chosenClientId = first?.clientId ?? null;
+      if (first !== undefined) sandbox.selectClient(first);
       labWindow.openLab('sandbox');
     });
     isOpening = false;

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import type { LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/presets.ts';
+import {
+  describeSandbox,
+  listLastingTransactions,
+  type SandboxState,
+} from '../../../../../renderer/features/sandbox/status/describe-sandbox.ts';
+
+const transaction = {
+  transactionalId: 'tx',
+  state: 'Ongoing',
+  producerId: 7,
+  startedAtMs: 0,
+  timeoutMs: 60_000,
+} as TransactionView;
+const openTransactions: LaneView['openTransactions'] = [
+  { producerId: 7, epoch: 0, firstOffset: 3, process: 'A' },
+];
+const lane = { topic: 'orders', partition: 0, lastStableOffset: 3, openTransactions } as LaneView;
+const settings = { ...DEFAULT_SETTINGS, transactionalId: 'tx' };
+const fencing = { cause: 'newInstance', fenced: 'A', by: 'B' } as const;
+const createProcess = (overrides: Partial<ProcessView>) =>
+  ({ id: 'A', state: 'running', settings, openTransaction: transaction, ...overrides }) as ProcessView;
+
+it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
+  ['brokerDown', { state: 'dead' }, { brokerState: 'crashed' }],
+  ['killedOpen', { state: 'dead', pendingRecords: 1 }, { lastWrite: { name: 'ackLost' } }],
+  ['ackLost', { pendingRecords: 1 }, { lastWrite: { name: 'ackLost' } }],
+  ['pending', { pendingRecords: 1 }, { lastWrite: { name: 'duplicated' } }],
+  ['open', {}, { lastWrite: { name: 'committed' } }],
+  ['zombie', { fencing }, {}],
+  ['dead', { fencing, state: 'dead' }, { open: [] }],
+  ['timedOut', { fencing: { ...fencing, cause: 'timeout' } }, {}],
+])('ranks %s first', (name, overrides, state) => {
+  const process = createProcess(overrides);
+  const status = describeSandbox({
+    brokerState: 'running',
+    held: [],
+    processes: [process],
+    process,
+    external: undefined,
+    lastWrite: undefined,
+    open: [transaction],
+    lanes: [lane],
+    ...state,
+  });
+  expect(status).toMatchObject({ name, params: { client: 'A' } });
+});
+
+it('shows the transaction of an auto-mode producer only once it is stuck', () => {
+  const auto = createProcess({ settings: { ...settings, transactionsPerSecond: 5 } });
+  expect(listLastingTransactions([transaction], [auto], 100)).toEqual([]);
+  expect(listLastingTransactions([transaction], [auto], 2_000)).toEqual([transaction]);
+  expect(listLastingTransactions([transaction], [{ ...auto, state: 'dead' }], 100)).toEqual([transaction]);
+});
