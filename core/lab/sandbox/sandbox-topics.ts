@@ -2,6 +2,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { createTopic } from '../lab-clients.ts';
 
@@ -33,6 +34,7 @@ export async function ensureTopic(lab: Lab, topic: string): Promise<void> {
 /** Deletes a topic after removing the lab processes that write to it, whose next Metadata request would create it again. */
 export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void> {
   checkSandboxTopic(lab, topic);
+  requireRunningBroker(lab.cluster);
   const writers = lab.processes
     .all()
     .filter(

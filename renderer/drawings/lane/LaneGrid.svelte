@@ -79,7 +79,7 @@
   aria-colcount={cells.length}
 >
   <!-- biome-ignore lint/a11y/useSemanticElements: part of the ARIA grid above -->
-  <div role="row" aria-rowindex={1} tabindex="-1">
+  <div role="row" aria-rowindex={1} tabindex="-1" hidden={cells.length === 0}>
     {#each cells as cell, index (cell.key)}
       {#if (cell.x + cell.width > view.from && cell.x < view.to) || index === focusIndex}
         {@const isChosen = cell.target !== null && isSelected(cell.target)}

@@ -84,7 +84,7 @@
                 aria-label={text.t('sandbox.hasFault')}
               />
             {/if}
-            <Chip {...row.chip} />
+            <span class="state"><Chip {...row.chip} /></span>
           </button>
         </li>
       {/each}
@@ -145,6 +145,12 @@
     border: 1px solid var(--text-2);
     border-radius: 11px;
     font: var(--fw-strong) var(--fs-dense) / 1 var(--font-mono);
+  }
+  /* The chip is translucent and would lose contrast on the selected row. */
+  .state {
+    display: flex;
+    border-radius: 11px;
+    background: var(--bg-2);
   }
   .alive {
     background: var(--text-1);

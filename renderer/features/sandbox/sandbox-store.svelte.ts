@@ -1,9 +1,10 @@
 import { createContext } from 'svelte';
+import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
-import { DEFAULT_SETTINGS, OTHER_NAMES, type Preset } from './producer/presets.ts';
+import { DEFAULT_SETTINGS, OTHER_NAMES, type Preset, SHORT_WAITS } from './producer/presets.ts';
 import { createDraft, type RecordDraft } from './producer/record-draft.ts';
 import { describeLastWrite } from './status/last-write.ts';
 import type { Status } from './status/status.ts';
@@ -127,6 +128,16 @@ export class SandboxStore {
       untilSeq: null,
     });
     return { clientId, status: describeLastWrite(items) };
+  }
+
+  /** Creates topics and producers, and selects the first producer. */
+  async load(setup: InputOf<'sandbox.load'>): Promise<void> {
+    const producers = setup.producers.map((settings) => ({
+      ...settings,
+      config: { ...SHORT_WAITS, ...settings.config },
+    }));
+    const [first] = await this.#labWindow.session.call('sandbox.load', { ...setup, producers });
+    if (first !== undefined) this.selectClient(first);
   }
 
   /** Stops auto mode in every producer. */

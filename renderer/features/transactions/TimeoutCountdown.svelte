@@ -9,7 +9,7 @@
     readonly transaction: Pick<TransactionView, 'startedAtMs' | 'timeoutMs'>;
     readonly nowMs: number;
     /** Undefined hides the button. */
-    readonly onSkip?: () => void;
+    readonly onSkip?: (() => void) | undefined;
   }
 
   const { transaction, nowMs, onSkip }: Props = $props();

@@ -12,6 +12,9 @@ export const OTHER_NAMES = [
   'loyalty',
 ];
 
+/** Much shorter than Kafka's defaults, so that a retry and a new partition are seen within seconds. */
+export const SHORT_WAITS = { 'request.timeout.ms': '3000', 'metadata.max.age.ms': '10000' };
+
 /** The settings of a new producer. */
 export const DEFAULT_SETTINGS: ProducerSettings = {
   name: 'payment-service',
@@ -23,9 +26,7 @@ export const DEFAULT_SETTINGS: ProducerSettings = {
   config: {
     'batch.size': '16384',
     'linger.ms': '5',
-    // Much shorter than Kafka's defaults, so that a retry and a new partition are seen within seconds.
-    'request.timeout.ms': '3000',
-    'metadata.max.age.ms': '10000',
+    ...SHORT_WAITS,
   },
 };
 

@@ -44,10 +44,8 @@ function describeRequest(
   request: SequenceItem<'request'>,
   later: readonly SequenceItem[],
 ): Status | undefined {
-  const isLost = (message?: SequenceItem<'request' | 'response'>) =>
-    message?.delivery === 'lost' || message?.delivery === 'dropped';
   const count = request.details?.batches.reduce((sum, batch) => sum + batch.recordCount, 0) ?? 0;
-  if (isLost(request))
+  if (request.delivery === 'lost')
     return { name: request.details?.acks === 0 ? 'recordsLost' : 'requestLost', params: { count } };
   const effects = later.filter((item) => 'frame' in item && item.frame === request.frame);
   const response = effects.findLast((item) => item.kind === 'response');
@@ -55,7 +53,7 @@ function describeRequest(
   const write = effects.find((item) => item.kind === 'appended' || item.kind === 'deduplicated');
   if (write === undefined) return undefined;
   const params = { count, partition: partitionName(write), offset: write.baseOffset };
-  if (isLost(response)) return { name: 'ackLost', params };
+  if (response?.delivery === 'lost') return { name: 'ackLost', params };
   if (write.kind === 'deduplicated')
     return { name: 'deduplicated', params: { ...params, sequence: write.baseSequence } };
   if (write.duplicate !== null)

@@ -25,7 +25,7 @@
   const { run, scenario, messages }: Props = $props();
   const sandbox = useSandbox();
   const labWindow = useLabWindow();
-  const { scenarios, session } = labWindow;
+  const { scenarios } = labWindow;
   const { lesson } = scenarios;
   const text = useText();
   const isResult = $derived(lesson.page?.kind === 'result');
@@ -44,8 +44,7 @@
   async function openInSandbox(): Promise<void> {
     isOpening = true;
     await labWindow.attempt(async () => {
-      const [first] = await session.call('sandbox.load', toSandboxSetup(run));
-      if (first !== undefined) sandbox.selectClient(first);
+      await sandbox.load(toSandboxSetup(run));
       labWindow.openLab('sandbox');
     });
     isOpening = false;

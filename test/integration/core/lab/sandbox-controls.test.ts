@@ -50,6 +50,15 @@ it('kills an auto-mode producer while its transaction is open', async () => {
   expect(lab.processes.get('A').settings.transactionsPerSecond).toBe(0);
 });
 
+it('keeps the producers of a topic that cannot be deleted because the broker is down', async () => {
+  const { lab, calls } = await startProducer({});
+  await calls['broker.stop'](null);
+  await expect(calls['topics.delete']({ topic: 'orders' })).rejects.toMatchObject({
+    failure: { code: 'BROKER_DOWN' },
+  });
+  expect(lab.processes.all()).toHaveLength(1);
+});
+
 it('loads a set-up under free names, grows a topic, and deletes a topic with its producers', async () => {
   const { lab, calls, setup } = await startProducer({ transactionalId: 'tx' });
   await calls['sandbox.load'](setup);
