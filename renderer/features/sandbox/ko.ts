@@ -157,10 +157,10 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     'batch.size가 차거나, linger.ms가 지나거나, 플러시하면 배치를 보냅니다. 배치는 ACK를 받을 때까지 버퍼에 남습니다.',
   'status.stored': '브로커가 {client}의 레코드 {count, number}개를 저장했습니다.',
   'status.stored.detail': '마지막 요청은 {partition}의 오프셋 {offset}부터 기록되었습니다.',
-  'status.ackLost': '{subject}에게 보낸 ACK가 유실되었습니다.',
+  'status.ackLost': '{client}에게 보낸 ACK가 유실되었습니다.',
   'status.ackLost.detail':
     '배치는 {partition}의 오프셋 {offset}에 저장되었지만, 프로듀서는 request.timeout.ms가 지나면 실패로 처리합니다.',
-  'status.requestLost': '{subject}의 요청이 유실되었습니다.',
+  'status.requestLost': '{client}의 요청이 유실되었습니다.',
   'status.requestLost.detail':
     '아무것도 저장되지 않았습니다. 프로듀서는 request.timeout.ms 동안 ACK를 기다립니다.',
   'status.recordsLost': '{subject}의 레코드 {count, number}개가 오류 없이 유실되었습니다.',
@@ -176,14 +176,14 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.deduplicated': '{subject:이/가} 재전송했지만 멱등성이 중복을 막았습니다.',
   'status.deduplicated.detail':
     '{partition}에 이 PID의 시퀀스 번호 {sequence:이/가} 이미 있어, 브로커는 오프셋 {offset}의 ACK만 다시 보냈습니다.',
-  'status.rejected': '{subject}의 요청에 오류가 반환되었습니다.',
+  'status.rejected': '{client}의 요청에 오류가 반환되었습니다.',
   'status.rejected.detail': '응답: {error}. 시퀀스 탭에서 요청을 볼 수 있습니다.',
-  'status.sendFailed': '{subject}의 send()가 실패했습니다.',
+  'status.sendFailed': '{client}의 send()가 실패했습니다.',
   'status.sendFailed.detail': '프로듀서가 {error} 오류를 보고했으며 더 이상 재전송하지 않습니다.',
-  'status.open': '{subject}의 열린 트랜잭션이 LSO를 막고 있습니다.',
+  'status.open': '{client}의 열린 트랜잭션이 LSO를 막고 있습니다.',
   'status.open.detail':
     '커밋하거나 중단할 때까지 read_committed 컨슈머는 {partition}의 오프셋 {offset}에서 기다립니다.',
-  'status.openEmpty': '{subject}의 트랜잭션이 열려 있습니다.',
+  'status.openEmpty': '{client}의 트랜잭션이 열려 있습니다.',
   'status.openEmpty.detail': '자유 실습 토픽에는 이 트랜잭션의 레코드가 없습니다.',
   'status.killedOpen': '{subject:은/는} 종료되었지만 트랜잭션은 아직 열려 있습니다.',
   'status.killedOpen.detail':
@@ -204,7 +204,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.fenced': '{by:이/가} 펜싱했으므로 브로커가 {client}의 요청을 거부했습니다.',
   'status.fenced.detail':
     '{client:은/는} 이전 에포크를 사용해 {error} 오류를 받았습니다. 아무것도 기록되지 않았습니다.',
-  'status.timedOut': '{subject}의 트랜잭션이 타임아웃되어 중단되었습니다.',
+  'status.timedOut': '{client}의 트랜잭션이 타임아웃되어 중단되었습니다.',
   'status.timedOut.detail':
     '코디네이터가 에포크를 올렸으므로 커밋할 수 없습니다. 중단하거나 {client:을/를} 강제 종료하고 재시작하세요.',
   'status.paused': '{subject:이/가} 일시 정지되었습니다.',
@@ -216,11 +216,11 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '{count, plural, =0 {} other {버퍼에 ACK를 받지 못한 레코드 #개가 있었습니다. }}재시작하거나 제거하세요.',
   'status.auto': '프로듀서 {count, number}개가 자동 전송 중입니다.',
   'status.auto.detail': '목표 속도는 모두 합해 초당 레코드 {rate, number}개입니다.',
-  'status.lag': '{subject:이/가} 속한 그룹의 랙은 {lag, number}입니다.',
+  'status.lag': '{client:이/가} 속한 그룹의 랙은 {lag, number}입니다.',
   'status.lag.detail': '랙은 하이 워터마크에서 커밋된 오프셋을 뺀 값이며, 마커와 중단된 레코드도 포함합니다.',
   'status.consuming': '{subject:이/가} 레코드 {count, number}개를 받았습니다.',
   'status.consuming.detail': '{topic} 토픽을 읽습니다. 프로듀서로 이 토픽에 레코드를 보내 보세요.',
-  'status.held': '{subject}의 {api} {phase, select, request {요청} other {응답}}이 보류되었습니다.',
+  'status.held': '{client}의 {api} {phase, select, request {요청} other {응답}}이 보류되었습니다.',
   'status.held.detail':
     '위 배너에서 전달하거나 폐기하세요. 클라이언트는 request.timeout.ms까지만 기다립니다.',
   'status.brokerDown':
