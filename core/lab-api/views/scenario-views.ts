@@ -145,6 +145,8 @@ export type ScenarioRunView = ScenarioVariant & {
   /** Empty until the run has ended. */
   readonly totals: readonly TopicTotals[];
   readonly panels: readonly LessonPanel[];
+  /** The step whose diagram the result page shows. Defaults to the last. */
+  readonly resultStep?: string | undefined;
   readonly charts: readonly LessonChart[];
   readonly positions: readonly StepPosition[];
   /** The error that stopped the run, or null. */

@@ -29,7 +29,7 @@ export class LoadValues {
 }
 
 /** Returns JSON orders truncated to exactly `size` ASCII characters. The result is usually not valid JSON. */
-function createJsonValue(random: LoadRandom, size: number, index: number): string {
+export function createJsonValue(random: LoadRandom, size: number, index: number): string {
   const items: string[] = [];
   let text = '';
   do {

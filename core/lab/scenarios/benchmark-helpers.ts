@@ -1,6 +1,7 @@
 /** Helpers for scenarios that run a short version of an experiment. */
 
 import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
+import type { LessonChart } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioContext } from './runner/scenario-context.ts';
 
 /** Checks that every variant completed all its runs without a failed record. */
@@ -16,6 +17,24 @@ export function checkRuns(
     expected: `${variants.length} × ${rounds}`,
     observed: `${successful.length} × ${rounds}`,
   });
+}
+
+/** Adds a chart of one metric with a bar for each variant. */
+export function addMetricChart(
+  context: ScenarioContext,
+  variants: readonly BenchmarkVariantView[],
+  metric: MetricName,
+  chart: string = metric,
+): void {
+  context.addChart(
+    chart,
+    variants.map(({ id, summary }) => ({ label: id, spread: summary[metric] })),
+  );
+}
+
+/** Creates a chart bar for a value that was counted once. */
+export function createBar(label: string, value: number): LessonChart['bars'][number] {
+  return { label, spread: { median: value, min: value, max: value } };
 }
 
 /** Returns one variant's median for a metric, or NaN if there is no such variant. */

@@ -1,11 +1,16 @@
 /** Helpers that create records and follow them through the accumulator. */
 
 import type { EventPayload, EventType } from '#core/events/events.ts';
+import type { LabProcess } from '../producers/lab-process.ts';
 import type { PlannedRecord } from '../producers/producer-messages.ts';
 import type { ScenarioContext } from './runner/scenario-context.ts';
 
 /** The default batch.size, in bytes. */
 export const BATCH_SIZE = 16_384;
+/** Lesson settings in which the user can edit batch.size. */
+export const BATCH_SETTINGS = { 'batch.size': String(BATCH_SIZE) };
+/** The size of a value, in bytes, of which five fit in a default batch. The diagram can then label each. */
+export const VISIBLE_VALUE_SIZE = 3_200;
 /** A linger.ms long enough that any batch sent during a scenario was closed for another reason. */
 export const LONG_LINGER_MS = 60_000;
 
@@ -52,6 +57,18 @@ export function waitForClosedBatches(
     const closed = listTopicEvents(context, mark, 'producer.batchClosed', topic);
     return closed.length >= count && closed;
   }, 'The producer did not report its batches.');
+}
+
+/** Returns the position at which a producer had reported its first event of a type after `mark`, with the totals that follow it. */
+export function findReportPosition(
+  context: ScenarioContext,
+  mark: number,
+  { id }: LabProcess,
+  type: EventType = 'producer.recordAppended',
+): number {
+  const own = context.events(mark).filter(({ data }) => 'process' in data && data.process === id);
+  const report = own.slice(own.findIndex((event) => event.type === type));
+  return report.find((event) => event.type === 'producer.accumulatorChanged')?.seq ?? context.mark();
 }
 
 /** Holds a client's Produce requests in the broker until `free` is called. `held` returns how many have arrived. */

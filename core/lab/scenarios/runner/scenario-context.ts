@@ -125,9 +125,19 @@ export class ScenarioContext {
     this.#options.scenarioRun.positions.push({ step, panel, untilSeq });
   }
 
+  /** Makes the lesson's result page show the diagram of `step` instead of the last step's. */
+  setResultStep(step: string): void {
+    this.#options.scenarioRun.resultStep = step;
+  }
+
+  /** Ends the run here if the user has edited its settings, because the remaining steps depend on the scripted ones. */
+  endTrial(): void {
+    if (this.#options.scenarioRun.edits !== null) throw new TrialComplete();
+  }
+
   /** Runs an experiment in the experiment workspace, which keeps its processes and topics out of the scenario's. */
   measure<O, R>(experiment: (run: Run, options: O) => Promise<R>, options: NoInfer<O>): Promise<R> {
-    if (this.#options.scenarioRun.edits !== null) throw new TrialComplete();
+    this.endTrial();
     const run = new Run(this.lab, 'experiment');
     this.#run.onStop(() => run.stop());
     return experiment(run, options);
@@ -244,7 +254,6 @@ export class ScenarioContext {
     const { 'transaction.timeout.ms': timeoutMs, ...edits } = scenarioRun.edits ?? {};
     const resolved = {
       profile: this.variant.profile,
-      tellsOfBatches: true,
       ...settings,
       ...(timeoutMs === undefined ? {} : { transactionTimeoutMs: Number(timeoutMs) }),
       config: { ...settings.config, ...edits },

@@ -68,6 +68,7 @@ export class ScenarioRun {
   readonly panels: LessonPanel[] = [];
   /** A later entry for the same step and panel replaces an earlier one. */
   readonly positions: StepPosition[] = [];
+  resultStep: string | undefined;
   readonly #charts: LessonChart[] = [];
   readonly #options: ScenarioRunOptions;
   readonly #startedAtMs: number;
@@ -219,6 +220,7 @@ export class ScenarioRun {
       totals: this.#totals,
       panels: [...this.panels],
       charts: [...this.#charts],
+      resultStep: edits === null ? this.resultStep : undefined,
       positions: [...this.positions],
       failure: this.#failure,
     };

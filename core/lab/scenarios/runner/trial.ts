@@ -14,7 +14,7 @@ const STALL_MS = 5000;
 /** A trial does not wait for a linger.ms or a timeout that is longer than this. */
 const DELAY_MAX_MS = 15_000;
 
-/** Thrown to end a trial successfully before a benchmark, which would ignore the user's settings. */
+/** Thrown to end a trial successfully before steps that cannot use the user's settings, such as a benchmark. */
 export class TrialComplete extends Error {
   override readonly name = 'TrialComplete';
 }

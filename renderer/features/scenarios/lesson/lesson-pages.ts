@@ -18,7 +18,8 @@ export function listPages(run: ScenarioRunView): readonly LessonPage[] {
     const { stepsBefore } = run.question;
     pages.splice(stepsBefore, 0, { kind: 'predict', step: steps[stepsBefore - 1] });
   }
-  return [{ kind: 'setup', step: undefined }, ...pages, { kind: 'result', step: steps.at(-1) }];
+  const resultStep = steps.find(({ id }) => id === run.resultStep) ?? steps.at(-1);
+  return [{ kind: 'setup', step: undefined }, ...pages, { kind: 'result', step: resultStep }];
 }
 
 function findPosition(run: ScenarioRunView, step: string | undefined, panel?: string): number | undefined {

@@ -1,8 +1,10 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../../producers/producer-messages.ts';
 import { send } from '../../../runs/producer-actions.ts';
+import { BatchingExample } from '../../batching-example.ts';
 import { readStoredRecords } from '../../log-contents.ts';
 import {
+  BATCH_SETTINGS,
   BATCH_SIZE,
   createKeylessRecords,
   LONG_LINGER_MS,
@@ -15,6 +17,8 @@ import { formatValue, type ScenarioContext } from '../../runner/scenario-context
 import { text } from './text.ts';
 
 const VALUE_SIZE = 100;
+/** Three values of this size fit in a batch and leave visible room. */
+const EXAMPLE_VALUE_SIZE = 4_500;
 /** Enough for about three full batches and a partial one. */
 const RECORDS = 500;
 const RECORD_BYTES_MAX = 130;
@@ -30,15 +34,25 @@ export const batchSizeBound: Scenario = {
   chapter: 'batching',
   claims: ['C10', 'C12'],
   variants: [KAFKA_4_TV2],
-  steps: ['many', 'large'],
+  steps: ['three', 'fourth', 'oversized', 'many', 'large'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   question: ['split', 'alone', 'refused'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  const example = await BatchingExample.start(context, ['three', 'fourth', 'oversized'], { example: {} });
+  await context.step('three', () => example.send({ count: 3, size: EXAMPLE_VALUE_SIZE }));
+  await context.step('fourth', () => example.send({ size: EXAMPLE_VALUE_SIZE }));
+  context.askQuestion();
+  await context.step('oversized', async () => {
+    await example.send({ size: LARGE_VALUE_SIZE });
+    await example.finish();
+  });
+  context.setResultStep('oversized');
+  context.endTrial();
   await context.step('many', () => sendManyRecords(context));
-  await context.askQuestion();
   await context.step('large', () => sendLargeRecord(context));
 }
 
@@ -46,7 +60,9 @@ async function run(context: ScenarioContext): Promise<void> {
 async function startLingeringProducer(context: ScenarioContext, name: string): Promise<[LabProcess, string]> {
   const topic = await context.createTopic(name);
   const config = { 'linger.ms': String(LONG_LINGER_MS) };
-  return [await context.startReadyProducer({ name, topic, config }), topic];
+  const process = await context.startReadyProducer({ name, topic, config });
+  context.addPanel(name, { clients: [process], topics: [topic], steps: ['many', 'large'] });
+  return [process, topic];
 }
 
 async function sendManyRecords(context: ScenarioContext): Promise<void> {

@@ -15,10 +15,29 @@ const en = {
   },
   title: 'batch.size with small and large records',
   intro:
-    'A producer with linger.ms=60000 sends 500 records of 100 bytes, then a 20 KB record between two small ones.',
+    'Records of 4.5 KB, 20 KB and 100 bytes are sent to one partition. linger.ms is one minute, so time closes no batch.',
+  result: 'batch.size limits a batch, but never splits a record.',
+  cause:
+    'A record that does not fit closes the batch and starts the next one, which is made as large as that record needs.',
+  keywords: ['batch size', '16KB', 'accumulator', 'oversized record'],
+  panels: {
+    example: { title: 'Five records' },
+    many: { title: '500 small records' },
+    large: { title: 'Small, large, small' },
+  },
+  stepLabels: {
+    three: 'Three records',
+    fourth: 'A fourth',
+    oversized: '20 KB record',
+    many: '500 records',
+    large: 'Mixed sizes',
+  },
   steps: {
-    many: 'Full batches are sent. Sizes in bytes: {sizes}. Records: {counts}.',
-    large: 'The large record forms a batch of {largeBytes} bytes.',
+    three: 'Three records fill most of the batch. It waits for more.',
+    fourth: 'The fourth does not fit: the batch is sent and a new one starts.',
+    oversized: 'A 20 KB record gets a batch of its own, larger than batch.size.',
+    many: 'Small records fill each batch to just under batch.size.',
+    large: 'A large record between two small ones makes three batches.',
   },
   checks: {
     bound: 'Batch sizes, at most batch.size (bytes)',
@@ -60,10 +79,29 @@ const ko: typeof en = {
   },
   title: 'batch.size와 레코드 크기',
   intro:
-    'linger.ms=60000으로 100바이트 레코드 500개를 보낸 뒤, 작은 레코드 2개 사이에 20 KB 레코드를 보냅니다.',
+    '4.5 KB, 20 KB, 100바이트 레코드를 파티션 하나에 보냅니다. linger.ms가 1분이므로 시간이 지나 닫히는 배치는 없습니다.',
+  result: 'batch.size는 배치의 상한일 뿐, 레코드를 쪼개지 않습니다.',
+  cause:
+    '들어가지 않는 레코드는 기존 배치를 닫고 새 배치에 담깁니다. 새 배치는 그 레코드가 들어갈 만큼 크게 만들어집니다.',
+  keywords: ['배치 크기', '배치 사이즈', '배치 전송', '16KB', '큰 메시지'],
+  panels: {
+    example: { title: '레코드 5개' },
+    many: { title: '작은 레코드 500개' },
+    large: { title: '작은 것, 큰 것, 작은 것' },
+  },
+  stepLabels: {
+    three: '레코드 3개',
+    fourth: '네 번째',
+    oversized: '20 KB 레코드',
+    many: '레코드 500개',
+    large: '크기 혼합',
+  },
   steps: {
-    many: '가득 찬 배치가 전송됩니다. 크기(바이트): {sizes}. 레코드 수: {counts}.',
-    large: '큰 레코드는 {largeBytes}바이트 배치가 됩니다.',
+    three: '레코드 3개로 배치가 거의 찼지만 아직 더 기다립니다.',
+    fourth: '네 번째가 들어가지 않아 배치를 보내고 새 배치를 만듭니다.',
+    oversized: '20 KB 레코드는 batch.size보다 큰 단독 배치에 담깁니다.',
+    many: '작은 레코드는 batch.size 직전까지 배치를 채웁니다.',
+    large: '작은 레코드 사이에 큰 레코드가 끼면 배치가 3개가 됩니다.',
   },
   checks: {
     bound: '배치 크기: batch.size 이하(바이트)',

@@ -1,6 +1,8 @@
 import type { BatchingCell } from '#core/lab-api/views/experiment-views.ts';
 import { measureBatching } from '../../../experiments/batching.ts';
-import { checkRuns } from '../../benchmark-helpers.ts';
+import { BatchingExample } from '../../batching-example.ts';
+import { addMetricChart, checkRuns } from '../../benchmark-helpers.ts';
+import { BATCH_SETTINGS } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -35,14 +37,33 @@ export const batchingGrid: Scenario = {
   chapter: 'batching',
   claims: ['C15'],
   variants: [KAFKA_4_TV2],
-  steps: ['grid', 'compare'],
+  steps: ['records', 'expiry', 'grid', 'compare'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const { cells } = await context.step('grid', () => context.measure(measureBatching, GRID));
+  const example = await BatchingExample.start(context, ['records', 'expiry'], {
+    immediate: { settings: { 'linger.ms': '0' } },
+    lingering: { settings: { 'linger.ms': '2000' } },
+  });
+  await context.step('records', () => example.send({ count: 3 }));
+  await context.step('expiry', () => example.finish());
+  const { cells } = await context.step('grid', async () => {
+    const result = await context.measure(measureBatching, GRID);
+    addMetricChart(context, listVariants(result.cells, 'throughput'), 'recordsPerSecond');
+    return result;
+  });
   await context.step('compare', () => compare(context, cells));
+}
+
+/** Returns one measurement of each cell, labelled with its batch.size and linger.ms. */
+function listVariants(cells: readonly BatchingCell[], measurement: 'throughput' | 'latency') {
+  return cells.map((cell) => ({
+    ...cell[measurement],
+    id: `${cell.batchSize / 1024} KiB, ${cell.lingerMs} ms`,
+  }));
 }
 
 function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void {
@@ -86,6 +107,7 @@ function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void
     observed: `${noLingerP50Ms.toFixed(1)} ms`,
     isInRange: noLingerP50Ms < lingerP50Ms,
   });
+  addMetricChart(context, listVariants(cells, 'latency'), 'p50Ms');
   const grid = cells.map(formatCell).join('; ');
   context.observe('grid', { observed: grid });
   context.setConclusion('C15', {

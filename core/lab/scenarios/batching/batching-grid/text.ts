@@ -10,10 +10,22 @@ const en = {
   },
   title: 'Measuring batch.size and linger.ms',
   intro:
-    'Four combinations are measured: throughput at full speed, and latency at 200 records/s. The Experiments area has more combinations.',
+    'Three records are sent with and without linger.ms. Then four combinations of batch.size and linger.ms are measured: throughput at full speed, and latency at 200 records/s.',
+  result: 'Large batches raise throughput. Waiting for them adds latency.',
+  cause:
+    'A large batch shares the cost of a request among many records. At a low rate it never fills and waits for linger.ms.',
+  keywords: ['tuning', 'trade-off', 'performance'],
+  panels: { immediate: { title: 'For low latency' }, lingering: { title: 'For throughput' } },
+  charts: {
+    recordsPerSecond: { title: 'Throughput by batch.size and linger.ms', unit: 'records/s' },
+    p50Ms: { title: 'Median latency by batch.size and linger.ms', unit: 'ms' },
+  },
+  stepLabels: { records: 'Three records', expiry: 'linger.ms', grid: 'Throughput', compare: 'Latency' },
   steps: {
-    grid: 'Each combination is measured.',
-    compare: 'Small batches (1,024 bytes, 0 ms) are compared with large ones (65,536 bytes, 50 ms).',
+    records: 'With linger.ms=0, each record leaves at once in its own request.',
+    expiry: 'With a long linger.ms, they leave later but share one request.',
+    grid: 'Four combinations send as fast as they can.',
+    compare: 'At 200 records per second, linger.ms adds to the latency.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -35,10 +47,22 @@ const ko: typeof en = {
   },
   title: 'batch.size와 linger.ms 측정',
   intro:
-    '네 가지 조합으로 최대 처리량과, 초당 200개를 보낼 때의 지연 시간을 측정합니다. 실험 화면에 더 많은 조합이 있습니다.',
+    'linger.ms가 0일 때와 길 때 레코드 3개를 보냅니다. 이어서 batch.size와 linger.ms의 네 가지 조합으로 최대 처리량과, 초당 200개를 보낼 때의 지연 시간을 측정합니다.',
+  result: '배치가 크면 처리량이 늘고, 배치를 기다리면 지연 시간이 늘어납니다.',
+  cause:
+    '큰 배치는 요청 하나의 비용을 여러 레코드가 나눕니다. 레코드가 드물면 배치가 차지 않아 linger.ms만큼 기다립니다.',
+  keywords: ['튜닝', '트레이드오프', '성능', '지연 없는 전송', '배치 전송', '높은 처리량'],
+  panels: { immediate: { title: '지연 시간 우선' }, lingering: { title: '처리량 우선' } },
+  charts: {
+    recordsPerSecond: { title: 'batch.size, linger.ms별 처리량', unit: '레코드/초' },
+    p50Ms: { title: 'batch.size, linger.ms별 지연 시간 중앙값', unit: 'ms' },
+  },
+  stepLabels: { records: '레코드 3개', expiry: 'linger.ms', grid: '처리량', compare: '지연 시간' },
   steps: {
-    grid: '조합별로 측정합니다.',
-    compare: '작은 배치(1,024바이트, 0 ms)와 큰 배치(65,536바이트, 50 ms)를 비교합니다.',
+    records: 'linger.ms=0이면 레코드마다 요청 하나로 바로 전송됩니다.',
+    expiry: 'linger.ms가 길면 늦게 출발하지만 요청 하나로 충분합니다.',
+    grid: '네 가지 조합으로 최대 속도로 보냅니다.',
+    compare: '초당 200개를 보낼 때는 linger.ms가 지연 시간을 늘립니다.',
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',

@@ -1,6 +1,10 @@
+import type { LabProcess } from '../../../producers/lab-process.ts';
 import { catchFailure, type Load, send, sendLoad } from '../../../runs/producer-actions.ts';
+import { BatchingExample } from '../../batching-example.ts';
 import {
+  BATCH_SETTINGS,
   createKeylessRecords,
+  findReportPosition,
   holdProduceRequests,
   listTopicEvents,
   markHandled,
@@ -25,14 +29,26 @@ export const bufferMemory: Scenario = {
   chapter: 'batching',
   claims: ['C09'],
   variants: [KAFKA_4_TV2],
-  steps: ['fill', 'freed'],
+  steps: ['reserve', 'release', 'blocked', 'fill', 'freed'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   question: ['grows', 'waits', 'drops'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  await context.askQuestion();
+  const example = await BatchingExample.start(context, ['reserve', 'release'], {
+    example: {
+      partitions: 3,
+      settings: { 'buffer.memory': '65536', 'partitioner.class': 'RoundRobinPartitioner' },
+    },
+  });
+  await context.step('reserve', () => example.send({ count: 3 }));
+  await context.step('release', () => example.finish());
+  context.endTrial();
+  context.askQuestion();
+  // The next two steps set the position of this one.
+  await context.step('blocked', () => undefined);
   await context.step('fill', () => exhaustBuffer(context));
   await context.step('freed', () => releaseBuffer(context));
 }
@@ -61,6 +77,8 @@ async function exhaustBuffer(context: ScenarioContext): Promise<void> {
     () => listMemoryWaits(context, mark, 'exhausted')[0],
     'send() did not time out waiting for buffer memory.',
   );
+  context.setStepPosition('blocked', addBlockedPanel(context, 'timeout', process, mark), 'timeout');
+  for (const step of ['fill', 'freed']) context.setStepPosition(step, context.mark(), 'timeout');
   broker.free();
   const result = await load;
   const { availableBytes } = waiting;
@@ -103,6 +121,8 @@ async function releaseBuffer(context: ScenarioContext): Promise<void> {
     () => countMemoryEvents('waiting') > 0 && broker.held() > 0,
     'No record waited for memory.',
   );
+  const blockedSeq = addBlockedPanel(context, 'response', process, mark);
+  for (const step of ['blocked', 'fill']) context.setStepPosition(step, blockedSeq, 'response');
   broker.free();
   const result = await load;
   context.check('granted', {
@@ -110,6 +130,18 @@ async function releaseBuffer(context: ScenarioContext): Promise<void> {
     observed: `${countMemoryEvents('waiting')} / ${countMemoryEvents('granted')}`,
   });
   context.check('all', { expected: `${RECORDS} / 0`, observed: `${result.acknowledged} / ${result.failed}` });
+}
+
+/** Adds a producer's panel and returns the position at which its send() blocked. */
+function addBlockedPanel(context: ScenarioContext, id: string, process: LabProcess, mark: number): number {
+  const { topic, config } = process.settings;
+  context.addPanel(id, {
+    clients: [process],
+    topics: [topic],
+    settings: config,
+    steps: ['blocked', 'fill', 'freed'],
+  });
+  return findReportPosition(context, mark, process, 'producer.memoryWaited');
 }
 
 function listMemoryWaits(context: ScenarioContext, mark: number, phase: string) {

@@ -10,10 +10,29 @@ const en = {
   },
   title: "When the producer's buffer is full",
   intro:
-    'A producer sends 34 records of 1 MB while the broker is not responding. The default buffer.memory fits 33.',
+    'Three records show how a small buffer is used. Then 34 records of 1 MB are sent while the broker is not responding. The default buffer.memory fits 33.',
+  result: 'When buffer.memory is full, send() blocks for up to max.block.ms.',
+  cause:
+    'A batch holds its memory until the broker responds. Without a response in time, the blocked send() fails.',
+  keywords: ['buffer memory', '32MB', 'backpressure', 'accumulator'],
+  panels: {
+    example: { title: 'A buffer for four batches' },
+    timeout: { title: 'No response' },
+    response: { title: 'Response in time' },
+  },
+  stepLabels: {
+    reserve: 'Three records',
+    release: 'ACK',
+    blocked: 'Full buffer',
+    fill: 'No response',
+    freed: 'Response',
+  },
   steps: {
-    fill: 'Only {availableBytes} bytes are free. The last send() blocks for {blockedMs} ms and fails with BufferExhaustedException, a subclass of TimeoutException.',
-    freed: 'This time the broker responds before the timeout, which frees memory for the last record.',
+    reserve: 'Each batch reserves a whole batch.size of the buffer, however empty it is.',
+    release: 'The memory is released when the broker acknowledges the batches.',
+    blocked: '33 batches of 1 MB fill the buffer, and the next send() blocks.',
+    fill: 'Without a response, send() fails after {blockedMs, number} ms.',
+    freed: 'A response in time frees memory, and the last record is sent too.',
   },
   checks: {
     fits: 'max.block.ms=500: records acknowledged / failed',
@@ -24,7 +43,7 @@ const en = {
     all: 'Default max.block.ms: records acknowledged / failed',
   },
   question: {
-    prompt: 'The 34th record does not fit. What does send() do?',
+    prompt: 'The buffer is full and the next record does not fit. What does send() do?',
     options: {
       grows: { label: 'It enlarges the buffer', reason: 'buffer.memory is a fixed limit.' },
       waits: { label: 'It blocks', reason: 'It blocks until memory is released or max.block.ms expires.' },
@@ -45,10 +64,30 @@ const ko: typeof en = {
     },
   },
   title: '프로듀서 버퍼가 가득 찼을 때',
-  intro: '브로커가 응답하지 않는 동안 1 MB 레코드 34개를 보냅니다. 기본 buffer.memory에는 33개가 들어갑니다.',
+  intro:
+    '먼저 레코드 3개로 작은 버퍼가 어떻게 쓰이는지 봅니다. 이어서 브로커가 응답하지 않는 동안 1 MB 레코드 34개를 보냅니다. 기본 buffer.memory에는 33개가 들어갑니다.',
+  result: 'buffer.memory가 차면 send()는 최대 max.block.ms 동안 블로킹됩니다.',
+  cause:
+    '배치는 브로커가 응답할 때까지 메모리를 차지합니다. 제때 응답이 없으면 블로킹된 send()가 실패합니다.',
+  keywords: ['버퍼 메모리', '32MB', '백프레셔', '배압'],
+  panels: {
+    example: { title: '배치 4개 크기의 버퍼' },
+    timeout: { title: '응답이 없을 때' },
+    response: { title: '제때 응답할 때' },
+  },
+  stepLabels: {
+    reserve: '레코드 3개',
+    release: 'ACK',
+    blocked: '버퍼 가득 참',
+    fill: '응답 없음',
+    freed: '응답 도착',
+  },
   steps: {
-    fill: '{availableBytes}바이트만 남아, 마지막 send()가 {blockedMs} ms 동안 블로킹된 뒤 BufferExhaustedException(TimeoutException의 하위 클래스)으로 실패합니다.',
-    freed: '이번에는 타임아웃 전에 브로커가 응답해, 마지막 레코드가 메모리를 할당받습니다.',
+    reserve: '배치는 덜 찼어도 버퍼에서 batch.size만큼을 차지합니다.',
+    release: '브로커의 ACK를 받으면 메모리가 반환됩니다.',
+    blocked: '1 MB 배치 33개로 버퍼가 차서 다음 send()가 블로킹됩니다.',
+    fill: '응답이 없으면 send()는 {blockedMs, number} ms 뒤에 실패합니다.',
+    freed: '제때 응답이 오면 메모리가 반환되어 마지막 레코드도 전송됩니다.',
   },
   checks: {
     fits: 'max.block.ms=500: 성공 / 실패한 레코드 수',
@@ -59,7 +98,7 @@ const ko: typeof en = {
     all: '기본 max.block.ms: 성공 / 실패한 레코드 수',
   },
   question: {
-    prompt: '34번째 레코드가 들어갈 공간이 없으면 send()는 어떻게 할까요?',
+    prompt: '버퍼에 다음 레코드가 들어갈 공간이 없으면 send()는 어떻게 할까요?',
     options: {
       grows: { label: '버퍼를 늘린다', reason: 'buffer.memory는 고정된 상한입니다.' },
       waits: { label: '블로킹된다', reason: '메모리가 반환되거나 max.block.ms가 지날 때까지 기다립니다.' },

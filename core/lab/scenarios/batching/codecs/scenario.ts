@@ -1,11 +1,16 @@
 import type { CodecRow } from '#core/lab-api/views/experiment-views.ts';
 import { measureCodecs } from '../../../experiments/codecs.ts';
-import { checkRuns } from '../../benchmark-helpers.ts';
+import { createJsonValue } from '../../../producers/load-values.ts';
+import { BatchingExample } from '../../batching-example.ts';
+import { checkRuns, createBar } from '../../benchmark-helpers.ts';
+import { BATCH_SETTINGS, VISIBLE_VALUE_SIZE } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
 
 const LOAD = { repeats: 60, rounds: 1, durationMs: 500, ratePerSecond: 2_000 };
+/** Padding after a record's name, which keeps the JSON out of its label in the diagram. */
+const LABEL_BYTES = 32;
 
 /** Claim C16: compares the five compression types on the same records. */
 export const codecs: Scenario = {
@@ -13,15 +18,37 @@ export const codecs: Scenario = {
   chapter: 'batching',
   claims: ['C16'],
   variants: [KAFKA_4_TV2],
-  steps: ['measure', 'compare'],
+  steps: ['records', 'compress', 'measure', 'compare'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   question: ['zstd', 'lz4', 'none'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  await context.askQuestion();
-  const result = await context.step('measure', () => context.measure(measureCodecs, LOAD));
+  const example = await BatchingExample.start(context, ['records', 'compress'], {
+    plain: { settings: { 'compression.type': 'none' } },
+    compressed: { settings: { 'compression.type': 'lz4' } },
+  });
+  await context.step('records', async () => {
+    const { random } = context.lab.platform;
+    for (let i = 0; i < 3; i++)
+      await example.send({ size: LABEL_BYTES, body: createJsonValue(random, VISIBLE_VALUE_SIZE, i) });
+  });
+  await context.step('compress', async () => {
+    await example.finish();
+    const [plainBytes, compressedBytes] = example.draw().map(({ batches }) => batches[0]?.sentBytes);
+    Object.assign(context.textParams, { plainBytes, compressedBytes });
+  });
+  context.askQuestion();
+  const result = await context.step('measure', async () => {
+    const measured = await context.measure(measureCodecs, LOAD);
+    context.addChart(
+      'ratio',
+      measured.codecs.map(({ codec, ratio }) => createBar(codec, ratio)),
+    );
+    return measured;
+  });
   await context.step('compare', () => compare(context, result.codecs));
 }
 
@@ -43,6 +70,10 @@ function compare(context: ScenarioContext, rows: readonly CodecRow[]): void {
     observed: formatPerCodec(rows, ({ ratio: value }) => value.toFixed(1)),
     ok: best > fast,
   });
+  context.addChart(
+    'micros',
+    rows.map(({ codec }) => createBar(codec, micros(codec))),
+  );
   const slow = Math.min(micros('gzip'), micros('zstd'));
   const quick = Math.max(micros('lz4'), micros('snappy'));
   context.observe('micros', {

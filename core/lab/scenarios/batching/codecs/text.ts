@@ -10,10 +10,25 @@ const en = {
   },
   title: 'Comparing compression types',
   intro:
-    'A 16 KB block of JSON is compressed and decompressed with each compression.type. A producer then sends the same load with each.',
+    'Three JSON records are sent with and without compression. Then each compression.type is measured on a 16 KB block of JSON.',
+  result: 'gzip and zstd compress more. lz4 and snappy compress faster.',
+  cause: 'All four remove repetition. gzip and zstd also spend time on giving frequent bytes shorter codes.',
+  keywords: ['codec', 'compression format', 'bandwidth'],
+  panels: {
+    plain: { title: 'Uncompressed' },
+    compressed: { title: 'Compressed', subtitle: "the fill level is the producer's estimate" },
+  },
+  charts: {
+    ratio: { title: 'Compression ratio (higher is smaller)', unit: '×' },
+    micros: { title: 'Shortest time to compress 16 KB', unit: 'µs' },
+  },
+  stepLabels: { records: 'Three records', compress: 'Send', measure: 'Size', compare: 'Speed' },
   steps: {
-    measure: 'Each compression type is measured.',
-    compare: 'Compression ratio, speed and latency are compared.',
+    records: 'Both producers collect the same three JSON records in a batch.',
+    compress:
+      'The batch is compressed as a whole: {plainBytes, number} bytes become {compressedBytes, number}.',
+    measure: 'Each compression type compresses the same 16 KB of JSON.',
+    compare: 'A higher ratio takes more time.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -47,10 +62,26 @@ const ko: typeof en = {
     },
   },
   title: '압축 방식 비교',
-  intro: 'compression.type별로 16 KB JSON 블록을 압축하고 해제한 뒤, 프로듀서로 같은 부하를 보냅니다.',
+  intro:
+    'JSON 레코드 3개를 압축 없이, 그리고 압축해서 보냅니다. 이어서 16 KB JSON 블록으로 compression.type별 성능을 측정합니다.',
+  result: 'gzip과 zstd는 더 작게, lz4와 snappy는 더 빠르게 압축합니다.',
+  cause: '넷 모두 반복을 제거합니다. gzip과 zstd는 시간을 더 들여 자주 나오는 바이트를 짧게 인코딩합니다.',
+  keywords: ['코덱', '압축 포맷', '압축 타입', '대역폭'],
+  panels: {
+    plain: { title: '압축 안 함' },
+    compressed: { title: '압축함', subtitle: '채운 비율은 프로듀서의 추정치' },
+  },
+  charts: {
+    ratio: { title: '압축률(높을수록 작아짐)', unit: '배' },
+    micros: { title: '16 KB를 압축하는 최소 시간', unit: 'µs' },
+  },
+  stepLabels: { records: '레코드 3개', compress: '전송', measure: '크기', compare: '속도' },
   steps: {
-    measure: '압축 방식별로 측정합니다.',
-    compare: '압축률, 속도, 지연 시간을 비교합니다.',
+    records: '두 프로듀서가 같은 JSON 레코드 3개를 배치에 담습니다.',
+    compress:
+      '배치를 통째로 압축해 {plainBytes, number}바이트가 {compressedBytes, number}바이트로 줄어듭니다.',
+    measure: '같은 16 KB JSON을 압축 방식별로 압축합니다.',
+    compare: '압축률이 높은 방식은 시간이 더 걸립니다.',
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',

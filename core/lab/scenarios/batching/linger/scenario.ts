@@ -1,5 +1,14 @@
+import { requireNonNull } from '#core/base/assert.ts';
 import { send } from '../../../runs/producer-actions.ts';
-import { createKeylessRecords, holdProduceRequests, listTopicEvents } from '../../producer-helpers.ts';
+import { BatchingExample } from '../../batching-example.ts';
+import {
+  BATCH_SETTINGS,
+  createKeylessRecords,
+  findReportPosition,
+  holdProduceRequests,
+  listTopicEvents,
+  VISIBLE_VALUE_SIZE,
+} from '../../producer-helpers.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -10,6 +19,7 @@ const RECORDS = 3;
 const LINGER_SINCE_4_MS = 5;
 const SINGLE_SENDS = 20;
 const BUSY_RECORDS = 9;
+const BUSY_VALUE_SIZE = 1_000;
 
 /** Claims C11 and C14: the effect of linger.ms and its default value. */
 export const linger: Scenario = {
@@ -17,27 +27,33 @@ export const linger: Scenario = {
   chapter: 'batching',
   claims: ['C11', 'C14'],
   variants: [KAFKA_4_TV2, createVariant('3.x', 2)],
-  steps: ['expires', 'default', 'busy'],
+  steps: ['waiting', 'expires', 'default', 'busy'],
+  lesson: { diagram: 'producer', settings: { ...BATCH_SETTINGS, 'linger.ms': String(LINGER_MS) } },
   question: ['zero', 'five', 'hundred'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  // The next step sets the position of this one.
+  await context.step('waiting', () => undefined);
   await context.step('expires', () => checkLingerExpiry(context));
-  await context.askQuestion();
+  context.setResultStep('expires');
+  context.endTrial();
+  context.askQuestion();
   await context.step('default', () => checkDefaultLinger(context));
   await context.step('busy', () => checkBatchingUnderBackpressure(context));
   context.setConclusion('C14', { kind: 'until', version: '4.0' });
 }
 
-/** Sends far less than batch.size, and checks that the records leave in one batch when linger.ms expires. */
+/** Sends less than batch.size, and checks that the records leave in one batch when linger.ms expires. */
 async function checkLingerExpiry(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('expires');
-  const config = { 'linger.ms': String(LINGER_MS) };
-  const process = await context.startReadyProducer({ name: 'expires', topic, config });
+  const process = await context.startReadyProducer({ name: 'expires', topic, config: context.settings });
+  context.addPanel('expires', { clients: [process], topics: [topic], steps: ['waiting', 'expires'] });
   const mark = context.mark();
-  await send(process, createKeylessRecords(RECORDS));
+  await send(process, createKeylessRecords(RECORDS, VISIBLE_VALUE_SIZE));
+  context.setStepPosition('waiting', findReportPosition(context, mark, process));
   const [closed] = listTopicEvents(context, mark, 'producer.batchClosed', topic);
   const written = listTopicEvents(context, mark, 'log.appended', topic);
   context.textParams['waitedMs'] = Math.round(closed?.waitedMs ?? 0);
@@ -67,9 +83,10 @@ async function checkLingerExpiry(context: ScenarioContext): Promise<void> {
 async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('default');
   const process = await context.startReadyProducer({ name: 'default', topic });
+  context.addPanel('default', { clients: [process], topics: [topic], steps: ['default'] });
   await send(process, createKeylessRecords(1));
   const mark = context.mark();
-  for (let i = 0; i < SINGLE_SENDS; i++) await send(process, createKeylessRecords(1));
+  for (const record of createKeylessRecords(SINGLE_SENDS, VISIBLE_VALUE_SIZE)) await send(process, [record]);
   const closed = listTopicEvents(context, mark, 'producer.batchClosed', topic);
   const shortest = Math.min(...closed.map(({ waitedMs }) => waitedMs));
   const isZero = context.variant.profile !== '4.x';
@@ -94,19 +111,17 @@ async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
 
 /** Checks that, even with linger.ms=0, records sent while the only in-flight request is pending form one batch. */
 async function checkBatchingUnderBackpressure(context: ScenarioContext): Promise<void> {
-  const topic = await context.createTopic('busy');
-  const producer = context.createProducer({
-    'client.id': topic,
-    'linger.ms': '0',
-    'max.in.flight.requests.per.connection': '1',
-  });
-  const { held, free } = holdProduceRequests(context, topic);
+  const settings = { 'linger.ms': '0', 'max.in.flight.requests.per.connection': '1' };
+  const example = await BatchingExample.start(context, ['busy'], { busy: { settings } });
+  const process = requireNonNull(example.processes[0], 'a producer');
+  const { held, free } = holdProduceRequests(context, process.clientId);
   const mark = context.mark();
-  const first = producer.send({ topic, value: 'record1' });
+  await example.append({ size: BUSY_VALUE_SIZE });
   await context.eventually(() => held() === 1, 'The first record was not sent.');
-  const queued = createKeylessRecords(BUSY_RECORDS).map(({ value }) => producer.send({ topic, value }));
+  await example.append({ count: BUSY_RECORDS, size: BUSY_VALUE_SIZE });
   free();
-  await Promise.all([first, ...queued]);
+  await example.finish();
+  const { topic } = process.settings;
   const batches = listTopicEvents(context, mark, 'log.appended', topic).map(({ recordCount }) => recordCount);
   context.check('behind', { claim: 'C14', expected: `1 ${BUSY_RECORDS}`, observed: batches });
 }

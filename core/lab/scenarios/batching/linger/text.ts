@@ -16,10 +16,26 @@ const en = {
   title: 'linger.ms and its default',
   intro:
     'Records are sent with linger.ms=300, with the default, and while another request is in flight (awaiting its response).',
+  result: 'When linger.ms expires, a batch is sent even if it is not full.',
+  cause:
+    "The clock starts with the batch's first record. The default is 5 ms since Kafka 4.0, and was 0 before.",
+  keywords: ['wait time', 'delay', 'latency', 'batching'],
+  panels: {
+    expires: { title: 'A partly filled batch' },
+    default: { title: 'Default linger.ms', subtitle: 'one record at a time' },
+    busy: { title: 'Behind a slow request' },
+  },
+  stepLabels: {
+    waiting: 'Three records',
+    expires: 'linger.ms expires',
+    default: 'Default',
+    busy: 'Slow request',
+  },
   steps: {
-    expires: 'With linger.ms=300, three records are sent together after {waitedMs} ms.',
+    waiting: 'Three records do not fill the batch, so it waits. The clock starts.',
+    expires: 'After {waitedMs, number} ms, the three records are sent together.',
     default: 'With the default, the shortest wait of 20 records is {shortestMs} ms.',
-    busy: 'With linger.ms=0, nine records are queued while one request is in flight.',
+    busy: 'Even with linger.ms=0, nine records behind a slow request form one batch.',
   },
   checks: {
     batch: 'Records per batch',
@@ -54,10 +70,20 @@ const ko: typeof en = {
   },
   title: 'linger.ms와 기본값',
   intro: 'linger.ms=300일 때, 기본값일 때, 앞선 요청의 응답을 기다리는 중일 때 각각 레코드를 보냅니다.',
+  result: 'linger.ms가 만료되면 배치가 덜 찼어도 전송됩니다.',
+  cause: '시간은 배치의 첫 레코드부터 잽니다. 기본값은 Kafka 4.0부터 5 ms이고 그 전에는 0입니다.',
+  keywords: ['링거', '대기 시간', '지연', '배치 전송'],
+  panels: {
+    expires: { title: '덜 찬 배치' },
+    default: { title: '기본 linger.ms', subtitle: '레코드를 하나씩 전송' },
+    busy: { title: '앞선 요청이 느릴 때' },
+  },
+  stepLabels: { waiting: '레코드 3개', expires: 'linger.ms 만료', default: '기본값', busy: '느린 요청' },
   steps: {
-    expires: 'linger.ms=300이면 레코드 3개가 {waitedMs} ms 뒤에 함께 전송됩니다.',
+    waiting: '레코드 3개로는 배치가 차지 않아 linger.ms 동안 기다립니다.',
+    expires: '{waitedMs, number} ms 뒤에 레코드 3개가 함께 전송됩니다.',
     default: '기본값에서는 레코드 20개의 최소 대기 시간이 {shortestMs} ms입니다.',
-    busy: 'linger.ms=0에서 응답을 기다리는 동안 레코드 9개를 더 보냅니다.',
+    busy: 'linger.ms=0이어도 응답을 기다리는 동안 들어온 9개는 한 배치가 됩니다.',
   },
   checks: {
     batch: '배치당 레코드 수',

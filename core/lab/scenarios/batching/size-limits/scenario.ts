@@ -23,6 +23,9 @@ const TOO_LARGE_FOR_TOPIC = 5_000;
 const MESSAGE_TOO_LARGE = 10;
 const TOPIC_SETTING = 'max.message.bytes';
 
+/** A large batch.size, to show that it does not raise the record size limit. */
+const CONFIG = { 'batch.size': '2000000' };
+
 /** Claim C13: the client, broker and topic size limits apply regardless of the batching settings. */
 export const sizeLimits: Scenario = {
   id: 'size-limits',
@@ -30,18 +33,22 @@ export const sizeLimits: Scenario = {
   claims: ['C13'],
   variants: [KAFKA_4_TV2],
   steps: ['client', 'broker', 'topic'],
+  lesson: { diagram: 'sequence', settings: CONFIG },
   question: ['client', 'broker', 'nobody'],
   text,
   run,
 };
 
-/** A large batch.size, to show that it does not raise the record size limit. */
-const CONFIG = { 'batch.size': '2000000' };
-
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('limits');
   const process = await context.startReadyProducer({ name: 'limits', topic, config: CONFIG });
-  await context.askQuestion();
+  context.addPanel('client', {
+    clients: [process],
+    settings: { 'max.request.size': String(REQUEST_MAX) },
+    steps: ['client', 'broker'],
+  });
+  context.setResultStep('broker');
+  context.askQuestion();
   await context.step('client', () => checkClientLimit(context, process));
   await context.step('broker', () => checkBrokerLimit(context, topic));
   await context.step('topic', () => checkTopicLimit(context));
@@ -70,9 +77,12 @@ async function checkClientLimit(context: ScenarioContext, process: LabProcess): 
 
 /** Raises max.request.size and checks that the broker rejects the same record because of message.max.bytes. */
 async function checkBrokerLimit(context: ScenarioContext, topic: string): Promise<void> {
-  const config = { ...CONFIG, 'max.request.size': '2000000' };
+  const settings = { 'max.request.size': '2000000' };
+  const config = { ...CONFIG, ...settings };
   const process = await context.startReadyProducer({ name: 'large-requests', topic, config });
+  context.addPanel('broker', { clients: [process], settings, steps: ['client', 'broker'] });
   const rejection = await sendRejectedRecord(context, process, TOO_LARGE_TO_SEND);
+  context.setStepPosition('broker', context.mark());
   context.check('brokerRefuses', { expected: MESSAGE_TOO_LARGE, ...rejection.code });
   context.check('brokerException', { expected: 'RecordTooLargeException', observed: rejection.exception });
   context.check('nothingStored', { expected: 0, observed: context.endOffset(topic) });
@@ -90,6 +100,12 @@ async function checkBrokerLimit(context: ScenarioContext, topic: string): Promis
 async function checkTopicLimit(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('small', { config: { [TOPIC_SETTING]: String(TOPIC_MAX) } });
   const process = await context.startReadyProducer({ name: 'small', topic, config: CONFIG });
+  context.addPanel('topic', {
+    clients: [process],
+    topics: [topic],
+    settings: { [TOPIC_SETTING]: String(TOPIC_MAX) },
+    steps: ['topic'],
+  });
   const rejection = await sendRejectedRecord(context, process, TOO_LARGE_FOR_TOPIC);
   context.check('topicRefuses', { expected: MESSAGE_TOO_LARGE, ...rejection.code });
   context.check('topicStored', { expected: 0, observed: context.endOffset(topic) });

@@ -11,10 +11,20 @@ const en = {
   title: 'Sending a very large record',
   intro:
     'batch.size is 2 MB. A producer sends a 1.1 MB record, first with default limits and then with one limit raised. Another sends 5 KB to a topic limited to 1,000 bytes.',
+  result: 'A large batch.size does not allow larger records.',
+  cause:
+    "The producer enforces max.request.size, and the broker message.max.bytes or the topic's max.message.bytes.",
+  keywords: ['maximum message size', '1MB', 'MESSAGE_TOO_LARGE'],
+  panels: {
+    client: { title: 'Default limits' },
+    broker: { title: 'Producer limit raised' },
+    topic: { title: 'Topic limit lowered' },
+  },
+  stepLabels: { client: 'Default limits', broker: 'One limit raised', topic: 'Topic limit' },
   steps: {
-    client: 'The client rejects the record: {clientSays}',
-    broker: 'With max.request.size=2000000, the record reaches the broker, which rejects it.',
-    topic: "The topic's max.message.bytes overrides the broker's message.max.bytes.",
+    client: 'send() fails with RecordTooLargeException. No Produce request is sent.',
+    broker: 'With a larger max.request.size it is sent, but the broker rejects it.',
+    topic: 'A topic limited to 1,000 bytes rejects even a 5 KB record.',
   },
   checks: {
     clientRefuses: 'Client limit: exception from send()',
@@ -57,10 +67,20 @@ const ko: typeof en = {
   title: '아주 큰 레코드 보내기',
   intro:
     'batch.size는 2 MB입니다. 1.1 MB 레코드를 기본 설정으로 보내고, 제한 하나를 올려 다시 보냅니다. 이어서 1,000바이트로 제한한 토픽에 5 KB를 보냅니다.',
+  result: 'batch.size를 늘려도 더 큰 레코드를 보낼 수는 없습니다.',
+  cause:
+    '프로듀서는 max.request.size를, 브로커는 message.max.bytes 또는 토픽의 max.message.bytes를 검사합니다.',
+  keywords: ['최대 메시지 크기', '큰 메시지', '1MB'],
+  panels: {
+    client: { title: '기본 제한' },
+    broker: { title: '프로듀서 제한을 올림' },
+    topic: { title: '토픽 제한을 낮춤' },
+  },
+  stepLabels: { client: '기본 제한', broker: '제한 올리기', topic: '토픽 제한' },
   steps: {
-    client: '클라이언트가 레코드를 거부합니다: {clientSays}',
-    broker: 'max.request.size=2000000이면 전송은 되지만 브로커가 거부합니다.',
-    topic: '토픽의 max.message.bytes가 브로커의 message.max.bytes보다 우선합니다.',
+    client: 'send()가 RecordTooLargeException으로 실패해 전송조차 되지 않습니다.',
+    broker: 'max.request.size를 올리면 전송은 되지만 브로커가 거부합니다.',
+    topic: '1,000바이트로 제한한 토픽은 5 KB 레코드도 거부합니다.',
   },
   checks: {
     clientRefuses: '클라이언트 제한: send()의 예외',

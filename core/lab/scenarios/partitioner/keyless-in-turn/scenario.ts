@@ -2,7 +2,13 @@ import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { send } from '../../../runs/producer-actions.ts';
 import { createFirstBatchRef, readStoredRecords } from '../../log-contents.ts';
-import { createKeylessRecords, listTopicEvents } from '../../producer-helpers.ts';
+import {
+  BATCH_SETTINGS,
+  createKeylessRecords,
+  findReportPosition,
+  listTopicEvents,
+  VISIBLE_VALUE_SIZE,
+} from '../../producer-helpers.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -47,7 +53,8 @@ export const keylessRoundRobin: Scenario = {
     createVariant('3.x', 2),
     KAFKA_4_TV2,
   ],
-  steps: ['default', 'named'],
+  steps: ['default', 'named', 'sent'],
+  lesson: { diagram: 'producer', settings: { ...BATCH_SETTINGS, 'linger.ms': '100' } },
   question: ['turn', 'one', 'chance'],
   text,
   run,
@@ -60,16 +67,20 @@ async function run(context: ScenarioContext): Promise<void> {
   const process = await context.startReadyProducer({
     name: 'default',
     topic,
-    config: { 'linger.ms': '100' },
+    config: context.settings,
     ...(isRoundRobin ? { release: LAST_ROUND_ROBIN_RELEASE } : {}),
   });
-  await context.askQuestion();
+  context.addPanel('default', { clients: [process], topics: [topic] });
+  context.askQuestion();
   await context.step('default', async () => {
     const observed = await sendFive(context, process, topic);
     context.setCorrectAnswer(isRoundRobin ? 'turn' : 'one');
     checkDistribution(context, topic, 'default', isRoundRobin ? ROUND_ROBIN : SINGLE_PARTITION, observed);
   });
   await context.step('named', () => checkExplicitPartitioner(context));
+  await context.step('sent', () => {
+    context.textParams['defaultRule'] = isRoundRobin ? 'roundRobin' : 'sticky';
+  });
   context.setConclusion('C04', { kind: 'until', version: '2.4' });
 }
 
@@ -85,10 +96,11 @@ async function checkExplicitPartitioner(context: ScenarioContext): Promise<void>
     name: 'named',
     topic,
     config: {
-      'linger.ms': '100',
+      ...context.settings,
       'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner',
     },
   });
+  context.addPanel('named', { clients: [process], topics: [topic] });
   const observed = await sendFive(context, process, topic);
   if (context.variant.profile === '4.x') {
     context.check('exact', { expected: '0 1 2 0 1', observed: observed.partitions });
@@ -113,7 +125,12 @@ async function sendFive(
   topic: string,
 ): Promise<ObservedDistribution> {
   const mark = context.mark();
-  const acknowledged = await send(process, createKeylessRecords(RECORDS));
+  const acknowledged = await send(process, createKeylessRecords(RECORDS, VISIBLE_VALUE_SIZE));
+  // Each panel shows its open batches from its own step until the last one.
+  const { name } = process.settings;
+  for (const step of new Set([name, 'named']))
+    context.setStepPosition(step, findReportPosition(context, mark, process), name);
+  context.textParams[`${name}Used`] = new Set(acknowledged.map(({ partition }) => partition)).size;
   const batches = listTopicEvents(context, mark, 'producer.batchClosed', topic).map(
     ({ recordCount }) => recordCount,
   );
@@ -130,7 +147,7 @@ function formatStoredValues(context: ScenarioContext, topic: string, partitions:
   const valuesIn = (partition: number): string =>
     records
       .filter((record) => record.partition === partition)
-      .map(({ value }) => value)
+      .map(({ value }) => value.trimEnd())
       .join(' ');
   return [...new Set(partitions)].map(valuesIn).join(', ');
 }

@@ -11,9 +11,18 @@ const en = {
   title: 'Five records without keys',
   intro:
     'Five records without keys are sent to three partitions, first with the default partitioner and then with RoundRobinPartitioner.',
+  result:
+    '{defaultRule, select, roundRobin {Until Kafka 2.3, records without a key take turns by default.} other {Since Kafka 2.4, records without a key stay together by default.}}',
+  cause: 'Round robin leaves every batch partly empty, so Kafka 2.4 made sticky partitioning the default.',
+  keywords: ['round-robin strategy', 'null key', 'keyless'],
+  panels: { default: { title: 'Default partitioner' }, named: { title: 'RoundRobinPartitioner' } },
+  stepLabels: { default: 'Default', named: 'Round robin', sent: 'Send' },
   steps: {
-    default: 'The default partitioner chooses {defaultPartitions}.',
-    named: 'The records are sent with the RoundRobinPartitioner of Kafka {namedRelease}.',
+    default:
+      'The default partitioner {defaultUsed, plural, one {puts all five records in one batch} other {spreads five records over # batches}}.',
+    named:
+      '{namedUsed, plural, =3 {RoundRobinPartitioner moves to the next partition for each record.} other {In Kafka {namedRelease}, a bug makes RoundRobinPartitioner skip a partition.}}',
+    sent: 'linger.ms expires. Batches for the same broker share a request.',
   },
   checks: {
     defaultBatches: 'Default: records per batch',
@@ -55,9 +64,17 @@ const ko: typeof en = {
   title: '키 없는 레코드 5개',
   intro:
     '키 없는 레코드 5개를 파티션 3개에 보냅니다. 먼저 기본 파티셔너를, 다음에는 RoundRobinPartitioner를 씁니다.',
+  result:
+    '{defaultRule, select, roundRobin {Kafka 2.3까지는 키 없는 레코드를 라운드 로빈으로 분배합니다.} other {Kafka 2.4부터는 키 없는 레코드를 한 파티션에 모읍니다.}}',
+  cause: '라운드 로빈은 배치가 잘 차지 않기 때문에 Kafka 2.4에서 기본값이 스티키 파티셔닝으로 바뀌었습니다.',
+  keywords: ['라운드 로빈 전략', '라운드로빈', 'null 키', '키값'],
+  panels: { default: { title: '기본 파티셔너' }, named: { title: 'RoundRobinPartitioner' } },
+  stepLabels: { default: '기본 파티셔너', named: '라운드 로빈', sent: '전송' },
   steps: {
-    default: '기본 파티셔너가 고른 파티션: {defaultPartitions}.',
-    named: 'Kafka {namedRelease}의 RoundRobinPartitioner로 보냅니다.',
+    default: '기본 파티셔너는 레코드 5개를 배치 {defaultUsed}개에 담습니다.',
+    named:
+      '{namedUsed, plural, =3 {RoundRobinPartitioner는 레코드마다 다음 파티션을 고릅니다.} other {Kafka {namedRelease}의 RoundRobinPartitioner는 버그로 파티션을 건너뜁니다.}}',
+    sent: 'linger.ms가 만료되면 같은 브로커로 가는 배치를 한 요청에 보냅니다.',
   },
   checks: {
     defaultBatches: '기본: 배치별 레코드 수',

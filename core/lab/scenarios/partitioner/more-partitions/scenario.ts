@@ -1,7 +1,8 @@
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
 import { send } from '../../../runs/producer-actions.ts';
+import { BatchingExample } from '../../batching-example.ts';
 import { createFirstBatchRef, readStoredRecords, type StoredTextRecord } from '../../log-contents.ts';
-import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
+import { BATCH_SETTINGS, createKeyedRecords, createKeys } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { MOVED_FROM_3_TO_5 } from '../recorded-partitions.ts';
@@ -17,7 +18,8 @@ export const morePartitions: Scenario = {
   chapter: 'partitioner',
   claims: ['C03'],
   variants: [KAFKA_4_TV2],
-  steps: ['before', 'add', 'after'],
+  steps: ['before', 'add', 'after', 'example'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   question: ['none', 'some', 'most'],
   text,
   run,
@@ -27,6 +29,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: PARTITIONS_BEFORE });
   const sendAll = async (value: string): Promise<void> => {
     const process = await context.startReadyProducer({ name: value, topic });
+    context.addPanel(value, { clients: [process], topics: [topic], steps: ['before', 'add', 'after'] });
     await send(process, createKeyedRecords(createKeys(KEYS), value));
   };
   await context.step('before', () => sendAll('before'));
@@ -36,10 +39,18 @@ async function run(context: ScenarioContext): Promise<void> {
     const { length } = context.partitions(topic);
     context.check('count', { expected: PARTITIONS_AFTER, observed: length });
   });
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('after', async () => {
     await sendAll('after');
     compare(context, topic);
+  });
+  await context.step('example', async () => {
+    const example = await BatchingExample.start(context, ['example'], {
+      three: { partitions: PARTITIONS_BEFORE },
+      five: { partitions: PARTITIONS_AFTER },
+    });
+    await example.send({ count: 5, key: 'order-{n}' });
+    await example.finish();
   });
 }
 

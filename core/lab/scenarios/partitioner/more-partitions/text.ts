@@ -10,11 +10,22 @@ const en = {
   },
   title: 'Adding partitions to a topic',
   intro: 'The same 1,000 keys are sent before and after a topic grows from 3 to 5 partitions.',
+  result: 'Adding partitions moved {moved} of 1,000 keys.',
+  cause:
+    'The hash is now divided by 5 instead of 3. Old records stay where they are, so a moved key loses its ordering.',
+  keywords: ['increase partitions', 'repartition', 'hash table', 'ordering'],
+  panels: {
+    before: { title: 'Before', subtitle: '1,000 keys, 3 partitions' },
+    after: { title: 'After', subtitle: '1,000 keys, 5 partitions' },
+    three: { title: '3 partitions', subtitle: 'five keys' },
+    five: { title: '5 partitions', subtitle: 'the same five keys' },
+  },
+  stepLabels: { before: '1,000 keys', add: 'Add partitions', after: 'Same keys again', example: 'Five keys' },
   steps: {
     before: 'A producer sends 1,000 keys to 3 partitions.',
-    add: 'CreatePartitions increases the partition count to 5.',
-    after:
-      'The keys are sent again and {moved} change partition. For example, {key}: {oldPlace} → {newPlace} (partition @offset).',
+    add: 'The topic grows from 3 to 5 partitions.',
+    after: 'The same keys are sent again, and {moved} change partition.',
+    example: 'Follow five keys: the same hashes give different remainders.',
   },
   checks: {
     count: 'Partition count',
@@ -49,11 +60,22 @@ const ko: typeof en = {
   },
   title: '토픽의 파티션 늘리기',
   intro: '파티션을 3개에서 5개로 늘리기 전과 후에 같은 키 1,000개를 보냅니다.',
+  result: '파티션을 늘리자 키 1,000개 중 {moved}개의 파티션이 바뀌었습니다.',
+  cause:
+    '해시를 3이 아닌 5로 나누기 때문입니다. 기존 레코드는 그대로 남으므로 옮겨 간 키는 순서가 보장되지 않습니다.',
+  keywords: ['파티션 증가', '파티션 추가', '파티션 수 변경', '해시 테이블', '메시지 키'],
+  panels: {
+    before: { title: '늘리기 전', subtitle: '키 1,000개, 파티션 3개' },
+    after: { title: '늘린 후', subtitle: '키 1,000개, 파티션 5개' },
+    three: { title: '파티션 3개', subtitle: '키 5개' },
+    five: { title: '파티션 5개', subtitle: '같은 키 5개' },
+  },
+  stepLabels: { before: '키 1,000개', add: '파티션 추가', after: '같은 키 반복', example: '키 5개' },
   steps: {
     before: '키 1,000개를 파티션 3개에 보냅니다.',
-    add: 'CreatePartitions로 파티션을 5개로 늘립니다.',
-    after:
-      '같은 키를 다시 보내면 키 {moved}개가 다른 파티션으로 갑니다. 예: {key}, {oldPlace} → {newPlace}(파티션 @오프셋).',
+    add: '토픽의 파티션을 3개에서 5개로 늘립니다.',
+    after: '같은 키를 다시 보내면 {moved}개가 다른 파티션으로 갑니다.',
+    example: '키 5개를 따라가 보세요. 해시는 같아도 나머지가 달라집니다.',
   },
   checks: {
     count: '파티션 수',

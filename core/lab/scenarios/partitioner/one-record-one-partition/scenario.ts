@@ -1,13 +1,17 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { PlannedRecord } from '../../../producers/producer-messages.ts';
 import { send } from '../../../runs/producer-actions.ts';
+import { BatchingExample } from '../../batching-example.ts';
+import { createBar } from '../../benchmark-helpers.ts';
 import { createFirstBatchRef } from '../../log-contents.ts';
+import { BATCH_SETTINGS } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
 
 const PARTITIONS = 3;
 const RECORDS = 30;
+const VALUE_SIZE = 1_000;
 
 /** Claim C01: each record is stored in exactly one partition. */
 export const oneRecordOnePartition: Scenario = {
@@ -15,19 +19,27 @@ export const oneRecordOnePartition: Scenario = {
   chapter: 'partitioner',
   claims: ['C01'],
   variants: [KAFKA_4_TV2],
-  steps: ['send', 'find'],
+  steps: ['assign', 'append', 'send', 'find'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   question: ['one', 'all', 'leader'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  context.askQuestion();
+  const example = await BatchingExample.start(context, ['assign', 'append'], {
+    example: { partitions: PARTITIONS },
+  });
+  await context.step('assign', () => example.send({ count: 5, key: 'order-{n}' }));
+  await context.step('append', () => example.finish());
+  context.setResultStep('append');
   const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   await context.step('send', async () => {
     const process = await context.startReadyProducer({ name: 'orders', topic });
+    context.addPanel('all', { clients: [process], topics: [topic], steps: ['send', 'find'] });
     await send(process, createRecords());
   });
-  await context.askQuestion();
   await context.step('find', () => checkStoredOnce(context, topic));
 }
 
@@ -36,7 +48,7 @@ function createRecords(): readonly PlannedRecord[] {
   return Array.from({ length: RECORDS }, (_, i) => ({
     partition: null,
     key: `k${i}`,
-    value: createUniqueValue(i),
+    value: createUniqueValue(i).padEnd(VALUE_SIZE),
   }));
 }
 
@@ -71,6 +83,10 @@ async function checkStoredOnce(context: ScenarioContext, topic: string): Promise
     (_, partition) => partitionsByRecord.filter(([found]) => found === partition).length,
   );
   context.textParams['spread'] = sizes.join(' + ');
+  context.addChart(
+    'found',
+    sizes.map((size, partition) => createBar(`P${partition}`, size)),
+  );
 }
 
 function countOccurrences(file: Buffer, text: string): number {

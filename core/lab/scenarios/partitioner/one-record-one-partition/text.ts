@@ -9,10 +9,19 @@ const en = {
   },
   title: 'Where a record is stored',
   intro:
-    'A producer sends 30 unique values to a topic with three partitions. Every .log file is then searched for each value.',
+    'Five records are sent to a topic with three partitions. Then 30 unique values are sent, and every .log file is searched for each.',
+  result: 'Each record is stored in exactly one partition.',
+  cause:
+    "The producer's partitioner chooses the partition before sending. The broker appends the record to that log only.",
+  keywords: ['partitioner', 'topic', 'log', 'parallel processing'],
+  panels: { example: { title: 'Five records' }, all: { title: '30 unique values' } },
+  charts: { found: { title: "Values found in each partition's .log file", unit: 'records' } },
+  stepLabels: { assign: 'Five records', append: 'Send', send: '30 records', find: 'Search the files' },
   steps: {
-    send: 'The producer sends 30 records.',
-    find: 'The three files are searched. Records per partition: {spread}.',
+    assign: 'The partitioner puts each record in the batch of one partition.',
+    append: 'Each batch is sent and appended to its own partition.',
+    send: 'Another producer sends 30 unique values.',
+    find: 'Each value is on disk once: {spread} = 30 records.',
   },
   checks: {
     once: 'Values found exactly once',
@@ -45,10 +54,19 @@ const ko: typeof en = {
     },
   },
   title: '레코드가 저장되는 위치',
-  intro: '파티션이 3개인 토픽에 서로 다른 값 30개를 보낸 뒤, 모든 .log 파일에서 각 값을 찾습니다.',
+  intro:
+    '파티션이 3개인 토픽에 레코드 5개를 보냅니다. 이어서 서로 다른 값 30개를 보내고 모든 .log 파일에서 각 값을 찾습니다.',
+  result: '레코드는 정확히 한 파티션에만 저장됩니다.',
+  cause: '전송 전에 프로듀서의 파티셔너가 파티션을 고르고, 브로커는 그 파티션의 로그에만 기록합니다.',
+  keywords: ['파티셔너', '토픽', '로그', '병렬 처리'],
+  panels: { example: { title: '레코드 5개' }, all: { title: '서로 다른 값 30개' } },
+  charts: { found: { title: '파티션별 .log 파일에서 찾은 값', unit: '개' } },
+  stepLabels: { assign: '레코드 5개', append: '전송', send: '레코드 30개', find: '파일 검색' },
   steps: {
-    send: '프로듀서가 레코드 30개를 보냅니다.',
-    find: '파일 3개를 검색합니다. 파티션별 레코드 수: {spread}.',
+    assign: '파티셔너가 레코드마다 파티션 하나를 골라 그 배치에 담습니다.',
+    append: '배치는 전송된 뒤 각자의 파티션에 기록됩니다.',
+    send: '다른 프로듀서가 서로 다른 값 30개를 보냅니다.',
+    find: '모든 값이 디스크에 한 번씩만 있습니다: {spread} = 30개.',
   },
   checks: {
     once: '정확히 한 번 발견된 값의 수',

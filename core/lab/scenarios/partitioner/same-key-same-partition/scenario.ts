@@ -1,6 +1,8 @@
 import type { KeyHashName } from '#core/lab-api/views/config-views.ts';
 import { partitionKeys } from '../../../keys/partition-keys.ts';
 import { send } from '../../../runs/producer-actions.ts';
+import { BatchingExample } from '../../batching-example.ts';
+import { createBar } from '../../benchmark-helpers.ts';
 import { createFirstBatchRef, readStoredRecords } from '../../log-contents.ts';
 import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
@@ -10,6 +12,8 @@ import { text } from './text.ts';
 
 const PARTITIONS = 3;
 const KEYS = 500;
+/** One key for each partition. */
+const EXAMPLE_KEYS = ['alice', 'dave', 'carol'];
 /**
  * The number of recorded keys for which librdkafka's default partitioner matches Java's by chance: about one in three.
  */
@@ -38,22 +42,37 @@ export const sameKeySamePartition: Scenario = {
   chapter: 'partitioner',
   claims: ['C02'],
   variants: [KAFKA_4_TV2],
-  steps: ['twice', 'known', 'others'],
+  steps: ['keys', 'repeat', 'twice', 'known', 'others'],
+  lesson: { diagram: 'producer', settings: { 'partitioner.ignore.keys': 'false' } },
   question: ['all', 'third', 'none'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  const example = await BatchingExample.start(context, ['keys', 'repeat'], {
+    example: { partitions: PARTITIONS },
+  });
+  await context.step('keys', async () => {
+    for (const key of EXAMPLE_KEYS) await example.send({ key });
+  });
+  await context.step('repeat', async () => {
+    for (const key of EXAMPLE_KEYS.slice(0, 2).toReversed()) await example.send({ key });
+    await example.finish();
+  });
+  context.setResultStep('repeat');
+  context.endTrial();
   const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   await context.step('twice', async () => {
     const process = await context.startReadyProducer({ name: 'keys', topic });
+    context.addPanel('all', { clients: [process], topics: [topic], steps: ['twice', 'known', 'others'] });
     for (const round of ['first', 'second']) await send(process, createKeyedRecords(createKeys(KEYS), round));
+    context.setStepPosition('twice', context.mark());
     await send(process, createKeyedRecords(listTestVectorKeys(), 'known'));
     checkRepeatedKeys(context, topic);
   });
   await context.step('known', () => checkTestVectors(context, topic));
-  await context.askQuestion();
+  context.askQuestion();
   await context.step('others', () => compareClients(context, topic));
 }
 
@@ -107,6 +126,12 @@ function compareClients(context: ScenarioContext, topic: string): void {
   context.setCorrectAnswer('third');
   context.textParams['crc32'] = crc;
   context.check('librdkafka', { sources: ['recorded'], expected: CRC32_MATCHES, observed: crc });
+  context.addChart('matches', [
+    createBar('Java', countMatches(java)),
+    createBar('kafkajs', countMatches(kafkajs)),
+    createBar('librdkafka (murmur2)', countMatches(librdkafkaMurmur2Random)),
+    createBar('librdkafka (CRC32)', crc),
+  ]);
   checkKeyTester(context);
 }
 

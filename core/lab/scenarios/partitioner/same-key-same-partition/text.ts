@@ -10,11 +10,28 @@ const en = {
   },
   title: 'Partitioning by key in different clients',
   intro:
-    'A producer sends 500 keys twice to three partitions. The result is compared with recordings from real clients.',
+    'Three keys, and then 500, are sent repeatedly to three partitions. The result is compared with recordings from real clients.',
+  result: 'The same key goes to the same partition, given the same hash function.',
+  cause:
+    'The partition is hash(key) modulo the partition count. Java uses murmur2; librdkafka defaults to CRC32.',
+  keywords: ['message key', 'hashing', 'ordering', 'partitioner'],
+  panels: { example: { title: 'Three keys' }, all: { title: '500 keys' } },
+  charts: {
+    matches: { title: 'Keys in the same partition as here, out of 500 (recorded clients)', unit: 'keys' },
+  },
+  stepLabels: {
+    keys: 'Three keys',
+    repeat: 'Same keys again',
+    twice: '500 keys',
+    known: "Java's test keys",
+    others: 'Other clients',
+  },
   steps: {
-    twice: 'The producer sends each key twice: {records} records.',
-    known: "Test keys are compared with the Java client's results.",
-    others: 'Other clients are compared. librdkafka (CRC32) matches for {crc32} of 500 keys.',
+    keys: 'The hash of each key selects a partition.',
+    repeat: 'A repeated key goes to the same partition as before.',
+    twice: '500 keys are sent twice, and every pair stays together.',
+    known: "The Java client's test keys get the same partitions here.",
+    others: 'By default, librdkafka agrees on only {crc32} of 500 keys.',
   },
   checks: {
     records: 'Records stored',
@@ -49,11 +66,27 @@ const ko: typeof en = {
     },
   },
   title: '클라이언트별 키 파티셔닝',
-  intro: '키 500개를 파티션 3개에 두 번씩 보내고, 실제 클라이언트에서 기록해 둔 결과와 비교합니다.',
+  intro:
+    '키 3개, 이어서 500개를 파티션 3개에 반복해 보내고, 실제 클라이언트에서 기록해 둔 결과와 비교합니다.',
+  result: '해시 함수가 같으면 같은 키는 같은 파티션으로 갑니다.',
+  cause:
+    '파티션은 키의 해시를 파티션 수로 나눈 나머지입니다. Java는 murmur2를, librdkafka는 기본으로 CRC32를 씁니다.',
+  keywords: ['메시지 키', '키값', '해싱', '순서 보장', '파티셔너'],
+  panels: { example: { title: '키 3개' }, all: { title: '키 500개' } },
+  charts: { matches: { title: '500개 중 파티션이 일치하는 키(실제 클라이언트의 기록)', unit: '개' } },
+  stepLabels: {
+    keys: '키 3개',
+    repeat: '같은 키 반복',
+    twice: '키 500개',
+    known: 'Java 테스트 키',
+    others: '다른 클라이언트',
+  },
   steps: {
-    twice: '키마다 두 번씩, 레코드 {records}개를 보냅니다.',
-    known: '테스트 키의 파티션을 Java 클라이언트의 결과와 비교합니다.',
-    others: '다른 클라이언트와 비교합니다. librdkafka(CRC32)는 500개 중 {crc32}개가 일치합니다.',
+    keys: '키의 해시가 파티션을 결정합니다.',
+    repeat: '같은 키를 다시 보내면 전과 같은 파티션으로 갑니다.',
+    twice: '키 500개를 두 번씩 보내도 모두 같은 파티션에 모입니다.',
+    known: 'Java 클라이언트의 테스트 키도 Java와 같은 파티션으로 갑니다.',
+    others: '기본 설정의 librdkafka는 500개 중 {crc32}개만 일치합니다.',
   },
   checks: {
     records: '저장된 레코드 수',

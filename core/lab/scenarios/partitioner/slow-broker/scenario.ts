@@ -1,5 +1,7 @@
+import { requireNonNull } from '#core/base/assert.ts';
 import { measureSlowBroker } from '../../../experiments/slow-broker.ts';
-import { checkRuns, formatMedians } from '../../benchmark-helpers.ts';
+import { BatchingExample } from '../../batching-example.ts';
+import { addMetricChart, checkRuns, createBar, formatMedians } from '../../benchmark-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -11,6 +13,7 @@ const EQUAL_SHARE = 1 / LOAD.brokers;
 const OVERLOAD_SHARE = 1.2 * EQUAL_SHARE;
 /** The minimum expected difference between the slow broker's share under the sticky and the built-in partitioner. */
 const SHARE_REDUCTION_MIN = 0.2;
+const BACKLOG_RECORDS = 4;
 
 /** Claim C08: measures how each partitioner treats a broker whose responses are delayed by 20 ms. */
 export const slowBroker: Scenario = {
@@ -19,17 +22,50 @@ export const slowBroker: Scenario = {
   claims: ['C08'],
   variants: [KAFKA_4_TV2],
   sources: ['emulated-client', 'emulated-brokers'],
-  steps: ['race', 'compare'],
+  steps: ['backlog', 'release', 'race', 'compare'],
+  lesson: { diagram: 'producer', settings: {} },
   question: ['more', 'same', 'less'],
   text,
   run,
 };
 
+/** Holds the first request, and sends records until several have collected behind it. */
+async function showBacklog(context: ScenarioContext): Promise<void> {
+  const settings = { 'linger.ms': '0', 'max.in.flight.requests.per.connection': '1' };
+  const example = await BatchingExample.start(context, ['backlog', 'release'], {
+    sticky: { partitions: LOAD.brokers, emulatesBrokers: true, release: '3.2', settings },
+  });
+  const { clientId } = requireNonNull(example.processes[0], 'a producer');
+  const held = await context.step('backlog', async () => {
+    const fault = context.addFault({
+      match: { api: 'Produce', clientId },
+      action: { kind: 'hold' },
+      when: { kind: 'once' },
+    });
+    await example.append();
+    const { exchange } = await context.waitForHeld(fault);
+    const slow = requireNonNull(example.draw()[0]?.batches[0], 'a batch').partition;
+    context.textParams['slowPartition'] = slow;
+    while (example.draw()[0]?.queues[slow]?.batch?.recordCount !== BACKLOG_RECORDS) {
+      await example.append();
+      await example.settle(slow);
+    }
+    return exchange.frame;
+  });
+  await context.step('release', () => {
+    context.faults.release(held, 'released');
+    return example.finish();
+  });
+}
+
 async function run(context: ScenarioContext): Promise<void> {
-  await context.askQuestion();
-  const { contenders: variants, slowShare } = await context.step('race', () =>
-    context.measure(measureSlowBroker, LOAD),
-  );
+  context.askQuestion();
+  await showBacklog(context);
+  const { contenders: variants, slowShare } = await context.step('race', async () => {
+    const result = await context.measure(measureSlowBroker, LOAD);
+    addMetricChart(context, result.contenders, 'p99Ms');
+    return result;
+  });
   await context.step('compare', () => {
     checkRuns(context, variants, LOAD.rounds);
     const share = (id: string): number => slowShare[id]?.median ?? Number.NaN;
@@ -51,6 +87,10 @@ async function run(context: ScenarioContext): Promise<void> {
       observed: percent('builtIn'),
       isInRange: share('builtIn') <= share('sticky') - SHARE_REDUCTION_MIN,
     });
+    context.addChart(
+      'share',
+      variants.map(({ id }) => createBar(id, share(id) * 100)),
+    );
     const p99 = formatMedians(variants, 'p99Ms', 1);
     context.observe('p99', { observed: p99 });
     Object.assign(context.textParams, { sticky: percent('sticky'), builtIn: percent('builtIn') });

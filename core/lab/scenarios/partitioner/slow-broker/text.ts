@@ -1,4 +1,5 @@
 import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+import { comparisonText } from '../partitioner-comparison.ts';
 
 const en = {
   claims: {
@@ -10,10 +11,26 @@ const en = {
   },
   title: 'Partitioning with one slow broker',
   intro:
-    'Three emulated brokers lead one partition each. One of them delays every Produce response by 20 ms.',
+    'Three emulated brokers lead one partition each. One of them first holds a single request, and then delays every request by 20 ms under load.',
+  result: 'The sticky partitioner of 2.4 sent {sticky} of the records to the slow broker.',
+  cause:
+    'It moves on only when a batch closes, and a waiting batch stays open. Since 3.3 it counts bytes instead.',
+  keywords: ['skew', 'uneven distribution', 'adaptive partitioning'],
+  panels: { sticky: { title: 'Sticky partitioner of Kafka 2.4 to 3.2', subtitle: 'emulated client' } },
+  charts: {
+    p99Ms: { title: '99th percentile latency', unit: 'ms', bars: comparisonText.en.bars },
+    share: {
+      title: "Slow broker's share of the records (even: 33 %)",
+      unit: '%',
+      bars: comparisonText.en.bars,
+    },
+  },
+  stepLabels: { backlog: 'No response', release: 'Response', race: 'Under load', compare: 'Shares' },
   steps: {
-    race: 'The RoundRobin, Sticky (2.4) and BuiltIn (3.3) partitioners send the same load.',
-    compare: 'The slow broker receives {sticky} of the records with Sticky and {builtIn} with BuiltIn.',
+    backlog: 'The broker of P{slowPartition} has not responded, so its next batch keeps filling.',
+    release: 'The slow broker gets four records at once. The others got one at a time.',
+    race: 'Three partitioners send the same load while one broker is 20 ms slower.',
+    compare: 'The slow broker gets {sticky} with Kafka 2.4 and {builtIn} since 3.3.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -44,10 +61,23 @@ const ko: typeof en = {
     },
   },
   title: '브로커 하나가 느릴 때의 파티셔닝',
-  intro: '에뮬레이션한 브로커 3대가 파티션을 하나씩 맡고, 그중 1대는 Produce 응답이 20 ms 늦습니다.',
+  intro:
+    '에뮬레이션한 브로커 3대가 파티션을 하나씩 맡습니다. 그중 1대가 먼저 요청 하나를 보류하고, 이어지는 측정에서는 모든 요청을 20 ms 늦게 처리합니다.',
+  result: '2.4의 스티키 파티셔너는 레코드의 {sticky}를 느린 브로커로 보냈습니다.',
+  cause:
+    '배치가 닫혀야 파티션을 바꾸는데, 대기 중인 배치는 계속 열려 있기 때문입니다. 3.3부터는 바이트 수를 기준으로 바꿉니다.',
+  keywords: ['쏠림', '불균형', '편향', '적응형 파티셔닝'],
+  panels: { sticky: { title: 'Kafka 2.4~3.2의 스티키 파티셔너', subtitle: '에뮬레이션한 클라이언트' } },
+  charts: {
+    p99Ms: { title: '지연 시간 99번째 백분위수', unit: 'ms', bars: comparisonText.ko.bars },
+    share: { title: '느린 브로커가 받은 비율(균등하면 33 %)', unit: '%', bars: comparisonText.ko.bars },
+  },
+  stepLabels: { backlog: '응답 없음', release: '응답 도착', race: '부하 측정', compare: '비율 비교' },
   steps: {
-    race: 'RoundRobin, Sticky(2.4), BuiltIn(3.3) 파티셔너로 같은 부하를 보냅니다.',
-    compare: '느린 브로커가 받은 레코드 비율: Sticky {sticky}, BuiltIn {builtIn}.',
+    backlog: 'P{slowPartition}의 브로커가 응답하지 않는 동안 다음 배치가 계속 채워집니다.',
+    release: '빠른 브로커는 레코드를 1개씩, 느린 브로커는 4개를 한꺼번에 받습니다.',
+    race: '브로커 1대가 20 ms 느린 상태에서 파티셔너별로 같은 부하를 보냅니다.',
+    compare: '느린 브로커가 받는 비율은 2.4에서 {sticky}, 3.3부터는 {builtIn}입니다.',
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',

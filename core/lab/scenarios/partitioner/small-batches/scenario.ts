@@ -1,8 +1,10 @@
 import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
 import { measurePartitioners } from '../../../experiments/partitioners.ts';
-import { checkRuns, formatMedians, getMedian } from '../../benchmark-helpers.ts';
+import { addMetricChart, checkRuns, formatMedians, getMedian } from '../../benchmark-helpers.ts';
+import { BATCH_SETTINGS } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { compareFiveRecords } from '../partitioner-comparison.ts';
 import { text } from './text.ts';
 
 const PARTITIONS = 9;
@@ -22,21 +24,28 @@ export const smallBatches: Scenario = {
   claims: ['C05'],
   variants: [KAFKA_4_TV2],
   sources: ['emulated-client', 'emulated-brokers'],
-  steps: ['race', 'compare'],
+  steps: ['assign', 'requests', 'race', 'compare'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   question: ['roundRobin', 'builtIn', 'same'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  await context.askQuestion();
+  await compareFiveRecords(context);
+  context.askQuestion();
   const load = { partitions: PARTITIONS, brokers: PARTITIONS, rounds: 1, burst: BURST, bursts: BURSTS };
-  const { contenders: variants } = await context.step('race', () =>
-    context.measure(measurePartitioners, { ...load, compression: 'zstd' }),
-  );
+  const variants = await context.step('race', async () => {
+    const { contenders } = await context.measure(measurePartitioners, { ...load, compression: 'zstd' });
+    addMetricChart(context, contenders, 'recordsPerBatch');
+    addMetricChart(context, contenders, 'requests');
+    return contenders;
+  });
   await context.step('compare', () => {
     checkRuns(context, variants, load.rounds);
     compare(context, variants);
+    addMetricChart(context, variants, 'bytesOnDisk');
+    addMetricChart(context, variants, 'ratio');
   });
 }
 

@@ -1,4 +1,5 @@
 import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+import { comparisonText } from '../partitioner-comparison.ts';
 
 const en = {
   claims: {
@@ -9,10 +10,26 @@ const en = {
   },
   title: 'Partitioners and disk usage',
   intro:
-    'The RoundRobin, Sticky (2.4) and BuiltIn (3.3) partitioners each send 60 bursts of 45 keyless records, compressed with zstd, to nine partitions on nine emulated brokers. Each burst is acknowledged before the next.',
+    'Round robin and sticky partitioning each send five keyless records. Then they are measured with 60 bursts of 45 records, compressed with zstd, on nine emulated brokers.',
+  result: 'Round robin needs more requests and {bytesFactor} times the disk space.',
+  cause: 'Each batch has its own 61-byte header and is compressed separately, so small batches cost more.',
+  keywords: ['round-robin strategy', 'batching efficiency', 'overhead'],
+  panels: comparisonText.en.panels,
+  charts: {
+    recordsPerBatch: { title: 'Records per batch', unit: 'records', bars: comparisonText.en.bars },
+    requests: {
+      title: 'Produce requests to 9 emulated brokers',
+      unit: 'requests',
+      bars: comparisonText.en.bars,
+    },
+    bytesOnDisk: { title: 'Size on disk', unit: 'B', bars: comparisonText.en.bars },
+    ratio: { title: 'Compression ratio with zstd', unit: '×', bars: comparisonText.en.bars },
+  },
+  stepLabels: { ...comparisonText.en.stepLabels, race: '2,700 records', compare: 'Disk usage' },
   steps: {
-    race: 'Each partitioner sends the same load.',
-    compare: 'RoundRobin uses {bytesFactor} times the disk space of BuiltIn.',
+    ...comparisonText.en.steps,
+    race: 'With nine partitions, round robin sends nine times as many requests.',
+    compare: 'Its small batches also compress less.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -43,10 +60,26 @@ const ko: typeof en = {
   },
   title: '파티셔너와 디스크 사용량',
   intro:
-    'RoundRobin, Sticky(2.4), BuiltIn(3.3) 파티셔너로 키 없는 레코드를 45개씩 60번, 매번 ACK를 기다리며 보냅니다. zstd로 압축하며, 파티션 9개가 에뮬레이션한 브로커 9대에 있습니다.',
+    '라운드 로빈과 스티키로 키 없는 레코드 5개를 보냅니다. 이어서 에뮬레이션한 브로커 9대에 레코드를 45개씩 60번, zstd로 압축해 보내며 측정합니다.',
+  result: '라운드 로빈은 요청이 더 많고 디스크도 {bytesFactor}배 씁니다.',
+  cause: '배치마다 61바이트 헤더가 붙고 압축도 배치 단위로 하므로, 배치가 작을수록 비효율적입니다.',
+  keywords: ['라운드 로빈 전략', '라운드로빈', '배치 전송', '비효율'],
+  panels: comparisonText.ko.panels,
+  charts: {
+    recordsPerBatch: { title: '배치당 레코드 수', unit: '개', bars: comparisonText.ko.bars },
+    requests: {
+      title: '에뮬레이션한 브로커 9대로 보낸 Produce 요청',
+      unit: '개',
+      bars: comparisonText.ko.bars,
+    },
+    bytesOnDisk: { title: '디스크 사용량', unit: 'B', bars: comparisonText.ko.bars },
+    ratio: { title: 'zstd 압축률', unit: '배', bars: comparisonText.ko.bars },
+  },
+  stepLabels: { ...comparisonText.ko.stepLabels, race: '레코드 2,700개', compare: '디스크 사용량' },
   steps: {
-    race: '파티셔너마다 같은 부하를 보냅니다.',
-    compare: 'RoundRobin은 BuiltIn의 {bytesFactor}배에 해당하는 디스크를 씁니다.',
+    ...comparisonText.ko.steps,
+    race: '파티션이 9개이면 라운드 로빈은 요청을 9배 보냅니다.',
+    compare: '작은 배치는 압축도 덜 됩니다.',
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',

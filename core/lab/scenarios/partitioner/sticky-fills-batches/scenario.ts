@@ -1,9 +1,12 @@
 import type { EventPayload } from '#core/events/events.ts';
 import type { AcknowledgedRecord } from '../../../producers/producer-messages.ts';
 import { send, sendLoad } from '../../../runs/producer-actions.ts';
+import { createBar } from '../../benchmark-helpers.ts';
 import {
+  BATCH_SETTINGS,
   BATCH_SIZE,
   createKeylessRecords,
+  findReportPosition,
   LONG_LINGER_MS,
   listTopicEvents,
   markHandled,
@@ -11,10 +14,13 @@ import {
 } from '../../producer-helpers.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { startComparison } from '../partitioner-comparison.ts';
 import { text } from './text.ts';
 
 const PARTITIONS = 3;
 const VALUE_SIZE = 100;
+/** Three values of this size fill a batch exactly: 61 + 3 × (5,432 + 9) = 16,384 bytes. */
+const THIRD_OF_BATCH = 5_432;
 /**
  * Fills about thirty batches, so it is practically impossible that all are assigned to the same partition by chance.
  */
@@ -33,13 +39,16 @@ export const stickyFillsBatches: Scenario = {
   claims: ['C06'],
   variants: [KAFKA_4_TV2, createVariant('2.x', 2)],
   sources: ['emulated-brokers'],
-  steps: ['fill', 'rest', 'spread'],
+  steps: ['assign', 'full', 'expiry', 'fill', 'rest', 'spread'],
+  lesson: { diagram: 'producer', settings: { ...BATCH_SETTINGS, 'linger.ms': '2000' } },
   question: ['atOnce', 'linger', 'flush'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  await showFiveRecords(context);
+  context.endTrial();
   const topic = await context.createTopic('sticky', { partitions: PARTITIONS });
   const process = await context.startReadyProducer({
     name: 'sticky',
@@ -48,7 +57,12 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   // One broker per partition, because a request also takes the unfilled batches of the broker's other partitions.
   context.emulateBrokers(process.clientId, PARTITIONS);
-  await context.askQuestion();
+  context.addPanel('load', {
+    clients: [process],
+    topics: [topic],
+    settings: { 'linger.ms': String(LONG_LINGER_MS) },
+    steps: ['fill', 'rest', 'spread'],
+  });
   const mark = context.mark();
   let sent: Promise<readonly AcknowledgedRecord[]> = Promise.resolve([]);
   await context.step('fill', async () => {
@@ -63,6 +77,23 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('spread', () => checkEvenDistribution(context));
   context.setConclusion('C06', { kind: 'since', version: '2.4' });
+}
+
+async function showFiveRecords(context: ScenarioContext): Promise<void> {
+  const example = await startComparison(context, ['assign', 'full', 'expiry']);
+  await context.step('assign', async () => {
+    const mark = context.mark();
+    await example.append({ count: 3, size: THIRD_OF_BATCH });
+    for (const process of example.processes)
+      context.setStepPosition('assign', findReportPosition(context, mark, process), process.settings.name);
+  });
+  context.askQuestion();
+  await context.step('full', async () => {
+    await example.settle();
+    await example.send({ count: 2, size: THIRD_OF_BATCH });
+  });
+  await context.step('expiry', () => example.finish());
+  context.setResultStep('full');
 }
 
 /** Checks the batches that are sent before linger.ms expires and before any flush. */
@@ -154,6 +185,10 @@ async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
   const share = LOAD_RECORDS / PARTITIONS;
   const deviation = Math.max(...counts.map((count) => Math.abs(count - share) / share));
   context.textParams['counts'] = counts.join(' + ');
+  context.addChart(
+    'spread',
+    counts.map((count, partition) => createBar(`P${partition}`, count)),
+  );
   context.check('acknowledged', { sources: [], expected: LOAD_RECORDS, observed: acknowledged });
   context.check('spread', {
     sources: [],

@@ -1,4 +1,5 @@
 import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+import { comparisonText } from '../partitioner-comparison.ts';
 
 const en = {
   claims: {
@@ -11,11 +12,31 @@ const en = {
   },
   title: 'How the sticky partitioner sends batches',
   intro:
-    'A producer with linger.ms=60000 sends 4,800 keyless records to three partitions on three emulated brokers.',
+    'Round robin and sticky partitioning each send five keyless records, of which three fill a batch, to three emulated brokers. Sticky then sends thousands of small records.',
+  result: 'Sticky partitioning fills a batch sooner, and sends it sooner.',
+  cause:
+    'Round robin spreads the same five records over three batches. None fills, so all wait for linger.ms.',
+  keywords: ['sticky partitioning strategy', 'round-robin', 'KIP-480', 'KIP-794'],
+  panels: {
+    ...comparisonText.en.panels,
+    load: { title: 'Sticky under load', subtitle: '4,800 records of 100 bytes' },
+  },
+  charts: { spread: { title: 'Records per partition with sticky partitioning', unit: 'records' } },
+  stepLabels: {
+    assign: 'Three records',
+    full: 'Two more',
+    expiry: 'Other batches',
+    fill: '4,800 records',
+    rest: 'The rest',
+    spread: 'Distribution',
+  },
   steps: {
-    fill: '{batches} full batches of {sizes} bytes are sent to {partitions}.',
-    rest: 'flush() sends the remaining records.',
-    spread: '10,000 records are sent in small batches. Records per partition: {counts}.',
+    assign: 'Round robin starts three batches. Sticky fills one.',
+    full: 'The full batch is sent at once, and sticky picks a partition again.',
+    expiry: 'The partly filled batches are sent only when linger.ms expires.',
+    fill: 'Under load, batch after batch fills and is sent without waiting.',
+    rest: 'flush() sends the batches that did not fill.',
+    spread: 'Over 10,000 records, each partition still gets about a third.',
   },
   checks: {
     reasons: 'Batches closed because they were full',
@@ -28,10 +49,10 @@ const en = {
     spread: 'Largest deviation from an even distribution',
   },
   question: {
-    prompt: 'linger.ms is 60,000. When is a full batch sent?',
+    prompt: 'linger.ms is 2,000. When is a full batch sent?',
     options: {
       atOnce: { label: 'Immediately', reason: 'linger.ms delays only batches that are not full.' },
-      linger: { label: 'After one minute', reason: 'A full batch does not wait for linger.ms.' },
+      linger: { label: 'After two seconds', reason: 'A full batch does not wait for linger.ms.' },
       flush: { label: 'On flush()', reason: 'flush() is needed only to send partial batches early.' },
     },
   },
@@ -48,11 +69,31 @@ const ko: typeof en = {
   },
   title: '스티키 파티셔너의 배치 전송',
   intro:
-    'linger.ms=60000인 프로듀서가 키 없는 레코드 4,800개를 보냅니다. 파티션 3개가 에뮬레이션한 브로커 3대에 있습니다.',
+    '라운드 로빈과 스티키로 키 없는 레코드 5개를 에뮬레이션한 브로커 3대에 보냅니다. 레코드 3개면 배치가 가득 찹니다. 이어서 스티키로 작은 레코드 수천 개를 보냅니다.',
+  result: '스티키는 배치를 먼저 채우고, 먼저 보냅니다.',
+  cause:
+    '라운드 로빈은 같은 레코드 5개를 세 배치에 나눠 담습니다. 어느 배치도 차지 않아 linger.ms가 만료될 때까지 기다립니다.',
+  keywords: ['스티키 파티셔닝 전략', '라운드 로빈 전략', '배치 전송', '최소 레코드 수'],
+  panels: {
+    ...comparisonText.ko.panels,
+    load: { title: '스티키 대량 전송', subtitle: '100바이트 레코드 4,800개' },
+  },
+  charts: { spread: { title: '스티키 파티셔닝의 파티션별 레코드 수', unit: '개' } },
+  stepLabels: {
+    assign: '레코드 3개',
+    full: '2개 더',
+    expiry: '남은 배치',
+    fill: '레코드 4,800개',
+    rest: '나머지',
+    spread: '분포',
+  },
   steps: {
-    fill: '가득 찬 배치 {batches}개({sizes}바이트)가 전송됩니다: {partitions}.',
-    rest: 'flush()로 남은 레코드를 보냅니다.',
-    spread: '레코드 10,000개를 작은 배치로 보냅니다. 파티션별 레코드 수: {counts}.',
+    assign: '라운드 로빈은 배치 3개를 만들고, 스티키는 1개를 가득 채웁니다.',
+    full: '가득 찬 배치는 바로 전송되고, 스티키는 파티션을 다시 고릅니다.',
+    expiry: '덜 찬 배치는 linger.ms가 만료되어야 전송됩니다.',
+    fill: '레코드가 많으면 배치가 연달아 차서 기다림 없이 전송됩니다.',
+    rest: '덜 찬 배치는 flush()로 보냅니다.',
+    spread: '레코드 10,000개를 보내면 파티션마다 약 3분의 1씩 받습니다.',
   },
   checks: {
     reasons: '가득 차서 닫힌 배치 수',
@@ -65,10 +106,10 @@ const ko: typeof en = {
     spread: '균등 분배 대비 최대 편차',
   },
   question: {
-    prompt: 'linger.ms가 60,000일 때, 가득 찬 배치는 언제 전송될까요?',
+    prompt: 'linger.ms가 2,000일 때, 가득 찬 배치는 언제 전송될까요?',
     options: {
       atOnce: { label: '즉시', reason: 'linger.ms는 덜 찬 배치에만 적용됩니다.' },
-      linger: { label: '1분 뒤', reason: '가득 찬 배치는 linger.ms를 기다리지 않습니다.' },
+      linger: { label: '2초 뒤', reason: '가득 찬 배치는 linger.ms를 기다리지 않습니다.' },
       flush: { label: 'flush()를 호출할 때', reason: 'flush()는 덜 찬 배치를 일찍 보낼 때만 필요합니다.' },
     },
   },

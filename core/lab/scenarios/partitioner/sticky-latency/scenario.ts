@@ -1,8 +1,10 @@
 import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
 import { measurePartitioners } from '../../../experiments/partitioners.ts';
-import { checkRuns, formatMedians, getMedian } from '../../benchmark-helpers.ts';
+import { addMetricChart, checkRuns, formatMedians, getMedian } from '../../benchmark-helpers.ts';
+import { BATCH_SETTINGS } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { compareFiveRecords } from '../partitioner-comparison.ts';
 import { text } from './text.ts';
 
 /** A short version of the partitioner experiment. */
@@ -19,23 +21,30 @@ export const stickyLatency: Scenario = {
   claims: ['C07'],
   variants: [KAFKA_4_TV2],
   sources: ['emulated-client', 'emulated-brokers'],
-  steps: ['race', 'compare', 'oneBroker'],
+  steps: ['assign', 'requests', 'race', 'compare', 'oneBroker'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  await compareFiveRecords(context);
   const load = { ...LOAD, partitions: PARTITIONS, brokers: PARTITIONS };
-  const { contenders: variants } = await context.step('race', () =>
-    context.measure(measurePartitioners, load),
-  );
+  const variants = await context.step('race', async () => {
+    const { contenders } = await context.measure(measurePartitioners, load);
+    addMetricChart(context, contenders, 'requests');
+    return contenders;
+  });
   await context.step('compare', () => {
     checkRuns(context, variants, LOAD.rounds);
     compare(context, variants);
+    addMetricChart(context, variants, 'p50Ms');
+    addMetricChart(context, variants, 'cpuMs');
   });
   // One event loop serves the emulated brokers in sequence, which exaggerates the gain. A single broker shows the other extreme.
   await context.step('oneBroker', async () => {
     const single = await context.measure(measurePartitioners, { ...load, brokers: 1 });
+    addMetricChart(context, single.contenders, 'p50Ms', 'oneBroker');
     context.observe('p50OneBroker', {
       observed: formatMedians(single.contenders, 'p50Ms', 2),
       sources: ['emulated-client'],

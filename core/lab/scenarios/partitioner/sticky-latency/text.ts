@@ -1,4 +1,5 @@
 import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+import { comparisonText } from '../partitioner-comparison.ts';
 
 const en = {
   claims: {
@@ -10,12 +11,33 @@ const en = {
   },
   title: 'Partitioners: latency and CPU time',
   intro:
-    'The RoundRobin, Sticky (2.4) and BuiltIn (3.3) partitioners send bursts of 64 records to 16 partitions on 16 emulated brokers. Latency is the time from send() to the ACK. The Experiments area has a longer version.',
+    'Round robin and sticky partitioning each send five keyless records. Then they are measured with bursts of 64 records on 16 emulated brokers. Latency is the time from send() to the ACK.',
+  result: 'Sticky partitioning cut median latency by {latency} % on this machine.',
+  cause:
+    'It sends fewer, larger batches. One process serves all emulated brokers, which exaggerates the gain.',
+  keywords: ['sticky partitioning strategy', 'performance', '30%'],
+  panels: comparisonText.en.panels,
+  charts: {
+    requests: {
+      title: 'Produce requests to 16 emulated brokers',
+      unit: 'requests',
+      bars: comparisonText.en.bars,
+    },
+    p50Ms: { title: 'Median latency, 16 emulated brokers', unit: 'ms', bars: comparisonText.en.bars },
+    cpuMs: { title: 'Producer CPU time', unit: 'ms', bars: comparisonText.en.bars },
+    oneBroker: { title: 'Median latency, one broker', unit: 'ms', bars: comparisonText.en.bars },
+  },
+  stepLabels: {
+    ...comparisonText.en.stepLabels,
+    race: '16 brokers',
+    compare: 'Latency and CPU',
+    oneBroker: 'One broker',
+  },
   steps: {
-    race: 'Each partitioner sends the same load.',
-    compare:
-      'Compared with RoundRobin, BuiltIn reduces median latency by {latency} % and CPU time by {cpu} %.',
-    oneBroker: 'The load is repeated with all 16 partitions on one broker.',
+    ...comparisonText.en.steps,
+    race: 'With 16 brokers, round robin sends 16 times as many requests.',
+    compare: 'Sticky takes {latency} % less time per record and {cpu} % less CPU time.',
+    oneBroker: 'With one broker, the round-robin batches can share a request.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -37,11 +59,33 @@ const ko: typeof en = {
   },
   title: '파티셔너별 지연 시간과 CPU 시간',
   intro:
-    'RoundRobin, Sticky(2.4), BuiltIn(3.3) 파티셔너로 레코드를 64개씩 보냅니다. 파티션 16개가 에뮬레이션한 브로커 16대에 있습니다. 지연 시간은 send()부터 ACK까지이며, 실험 화면에서 더 길게 측정할 수 있습니다.',
+    '라운드 로빈과 스티키로 키 없는 레코드 5개를 보냅니다. 이어서 에뮬레이션한 브로커 16대에 레코드를 64개씩 보내며 측정합니다. 지연 시간은 send()부터 ACK까지입니다.',
+  result: '이 컴퓨터에서 스티키는 지연 시간 중앙값을 {latency} % 줄였습니다.',
+  cause:
+    '큰 배치를 적게 보내기 때문입니다. 에뮬레이션한 브로커를 한 프로세스가 처리하므로 차이가 실제보다 크게 나옵니다.',
+  keywords: ['스티키 파티셔닝 전략', '성능', '레이턴시', '지연시간', 'CPU 사용률'],
+  panels: comparisonText.ko.panels,
+  charts: {
+    requests: {
+      title: '에뮬레이션한 브로커 16대로 보낸 Produce 요청',
+      unit: '개',
+      bars: comparisonText.ko.bars,
+    },
+    p50Ms: { title: '지연 시간 중앙값, 에뮬레이션한 브로커 16대', unit: 'ms', bars: comparisonText.ko.bars },
+    cpuMs: { title: '프로듀서 CPU 시간', unit: 'ms', bars: comparisonText.ko.bars },
+    oneBroker: { title: '지연 시간 중앙값, 브로커 1대', unit: 'ms', bars: comparisonText.ko.bars },
+  },
+  stepLabels: {
+    ...comparisonText.ko.stepLabels,
+    race: '브로커 16대',
+    compare: '지연 시간과 CPU',
+    oneBroker: '브로커 1대',
+  },
   steps: {
-    race: '파티셔너마다 같은 부하를 보냅니다.',
-    compare: 'RoundRobin 대비 BuiltIn의 감소율: 지연 시간 중앙값 {latency} %, CPU 시간 {cpu} %.',
-    oneBroker: '파티션 16개를 브로커 1대에 두고 다시 측정합니다.',
+    ...comparisonText.ko.steps,
+    race: '브로커가 16대이면 라운드 로빈은 요청을 16배 보냅니다.',
+    compare: '스티키는 지연 시간이 {latency} %, CPU 시간이 {cpu} % 적습니다.',
+    oneBroker: '브로커가 1대이면 라운드 로빈의 배치도 한 요청에 실립니다.',
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',
