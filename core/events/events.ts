@@ -433,6 +433,8 @@ export const EVENTS = {
   'producer.batchCreated': event<
     BatchOrigin & {
       readonly reservedBytes: number;
+      /** Time from the creation to this event, which is reported with a delay. */
+      readonly ageMs: number;
     }
   >("A batch was created in a producer's accumulator.", 'high'),
   'producer.batchClosed': event<

@@ -43,7 +43,8 @@ export class AccumulatorReplay {
   #apply(event: AnyEvent): void {
     const { type, data, atMs } = event;
     if (type === 'producer.accumulatorChanged') this.accumulator = data;
-    else if (type === 'producer.batchCreated') this.batches.set(data.batch, createBatch(data, atMs));
+    else if (type === 'producer.batchCreated')
+      this.batches.set(data.batch, createBatch(data, atMs - data.ageMs));
     else if (type === 'producer.memoryWaited') {
       this.blockedSend =
         data.what === 'granted' ? null : { sinceMs: atMs, hasFailed: data.what === 'exhausted' };

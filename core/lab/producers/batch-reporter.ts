@@ -34,6 +34,7 @@ export class BatchReporter {
   /** The producer's configuration. Must be set before it sends a record. */
   config: ProducerConfig | undefined;
   #pending: BatchNotice[] = [];
+  readonly #createdAtMs = new WeakMap<BatchNotice, number>();
   #compactAtLength = PENDING_MAX;
   /** The incomplete batches, by number. */
   readonly #batches = new Map<
@@ -56,7 +57,12 @@ export class BatchReporter {
     onBatchCreated: ({ topic, partition, batch, reservedBytes }) => {
       this.#batches.set(batch, { reservedBytes, waitingRecords: 0, isOmitted: false });
       this.#totals.reservedBytes += reservedBytes;
-      this.#add({ type: 'producer.batchCreated', data: { topic, partition, batch, reservedBytes } });
+      const notice = {
+        type: 'producer.batchCreated',
+        data: { topic, partition, batch, reservedBytes, ageMs: 0 },
+      } as const;
+      this.#createdAtMs.set(notice, this.#clock.monotonicMs());
+      this.#add(notice);
     },
     onBatchClosed: ({ topic, partition, batch, reason, recordCount, estimatedBytes, waitedMs }) =>
       this.#add({
@@ -99,7 +105,11 @@ export class BatchReporter {
     this.#isScheduled = false;
     this.#cancelTimer?.();
     this.#compact();
-    const notices = this.#pending.splice(0);
+    const nowMs = this.#clock.monotonicMs();
+    const notices = this.#pending.splice(0).map((notice): BatchNotice => {
+      if (notice.type !== 'producer.batchCreated') return notice;
+      return { ...notice, data: { ...notice.data, ageMs: nowMs - (this.#createdAtMs.get(notice) ?? nowMs) } };
+    });
     notices.push({
       type: 'producer.accumulatorChanged',
       data: {
@@ -110,7 +120,6 @@ export class BatchReporter {
         maxBlockMs: config['max.block.ms'],
       },
     });
-    const nowMs = this.#clock.monotonicMs();
     const startMs = Math.min(nowMs, Math.max(this.#nextReportMs, nowMs - BURST_MS));
     this.#nextReportMs = startMs + notices.length / NOTICES_PER_MS;
     this.#send(notices);

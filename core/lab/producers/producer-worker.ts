@@ -246,8 +246,10 @@ export class ProducerWorker {
       this.#print(`txn ${this.#transactionNumber}: sending ${pluralize(records.length, 'more record')}`);
     }
     this.#sentInTransaction += records.length;
+    // With one timestamp, the encoded sizes and so the batch boundaries do not depend on the machine's speed.
+    const timestamp = this.#context.clock.nowMs();
     const sends = records.map((record) =>
-      producer.send({ ...record, topic, partition: record.partition ?? undefined }),
+      producer.send({ ...record, topic, timestamp, partition: record.partition ?? undefined }),
     );
     this.#addPendingRecords(sends.length);
     const outcomes = await Promise.allSettled(

@@ -18,6 +18,7 @@
   const { view, layout, nowMs, onSelect }: Props = $props();
   const text = useText();
   const LABELLED_BAR_WIDTH_MIN = 70;
+  const WAITING_LABEL_WIDTH_MIN = 130;
   const { batchSize, lingerMs } = $derived(view.accumulator);
   const scaleBytes = $derived(getScaleBytes(view));
   const isNarrow = $derived(layout.barWidth < LABELLED_BAR_WIDTH_MIN);
@@ -43,7 +44,9 @@
           <strong>P{partition}</strong>
           {#if waitingCount > 0}
             {@const waiting = text.t('batches.waiting', { count: waitingCount })}
-            <span title={waiting}>{layout.hasOwnClocks ? waiting : `+${waitingCount}`}</span>
+            <span title={waiting}
+              >{layout.barWidth >= WAITING_LABEL_WIDTH_MIN ? waiting : `+${waitingCount}`}</span
+            >
           {/if}
         </div>
         {#if batch}
@@ -84,7 +87,7 @@
           {#if !layout.hasOwnClocks}
             <div class="name">P{partition}</div>
           {/if}
-          <LingerClock {batch} {lingerMs} {nowMs} />
+          <LingerClock {batch} {lingerMs} {nowMs} isShared={!layout.hasOwnClocks} />
         </div>
       {/if}
     {/each}

@@ -7,9 +7,11 @@
     readonly batch: ProducerBatchView;
     readonly lingerMs: number;
     readonly nowMs: number;
+    /** True if the clock does not stand next to its batch, and must name the partition. */
+    readonly isShared: boolean;
   }
 
-  const { batch, lingerMs, nowMs }: Props = $props();
+  const { batch, lingerMs, nowMs, isShared }: Props = $props();
   const text = useText();
   const isRunning = $derived(batch.state === 'open');
   const waitedMs = $derived(isRunning ? Math.max(0, nowMs - batch.createdAtMs) : batch.closed?.waitedMs);
@@ -17,7 +19,7 @@
 </script>
 
 <div class="clock" role="timer">
-  linger.ms
+  {isShared ? `P${batch.partition} ` : ''}linger.ms
   <div class="dial" style:--elapsed="{lingerMs === 0 ? 1 : shownMs / lingerMs}turn">
     <strong>{waitedMs === undefined ? '–' : shownMs}</strong>/{lingerMs}
   </div>

@@ -42,7 +42,7 @@
           {/if}
         </span>
         <span class="batches">
-          {#each batches as batch (batch.batch)}
+          {#each batches.toSorted((a, b) => a.partition - b.partition) as batch (batch.batch)}
             {@const Icon = ICONS[getTone(batch)]}
             <span class="batch" data-tone={getTone(batch)}>
               <strong class="reason">

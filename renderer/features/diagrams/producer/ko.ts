@@ -11,7 +11,7 @@ export const producerDiagramKo: Record<keyof typeof producerDiagramEn, string> =
   'batches.batches': '배치',
   'batches.inMemory': '버퍼 메모리',
   'batches.requests': '보낸 요청',
-  'batches.lastOf': '최근 {count} / {total, number}개',
+  'batches.lastOf': '최근 {count}/{total, number}',
   'batches.timeHint': '표시된 첫 레코드를 기준으로 한 send() 호출 시각',
   'batches.ms': '{ms, number} ms',
   'batches.bytes': '{bytes, number} B',

@@ -9,7 +9,7 @@ const RECORD_SLOTS = 5;
 const CLOCK_WIDTH = 72;
 const COLUMN_WITH_CLOCK_MIN = 150;
 const BAR_WIDTH_MAX = 150;
-const RECORD_HEIGHT_MIN = 16;
+const RECORD_HEIGHT_MIN = 13;
 /** An oversized batch is drawn to scale up to this multiple of batch.size. */
 const OVERSIZE_MAX = 1.4;
 const BUFFER_CELLS_MAX = 16;

@@ -77,7 +77,12 @@ async function exhaustBuffer(context: ScenarioContext): Promise<void> {
     () => listMemoryWaits(context, mark, 'exhausted')[0],
     'send() did not time out waiting for buffer memory.',
   );
-  context.setStepPosition('blocked', addBlockedPanel(context, 'timeout', process, mark), 'timeout');
+  addBlockedPanel(context, 'timeout', process);
+  context.setStepPosition(
+    'blocked',
+    findReportPosition(context, mark, process, 'producer.memoryWaited'),
+    'timeout',
+  );
   for (const step of ['fill', 'freed']) context.setStepPosition(step, context.mark(), 'timeout');
   broker.free();
   const result = await load;
@@ -121,8 +126,8 @@ async function releaseBuffer(context: ScenarioContext): Promise<void> {
     () => countMemoryEvents('waiting') > 0 && broker.held() > 0,
     'No record waited for memory.',
   );
-  const blockedSeq = addBlockedPanel(context, 'response', process, mark);
-  for (const step of ['blocked', 'fill']) context.setStepPosition(step, blockedSeq, 'response');
+  addBlockedPanel(context, 'response', process);
+  for (const step of ['blocked', 'fill']) context.setStepPosition(step, context.mark(), 'response');
   broker.free();
   const result = await load;
   context.check('granted', {
@@ -132,8 +137,7 @@ async function releaseBuffer(context: ScenarioContext): Promise<void> {
   context.check('all', { expected: `${RECORDS} / 0`, observed: `${result.acknowledged} / ${result.failed}` });
 }
 
-/** Adds a producer's panel and returns the position at which its send() blocked. */
-function addBlockedPanel(context: ScenarioContext, id: string, process: LabProcess, mark: number): number {
+function addBlockedPanel(context: ScenarioContext, id: string, process: LabProcess): void {
   const { topic, config } = process.settings;
   context.addPanel(id, {
     clients: [process],
@@ -141,7 +145,6 @@ function addBlockedPanel(context: ScenarioContext, id: string, process: LabProce
     settings: config,
     steps: ['blocked', 'fill', 'freed'],
   });
-  return findReportPosition(context, mark, process, 'producer.memoryWaited');
 }
 
 function listMemoryWaits(context: ScenarioContext, mark: number, phase: string) {
