@@ -148,10 +148,10 @@
         {#if isLive && 'delivery' in item && item.delivery === 'held' && view.heldFrames.includes(item.frame)}
           <div class="button-row">
             <Button size="small" onclick={() => release(item.frame, 'released')}
-              >{text.t('sequence.release')}</Button
+              >{text.t('fault.outcome.released')}</Button
             >
             <Button size="small" onclick={() => release(item.frame, 'dropped')}
-              >{text.t('sequence.drop')}</Button
+              >{text.t('fault.outcome.dropped')}</Button
             >
           </div>
         {/if}

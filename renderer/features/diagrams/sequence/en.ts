@@ -41,8 +41,6 @@ export const sequenceEn = {
   'sequence.delivery.held': 'Held',
   'sequence.delivery.released': 'Released',
   'sequence.delivery.delayed': 'Delayed',
-  'sequence.release': 'Release',
-  'sequence.drop': 'Drop',
 
   'sequence.appended': 'Appended at offset {offsets}',
   'sequence.appendedAgain': 'Appended again, at offset {offsets}',

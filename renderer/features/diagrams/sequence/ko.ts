@@ -43,8 +43,6 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.delivery.held': '보류',
   'sequence.delivery.released': '보류 해제',
   'sequence.delivery.delayed': '지연',
-  'sequence.release': '전달',
-  'sequence.drop': '폐기',
 
   'sequence.appended': '오프셋 {offsets}에 저장',
   'sequence.appendedAgain': '오프셋 {offsets}에 다시 저장',

@@ -1,0 +1,38 @@
+import { expect } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test('draws a lost ACK and a held EndTxn, and opens their marks', { tag: '@long' }, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const diagram = page.getByRole('figure', { name: 'Sequence diagram' });
+  const mark = (name: string | RegExp) => diagram.getByRole('button', { name }).last();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const producer = await ui.addProducer({ recordCount: 1 });
+  await page.getByRole('tab', { name: 'Sequence' }).click();
+  await producer.press('Begin');
+  await producer.press('Lose next ACK');
+  await producer.press('Send');
+  await expect(mark('ACK lost')).toBeVisible();
+  await expect(mark('Sequence 0 again: not appended')).toBeInViewport();
+  await expect(diagram).toContainText('Stored once');
+
+  await producer.press('Hold next EndTxn');
+  await producer.button('Commit').click();
+  await mark(/^Release$/).click();
+  await expect(mark(/EndTxn: COMMIT.*Released/)).toBeVisible();
+  await mark('CompleteCommit').click();
+  await expect(ui.inspector).toContainText('__transaction_state');
+  await mark('ACK lost').press('Enter');
+  await expect(ui.inspector).toContainText('Produce');
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+    await expectNoViolations(page, colorScheme);
+  }
+
+  await page.keyboard.press('l');
+  await expect(diagram.getByRole('row', { name: /ACK lost/ })).toHaveCount(1);
+});
