@@ -15,23 +15,11 @@
   import TopicTools from './topics/TopicTools.svelte';
 
   const labWindow = useLabWindow();
-  const { labStore, selection } = labWindow;
+  const { selection } = labWindow;
   const sandbox = useSandbox();
   const text = useText();
   const { process, clientId, topic, tab } = $derived(sandbox);
   const scopedTo = (clientIds: string[]) => ({ scope: { run: null, clientIds, topics: [], untilSeq: null } });
-  /** Fencing involves every instance of a transactional.id. */
-  const otherInstances = $derived(
-    labStore.sandboxProcesses
-      .filter(
-        (other) =>
-          other !== process &&
-          other.settings.transactionalId !== null &&
-          other.settings.transactionalId === process?.settings.transactionalId,
-      )
-      .slice(-1)
-      .map((other) => other.clientId),
-  );
 </script>
 
 <section aria-label={text.t('sandbox.views')}>
@@ -56,7 +44,7 @@
         <Suggestions />
       </div>
     {:else if tab === 'sequence'}
-      <SequenceDiagram {...scopedTo([clientId, ...otherInstances])} highlightAfterSeq={null} />
+      <SequenceDiagram {...scopedTo([clientId])} highlightAfterSeq={null} />
     {:else if process && process.role !== 'consumer'}
       <ProducerDiagram {...scopedTo([clientId])} />
     {:else}

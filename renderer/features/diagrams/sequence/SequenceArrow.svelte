@@ -108,7 +108,7 @@
     border-top-style: dashed;
   }
   .start {
-    flex: 0 1 42%;
+    flex: 0 1 min(42%, 8rem);
   }
   .released .start {
     visibility: hidden;

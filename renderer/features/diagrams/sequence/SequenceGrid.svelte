@@ -165,7 +165,7 @@
       <div class="future" style:grid-row={endRow}>
         <b class="now">{text.t('sequence.now')}</b>
         <div class="expected">
-          <TimeoutCountdown transaction={view.openTransaction} nowMs={ticker.nowMs} onSkip={undefined} />
+          <TimeoutCountdown transaction={view.openTransaction} nowMs={ticker.nowMs} />
           {text.t('sequence.expected')}
         </div>
       </div>
