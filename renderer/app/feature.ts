@@ -100,6 +100,7 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
       const categories = new Set(batch.events.map(({ type }) => type.slice(0, type.indexOf('.'))));
       // The types of dropped events are unknown.
       if (batch.dropped > 0) categories.add('log').add('produce');
+      if (categories.has('broker')) void retryFailedRefreshes();
       for (const feature of features) feature.onEvents?.(batch);
       for (const { view, invalidatedBy } of listActiveViews()) {
         // A broker restart can change any live view.

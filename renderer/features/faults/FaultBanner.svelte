@@ -97,7 +97,7 @@
     flex: none;
     max-height: 35vh;
     overflow: auto;
-    margin: calc(-1 * var(--gutter)) calc(-1 * var(--gutter)) -4px;
+    margin: calc(-1 * var(--gutter)) calc(-1 * var(--gutter)) 0;
     background: var(--bg-1);
   }
   div {

@@ -7,6 +7,8 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
   import ComparePanel from './compare/ComparePanel.svelte';
   import ExportPanel from './export/ExportPanel.svelte';
@@ -14,14 +16,17 @@
   import OpenedPanel from './OpenedPanel.svelte';
 
   const labWindow = useLabWindow();
-  const { snapshots, opener, layout, scenarios } = labWindow;
+  const { snapshots, opener, layout, scenarios, session } = labWindow;
   const text = useText();
   let picker: HTMLInputElement | undefined = $state();
   const isDiskFull = $derived(
     snapshots.plan.value?.checks.some(({ check }) => check === 'roomMissing') ?? false,
   );
+  const isBrokerDown = $derived(session.lab?.broker.state !== 'running');
 
-  $effect(() => untrack(() => void snapshots.plan.reload()));
+  $effect(() => {
+    if (!isBrokerDown) untrack(() => void snapshots.plan.reload());
+  });
 
   function openArchive(): void {
     if (desktop === undefined) picker?.click();
@@ -53,14 +58,20 @@
     kind="primary"
     icon={Download}
     isBusy={snapshots.writing.isRunning}
-    disabled={isDiskFull || snapshots.parts.length === 0 || isTimeRangeInvalid(snapshots)}
+    disabled={isBrokerDown || isDiskFull || snapshots.parts.length === 0 || isTimeRangeInvalid(snapshots)}
     onclick={() => void labWindow.attempt(() => snapshots.export('snapshot.fence', scenarios.exportableRun))}
   >
     {text.t('snapshots.export')}
   </Button>
 </ScreenHeader>
 <div class="panels">
-  <ExportPanel />
+  {#if isBrokerDown}
+    <Panel title={text.t('snapshots.contents')} isFilled>
+      <EmptyState title={text.t('snapshots.brokerDown')} />
+    </Panel>
+  {:else}
+    <ExportPanel />
+  {/if}
   <ComparePanel />
 </div>
 <OpenedPanel />

@@ -37,6 +37,7 @@ export const snapshotsEn = {
   'snapshots.subtitle': 'Export logs as one file for Kafka’s tools or a real broker',
   'snapshots.openSnapshot': 'Open snapshot',
   'snapshots.export': 'Export this run',
+  'snapshots.brokerDown': 'Start the broker to export its logs',
   'snapshots.contents': 'Contents',
   'snapshots.topics': 'Topics',
   'snapshots.everyTopic': 'all topics',

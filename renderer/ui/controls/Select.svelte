@@ -102,7 +102,8 @@
     font-size: var(--fs-dense);
   }
   .list {
-    z-index: var(--z-popover);
+    /* Above a dialog that contains the control. */
+    z-index: var(--z-palette);
     min-width: var(--bits-select-anchor-width);
     max-height: min(320px, var(--bits-select-content-available-height));
     overflow: auto;

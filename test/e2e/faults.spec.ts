@@ -1,0 +1,65 @@
+import { expect } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('adds, applies, releases and clears faults', { tag: '@long' }, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const banner = page.getByRole('region', { name: 'Active faults' });
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const producer = await ui.addProducer();
+  for (const name of ['Hold next EndTxn', 'Kill', 'Restart', 'Begin']) await producer.press(name);
+  await expect(ui.button('Hold next EndTxn')).toHaveAttribute('aria-pressed', 'true');
+  for (const name of ['Send', 'Commit', 'Lose next ACK']) await producer.press(name);
+  await expect(banner).toContainText(/The EndTxn request from .* is held/);
+  await expect(ui.button('Hold next EndTxn')).toHaveAttribute('aria-pressed', 'false');
+
+  await ui.button('More faults').click();
+  await page.getByLabel('Delay (ms)').fill('0');
+  await expect(ui.button('Add fault')).toBeDisabled();
+  await page.getByLabel('Action', { exact: true }).click();
+  await page.getByRole('option', { name: 'Return an error' }).click();
+  await page.getByLabel('How often').click();
+  await page.getByRole('option', { name: 'At random' }).click();
+  await expectNoViolations(page, 'fault editor');
+  await ui.button('Add fault').click();
+  await ui.button('+ 1 more').click();
+  await expect(banner).toContainText('Request fails with NOT_LEADER_OR_FOLLOWER');
+  await expectNoViolations(page, 'fault banner');
+
+  await ui.button('Lose next ACK').click();
+  await expect(banner).toContainText('1 active fault');
+  await ui.area('Logs').click();
+  await ui.button('Release').click();
+  await ui.button('Clear fault').click();
+  await expect(banner).toBeHidden();
+});
+
+test('keeps every area usable after a crash, and commits after the restart', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const producer = await ui.addProducer();
+  for (const name of ['Begin', 'Send']) await producer.press(name);
+  await expect(page.getByRole('gridcell', { name: /o-1/ })).toBeVisible();
+  await ui.button('Crash broker').click();
+  await expect(page.getByRole('banner')).toContainText('Broker crashed');
+  await page.reload();
+  for (const area of ['Logs', 'Transactions', 'Groups', 'Requests', 'Scenarios', 'Snapshots', 'Lab']) {
+    await ui.area(area).click();
+    await expect(ui.button('Start broker')).toBeVisible();
+    await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveText([/Broker crashed/]);
+  }
+  await expectNoViolations(page, 'crashed broker');
+  await ui.button('Start broker').click();
+  await expect(ui.button('Crash broker')).toBeEnabled();
+  await producer.press('Commit');
+  await expect(page.getByRole('gridcell', { name: /COMMIT/ })).toBeVisible();
+  expect(await page.pageErrors()).toEqual([]);
+});
