@@ -117,6 +117,7 @@ export type LogCell = {
   readonly offset: number;
   readonly lastOffset: number;
   readonly producerId: number;
+  readonly producerEpoch: number;
   /** The first record, if it has a preview. */
   readonly record: RecordPreview | null;
   readonly status: 'plain' | 'open' | 'committed' | 'aborted' | 'marker-commit' | 'marker-abort';
@@ -126,7 +127,7 @@ export type LogCell = {
 /** The result of a partition's latest lost, rejected or resent batch. */
 export type DeliveryOutcome =
   | { readonly kind: 'lost' | 'rejected'; readonly batch: SentBatch }
-  | { readonly kind: 'retried' | 'deduplicated'; readonly offset: number }
+  | { readonly kind: 'retried' | 'reordered' | 'deduplicated'; readonly offset: number }
   | {
       readonly kind: 'duplicated' | 'likelyDuplicated';
       readonly offset: number;
@@ -162,6 +163,8 @@ export type SequenceView = {
   readonly items: readonly SequenceItem[];
   /** False if earlier events were evicted or did not fit. */
   readonly isComplete: boolean;
+  /** False for a scenario's separate broker, whose requests and logs the lab cannot open. */
+  readonly hasBytes: boolean;
   /** The frames that can be released or dropped. */
   readonly heldFrames: readonly number[];
   readonly openTransaction: { readonly startedAtMs: number; readonly timeoutMs: number } | null;

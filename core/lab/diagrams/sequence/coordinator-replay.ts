@@ -24,7 +24,7 @@ export class CoordinatorReplay {
     const { seq, atMs, type, data } = event;
     if (type === 'txn.stateChanged' && this.#transactionalIds.has(data.transactionalId)) {
       this.#producerIds.add(data.producerId);
-      const mayFence = data.cause === 'fence' || data.cause === 'initProducerId';
+      const mayFence = data.cause === 'fence' || (data.cause === 'initProducerId' && data.producerEpoch > 0);
       const fencing = mayFence
         ? this.#epochs.findFencing(data.producerId, data.producerEpoch - 1)
         : undefined;

@@ -247,7 +247,8 @@ export class ExchangeReplay {
         originalOffset: offsets[0] ?? baseOffset,
         copies: offsets.length,
       };
-    } else if (attempt?.resend) log.outcome = { kind: 'retried', offset: baseOffset };
+    } else if (attempt?.resend)
+      log.outcome = { kind: log.isOvertaken(attempt) ? 'reordered' : 'retried', offset: baseOffset };
     const producers = log.describeProducers(data.producerId);
     this.#items.push({
       kind: 'appended',

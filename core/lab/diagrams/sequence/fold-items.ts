@@ -5,7 +5,7 @@ import { ERRORS } from '#core/protocol/errors.ts';
 const SIMILAR_MAX = 3;
 /** The number of items that expanding a fold reveals. */
 const EXPANDED_ITEMS_MAX = 60;
-const ROUTINE_CAUSES = new Set(['addPartitions', 'endTxn', 'markersWritten', 'initProducerId']);
+const ROUTINE_CAUSES = new Set(['addPartitions', 'endTxn', 'markersWritten']);
 
 /**
  * Replaces the middle of each long run of routine items with a count. Exchanges with a fault, retry or rejection never
@@ -41,7 +41,7 @@ function isNotable(item: SequenceItem): boolean {
         (item.errorCode !== 0 && item.errorCode !== ERRORS.CONCURRENT_TRANSACTIONS.code)
       );
     case 'state':
-      return item.fencing !== undefined || !ROUTINE_CAUSES.has(item.change.cause);
+      return !ROUTINE_CAUSES.has(item.change.cause);
     case 'process':
       return item.change !== 'began';
     default:

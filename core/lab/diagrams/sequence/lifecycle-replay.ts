@@ -27,7 +27,13 @@ export class LifecycleReplay {
       const change = client < 0 ? undefined : this.#toChange(event);
       if (change !== undefined) this.#add({ kind: 'process', seq, atMs, client, change });
     } else if (this.#items.length > 0) {
-      if (type === 'broker.started') this.#items.push({ kind: 'broker', seq, atMs, change: 'started' });
+      if (type === 'broker.started') {
+        // The coordinator loads its state while the broker is still starting.
+        const last = this.#items.findLastIndex(
+          (item) => item.kind !== 'state' || item.change.cause !== 'loaded',
+        );
+        this.#items.splice(last + 1, 0, { kind: 'broker', seq, atMs, change: 'started' });
+      }
       if (type === 'broker.stopped')
         this.#items.push({ kind: 'broker', seq, atMs, change: data.clean ? 'stopped' : 'crashed' });
     }

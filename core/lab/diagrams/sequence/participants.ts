@@ -100,7 +100,9 @@ function collectActivity(events: readonly AnyEvent[]): ReadonlyMap<string, Clien
     const activity = getActivity(data.clientId);
     if (type === 'frame.exchanged' && data.api !== 'Fetch') continue;
     activity.apis.add(data.api);
-    if (data.transactionalId !== null) activity.transactionalIds.add(data.transactionalId);
+    // Admin clients also look up the coordinator of an ID.
+    if (data.transactionalId !== null && data.api !== 'FindCoordinator')
+      activity.transactionalIds.add(data.transactionalId);
     if (type === 'frame.received' && data.groupId !== null) activity.groupIds.add(data.groupId);
     if (data.api === 'Produce' || data.api === 'Fetch')
       for (const name of data.partitions) activity.partitions.add(name);

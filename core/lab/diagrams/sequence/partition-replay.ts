@@ -80,6 +80,7 @@ export class PartitionReplay {
         offset,
         lastOffset: isWhole ? lastOffset : offset,
         producerId,
+        producerEpoch: data.producerEpoch,
         record,
         status,
         duplicate,
@@ -87,6 +88,14 @@ export class PartitionReplay {
       if (this.#cells.push(cell) > CELLS_MAX) this.#cells.shift();
     }
     return duplicate;
+  }
+
+  /** Returns true if a stored batch was first sent after this one, by the same client. */
+  isOvertaken({ request, stored }: Attempt): boolean {
+    const batches = [
+      ...new Set(this.#attemptsByClient.get(request.clientId)?.map((attempt) => attempt.stored)),
+    ];
+    return batches.slice(batches.indexOf(stored) + 1).some(({ offsets }) => offsets.length > 0);
   }
 
   /** Removes the cells at or above an offset, as log recovery does. */

@@ -21,7 +21,7 @@ interface SequenceContext {
 
 /** Builds the sequence diagram of a scope from recorded events, in time linear in their number. */
 export function buildSequenceView(
-  { events, isComplete }: RecordedEvents,
+  { events, isComplete, isSeparateBroker }: RecordedEvents,
   query: InputOf<'diagrams.sequence'>,
   { findProcessId, epochHistory, startedAtMs }: SequenceContext,
 ): SequenceView {
@@ -50,6 +50,7 @@ export function buildSequenceView(
     startedAtMs: (isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
     items,
     isComplete: items.length === folded.length && isComplete,
+    hasBytes: !isSeparateBroker,
     heldFrames: exchanges.heldFrames,
     openTransaction:
       state?.to === 'Ongoing' ? { startedAtMs: state.startedAtMs, timeoutMs: state.timeoutMs } : null,

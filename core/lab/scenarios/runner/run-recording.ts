@@ -29,8 +29,10 @@ export class RunRecording {
 
   /** Returns the recorded events, oldest first. */
   read(): RecordedEvents {
+    const events = this.#journal.since(0);
     return {
-      events: this.#journal.since(0).map(unwrapBrokerEvent),
+      isSeparateBroker: events.some(({ type }) => type === 'scenario.brokerReported'),
+      events: events.map(unwrapBrokerEvent),
       isComplete: this.#journal.hasAllSince(0),
     };
   }

@@ -39,6 +39,7 @@
   }
 
   function select({ key, item }: PlacedItem): void {
+    if (item.kind !== 'fold' && !view?.hasBytes) return;
     clickedKey = key;
     if (item.kind === 'fold') {
       expanded = [...expanded, item.range].slice(-EXPANDED_MAX);
@@ -70,6 +71,7 @@
 
 {#snippet note()}
   {view?.isComplete === false ? text.t('sequence.evicted') : ''}
+  {view?.hasBytes === false ? text.t('sequence.noBytes') : ''}
   {view?.omittedClients ? text.t('sequence.omittedClients', { count: view.omittedClients }) : ''}
   {showsPolling ? '' : text.t('sequence.pollingHidden')}
   <button type="button" class="link" onclick={togglePolling}>

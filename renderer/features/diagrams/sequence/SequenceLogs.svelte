@@ -25,6 +25,7 @@
     lost: 'fails',
     rejected: 'rejected',
     retried: 'holds',
+    reordered: 'fails',
     deduplicated: 'holds',
     duplicated: 'fails',
     likelyDuplicated: 'fails',
@@ -50,7 +51,7 @@
   }
 
   function select(log: SequenceLog, cell: LogCell): void {
-    selection.selectBatch(log, cell.baseOffset, cell.offset);
+    if (view.hasBytes) selection.selectBatch(log, cell.baseOffset, cell.offset);
     onSelect();
   }
 </script>
@@ -80,6 +81,9 @@
               {text.t('sequence.offset', { offsets: formatOffsets(cell.offset, cell.lastOffset) })}
               {cell.duplicate || cell.status === 'open' || cell.status === 'aborted'
                 ? `· ${formatStatus(cell)}`
+                : ''}
+              {cell.status === 'committed'
+                ? `· ${text.t('sequence.cellEpoch', { epoch: cell.producerEpoch })}`
                 : ''}
             </span>
           </button>

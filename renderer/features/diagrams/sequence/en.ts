@@ -79,6 +79,8 @@ export const sequenceEn = {
 
   'sequence.log': 'Log',
   'sequence.offset': 'offset {offsets}',
+  'sequence.cellEpoch': 'epoch {epoch}',
+  'sequence.noBytes': 'The requests and logs of this broker were not kept, so they cannot be opened.',
   'sequence.noAppends': 'No appends recorded',
   'sequence.omittedLogs': '+ {count, plural, one {# partition} other {# partitions}}',
   'sequence.duplicate.certain': 'duplicate',
@@ -89,6 +91,8 @@ export const sequenceEn = {
   'sequence.outcome.rejected.detail': 'Rejected: {records}',
   'sequence.outcome.retried': 'Stored once',
   'sequence.outcome.retried.detail': 'The retry is at offset {offset}.',
+  'sequence.outcome.reordered': 'Out of order',
+  'sequence.outcome.reordered.detail': 'A later batch came first.',
   'sequence.outcome.deduplicated': 'Stored once',
   'sequence.outcome.deduplicated.detail': 'The retry matched offset {offset}.',
   'sequence.outcome.duplicated': 'Stored {copies, plural, =2 {twice} other {# times}}',

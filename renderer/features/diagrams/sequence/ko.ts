@@ -81,6 +81,8 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
 
   'sequence.log': '로그',
   'sequence.offset': '오프셋 {offsets}',
+  'sequence.cellEpoch': '에포크 {epoch}',
+  'sequence.noBytes': '이 브로커의 요청과 로그는 보관하지 않아 열 수 없습니다.',
   'sequence.noAppends': '기록된 쓰기 없음',
   'sequence.omittedLogs': '+ 파티션 {count, number}개',
   'sequence.duplicate.certain': '중복',
@@ -91,6 +93,8 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.outcome.rejected.detail': '거부: {records}',
   'sequence.outcome.retried': '한 번만 저장',
   'sequence.outcome.retried.detail': '재전송분이 오프셋 {offset}에 있습니다.',
+  'sequence.outcome.reordered': '순서 바뀜',
+  'sequence.outcome.reordered.detail': '나중 배치가 앞섰습니다.',
   'sequence.outcome.deduplicated': '한 번만 저장',
   'sequence.outcome.deduplicated.detail': '오프셋 {offset}의 재전송을 걸러 냈습니다.',
   'sequence.outcome.duplicated': '{copies}번 저장',

@@ -151,8 +151,10 @@ function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, 
   if (details === null) return { title: api };
   const { producerId, producerEpoch, batches, isCommit } = details;
   const session = producerId >= 0 && t('sequence.session', { producerId, producerEpoch });
+  const transaction = details.transactionalId !== null && `transactional.id ${details.transactionalId}`;
   if (api === 'EndTxn') return { title: `${api}: ${isCommit ? 'COMMIT' : 'ABORT'}`, detail: join(session) };
-  if (api !== 'Produce' && to === 'leader') return { title: join(api, t('sequence.anyBroker')) };
+  if (api !== 'Produce' && to === 'leader')
+    return { title: join(api, t('sequence.anyBroker')), detail: join(transaction) };
   if (batches.length === 0)
     return { title: api, detail: join(formatPartitions(details.partitions, t) || session) };
   const count = batches.reduce((sum, batch) => sum + batch.recordCount, 0);
@@ -163,7 +165,7 @@ function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, 
     detail:
       details.acks === 0
         ? t('sequence.noAck')
-        : join(session, t(session ? 'sequence.sequence' : 'sequence.noSequence', { range })),
+        : join(transaction, session, t(session ? 'sequence.sequence' : 'sequence.noSequence', { range })),
   };
 }
 

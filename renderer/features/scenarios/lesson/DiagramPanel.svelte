@@ -21,13 +21,14 @@
     readonly diagram: LessonDiagram;
     readonly title: string;
     readonly subtitle: string | undefined;
+    /** The selected tab of a `lanes` lesson, which compared panels share. */
+    tab: 'lanes' | 'sequence';
   }
 
-  const { run, page, panel, diagram, title, subtitle }: Props = $props();
+  let { run, page, panel, diagram, title, subtitle, tab = $bindable() }: Props = $props();
   const { session, layout } = useLabWindow();
   const text = useText();
   const TABS = ['lanes', 'sequence'] as const;
-  let tab: (typeof TABS)[number] = $state('lanes');
   const shown = $derived(diagram === 'lanes' ? tab : diagram);
   const { untilSeq, afterSeq } = $derived(getEventRange(run, page, panel.id));
   const { clientIds, topics } = $derived(panel);

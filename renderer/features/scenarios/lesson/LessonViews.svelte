@@ -22,6 +22,7 @@
   const text = useText();
   const SIDE_BY_SIDE_WIDTH = 1100;
   let width = $state(SIDE_BY_SIDE_WIDTH);
+  let tab: 'lanes' | 'sequence' = $state('lanes');
   const stepId = $derived(page.step?.id ?? '');
   /** The user's choice of a panel, or of the charts if `panel` is undefined. */
   let choice: { readonly step: string; readonly panel: string | undefined } | undefined = $state.raw();
@@ -62,7 +63,7 @@
       />
     </div>
   {/if}
-  <div class="panels">
+  <div class="panels" class:stacked={diagram === 'lanes' && tab === 'lanes'}>
     {#each groups[frontIndex] ?? [] as panel (panel.id)}
       <!-- Selecting a mark opens the inspector, which can leave room for only this panel. -->
       <div class="panels" onfocusin={() => choose(panel.id)}>
@@ -71,6 +72,7 @@
           {page}
           {panel}
           {diagram}
+          bind:tab
           title={getTitle(panel)}
           subtitle={messages.panels?.[panel.id]?.subtitle}
         />
@@ -110,6 +112,9 @@
   .views {
     flex-direction: column;
     min-height: 340px;
+  }
+  .stacked {
+    flex-direction: column;
   }
   .tabs {
     display: flex;

@@ -6,7 +6,7 @@ const PRODUCERS_MAX = 4;
 
 /** Returns the part of a run's set-up to recreate in the sandbox. Later instances of a producer are left out, because they would fence the first. */
 export function toSandboxSetup({ setup: { topics, producers } }: ScenarioRunView): LessonSetup {
-  const ids = producers.map(({ name, transactionalId }) => transactionalId ?? name);
+  const ids = producers.map(({ name, topic, transactionalId }) => transactionalId ?? `${name} ${topic}`);
   const firstInstances = [...new Set(ids)].flatMap((id) => producers[ids.indexOf(id)] ?? []);
   return { topics, producers: firstInstances.slice(0, PRODUCERS_MAX) };
 }
