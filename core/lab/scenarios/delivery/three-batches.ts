@@ -14,10 +14,10 @@ import { rejectProduce, SHORT_TIMEOUTS } from './faults.ts';
 /** The index of each batch's first record. */
 const BATCH_STARTS: readonly number[] = [0, 11, 21];
 const RECORDS = 31;
-/** Fits 11 records with 90-byte values or 10 with 100-byte values (about 1,190 bytes either way), but no more. */
-const BATCH_SIZE = 1240;
-const FIRST_VALUE_SIZE = 90;
-const VALUE_SIZE = 100;
+/** Fits 11 records with 18-byte values or 10 with 20-byte values (about 335 bytes either way), but no more. */
+const BATCH_SIZE = 355;
+const FIRST_VALUE_SIZE = 18;
+const VALUE_SIZE = 20;
 
 /** The producer settings that split the records into the three batches. */
 export const THREE_BATCHES_CONFIG = {
@@ -43,27 +43,18 @@ const RECORDS_TO_SEND: readonly PlannedRecord[] = Array.from({ length: RECORDS }
   const batch = BATCH_STARTS.findLastIndex((start) => start <= index);
   return {
     partition: 0,
-    key: createKey(index),
+    key: null,
     value: `B${batch}`.padEnd(batch === 0 ? FIRST_VALUE_SIZE : VALUE_SIZE),
   };
 });
 
-/** Returns a fixed-width key, so that all records in a batch have the same size. */
-function createKey(record: number): string {
-  return `r${String(record).padStart(2, '0')}`;
-}
-
-/**
- * Formats the batch order in partition 0, such as `B0 B1 B2`. An unexpected batch appears as `<first record>+<count>`.
- */
+/** Formats the batch order in partition 0, such as `B0 B1 B2`. A batch with the records of two appears as `B0+B1`. */
 export function formatBatchOrder(context: ScenarioContext, topic: string): string {
   return context
     .batches(topic, 0)
     .map((batch) => {
-      const [first] = [...readRecords(batch)].map(({ key }) => Number(String(key).slice(1)));
-      const number = BATCH_STARTS.indexOf(first ?? -1);
-      const count = (BATCH_STARTS[number + 1] ?? RECORDS) - (BATCH_STARTS[number] ?? 0);
-      return number >= 0 && count === batch.recordCount ? `B${number}` : `${first}+${batch.recordCount}`;
+      const names = [...readRecords(batch)].map(({ value }) => String(value).trimEnd());
+      return [...new Set(names)].join('+');
     })
     .join(' ');
 }

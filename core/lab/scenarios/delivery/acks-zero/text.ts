@@ -14,14 +14,14 @@ const en = {
   result: 'With acks=0, the leader stores the record and sends no response.',
   cause: 'The producer saves a round trip, but receives neither the offset nor an error.',
   keywords: ['acks', 'acknowledgement', 'fire and forget', 'throughput', 'latency'],
-  panels: { acks0: { title: 'No ACK requested' }, acksAll: { title: 'ACK requested' } },
+  panels: { acks0: { title: 'Without waiting' }, acksAll: { title: 'Waiting for the ACK' } },
   charts: {
     throughput: { title: 'Throughput', unit: 'records/s' },
     latency: { title: 'Median latency', unit: 'ms' },
   },
   stepLabels: { frames: 'Send one record', load: 'Measure' },
   steps: {
-    frames: 'One record is sent with each setting.',
+    frames: 'Both records are stored, but acks=0 gets no response.',
     load: 'The same load is sent with each setting.',
   },
   checks: {
@@ -62,14 +62,14 @@ const ko: typeof en = {
   result: 'acks=0이면 리더는 레코드를 저장하고 응답은 보내지 않습니다.',
   cause: '응답을 기다리는 시간은 줄지만, 프로듀서는 오프셋도 오류도 받지 못합니다.',
   keywords: ['확인 응답', '응답 대기', '처리량', '지연 시간'],
-  panels: { acks0: { title: 'ACK를 요청하지 않음' }, acksAll: { title: 'ACK를 요청함' } },
+  panels: { acks0: { title: '기다리지 않음' }, acksAll: { title: 'ACK를 기다림' } },
   charts: {
     throughput: { title: '처리량', unit: '레코드/초' },
     latency: { title: '지연 시간 중앙값', unit: 'ms' },
   },
   stepLabels: { frames: '레코드 전송', load: '측정' },
   steps: {
-    frames: '설정별로 레코드를 하나씩 보냅니다.',
+    frames: '둘 다 저장되지만 acks=0에는 응답이 없습니다.',
     load: '설정별로 같은 부하를 보냅니다.',
   },
   checks: {

@@ -28,8 +28,8 @@ export const atLeastOnce: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const { first, second } = await context.step('start', async () => ({
-    first: await startComparedProducer(context, 'lostAck', { topicName: 'ack-lost' }),
-    second: await startComparedProducer(context, 'lostRequest', { topicName: 'request-lost' }),
+    first: await startComparedProducer(context, 'lostAck', { topicName: 'ack' }),
+    second: await startComparedProducer(context, 'lostRequest', { topicName: 'request' }),
   }));
   const lostAck = await context.step('lostAck', () => {
     loseNextAck(context, first.clientId);

@@ -25,15 +25,15 @@ async function run(context: ScenarioContext): Promise<void> {
   const config = { 'enable.idempotence': 'false' };
   const { noRetries, noAcks } = await context.step('start', async () => ({
     noRetries: await startComparedProducer(context, 'noRetries', {
-      topicName: 'retries-0',
-      settings: { acks: '1' },
+      topicName: 'no-retry',
+      settings: { acks: '1', retries: '0' },
       config,
     }),
     noAcks: await startComparedProducer(context, 'noAcks', {
-      topicName: 'acks-0',
-      settings: { acks: '0' },
+      topicName: 'no-ack',
       // Retries stay enabled, to show that acks=0 alone loses the record.
-      config: { ...config, retries: '2147483647' },
+      settings: { acks: '0', retries: '2147483647' },
+      config,
     }),
   }));
   const mark = context.mark();

@@ -27,7 +27,7 @@ const en = {
     ended: 'The four producers exit without sending a request.',
   },
   checks: {
-    starts: 'Running producers with compatible settings',
+    starts: 'Producers started with acks=all and five in flight',
     acks0: 'Exception with acks=0',
     acks1: 'Exception with acks=1',
     retries0: 'Exception with retries=0',
@@ -71,7 +71,7 @@ const ko: typeof en = {
     ended: '프로듀서 4개가 요청을 하나도 보내지 않고 종료됩니다.',
   },
   checks: {
-    starts: '올바른 설정으로 실행 중인 프로듀서 수',
+    starts: 'acks=all, 동시 요청 5개로 시작된 프로듀서 수',
     acks0: 'acks=0의 예외',
     acks1: 'acks=1의 예외',
     retries0: 'retries=0의 예외',

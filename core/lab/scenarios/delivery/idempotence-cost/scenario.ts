@@ -37,8 +37,7 @@ async function measure(context: ScenarioContext): Promise<void> {
   const { median, min, max } = costPercent;
   const value = `${formatPercent(median)} % (${formatPercent(min)}..${formatPercent(max)})`;
   context.textParams['costPercent'] = Math.round(median * 10) / 10;
-  context.textParams['differencePercent'] = formatPercent(Math.abs(median));
-  context.textParams['direction'] = median < 0 ? 'higher' : 'lower';
+  context.textParams['slowerPairs'] = pairs.filter((cost) => cost > 0).length;
   context.addChart('throughput', [
     { label: 'plain', spread: plain.summary.recordsPerSecond },
     { label: 'idempotent', spread: idempotent.summary.recordsPerSecond },

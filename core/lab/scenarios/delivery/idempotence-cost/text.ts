@@ -11,10 +11,9 @@ const en = {
   title: 'The throughput cost of idempotence',
   intro:
     'The same load is sent with and without idempotence, seven times each. The result is the median difference.',
-  result:
-    'On this machine, throughput was {differencePercent} % {direction, select, higher {higher} other {lower}} with idempotence.',
+  result: 'Idempotence lowered throughput in {slowerPairs} of 7 paired runs on this machine.',
   cause:
-    'This is the median of seven paired runs. Idempotence adds one sequence check per batch, so noise can exceed its cost.',
+    'The median loss was {costPercent} % (a negative loss is a gain). Where the ranges overlap, the difference may be noise.',
   keywords: ['idempotence', 'overhead', 'performance', 'throughput'],
   charts: {
     throughput: {
@@ -43,10 +42,8 @@ const ko: typeof en = {
   },
   title: '멱등성의 처리량 비용',
   intro: '멱등성을 켜고 끈 상태로 같은 부하를 7번씩 보내고, 차이의 중앙값을 구합니다.',
-  result:
-    '이 컴퓨터에서는 멱등성을 켰을 때 처리량이 {differencePercent} % {direction, select, higher {높았습니다} other {낮았습니다}}.',
-  cause:
-    '7쌍을 비교한 중앙값입니다. 멱등성은 배치마다 시퀀스 검사 하나만 추가하므로 측정 오차가 더 클 수도 있습니다.',
+  result: '이 컴퓨터에서는 7쌍 중 {slowerPairs}쌍에서 멱등성을 켠 쪽의 처리량이 낮았습니다.',
+  cause: '감소율의 중앙값은 {costPercent} %입니다(음수는 증가). 측정 범위가 겹치면 오차일 수 있습니다.',
   keywords: ['멱등성', '중복 없는 전송', '오버헤드', '성능 저하', '처리량'],
   charts: {
     throughput: { title: '처리량', unit: '레코드/초', bars: { plain: '멱등성 끔', idempotent: '멱등성 켬' } },

@@ -47,7 +47,7 @@ async function run(context: ScenarioContext): Promise<void> {
     });
   });
   await context.step('unknown', async () => {
-    const other = await startRawProducer(context, topic, 'new-producer');
+    const other = await startRawProducer(context, topic, 'raw-new-pid');
     const first = await other.produce(7, ['t7']);
     context.check('unknown', { expected: 'NONE 4', observed: first });
     const gap = await other.produce(9, ['t9']);

@@ -25,8 +25,8 @@ export const onceAndAgain: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topics = {
-    idempotent: await context.createTopic('idempotent'),
-    transaction: await context.createTopic('transaction'),
+    idempotent: await context.createTopic('plain'),
+    transaction: await context.createTopic('orders'),
   };
   const transactionalId = context.reserveTransactionalId('shop');
   const idempotent = await context.step('idempotent', async () => {

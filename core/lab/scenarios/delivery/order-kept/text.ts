@@ -24,7 +24,7 @@ const en = {
   },
   steps: {
     start: 'The producer starts.',
-    first: 'The producer has three batches to send. The leader stores B0.',
+    first: 'B0, B1 and B2 are sent without waiting for ACKs. The leader stores B0.',
     fail: 'B1 fails with NOT_ENOUGH_REPLICAS, a retriable error.',
     send: 'B2 is rejected: it starts at sequence number 21 instead of 11.',
     disk: 'The producer resends B1 and then B2.',
@@ -69,7 +69,7 @@ const ko: typeof en = {
   stepLabels: { start: '프로듀서 시작', first: 'B0 저장', fail: 'B1 실패', send: 'B2 도착', disk: '재전송' },
   steps: {
     start: '프로듀서를 시작합니다.',
-    first: '보낼 배치는 3개입니다. 리더가 먼저 B0을 저장합니다.',
+    first: 'B0, B1, B2를 ACK를 기다리지 않고 보냅니다. 리더가 먼저 B0을 저장합니다.',
     fail: 'B1이 재시도 가능한 오류인 NOT_ENOUGH_REPLICAS로 실패합니다.',
     send: 'B2는 시퀀스 번호가 11이 아닌 21로 시작하므로 거부됩니다.',
     disk: '프로듀서가 B1, B2 순으로 재전송합니다.',

@@ -25,7 +25,7 @@ export const orderLost: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const start = (panel: string, inFlight: string) =>
     startComparedProducer(context, panel, {
-      topicName: `in-flight-${inFlight}`,
+      topicName: panel,
       settings: { 'max.in.flight.requests.per.connection': inFlight },
       config: THREE_BATCHES_CONFIG,
     });

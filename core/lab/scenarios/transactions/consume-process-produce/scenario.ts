@@ -45,7 +45,7 @@ async function run(context: ScenarioContext): Promise<void> {
   Object.assign(context.textParams, { id: transactionalId, input, output });
   const plain = {
     input,
-    output: await context.createTopic('plain-output'),
+    output: await context.createTopic('plain'),
     groupId: await context.reserveGroupId('pipeline-non-transactional'),
     transactionalId: null,
   };

@@ -19,6 +19,7 @@ const KNOWN_HASHES = [
   { check: 'smallestHash', transactionalId: 'polygenelubricants', hash: -2147483648 },
 ] as const;
 
+const OTHER_CLIENT_ID = 'other-ids';
 const BROKER_RESOURCE = 4;
 const TOPIC_RESOURCE = 2;
 const TRANSACTION_KEY_TYPE = 1;
@@ -41,8 +42,10 @@ export const coordinatorOfAnId: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('order-service');
+  const transactionalId = context.reserveTransactionalId('shop');
   const process = await context.step('find', () => checkFindCoordinator(context, topic, transactionalId));
+  context.addPanel('same', { clients: [process] });
+  context.addPanel('other', { clients: [OTHER_CLIENT_ID] });
   await context.step('hash', () => hash(context));
   context.askQuestion();
   await context.step('twin', () => checkSecondInstance(context, process));
@@ -81,7 +84,7 @@ async function hash(context: ScenarioContext): Promise<void> {
   for (const { check, transactionalId, hash: knownHash } of KNOWN_HASHES) {
     context.reserveExactId(transactionalId);
     const producer = context.createProducer({
-      'client.id': 'other-ids',
+      'client.id': OTHER_CLIENT_ID,
       'transactional.id': transactionalId,
     });
     await producer.initTransactions();

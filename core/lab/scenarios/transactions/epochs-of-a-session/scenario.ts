@@ -36,7 +36,7 @@ export const epochsOfASession: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('epochs');
+  const transactionalId = context.reserveTransactionalId('shop');
   context.textParams['id'] = transactionalId;
   const process = await context.step('init', () =>
     context.startReadyProducer({ name: 'producer', topic, transactionalId }),

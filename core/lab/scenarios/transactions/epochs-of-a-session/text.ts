@@ -15,7 +15,7 @@ const en = {
   result:
     '{epochChange, select, rises {The PID stays the same, but each transaction has its own epoch.} other {All transactions of a session share one PID and epoch.}}',
   cause:
-    '{epochChange, select, rises {With KIP-890, every commit raises the epoch, so a delayed request cannot affect the next transaction.} other {Without KIP-890, a commit keeps the epoch. It increases when the producer initialises again.}}',
+    '{epochChange, select, rises {With KIP-890, every commit raises the epoch. One epoch per session, as in the course, applies to TV1.} other {Without KIP-890, a commit keeps the epoch. It increases when the producer initialises again.}}',
   keywords: ['epoch', 'PID', 'transactional.id', 'session', 'KIP-890', 'transaction.version'],
   stepLabels: { init: 'Initialise', first: 'First commit', session: 'Two more', again: 'Restart' },
   steps: {
@@ -60,7 +60,7 @@ const ko: typeof en = {
   result:
     '{epochChange, select, rises {PID는 그대로지만 에포크는 트랜잭션마다 올라갑니다.} other {한 세션의 트랜잭션은 모두 같은 PID와 에포크를 씁니다.}}',
   cause:
-    '{epochChange, select, rises {KIP-890에서는 커밋마다 에포크를 올려, 늦게 도착한 요청이 다음 트랜잭션에 섞이지 않게 합니다.} other {KIP-890 이전 프로토콜에서는 커밋해도 에포크가 그대로이고, 다시 초기화할 때 올라갑니다.}}',
+    '{epochChange, select, rises {KIP-890에서는 커밋마다 에포크가 올라갑니다. 세션마다 에포크가 하나라는 강의의 설명은 TV1에 해당합니다.} other {KIP-890 이전 프로토콜에서는 커밋해도 에포크가 그대로이고, 다시 초기화할 때 올라갑니다.}}',
   keywords: ['에포크', '프로듀서 ID', '트랜잭션 ID', '세션', '트랜잭션 버전'],
   stepLabels: { init: '초기화', first: '첫 커밋', session: '두 번 더 커밋', again: '재시작' },
   steps: {

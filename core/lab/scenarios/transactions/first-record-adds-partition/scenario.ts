@@ -39,13 +39,12 @@ interface Session {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: 2 });
-  const transactionalId = context.reserveTransactionalId('adds-partition');
+  const transactionalId = context.reserveTransactionalId('shop');
   const session = await context.step('begin', () => begin(context, topic, transactionalId));
+  context.addPanel('transaction', { clients: [session.process], topics: [topic] });
   context.askQuestion();
   await context.step('firstRecord', () => sendFirstRecord(context, session));
   await context.step('secondPartition', () => addSecondPartition(context, session));
-  // The producer that checks the default timeout is not part of the diagram.
-  context.setStepPosition('minute', context.mark());
   await context.step('minute', () => checkDefaultTimeout(context));
   await session.process.command({ kind: 'commit' });
 }

@@ -16,6 +16,7 @@ const en = {
   cause:
     '{firstApi, select, Produce {The leader adds each new partition during Produce} other {The producer sends AddPartitionsToTxn for each new partition}}, so that the coordinator can write a marker there later.',
   keywords: ['AddPartitionsToTxn', 'Ongoing', 'transaction.timeout.ms', 'timer', 'KIP-890'],
+  panels: { transaction: { title: 'One transaction, two partitions' } },
   stepLabels: {
     begin: 'Begin',
     firstRecord: 'First record',
@@ -67,6 +68,7 @@ const ko: typeof en = {
   cause:
     '코디네이터가 나중에 마커를 쓸 수 있도록, {firstApi, select, Produce {리더가 Produce를 처리하면서} other {프로듀서가 AddPartitionsToTxn으로}} 새 파티션을 등록합니다.',
   keywords: ['파티션 추가', '트랜잭션 상태 추가', '타이머', '1분'],
+  panels: { transaction: { title: '트랜잭션 1개, 파티션 2개' } },
   stepLabels: {
     begin: '트랜잭션 시작',
     firstRecord: '첫 레코드',

@@ -32,7 +32,7 @@ export const olderEpochIsRejected: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('older-epoch');
+  const transactionalId = context.reserveTransactionalId('shop');
   const older = await context.step('first', () => startFirstInstance(context, topic, transactionalId));
   await context.step('commit', () => completeOrders(context, older, ['o-1']));
   await context.step('second', () => startSecondInstance(context, older, transactionalId));

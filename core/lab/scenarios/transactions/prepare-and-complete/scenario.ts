@@ -38,7 +38,7 @@ type EndAction = 'commit' | 'abort';
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: PARTITIONS });
-  const transactionalId = context.reserveTransactionalId('prepare');
+  const transactionalId = context.reserveTransactionalId('shop');
   const process = await context.step('open', async () => {
     const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
     await runTransaction(started, [...createOrders(0, 'o-1'), ...createOrders(1, 'o-2')], 'open');

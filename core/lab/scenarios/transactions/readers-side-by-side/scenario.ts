@@ -39,8 +39,8 @@ async function run(context: ScenarioContext): Promise<void> {
   const setup = await context.step('commit', () => startAndCommit(context, topic));
   await context.step('abort', () => completeOrders(context, setup.second, ['a-1', 'a-2'], 'abort'));
   await context.step('decided', () => writeWithoutTransaction(context, topic));
-  await context.step('begin', () => runTransaction(setup.first, createOrders(0, 'o-1'), 'open'));
   context.askQuestion();
+  await context.step('begin', () => runTransaction(setup.first, createOrders(0, 'o-1'), 'open'));
   await context.step('open', () => writeAfterOpenTransaction(context, setup));
   await context.step('end', () => commitOpenTransaction(context, setup));
 }
@@ -51,9 +51,10 @@ async function startAndCommit(context: ScenarioContext, topic: string): Promise<
     context.startReadyProducer({
       name,
       topic,
-      transactionalId: context.reserveTransactionalId(`isolation-${name}`),
+      transactionalId: context.reserveTransactionalId(name),
     });
   const [first, second] = await Promise.all([start('first'), start('second')]);
+  context.addPanel('partition', { clients: [first, second], topics: [topic] });
   await completeOrders(context, first, ['c-1', 'c-2'], 'commit');
   return { topic, first, second };
 }

@@ -24,7 +24,7 @@ export const whatProduceCarries: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('carried-id');
+  const transactionalId = context.reserveTransactionalId('shop');
   context.askQuestion();
   const sent = await context.step('produce', () => produce(context, topic, transactionalId));
   await context.step('frame', () => checkRequest(context, sent, transactionalId));

@@ -13,7 +13,7 @@ const en = {
   intro: 'The bytes of a Produce request and of its stored batch are searched for the transactional.id.',
   result: 'The transactional.id is in the request, but not in the stored batch.',
   cause:
-    'The leader needs it to verify the transaction. The batch has only the PID, epoch and sequence number.',
+    "The course's claim holds only for the batch. The leader needs the ID in the request to verify the transaction.",
   keywords: ['Produce request', 'transactional.id', 'batch header', 'PID', 'epoch', 'sequence number'],
   stepLabels: { produce: 'Send records', frame: 'Request', batch: 'Stored batch' },
   steps: {
@@ -56,7 +56,7 @@ const ko: typeof en = {
   title: 'Produce 요청의 내용',
   intro: 'Produce 요청과 저장된 배치의 바이트에서 transactional.id를 찾습니다.',
   result: 'transactional.id는 요청에는 있지만 저장된 배치에는 없습니다.',
-  cause: '리더가 트랜잭션을 검증할 때 필요하기 때문입니다. 배치에는 PID, 에포크, 시퀀스 번호만 남습니다.',
+  cause: '강의의 설명은 배치에만 맞습니다. 요청에 담긴 ID는 리더가 트랜잭션을 검증할 때 사용합니다.',
   keywords: ['Produce 요청', '메시지 전송', '배치 헤더', '트랜잭션 ID', '시퀀스 번호'],
   stepLabels: { produce: '레코드 전송', frame: '요청', batch: '저장된 배치' },
   steps: {

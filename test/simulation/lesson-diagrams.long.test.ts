@@ -1,0 +1,61 @@
+/** Checks that the diagrams of the delivery lessons show their claims, and only at the step that teaches them. */
+
+import { expect, test } from 'vitest';
+import { buildSequenceView } from '#core/lab/diagrams/sequence/sequence-view.ts';
+import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
+import {
+  getEventRange,
+  listPages,
+  listPanels,
+} from '../../renderer/features/scenarios/lesson/lesson-pages.ts';
+import { SimLab } from '../support/lab/sim-lab.ts';
+
+/** Runs a lesson and returns a function that describes each panel's log on a page, such as `A C: lost`. */
+async function runLesson(id: string, edits: LessonSettings = {}) {
+  const sim = await SimLab.start();
+  const run = await sim.run(id, KAFKA_4_TV2, edits);
+  const { epochHistory, startedAtMs } = sim.lab;
+  const context = { epochHistory, startedAtMs, findProcessId: () => null };
+  return (kind: 'predict' | 'result') =>
+    listPages(run)
+      .filter((page) => page.kind === kind)
+      .flatMap((page) =>
+        listPanels(run).flatMap((panel) => {
+          const scope = { ...panel, ...getEventRange(run, page, panel.id), run: run.run };
+          return buildSequenceView(sim.lab.recordedEvents(run.run), scope, context).logs;
+        }),
+      )
+      .map(
+        ({ cells, outcome }) =>
+          `${cells.map(({ record }) => record?.value?.trim()).join(' ')}: ${outcome?.kind ?? 'none'}`,
+      );
+}
+
+test.each([
+  ['at-least-once', ['order-1: none', ': lost'], ['order-1 order-1: duplicated', 'order-1: retried']],
+  ['at-most-once', ['A: none', 'A: none'], ['A C: lost', 'A C: lost']],
+  [
+    'known-retry',
+    ['order-1: none', 'order-1: none'],
+    ['order-1 order-1: duplicated', 'order-1: deduplicated'],
+  ],
+  ['order-kept', ['B0: rejected'], ['B0 B1 B2: retried']],
+  ['order-lost', ['B0: rejected', 'B0: rejected'], ['B0 B2 B1: reordered', 'B0 B1 B2: retried']],
+])('%s draws its outcome only after the prediction', async (id, before, after) => {
+  const describeLogs = await runLesson(id);
+  expect(describeLogs('predict')).toEqual(before);
+  expect(describeLogs('result')).toEqual(after);
+});
+
+test.each([
+  ['at-least-once', 'enable.idempotence', 'true', ['order-1: deduplicated', 'order-1: retried']],
+  ['at-least-once', 'retries', '0', ['order-1: none', ': lost']],
+  ['at-least-once', 'acks', '0', ['order-1: none', ': lost']],
+  ['at-most-once', 'retries', '3', ['A B C: retried', 'A C: lost']],
+  ['order-kept', 'enable.idempotence', 'false', ['B0 B2 B1: reordered']],
+  ['order-lost', 'enable.idempotence', 'true', ['B0 B1 B2: retried', 'B0 B1 B2: retried']],
+])('%s draws a different outcome with %s=%s', async (id, name, value, expected) => {
+  const describeLogs = await runLesson(id, { [name]: value });
+  expect(describeLogs('result')).toEqual(expected);
+});
