@@ -40,7 +40,7 @@ export class LabWindow {
   readonly toasts = new ToastsStore();
   readonly announcer = new Announcer();
   readonly panels = new PanelsStore();
-  readonly layout = new LayoutStore(this.settings);
+  readonly layout: LayoutStore = new LayoutStore(this.settings, () => this.isLessonShown);
   readonly session = new LabSession(this.ticker);
   readonly labStore = new LabStore(this.session);
   readonly timeline = new TimelineStore(this.session);

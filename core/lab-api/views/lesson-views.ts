@@ -59,6 +59,7 @@ export type TopicTotals = {
   /** Stored records and batches, without markers. */
   readonly records: number;
   readonly batches: number;
+  readonly abortMarkers: number;
   /** Retried batches that the leader did not store again. */
   readonly deduplicated: number;
   /** Batches that the producer reported as failed. */

@@ -26,8 +26,11 @@ export class LayoutStore {
   isTraceShown = $state(false);
 
   readonly #settings: SettingsStore;
+  readonly #isLessonShown: () => boolean;
 
-  constructor(settings: SettingsStore) {
+  /** @param isLessonShown In a lesson the timeline starts folded, because it shows the steps ahead. */
+  constructor(settings: SettingsStore, isLessonShown: () => boolean) {
+    this.#isLessonShown = isLessonShown;
     this.#settings = settings;
   }
 
@@ -65,7 +68,8 @@ export class LayoutStore {
     return (
       this.isPresenting ||
       this.isTraceShown ||
-      (this.#settings.isTimelineFolded ?? (this.isNarrow || this.height < SHORT_HEIGHT))
+      (this.#settings.isTimelineFolded ??
+        (this.isNarrow || this.height < SHORT_HEIGHT || this.#isLessonShown()))
     );
   }
 

@@ -86,7 +86,9 @@
   {#if isAnyShown}
     <div class="chapters">
       {#each chapters as { chapter, claims } (chapter)}
-        <ChapterPanel {chapter} {claims} />
+        {#if claims.some((claim) => scenarios.isShown(claim))}
+          <ChapterPanel {chapter} {claims} />
+        {/if}
       {/each}
     </div>
   {:else}
@@ -101,7 +103,8 @@
   .chapters {
     display: grid;
     flex: 1;
-    grid-template: minmax(0, 8fr) minmax(0, 14fr) / minmax(0, 1fr) minmax(0, 1fr);
+    grid-auto-rows: minmax(0, 14fr);
+    grid-template: minmax(0, 8fr) / minmax(0, 1fr) minmax(0, 1fr);
     gap: var(--gutter);
     min-height: 0;
   }

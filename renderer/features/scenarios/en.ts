@@ -59,7 +59,6 @@ export const scenariosEn = {
   'lesson.page.setup': 'Set-up',
   'lesson.page.predict': 'Predict',
   'lesson.page.result': 'Result',
-  'lesson.page.step': 'Part {step}',
   'lesson.back': 'Back',
   'lesson.next': 'Next',
   'lesson.nextLesson': 'Next lesson',
@@ -95,11 +94,12 @@ export const scenariosEn = {
   'lesson.trial.reset': 'Restore settings',
   'lesson.trial.invalid': 'The producer rejects these settings. Correct the value and run again.',
   'lesson.trial.notStarted': 'The run could not start',
+  'lesson.trial.step': 'Step “{label}” with your settings',
   'lesson.trial.note': 'This run uses your settings. Nothing is checked or saved as progress.',
   'lesson.trial.stopped':
     'The scenario could not continue with your settings, so it ended early. The diagram shows the run up to that point.',
   'lesson.trial.result':
-    'The broker stored {records, plural, =0 {no records} one {# record} other {a total of # records in {batches, plural, one {# batch} other {# batches}}}}.{deduplicated, plural, =0 {} one { # retry was deduplicated.} other { # retries were deduplicated.}}{failed, plural, =0 {} one { # batch ended with an error.} other { # batches ended with an error.}}',
+    'The broker stored {records, plural, =0 {no records} one {# record} other {a total of # records in {batches, plural, one {# batch} other {# batches}}}}.{deduplicated, plural, =0 {} one { # retry was deduplicated.} other { # retries were deduplicated.}}{abortMarkers, plural, =0 {} one { It wrote # ABORT marker.} other { It wrote # ABORT markers.}}{failed, plural, =0 {} one { # batch ended with an error.} other { # batches ended with an error.}}',
   'lesson.trial.panel':
     'stored {records, plural, one {# record} other {# records}} in {batches, plural, one {# batch} other {# batches}}',
   'scenarios.search': 'Search the course',

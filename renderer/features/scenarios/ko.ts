@@ -61,7 +61,6 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.page.setup': '준비',
   'lesson.page.predict': '예측',
   'lesson.page.result': '결과',
-  'lesson.page.step': '구간 {step}',
   'lesson.back': '이전',
   'lesson.next': '다음',
   'lesson.nextLesson': '다음 레슨',
@@ -96,11 +95,12 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.trial.reset': '원래 설정으로',
   'lesson.trial.invalid': '프로듀서가 이 설정을 거부했습니다. 값을 고친 뒤 다시 실행하세요.',
   'lesson.trial.notStarted': '실행을 시작하지 못했습니다',
+  'lesson.trial.step': '내 설정으로 실행한 “{label}” 단계',
   'lesson.trial.note': '내 설정으로 실행한 기록입니다. 결과를 검사하거나 진도에 저장하지 않습니다.',
   'lesson.trial.stopped':
     '이 설정으로는 시나리오를 계속할 수 없어 중간에 끝냈습니다. 다이어그램은 그때까지의 기록입니다.',
   'lesson.trial.result':
-    '{records, plural, =0 {브로커에 저장된 레코드가 없습니다} other {레코드 총 #개가 배치 {batches, number}개로 저장되었습니다}}.{deduplicated, plural, =0 {} other { 재전송 #건은 중복으로 걸러졌습니다.}}{failed, plural, =0 {} other { 배치 #개는 오류로 끝났습니다.}}',
+    '{records, plural, =0 {브로커에 저장된 레코드가 없습니다} other {레코드 총 #개가 배치 {batches, number}개로 저장되었습니다}}.{deduplicated, plural, =0 {} other { 재전송 #건은 중복으로 걸러졌습니다.}}{abortMarkers, plural, =0 {} other { ABORT 마커 #개가 기록되었습니다.}}{failed, plural, =0 {} other { 배치 #개는 오류로 끝났습니다.}}',
   'lesson.trial.panel': '레코드 {records, number}개, 배치 {batches, number}개 저장',
   'scenarios.search': '학습 내용 검색',
   'keys.lesson': '레슨의 다음 단계와 이전 단계',

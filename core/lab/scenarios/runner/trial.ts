@@ -68,9 +68,10 @@ export async function rejectOnStall(run: Run, prefix: string, settings: LessonSe
 
 /** Counts the outcomes of the writes to a topic. */
 export function countWrites(events: readonly AnyEvent[], topic: string): TopicTotals {
-  const totals = { topic, records: 0, batches: 0, deduplicated: 0, failed: 0 };
+  const totals = { topic, records: 0, batches: 0, abortMarkers: 0, deduplicated: 0, failed: 0 };
   for (const { type, data } of events) {
     if (!('topic' in data) || data.topic !== topic) continue;
+    if (type === 'log.appended' && data.marker === 'ABORT') totals.abortMarkers++;
     if (type === 'log.duplicate') totals.deduplicated++;
     if (type === 'producer.batchCompleted' && data.error !== 'NONE') totals.failed++;
     if (type === 'log.appended' && data.marker === '') {

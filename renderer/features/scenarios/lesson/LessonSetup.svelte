@@ -50,7 +50,7 @@
     gap: 8px 12px;
     align-items: center;
     width: min(100%, 1040px);
-    margin: 0 auto;
+    margin: 4vh auto 0;
     padding: 24px;
   }
   .intro {

@@ -69,7 +69,7 @@
       {#each fields as field (field.name)}
         <TextField label={field.name} isMono bind:value={field.value} />
       {/each}
-      <Button type="submit">{text.t('lesson.trial.run')}</Button>
+      <Button type="submit" disabled={run.endedAtMs === null}>{text.t('lesson.trial.run')}</Button>
     </div>
     {#if failure}
       <ErrorBlock

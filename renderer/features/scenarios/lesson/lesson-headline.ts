@@ -18,11 +18,9 @@ export interface LessonSource {
   readonly text: Translator;
 }
 
-/** Returns a page's label in the stepper. With edited settings, steps are numbered because their labels may not apply. */
-export function formatPageLabel({ run, messages, text }: LessonSource, { kind, step }: LessonPage): string {
-  if (kind !== 'step') return text.t(`lesson.page.${kind}`);
-  const label = run.edits === null ? messages.stepLabels?.[step?.id ?? ''] : undefined;
-  return label ?? text.t('lesson.page.step', { step: run.steps.findIndex(({ id }) => id === step?.id) + 1 });
+/** Returns a page's label in the stepper. */
+export function formatPageLabel({ messages, text }: LessonSource, { kind, step }: LessonPage): string {
+  return kind === 'step' ? (messages.stepLabels?.[step?.id ?? ''] ?? '') : text.t(`lesson.page.${kind}`);
 }
 
 /** Returns a page's headline. */
@@ -31,7 +29,8 @@ export function formatHeadline(source: LessonSource, page: LessonPage): Headline
   const { kind, step } = page;
   const title = formatPageLabel(source, page);
   if (kind === 'result') return run.edits === null ? formatResult(source) : formatObservation(source);
-  if (run.edits !== null) return { title, detail: text.t('lesson.trial.note') };
+  if (run.edits !== null)
+    return { title: text.t('lesson.trial.step', { label: title }), detail: text.t('lesson.trial.note') };
   if (kind === 'predict') return { title: formatScript(run, messages.question?.prompt) };
   if (step === undefined) return { title, detail: text.t('lesson.setup.note') };
   if (step.state === 'done') return { title: formatScript(run, messages.steps[step.id]) };
@@ -74,6 +73,7 @@ export function sumTotals(run: ScenarioRunView, topics: readonly string[]): Omit
     records: sum('records'),
     batches: sum('batches'),
     deduplicated: sum('deduplicated'),
+    abortMarkers: sum('abortMarkers'),
     failed: sum('failed'),
   };
 }

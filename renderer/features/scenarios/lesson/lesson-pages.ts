@@ -11,7 +11,6 @@ export interface LessonPage {
 
 /** Returns the pages in order. Steps that an ended run did not reach are left out. */
 export function listPages(run: ScenarioRunView): readonly LessonPage[] {
-  // A run with edited settings ends successfully inside the step that starts a benchmark.
   const steps = run.steps.filter(({ id }) => run.endedAtMs === null || findPosition(run, id) !== undefined);
   const pages: LessonPage[] = steps.map((step) => ({ kind: 'step', step }));
   if (run.question !== null && run.state !== 'failed') {
@@ -33,7 +32,10 @@ export function getEventRange(run: ScenarioRunView, { kind, step }: LessonPage, 
   const previous = run.steps[run.steps.findIndex(({ id }) => id === step?.id) - 1];
   return {
     // With edited settings, the events that the script took for the end may be followed by others.
-    untilSeq: kind === 'result' && run.edits !== null ? null : (findPosition(run, step?.id, panel) ?? 0),
+    untilSeq:
+      kind === 'result' && run.edits !== null
+        ? Number.MAX_SAFE_INTEGER
+        : (findPosition(run, step?.id, panel) ?? 0),
     afterSeq: kind === 'step' ? (findPosition(run, previous?.id, panel) ?? null) : null,
   };
 }

@@ -1,0 +1,77 @@
+import { expect, type Locator } from '@playwright/test';
+import { text } from '#core/lab/scenarios/delivery/at-least-once/text.ts';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+import { LessonPage } from './pages/lesson-page.ts';
+
+const TAB_STOPS_MAX = 100;
+
+/** Moves the focus to a control with the keyboard and presses Enter. */
+async function activate(control: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
+  const { keyboard } = control.page();
+  const isFocused = () => control.evaluate((element) => element.matches(':focus'));
+  for (let i = 0; i < TAB_STOPS_MAX && !(await isFocused()); i++) await keyboard.press(key);
+  await expect(control).toBeFocused();
+  await keyboard.press('Enter');
+}
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+for (const colorScheme of ['light', 'dark'] as const) {
+  test(`a lesson works with the keyboard alone and passes axe in the ${colorScheme} theme`, {
+    tag: '@long',
+  }, async ({ page, lab }) => {
+    test.slow();
+    const [ui, lesson, { keyboard }] = [new LabPage(page), new LessonPage(page), page];
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await ui.open(lab.url);
+    await lesson.start('at-least-once');
+    await expectNoViolations(page, 'set-up');
+    for (const key of ['Space', 'ArrowRight', 'PageDown', 'PageUp']) await keyboard.press(key);
+    await expect(lesson.headline).toHaveText(text.en.steps.lostAck);
+    await activate(lesson.steps.filter({ hasText: 'Predict' }));
+    await expectNoViolations(page, 'question');
+    await activate(page.getByRole('button', { name: 'Twice' }));
+    await keyboard.press('Space');
+    await expect(lesson.headline).toHaveText(text.en.result);
+    await expect(page.getByText('Correct prediction', { exact: true })).toBeVisible();
+    await expectNoViolations(page, 'result');
+    await activate(ui.button('Details'));
+    await expectNoViolations(page, 'details');
+
+    await activate(ui.button('Try with my settings'), 'Shift+Tab');
+    await keyboard.type('x\n');
+    await expect(page.getByRole('alert').filter({ hasText: 'rejects' })).toContainText('enable.idempotence');
+    await expectNoViolations(page, 'invalid settings');
+    await keyboard.press('ControlOrMeta+a');
+    await keyboard.type('true\n');
+    await expect(lesson.headline).toContainText('2 records in 2 batches. 1 retry was deduplicated.');
+    await expectNoViolations(page, 'edited settings');
+
+    await activate(ui.button('Open in sandbox'));
+    await expect(lesson.steps).toHaveCount(0);
+    await expect(page.getByRole('main')).toContainText('ack-lost');
+  });
+}
+
+test('finds a lesson by its Korean term and shows its panels as tabs in a narrow window', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.area('Scenarios').click();
+  await page.getByRole('searchbox', { name: 'Search the course' }).fill('적어도 한 번');
+  await expect(page.getByRole('option', { name: /C01/ })).toBeHidden();
+  await expectNoViolations(page, 'search');
+  await page.getByRole('option', { name: /C17/ }).dblclick();
+  await new LessonPage(page).skipToResult();
+  const { title: name } = text.en.panels.lostRequest;
+  const panel = page.getByRole('region', { name, exact: true });
+  await expect(panel).toBeVisible();
+  await page.setViewportSize({ width: 1024, height: 700 });
+  await expect(panel).toBeHidden();
+  await page.getByRole('tab', { name }).click();
+  await expect(panel).toBeVisible();
+  await expectNoViolations(page, 'tabs');
+});

@@ -1,0 +1,82 @@
+import { describe, expect, test } from 'vitest';
+import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
+import { KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
+import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
+import { SimLab } from '../support/lab/sim-lab.ts';
+
+const RECORDS = [{ partition: 0, key: 'k', value: 'v' }];
+
+/** Runs a script with edited settings, as a lesson with lanes. */
+async function runTrial(run: Scenario['run']) {
+  const sim = await SimLab.start();
+  const lesson = { diagram: 'lanes', settings: { acks: 'all' } } as const;
+  const runner = new ScenarioRunner(sim.lab, [{ ...atLeastOnce, steps: ['first', 'second'], lesson, run }]);
+  const view = await sim.settle(runner.start({ scenario: atLeastOnce.id, settings: { acks: '1' } }).ended);
+  return { view, recording: runner.findRecording(view.run) };
+}
+
+describe("a run's recording", () => {
+  test('is independent of the journal and later traffic, and lasts until the next run', async () => {
+    const sim = await SimLab.start();
+    const { run, topics } = await sim.run(atLeastOnce.id, KAFKA_4_TV2);
+    const recorded = sim.lab.recordedEvents(run);
+    expect(recorded.events.filter(({ type }) => type === 'fault.applied')).toHaveLength(2);
+    sim.lab.journal.clear();
+    await sim.settle(sim.lab.writePlain(topics[0] ?? '', RECORDS));
+    expect(sim.lab.recordedEvents(run)).toEqual(recorded);
+    await sim.run(atLeastOnce.id, KAFKA_4_TV2);
+    expect(sim.lab.recordedEvents(run)).toEqual({ events: [], isComplete: false });
+  });
+
+  test('has the lanes as of each step, and no appends to other topics', async () => {
+    const { recording } = await runTrial(async (context) => {
+      const topic = await context.createTopic('t');
+      await context.lab.workspaces.createTopic('demo', { name: 'other', partitions: 1, overrides: {} });
+      await context.lab.writePlain('other', RECORDS);
+      for (const step of ['first', 'second'])
+        await context.step(step, () => context.lab.writePlain(topic, RECORDS));
+    });
+    const getDelivered = (step: string) => recording?.getLanes(step)[0]?.consumers[0]?.delivered;
+    expect([getDelivered('first'), getDelivered('second')]).toEqual([[0], [0, 1]]);
+    expect(recording?.read().events.filter(({ type }) => type === 'log.appended')).toHaveLength(2);
+  });
+});
+
+describe('a run with edited settings', () => {
+  test('reports what was stored, asserts nothing and is not saved as progress', async () => {
+    const sim = await SimLab.start();
+    const { scenarios } = sim.lab.scenarios.list();
+    const view = await sim.run(atLeastOnce.id, KAFKA_4_TV2, { 'enable.idempotence': 'true', acks: 'all' });
+    expect(view.edits).toEqual({ 'enable.idempotence': 'true' });
+    expect(view).toMatchObject({ state: 'done', outcomes: [], question: null });
+    expect(view.totals[0]).toMatchObject({ records: 1, deduplicated: 1 });
+    const results = view.steps.flatMap(({ checks }) => checks.map(({ result }) => result));
+    expect(new Set(results)).toEqual(new Set(['observed']));
+    expect(sim.lab.scenarios.list()).toMatchObject({ trial: view, scenarios });
+  });
+
+  test('does not start with an invalid value', async () => {
+    const sim = await SimLab.start();
+    expect(() => sim.run(atLeastOnce.id, KAFKA_4_TV2, { acks: 'some' })).toThrow(/some.*acks/);
+    expect(sim.lab.scenarios.list().current).toBeNull();
+  });
+
+  test('ends when its script stalls, and keeps the unfinished step', async () => {
+    const { view, recording } = await runTrial((context) =>
+      context.step('first', async () => {
+        await context.lab.writePlain(await context.createTopic('t'), RECORDS);
+        await new Promise(() => undefined);
+      }),
+    );
+    expect(view).toMatchObject({ state: 'failed', failure: null, positions: [{ step: 'first' }] });
+    expect(recording?.getLanes('first')).toMatchObject([{ highWatermark: 1 }]);
+  });
+
+  test('ends before a benchmark', async () => {
+    const { view } = await runTrial(async (context) => {
+      await context.step('first', () => undefined);
+      await context.step('second', () => context.measure(() => Promise.reject(new Error('ran')), null));
+    });
+    expect(view).toMatchObject({ state: 'done', positions: [{ step: 'first' }] });
+  });
+});
