@@ -69,7 +69,7 @@ export const scenariosEn = {
   'lesson.setup.title': 'In this lesson',
   'lesson.setup.note':
     'The scenario runs on a real broker. You then step through its recording at your own pace.',
-  'lesson.setup.producer': 'Producer {name}',
+  'lesson.setup.producer': 'Producer {label} ({name})',
   'lesson.setup.topic': 'Topic {name}',
   'lesson.setup.partitions': '{partitions, plural, one {# partition} other {# partitions}}',
   'lesson.views': 'Diagrams and charts',

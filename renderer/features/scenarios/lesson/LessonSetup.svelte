@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A lesson's introduction, with the producers that its run started and the topics that they write to. */
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -10,6 +11,10 @@
 
   const { run, messages }: { readonly run: ScenarioRunView; readonly messages: ScenarioText } = $props();
   const text = useText();
+  const labels = $derived(run.processes.map(toProcessLabel));
+  const labelled = $derived(
+    run.setup.producers.map((settings, i) => ({ ...settings, label: labels[i] ?? '' })),
+  );
 </script>
 
 <Panel title={text.t('lesson.setup.title')} isFilled>
@@ -18,12 +23,12 @@
       <p class="intro"><TermText text={messages.intro} /></p>
     {/if}
     {#each run.setup.topics as { name, partitions } (name)}
-      {@const producers = run.setup.producers.filter(({ topic }) => topic === name)}
+      {@const producers = labelled.filter(({ topic }) => topic === name)}
       {#if producers.length > 0}
         <div class="producers">
-          {#each producers as { name: producer, transactionalId, config }, i (i)}
+          {#each producers as { label, name: producer, transactionalId, config }, i (i)}
             <div class="box">
-              <b>{text.t('lesson.setup.producer', { name: producer })}</b>
+              <b>{text.t('lesson.setup.producer', { label, name: producer })}</b>
               <SettingsList
                 settings={transactionalId === null
                   ? config
