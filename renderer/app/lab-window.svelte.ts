@@ -144,6 +144,11 @@ export class LabWindow {
     return this.isLessonShown || this.workspace === 'sandbox' || WIDE_AREAS.includes(this.area);
   }
 
+  /** True while a lesson on screen waits for the user's prediction. */
+  get isQuestionShown(): boolean {
+    return this.isLessonShown && this.scenarios.lesson.isAwaitingPrediction;
+  }
+
   /** Shows the demo or the sandbox. */
   openLab(mode: LabStore['mode']): void {
     this.goTo('lab');

@@ -68,8 +68,14 @@ describe('a run with edited settings', () => {
         await new Promise(() => undefined);
       }),
     );
-    expect(view).toMatchObject({ state: 'failed', failure: null, positions: [{ step: 'first' }] });
+    expect(view).toMatchObject({ state: 'failed', clientFailure: null, positions: [{ step: 'first' }] });
     expect(recording?.getLanes('first')).toMatchObject([{ highWatermark: 1 }]);
+  });
+
+  test("waits for the coordinator's check after a short transaction timeout", async () => {
+    const sim = await SimLab.start();
+    const view = await sim.run('transaction-times-out', KAFKA_4_TV2, { 'transaction.timeout.ms': '1234' });
+    expect(view).toMatchObject({ state: 'done', totals: [{ abortMarkers: 1 }] });
   });
 
   test('ends before a benchmark', async () => {

@@ -2,7 +2,7 @@
  * View types for guided scenarios. A scenario tests claims from the course notes against the broker and reports the
  * expected and observed values for each.
  */
-import type { TransactionVersion } from './lab-views.ts';
+import type { LabFailure, TransactionVersion } from './lab-views.ts';
 import type {
   LessonChart,
   LessonOutline,
@@ -151,6 +151,8 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly positions: readonly StepPosition[];
   /** The error that stopped the run, or null. */
   readonly failure: string | null;
+  /** The same error in translatable form, unless the script itself raised it. */
+  readonly clientFailure: LabFailure | null;
 };
 
 export type ScenarioView = {

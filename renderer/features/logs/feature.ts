@@ -57,7 +57,12 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
     ],
     paletteGroups: () => [{ title: t('palette.goTo'), prefix: '@', search: searchOffsets }],
     shortcuts: [
-      { description: 'keys.bytes', keys: { B: () => labWindow.openSelection() } },
+      {
+        description: 'keys.bytes',
+        keys: { B: () => labWindow.openSelection() },
+        // B is also an option of a lesson's question.
+        when: () => !labWindow.isQuestionShown,
+      },
       { description: 'keys.lane', keys: { L: openLane } },
       {
         description: 'keys.order',

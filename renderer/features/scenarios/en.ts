@@ -72,6 +72,7 @@ export const scenariosEn = {
   'lesson.setup.producer': 'Producer {label} ({name})',
   'lesson.setup.topic': 'Topic {name}',
   'lesson.setup.partitions': '{partitions, plural, one {# partition} other {# partitions}}',
+  'lesson.inspectorNote': 'The inspector shows the state after the run.',
   'lesson.views': 'Diagrams and charts',
   'lesson.view.producer': 'Inside the producer',
   'lesson.view.sequence': 'Requests and responses',

@@ -54,7 +54,7 @@ export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
       {
         description: 'keys.predict',
         keys: { A: predict(0), B: predict(1), C: predict(2), D: predict(3) },
-        when: () => labWindow.isLessonShown && lesson.isAwaitingPrediction,
+        when: () => labWindow.isQuestionShown,
       },
     ],
     interceptInput(event) {

@@ -2,7 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Mutable } from '#core/base/mutable.ts';
 import type { Task } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type {
   LessonChart,
   LessonOutline,
@@ -80,6 +80,7 @@ export class ScenarioRun {
   #state: ScenarioRunView['state'] = 'running';
   #endedAtMs: number | null = null;
   #failure: string | null = null;
+  #clientFailure: LabFailure | null = null;
   #totals: readonly TopicTotals[] = [];
 
   constructor(options: ScenarioRunOptions) {
@@ -190,10 +191,8 @@ export class ScenarioRun {
     this.#state = result.state;
     if (result.state === 'failed') {
       const { error } = result;
-      if (this.edits === null)
-        this.#failure = error instanceof ScenarioFailure ? error.message : String(error);
-      // The script's own errors describe expectations that do not apply to edited settings.
-      else if (error instanceof LabError) this.#failure = error.message;
+      this.#failure = error instanceof ScenarioFailure ? error.message : String(error);
+      if (error instanceof LabError) this.#clientFailure = error.failure;
     }
     this.#options.onChange();
   }
@@ -223,6 +222,7 @@ export class ScenarioRun {
       resultStep: edits === null ? this.resultStep : undefined,
       positions: [...this.positions],
       failure: this.#failure,
+      clientFailure: this.#clientFailure,
     };
   }
 

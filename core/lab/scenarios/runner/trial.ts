@@ -13,6 +13,8 @@ const POLL_MS = 250;
 const STALL_MS = 5000;
 /** A trial does not wait for a linger.ms or a timeout that is longer than this. */
 const DELAY_MAX_MS = 15_000;
+/** The coordinator looks for expired transactions at this interval. */
+const EXPIRY_CHECK_MS = 10_000;
 
 /** Thrown to end a trial successfully before steps that cannot use the user's settings, such as a benchmark. */
 export class TrialComplete extends Error {
@@ -47,7 +49,7 @@ export async function rejectOnStall(run: Run, prefix: string, settings: LessonSe
   const { bus, clock, processes } = run.lab;
   const delaysMs = Object.entries(settings)
     .filter(([key, value]) => key.endsWith('.ms') && Number(value) <= DELAY_MAX_MS)
-    .map(([, value]) => Number(value));
+    .map(([key, value]) => Number(value) + (key === 'transaction.timeout.ms' ? EXPIRY_CHECK_MS : 0));
   const limitMs = STALL_MS + Math.max(0, ...delaysMs);
   let idleMs = 0;
   run.onStop(

@@ -4,6 +4,7 @@
   import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { ScenarioRunView, ScenarioView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import QuestionOptions from '../../../ui/controls/QuestionOptions.svelte';
@@ -109,7 +110,10 @@
     />
   </section>
 {/if}
-{#if run.failure !== null && (run.edits === null || page.kind === 'result')}
+{#if run.clientFailure !== null}
+  <ErrorBlock isBar title={text.t('lesson.error')} {...formatFailureDetails(run.clientFailure, text)} />
+{:else if run.failure !== null && run.edits === null}
+  <!-- The script's own errors describe expectations that do not apply to edited settings. -->
   <ErrorBlock isBar title={text.t('lesson.error')} machineText={run.failure} />
 {/if}
 {#if lesson.isDetailsOpen}
