@@ -21,13 +21,13 @@ export type ScenarioText = {
   /** The set-up. It is shown before the question and must not reveal the answer. */
   readonly intro: string;
   /** The result in one sentence. An ICU message like `steps`, shown only if the run's checks support it. */
-  readonly result?: string;
+  readonly result: string;
   /** The reason for the result, also an ICU message. */
-  readonly cause?: string;
+  readonly cause: string;
   /** Search terms from the course that the other text lacks. */
-  readonly keywords?: readonly string[];
+  readonly keywords: readonly string[];
   /** One to three words per step. They are visible before the question and must not reveal the answer. */
-  readonly stepLabels?: { readonly [step: string]: string };
+  readonly stepLabels: { readonly [step: string]: string };
   readonly panels?: { readonly [panel: string]: { readonly title: string; readonly subtitle?: string } };
   readonly charts?: {
     readonly [chart: string]: {

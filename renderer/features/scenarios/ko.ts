@@ -73,7 +73,7 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.setup.producer': '프로듀서 {label} ({name})',
   'lesson.setup.topic': '토픽 {name}',
   'lesson.setup.partitions': '파티션 {partitions}개',
-  'lesson.inspectorNote': '상세 정보는 실행이 끝난 뒤의 상태입니다.',
+  'lesson.inspectorNote': '인스펙터는 실행이 끝난 뒤의 상태를 보여 줍니다.',
   'lesson.views': '다이어그램과 차트',
   'lesson.view.producer': '프로듀서 내부',
   'lesson.view.sequence': '요청과 응답',

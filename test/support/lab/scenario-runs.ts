@@ -58,8 +58,17 @@ export function expectSuccessfulRun({ claims, question, text }: Scenario, run: S
   expect(checks.flatMap(({ expected, observed }) => [expected, observed]).flatMap(findEnglishWords)).toEqual(
     [],
   );
-  for (const message of [...Object.values(text.en.steps), ...Object.values(text.ko.steps)]) {
-    expect(() => new IntlMessageFormat(message, 'en-US').format(run.facts)).not.toThrow();
+  expect(run.panels.filter(({ id }) => text.en.panels?.[id] === undefined)).toEqual([]);
+  expect(run.charts.filter(({ id }) => text.en.charts?.[id] === undefined)).toEqual([]);
+  const messages = Object.values(text).flatMap(({ steps, result, cause }) => [
+    ...Object.values(steps),
+    result,
+    cause,
+  ]);
+  for (const message of messages) {
+    expect(() =>
+      new IntlMessageFormat(message, 'en-US').format({ release: run.release, ...run.facts }),
+    ).not.toThrow();
   }
   expect(run.outcomes).toMatchObject(claims.map((claim) => ({ claim, ok: true })));
   const bumpsEpoch = run.profile === '4.x' && run.transactionVersion === 2;

@@ -103,7 +103,7 @@ export class ScenarioContext {
 
   /** The lesson's settings, including the user's edits. */
   get settings(): LessonSettings {
-    return { ...this.#options.scenario.lesson?.settings, ...this.#options.scenarioRun.edits };
+    return { ...this.#options.scenario.lesson.settings, ...this.#options.scenarioRun.edits };
   }
 
   /** Adds a diagram of some clients. Two panels stand side by side and more become tabs. Without any, one shows the whole run. */
@@ -160,7 +160,7 @@ export class ScenarioContext {
     const { scenario, scenarioRun, recording } = this.#options;
     // At the front, so that a position from `setStepPosition` takes precedence.
     scenarioRun.positions.unshift({ step, panel: null, untilSeq: this.mark() });
-    if (scenario.lesson?.diagram === 'lanes') await recording.captureLanes(step, scenarioRun.topics);
+    if (scenario.lesson.diagram === 'lanes') await recording.captureLanes(step, scenarioRun.topics);
   }
 
   /** Places the lesson's question before the next step. The run does not wait for the user. */

@@ -38,7 +38,7 @@ export interface ScenarioOutline {
   readonly variants: readonly ScenarioVariant[];
   /** The step IDs, in order. Each has a description in the scenario's localised text. */
   readonly steps: readonly string[];
-  readonly lesson?: LessonOutline;
+  readonly lesson: LessonOutline;
   /** The emulation that its checks rest on in every variant, if any. */
   readonly sources?: readonly ResultSource[];
   /** The two to four options of the quiz question that is shown before the key step. */

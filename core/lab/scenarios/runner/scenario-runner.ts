@@ -97,7 +97,7 @@ export class ScenarioRunner {
     const scenario = this.#getScenario(request.scenario);
     const variant = resolveVariant(scenario, request.variant);
     this.assertIdle();
-    const edits = resolveEdits(this.#lab, variant, scenario.lesson?.settings ?? {}, request.settings ?? {});
+    const edits = resolveEdits(this.#lab, variant, scenario.lesson.settings, request.settings ?? {});
     const run = this.#runner.begin();
     const scenarioRun = new ScenarioRun({
       clock: this.#lab.clock,
@@ -274,15 +274,7 @@ export class ScenarioRunner {
     this.#lab.bus.publish('scenario.changed', { run, scenario, state });
   }
 
-  #view({
-    id,
-    chapter,
-    claims,
-    variants,
-    steps,
-    question,
-    lesson = { diagram: 'sequence', settings: {} },
-  }: Scenario): ScenarioView {
+  #view({ id, chapter, claims, variants, steps, question, lesson }: Scenario): ScenarioView {
     const lastRuns = variants.flatMap((variant) => this.#lastRuns.get(toVariantKey(id, variant)) ?? []);
     const progress = variants.map((variant) => ({
       variant,

@@ -20,7 +20,7 @@ export interface LessonSource {
 
 /** Returns a page's label in the stepper. */
 export function formatPageLabel({ messages, text }: LessonSource, { kind, step }: LessonPage): string {
-  return kind === 'step' ? (messages.stepLabels?.[step?.id ?? ''] ?? '') : text.t(`lesson.page.${kind}`);
+  return kind === 'step' ? (messages.stepLabels[step?.id ?? ''] ?? '') : text.t(`lesson.page.${kind}`);
 }
 
 /** Returns a page's headline. */
@@ -52,7 +52,7 @@ function formatResult({ run, messages, text }: LessonSource): Headline {
   if (results.includes('inconclusive'))
     return { title: text.t('lesson.inconclusive'), detail: text.t('scenarios.noisy') };
   return {
-    title: formatScript(run, messages.result ?? messages.title),
+    title: formatScript(run, messages.result),
     detail: formatScript(run, messages.cause),
   };
 }

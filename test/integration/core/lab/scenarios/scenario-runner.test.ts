@@ -29,6 +29,7 @@ function createScenario(run: Scenario['run'], extra: Partial<Scenario> = {}): Sc
     claims: ['C17'],
     variants: [KAFKA_4_TV2],
     steps: ['only'],
+    lesson: { diagram: 'none', settings: {} },
     run,
     ...extra,
   };

@@ -10,6 +10,7 @@ const SCENARIO = {
   claims: ['C17', 'C18'],
   variants: [{ profile: '4.x', transactionVersion: 2 }],
   steps: ['first', 'second'],
+  lesson: { diagram: 'none', settings: {} },
   question: ['one', 'two'],
 } as const;
 

@@ -24,6 +24,7 @@ describe('the scenario catalogue', () => {
     ({ text, steps, question = [] }) => {
       for (const translation of Object.values(text)) {
         expect(new Set(Object.keys(translation.steps))).toEqual(new Set(steps));
+        expect(new Set(Object.keys(translation.stepLabels))).toEqual(new Set(steps));
         expect(new Set(Object.keys(translation.question?.options ?? {}))).toEqual(new Set(question));
       }
     },
