@@ -134,7 +134,7 @@ export class SandboxStore {
   async load(setup: InputOf<'sandbox.load'>): Promise<void> {
     const producers = setup.producers.map((settings) => ({
       ...settings,
-      config: { ...SHORT_WAITS, ...settings.config },
+      config: { ...settings.config, ...SHORT_WAITS },
     }));
     const [first] = await this.#labWindow.session.call('sandbox.load', { ...setup, producers });
     if (first !== undefined) this.selectClient(first);

@@ -25,7 +25,7 @@
   const { run, scenario, messages }: Props = $props();
   const sandbox = useSandbox();
   const labWindow = useLabWindow();
-  const { scenarios } = labWindow;
+  const { scenarios, selection } = labWindow;
   const { lesson } = scenarios;
   const text = useText();
   const isResult = $derived(lesson.page?.kind === 'result');
@@ -45,6 +45,8 @@
     isOpening = true;
     await labWindow.attempt(async () => {
       await sandbox.load(toSandboxSetup(run));
+      sandbox.tab = scenario.lesson.diagram === 'producer' ? 'batches' : 'partitions';
+      selection.clear();
       labWindow.openLab('sandbox');
     });
     isOpening = false;
@@ -73,6 +75,9 @@
     <RunResults {run} />
   {:else}
     <SourceLabels sources={[...sources]} />
+    {#if selection.current !== null && !isResult}
+      <span>{text.t('lesson.inspectorNote')}</span>
+    {/if}
   {/if}
   <span class="space"></span>
   {#if scenario.variants.length > 1}

@@ -1,20 +1,12 @@
 import type { LessonSetup } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
-import { DEFAULT_SETTINGS } from '../../sandbox/producer/presets.ts';
 
 /** Each producer is an OS process, and some lessons start many in sequence. */
 const PRODUCERS_MAX = 4;
-const TIMEOUTS = ['request.timeout.ms', 'metadata.max.age.ms'];
 
 /** Returns the part of a run's set-up to recreate in the sandbox. Later instances of a producer are left out, because they would fence the first. */
 export function toSandboxSetup({ setup: { topics, producers } }: ScenarioRunView): LessonSetup {
   const ids = producers.map(({ name, topic, transactionalId }) => transactionalId ?? `${name} ${topic}`);
   const firstInstances = [...new Set(ids)].flatMap((id) => producers[ids.indexOf(id)] ?? []);
-  return { topics, producers: firstInstances.slice(0, PRODUCERS_MAX).map(withSandboxTimeouts) };
-}
-
-/** Applies the sandbox's short timeouts, without which an injected fault would take long to show. */
-function withSandboxTimeouts(settings: LessonSetup['producers'][number]) {
-  const timeouts = Object.entries(DEFAULT_SETTINGS.config).filter(([name]) => TIMEOUTS.includes(name));
-  return { ...settings, config: { ...settings.config, ...Object.fromEntries(timeouts) } };
+  return { topics, producers: firstInstances.slice(0, PRODUCERS_MAX) };
 }
