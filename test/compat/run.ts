@@ -19,6 +19,7 @@ const CHECKS = new Map<string, () => Promise<Result>>([
   ['definitions', compareDefinitions],
   ['client', () => runOnKafka('own-client-on-kafka')],
   ['mixed-group', () => runOnKafka('own-client-with-java')],
+  ['java-faults', () => runNode(['node_modules/@playwright/test/cli.js', 'test', '-c', 'test/compat'])],
   ['restarts', () => runScript('own-client-through-restarts')],
   ['tools', () => runScript('apache-tools')],
   ['compaction', compareCompaction],

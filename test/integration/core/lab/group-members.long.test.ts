@@ -112,10 +112,31 @@ test.each(['in', 'out'])(
     await consumer.receives('a');
     // Unlike an admin client, the sandbox also removes the processes that write to a deleted topic.
     await run(topic === 'in' ? calls['topics.delete']({ topic }) : lab.cluster.admin.deleteTopics([topic]));
-    await (topic === 'in' ? processor : consumer).reaches({ consumption: { partitions: [], records: [] } });
+    // A consumer tracks positions by topic name, so it only starts over if it notices the deletion.
+    await (topic === 'in' ? processor : consumer).reaches({
+      output: expect.arrayContaining([expect.objectContaining({ text: 'assigned: no partitions' })]),
+      consumption: { partitions: [], records: [] },
+    });
     await run(calls['topics.create']({ topic, partitions: 2 }));
     await write('a', 'b');
     await consumer.receives(...(topic === 'in' ? ['a', 'a', 'b'] : ['a', 'b']));
+  },
+);
+
+test.each(['broker.stop', 'broker.crash'] as const)(
+  'a commit requested after %s completes when the broker is back',
+  async (call) => {
+    const { calls, run, start, write } = await setUp();
+    const processor = await start(PROCESSOR);
+    const consumer = await start({ topic: 'out' });
+    await write('a');
+    await processor.reaches(CAN_COMMIT);
+    await run(calls[call](null));
+    await processor.act('commit');
+    await run(calls['broker.start'](null));
+    await consumer.receives('a');
+    await write('b');
+    await processor.receives('a', 'b');
   },
 );
 

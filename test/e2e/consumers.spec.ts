@@ -1,0 +1,57 @@
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, type Page } from '@playwright/test';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+/** From an empty sandbox, brings a processor into an open transaction with one output. Every action is in `actions`. */
+async function startProcessing(page: Page, url: string) {
+  const ui = new LabPage(page);
+  await ui.open(url);
+  await ui.openSandbox();
+  const actions: string[] = [];
+  const press = async (...names: string[]) => {
+    for (const name of names) await ui.button(name).click();
+    actions.push(...names);
+  };
+  const outputs = (status: string) =>
+    page.getByRole('gridcell', { name: new RegExp(`^payments-out-\\d, offset \\d+, ${status},`) });
+  await press('Add producer', 'Start the producer', 'Send', 'Add processor', 'Start');
+  await expect(ui.button('Commit')).toBeEnabled();
+  await expect(outputs('open')).toHaveCount(1);
+  return { ui, actions, press, outputs };
+}
+
+test('a killed processor delivers each output once, in at most 10 actions', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const { actions, press, outputs } = await startProcessing(page, lab.url);
+  await press('Kill', 'Restart', 'Commit', 'Add consumer', 'Start');
+  expect(actions.length).toBeLessThanOrEqual(10);
+  await expect(outputs('aborted')).toHaveCount(1);
+  await expect(outputs('committed')).toHaveCount(1);
+  await expect(
+    page.getByRole('img', { name: 'Consumer C, read_committed, committed offset 4, lag 0' }),
+  ).toBeAttached();
+  await expect(page.getByRole('table', { name: 'Received 1 record,' })).toContainText('done ');
+  expect((await new AxeBuilder({ page }).withTags(['wcag2a', 'wcag2aa']).analyze()).violations).toEqual([]);
+});
+
+test('a paused processor blocks a consumer until a second instance fences it', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const { ui, press, outputs } = await startProcessing(page, lab.url);
+  await press('Pause', 'Add consumer', 'Start');
+  await expect(page.getByRole('img', { name: 'committed offset 0, lag 1, waits at LSO 0' })).toBeAttached();
+  await ui.selectClient('B');
+  await press('Second instance');
+  await ui.selectClient('D');
+  await press('Commit');
+  await expect(outputs('committed')).toHaveCount(1);
+  await ui.selectClient('B');
+  await press('Resume');
+  await expect(page.getByRole('region', { name: 'Processor B, fenced' })).toContainText('D fenced B');
+  await ui.selectClient('C');
+  await expect(page.getByRole('table', { name: 'Received 1 record,' })).toBeVisible();
+});

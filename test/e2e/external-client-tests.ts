@@ -1,0 +1,113 @@
+/** Tests that compare the window with the results of a third-party producer. Each client library supplies an adapter. */
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, type Page } from '@playwright/test';
+import { test as base } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+/** The settings that an adapter must apply. It also uses `transactional.id=pay-1` and writes to `pay-0`. */
+export interface ExternalProducerOptions {
+  readonly bootstrap: string;
+  readonly clientId: string;
+  readonly requestTimeoutMs: number;
+}
+
+/** An initialised producer with a begun transaction. Errors are rejections with the library's own message. */
+export interface ExternalProducer {
+  /** Resolves with the acknowledged offset. */
+  send(key: string): Promise<number>;
+  commit(): Promise<unknown>;
+  close(): Promise<unknown>;
+}
+
+type Connect = (options: ExternalProducerOptions) => Promise<ExternalProducer>;
+
+/** Opens the sandbox. The returned `start` connects a producer and selects it in the client list. */
+async function openSandbox(page: Page, url: string, connect: Connect) {
+  const ui = new LabPage(page);
+  await ui.open(url);
+  await ui.openSandbox();
+  const bootstrap = await page
+    .getByText(/^127\.0\.0\.1:\d+$/)
+    .first()
+    .textContent();
+  const producers: ExternalProducer[] = [];
+  return {
+    ui,
+    cell: (name: string) => ui.lane('pay-0').getByRole('gridcell', { name }),
+    async start(clientId: string, requestTimeoutMs = 100_000) {
+      const producer = await connect({ bootstrap: String(bootstrap), clientId, requestTimeoutMs });
+      producers.push(producer);
+      await ui.selectClient(clientId);
+      return producer;
+    },
+    async inject(fault: string) {
+      await ui.button(fault).click();
+      await expect(ui.button(fault)).toHaveAttribute('aria-pressed', 'true');
+    },
+    close: () => Promise.all(producers.map((producer) => producer.close())),
+  };
+}
+
+/** @param software The text that the window must show for the library. */
+export function defineExternalClientTests(software: string, connect: Connect): void {
+  const test = base.extend<{ sandbox: Awaited<ReturnType<typeof openSandbox>> }>({
+    sandbox: async ({ page, lab }, use) => {
+      const sandbox = await openSandbox(page, lab.url, connect);
+      await use(sandbox);
+      await sandbox.close();
+    },
+  });
+
+  test('a retry after a lost ACK is stored once, at the acknowledged offset', async ({ page, sandbox }) => {
+    const producer = await sandbox.start('pay', 5_000);
+    await expect(page.getByRole('region', { name: 'pay', exact: true })).toContainText(software);
+    await sandbox.inject('Lose next ACK');
+    const offset = await producer.send('k');
+    await producer.commit();
+    await expect(sandbox.cell('key k')).toHaveAccessibleName(
+      `pay-0, offset ${offset}, committed, key k, pay epoch 0`,
+    );
+    await page.getByRole('tab', { name: 'Sequence' }).click();
+    await expect(page.getByRole('main')).toContainText('ACK lost');
+    await expect(page.getByRole('main')).toContainText(`The retry of offset ${offset} was not stored.`);
+    await producer.close();
+    await expect(sandbox.ui.clients).toHaveText(/disconnected/);
+  });
+
+  test('a commit returns only after its held EndTxn is released', async ({ sandbox }) => {
+    const producer = await sandbox.start('pay');
+    const offset = await producer.send('k');
+    await sandbox.inject('Hold next EndTxn');
+    const commit = producer.commit();
+    await expect(sandbox.ui.button('Release')).toBeVisible();
+    await expect(sandbox.cell(`offset ${offset}, open`)).toBeVisible();
+    expect(await Promise.race([commit, 'pending'])).toBe('pending');
+    await sandbox.ui.button('Release').click();
+    await commit;
+    await expect(sandbox.cell(`offset ${offset}, committed`)).toBeVisible();
+  });
+
+  test('fencing names both clients', async ({ page, sandbox }) => {
+    const { ui } = sandbox;
+    const zombie = await sandbox.start('pay-old');
+    const aborted = await zombie.send('old');
+    const successor = await sandbox.start('pay-new');
+    const committed = await successor.send('new');
+    await successor.commit();
+    await expect(zombie.send('late')).rejects.toThrow(/epoch/i);
+    await expect(sandbox.cell(`offset ${aborted}, aborted, key old, pay-old`)).toBeVisible();
+    await expect(sandbox.cell(`offset ${committed}, committed, key new, pay-new`)).toBeVisible();
+    await expect(ui.clients).toHaveText([/pay-old.*fenced/s, /pay-new.*\bconnected/s]);
+    await expect(ui.status).toContainText('pay-new fenced pay-old');
+    expect((await new AxeBuilder({ page }).withTags(['wcag2a', 'wcag2aa']).analyze()).violations).toEqual([]);
+    await ui.rejectedCell('pay-0').click();
+    await expect(ui.inspector).toContainText('pay-new fenced pay-old');
+    await page.getByRole('tab', { name: 'Sequence' }).click();
+    await expect(page.getByRole('figure', { name: 'Sequence diagram' })).toContainText(
+      'pay-new fenced pay-old',
+    );
+    await ui.area('Transactions').click();
+    await page.getByRole('row', { name: 'pay-old, pay-new' }).click();
+    await expect(page.getByRole('list', { name: 'Epoch history' })).toContainText('pay-new fenced pay-old');
+  });
+}
