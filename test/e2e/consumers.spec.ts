@@ -1,5 +1,5 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -34,7 +34,7 @@ test('a killed processor delivers each output once, in at most 10 actions', { ta
     page.getByRole('img', { name: 'Consumer C, read_committed, committed offset 4, lag 0' }),
   ).toBeAttached();
   await expect(page.getByRole('table', { name: 'Received 1 record,' })).toContainText('done ');
-  expect((await new AxeBuilder({ page }).withTags(['wcag2a', 'wcag2aa']).analyze()).violations).toEqual([]);
+  await expectNoViolations(page, 'consumer');
 });
 
 test('a paused processor blocks a consumer until a second instance fences it', { tag: '@long' }, async ({

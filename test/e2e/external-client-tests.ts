@@ -1,6 +1,7 @@
 /** Tests that compare the window with the results of a third-party producer. Each client library supplies an adapter. */
-import { AxeBuilder } from '@axe-core/playwright';
+
 import { expect, type Page } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
 import { test as base } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -98,8 +99,9 @@ export function defineExternalClientTests(software: string, connect: Connect): v
     await expect(sandbox.cell(`offset ${aborted}, aborted, key old, pay-old`)).toBeVisible();
     await expect(sandbox.cell(`offset ${committed}, committed, key new, pay-new`)).toBeVisible();
     await expect(ui.clients).toHaveText([/pay-old.*fenced/s, /pay-new.*\bconnected/s]);
+    await ui.selectClient('pay-old');
     await expect(ui.status).toContainText('pay-new fenced pay-old');
-    expect((await new AxeBuilder({ page }).withTags(['wcag2a', 'wcag2aa']).analyze()).violations).toEqual([]);
+    await expectNoViolations(page, 'external client');
     await ui.rejectedCell('pay-0').click();
     await expect(ui.inspector).toContainText('pay-new fenced pay-old');
     await page.getByRole('tab', { name: 'Sequence' }).click();

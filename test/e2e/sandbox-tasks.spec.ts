@@ -96,7 +96,7 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
     await ui.click('Pause', 'Second instance');
     await expect(ui.status).toContainText('B fenced A, which is now a zombie');
     await ui.click('Resume', 'Send');
-    await expect(ui.status).toContainText('The broker rejected A, because B fenced it');
+    await expect(ui.status).toContainText('B fenced A, so the broker rejected its request');
     await expect(ui.rejectedCell('payments')).toBeVisible();
   });
 

@@ -16,7 +16,7 @@ test('the Transactions area shows the state of a transactional ID and its __tran
     .getByRole('row', { name: /demo-order-service/ });
   await expect(id).toContainText('CompleteCommit');
   await id.click();
-  await expect(ui.inspector).toContainText('fence, abort');
+  await expect(ui.inspector).toContainText('B fenced A');
   await expect(ui.inspector).toContainText('kafka-transactions.sh');
 
   const records = page.getByRole('grid', { name: /^__transaction_state-\d+$/ }).getByRole('row');

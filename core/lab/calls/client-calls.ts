@@ -37,7 +37,7 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
       await ensureTopic(lab, input.topic);
       const settings: ProducerSettings = {
         ...PROCESSOR_SETTINGS,
-        ...(output ?? source),
+        ...(output ?? { ...source, config: {} }),
         // The name becomes part of group.instance.id, which allows only these characters.
         name: input.groupId.replace(/[^\w.-]/g, '_'),
         consumer: { ...input, role: output === null ? 'consumer' : 'processor' },

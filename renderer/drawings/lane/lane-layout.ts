@@ -99,7 +99,8 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
       ...(memberCount > 0 ? drawMemberRows(context) : drawConsumerRows(context)),
       ...tabs,
     ],
-    flags: layoutFlags(context, consumersBottom),
+    // A longer pole would cross the labels of the lag arrows.
+    flags: layoutFlags(context, memberCount > 0 ? getMemberY(geometry, 0) : consumersBottom),
     barrier: drawBarrier(context),
     rejections: drawRejectedWrite(context),
     incoming: drawIncomingBatch(context),

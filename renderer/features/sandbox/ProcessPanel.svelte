@@ -29,6 +29,15 @@
   );
 </script>
 
+{#snippet faults()}
+  <FaultControls
+    isProducer={role !== 'consumer'}
+    expectsAcks={settings.config['acks'] !== '0'}
+    clientId={process.clientId}
+    isTransactional={settings.transactionalId !== null}
+  />
+{/snippet}
+
 <Panel
   {title}
   label="{title}, {describeProcessState(process, text.t).label}"
@@ -67,21 +76,12 @@
       {/if}
     </div>
   </div>
-  <div class="part">
-    {#if role === 'producer'}
-      <RecordComposer {process} />
-    {:else}
-      <ConsumerPanel {process} />
-    {/if}
-  </div>
-  <div class="part">
-    <FaultControls
-      isProducer={role !== 'consumer'}
-      expectsAcks={settings.config['acks'] !== '0'}
-      clientId={process.clientId}
-      isTransactional={settings.transactionalId !== null}
-    />
-  </div>
+  {#if role === 'producer'}
+    <div class="part"><RecordComposer {process} /></div>
+    <div class="part">{@render faults()}</div>
+  {:else}
+    <div class="part"><ConsumerPanel {process} {faults} /></div>
+  {/if}
 </Panel>
 
 <style>

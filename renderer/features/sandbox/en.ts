@@ -203,7 +203,7 @@ export const sandboxEn = {
   'status.zombie': '{by} fenced {client}, which is now a zombie.',
   'status.zombie.detail':
     'They share a transactional.id, and {client} holds an old epoch. Let it send or commit to see the rejection.',
-  'status.fenced': 'The broker rejected {client}, because {by} fenced it.',
+  'status.fenced': '{by} fenced {client}, so the broker rejected its request.',
   'status.fenced.detail': '{client} used its old epoch and received {error}. Nothing was written.',
   'status.timedOut': 'The transaction of {client} timed out and was aborted.',
   'status.timedOut.detail':

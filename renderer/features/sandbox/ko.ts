@@ -201,7 +201,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.zombie': '{by:이/가} {client:을/를} 펜싱했습니다. {client:은/는} 이제 좀비입니다.',
   'status.zombie.detail':
     'transactional.id가 같고 {client}의 에포크는 이전 값입니다. {client:이/가} 전송하거나 커밋하면 거부됩니다.',
-  'status.fenced': '{by:이/가} 펜싱했으므로 브로커가 {client}의 요청을 거부했습니다.',
+  'status.fenced': '{by:이/가} {client:을/를} 펜싱해 브로커가 요청을 거부했습니다.',
   'status.fenced.detail':
     '{client:은/는} 이전 에포크를 사용해 {error} 오류를 받았습니다. 아무것도 기록되지 않았습니다.',
   'status.timedOut': '{client}의 트랜잭션이 타임아웃되어 중단되었습니다.',

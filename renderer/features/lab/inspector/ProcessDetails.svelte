@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A producer process: its status, client and coordinator state, settings and output. */
+  /** A lab process: its status, client and coordinator state, settings and output. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -35,11 +35,13 @@
 {:else}
   <InspectorHeader
     glyph={describeProcessState(process, text.t).glyph}
-    title={text.t('inspector.process', { process: toProcessLabel(process.id) })}
+    title="{text.t(`sandbox.role.${process.role}`)} {toProcessLabel(process.id)}"
   />
   <InspectorSection>
     <div><Chip {...describeProcessState(process, text.t)} /></div>
-    <ProcessStatus {process} {transactions} />
+    {#if process.role !== 'consumer'}
+      <ProcessStatus {process} {transactions} />
+    {/if}
     <KeyValueList
       rows={[
         {
@@ -68,9 +70,13 @@
       ]}
     />
   </InspectorSection>
-  <InspectorSection title={text.t('inspector.producerView')}>
-    <KeyValueList rows={listProducerStateRows(process.clientState, text.t('inspector.clientState'), text)} />
-  </InspectorSection>
+  {#if process.role !== 'consumer'}
+    <InspectorSection title={text.t('inspector.producerView')}>
+      <KeyValueList
+        rows={listProducerStateRows(process.clientState, text.t('inspector.clientState'), text)}
+      />
+    </InspectorSection>
+  {/if}
   {#if process.settings.transactionalId !== null}
     <InspectorSection title={text.t('inspector.coordinatorView')}>
       <KeyValueList

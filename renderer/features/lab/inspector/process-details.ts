@@ -54,6 +54,12 @@ export function listSettingRows(settings: ProducerSettings): readonly KeyValueRo
           createMonoRow('transaction.timeout.ms', String(settings.transactionTimeoutMs)),
         ]),
     createMonoRow('topic', settings.topic),
+    ...(settings.consumer === undefined
+      ? []
+      : [
+          createMonoRow('group.id', settings.consumer.groupId),
+          createMonoRow('isolation.level', settings.consumer.isolation),
+        ]),
     ...Object.entries(settings.config).map(([key, value]) => createMonoRow(key, value)),
   ];
 }

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The dialog that starts a consumer or a processor. */
   import { untrack } from 'svelte';
   import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
@@ -9,6 +8,8 @@
   import Select from '../../../ui/controls/Select.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
+  /** The dialog that starts a consumer or a processor. */
+  import { TOPIC_NAME } from '../parse-fields.ts';
 
   interface Props {
     open: boolean;
@@ -23,7 +24,6 @@
   const { labStore, session } = labWindow;
   const text = useText();
   const formId = $props.id();
-  const TOPIC_NAME = /^[\w.-]{1,249}$/;
   const GROUP_CHARACTERS_MAX = 200;
 
   let input = $state('');

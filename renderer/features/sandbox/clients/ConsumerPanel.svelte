@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The commit controls, offsets and latest records of a consumer or a processor. */
+  import type { Snippet } from 'svelte';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFencing } from '../../../drawings/fencing-label.ts';
@@ -9,7 +10,13 @@
   import TermText from '../../../ui/terms/TermText.svelte';
   import { classifyMember } from './member-status.ts';
 
-  const { process }: { readonly process: ProcessView } = $props();
+  interface Props {
+    readonly process: ProcessView;
+    /** Drawn above the received records, which would push it out of view. */
+    readonly faults: Snippet;
+  }
+
+  const { process, faults }: Props = $props();
   const labWindow = useLabWindow();
   const { session } = labWindow;
   const text = useText();
@@ -84,6 +91,7 @@
         </tbody>
       </table>
     {/if}
+    {@render faults()}
     {#if consumption.records.length > 0}
       <table>
         <caption>
@@ -114,7 +122,7 @@
   .member {
     display: grid;
     gap: 8px;
-    font-size: 12px;
+    font-size: var(--fs-dense);
   }
   p {
     overflow-wrap: anywhere;

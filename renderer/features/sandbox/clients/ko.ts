@@ -24,10 +24,11 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
     '수동을 고르면 커밋 직전에 기다리므로, 그 시점에 일시 정지하거나 강제 종료할 수 있습니다.',
   'member.commit': '커밋',
   'member.abort': '중단',
-  'member.status.dead': '다시 시작하면 커밋된 오프셋부터 이어서 읽습니다.',
+  'member.status.dead': '재시작하면 커밋된 오프셋부터 이어서 읽습니다.',
   'member.status.deadInTransaction':
-    '트랜잭션이 아직 열려 있습니다. 다시 시작하면 이를 중단하고 같은 입력을 다시 처리합니다.',
-  'member.status.failed': '프로듀서에 치명적 오류가 발생했습니다. 강제 종료한 뒤 다시 시작하세요.',
+    '트랜잭션이 아직 열려 있습니다. 재시작하면 이를 중단하고 같은 입력을 다시 처리합니다.',
+  'member.status.failed': '프로듀서에 치명적 오류가 발생했습니다. 강제 종료한 뒤 재시작하세요.',
+  'member.status.oldEpoch': '브로커는 이전 에포크의 커밋을 거부합니다. 강제 종료한 뒤 재시작하세요.',
   'member.status.paused': '하트비트를 보내지 않습니다. 10초가 지나면 그룹이 파티션을 회수합니다.',
   'member.status.brokerDown': '브로커를 기다리는 중입니다.',
   'member.status.noTopic': '입력 토픽이 없습니다. 토픽을 만들면 이어서 읽습니다.',
@@ -37,7 +38,7 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
     '그룹의 오프셋을 기다립니다. 오프셋을 담은 트랜잭션이 열려 있으면 먼저 끝나야 합니다.',
   'member.status.inTransaction':
     '출력과 오프셋이 열린 트랜잭션에 들어 있습니다. 커밋하거나 지금 강제 종료해 보세요.',
-  'member.status.uncommitted': '다시 시작하면 마지막 커밋 이후의 레코드를 다시 읽습니다.',
+  'member.status.uncommitted': '재시작하면 마지막 커밋 이후의 레코드를 다시 읽습니다.',
   'member.status.polling': '새 레코드를 기다리는 중입니다.',
   'member.offsets': '파티션별 오프셋',
   'member.partition': '파티션',

@@ -2,12 +2,13 @@ import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 
 /** Returns the situation of a consumer or processor, as the suffix of its `member.status.*` text. */
 export function classifyMember(
-  { state, consumption, openTransaction, can }: ProcessView,
+  { state, consumption, openTransaction, can, fencing }: ProcessView,
   isBrokerRunning: boolean,
 ) {
   if (state === 'dead') return openTransaction === null ? 'dead' : 'deadInTransaction';
   if (state === 'fenced') return 'failed';
   if (state === 'frozen') return 'paused';
+  if (fencing !== undefined) return 'oldEpoch';
   if (!isBrokerRunning) return 'brokerDown';
   if (consumption?.partitions.length === 0) return 'noTopic';
   if (!consumption?.hasJoined) return 'joining';

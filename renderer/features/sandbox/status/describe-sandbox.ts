@@ -101,7 +101,9 @@ function describeOldEpoch({ cause, by }: FencingView, error: string | number | u
 
 function describeTransaction(transaction: TransactionView, { processes, lanes }: SandboxState): Status {
   const owner = findOwner(transaction, processes);
-  const client = owner ? toProcessLabel(owner.id) : transaction.transactionalId;
+  const client =
+    toProcessLabel(owner?.id ?? transaction.epochHistory.at(-1)?.process ?? null) ??
+    transaction.transactionalId;
   const lane = lanes.find(({ openTransactions }) =>
     openTransactions.some(({ producerId }) => producerId === transaction.producerId),
   );

@@ -48,6 +48,32 @@ function createConsumerView(
   };
 }
 
+describe('a sandbox lane', () => {
+  const batches = [batch(0, { records: [{ ...record(0, null), value: 'paid' }], process: '@pay' })];
+  const member = {
+    role: 'consumer',
+    name: 'D',
+    groupId: 'billing',
+    isolation: 'read_committed',
+    partition: 0,
+    isAssigned: true,
+    position: 0,
+    waitsAt: null,
+    delivered: [],
+  } as const;
+
+  it.each([
+    { committedOffset: 0, lag: 1, label: 'committed offset 0, lag 1' },
+    { committedOffset: null, lag: null, label: 'no committed offset' },
+  ])('draws the key, value and producer of a record, and a consumer with $label', ({ label, ...offsets }) => {
+    const scene = layoutLane(lane(batches, { members: [{ ...member, ...offsets }] }), OPTIONS);
+    expect(collectTexts(collectMarks(scene))).toEqual(
+      expect.arrayContaining(['null', 'paid', 'from pay', label]),
+    );
+    expect(collectTexts(scene.label).slice(-2)).toEqual(['Consumer D', 'read_committed']);
+  });
+});
+
 describe('lane dimensions', () => {
   it('has a fixed height for each of the three sizes', () => {
     const measureHeight = (size: 'compact' | 'normal' | 'large') =>
