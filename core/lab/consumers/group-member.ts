@@ -102,7 +102,10 @@ export class GroupMember {
     if (this.#requested === 'abort') await this.#rollBack();
     else if (this.#requested === 'commit') await this.#commit();
     this.#requested = undefined;
-    const records = await consumer.poll(POLL_MS);
+    const records = await consumer.poll(POLL_MS).catch((error: Error) => {
+      // An error of the revocation callback, such as ProducerFencedException, arrives wrapped in a KafkaException.
+      throw error.cause ?? error;
+    });
     this.#report(records);
     for (const { partition, offset } of records) {
       if (!this.#uncommitted.has(partition)) this.#uncommitted.set(partition, offset);

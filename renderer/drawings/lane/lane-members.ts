@@ -71,15 +71,15 @@ function drawLag({ lane, columns, t }: LaneContext, member: LaneMemberView, y: n
     drawRect([x, y - 8], [measure(text), 16], { fill: 'bg-2' }),
     drawText(text, [x + 4, y + 4], { ...NOTE_STYLE, fill: 'text-1' }),
   ];
-  const whole = formatProgress(member, t).join(', ');
-  const leftX = start - measure(whole) - 4;
-  const beside = drawNote(whole, leftX >= 0 ? leftX : Math.max(TRACK_START, end + 6));
-  if (start === end) return beside;
+  const label = formatProgress(member, t).join(', ');
+  const leftX = start - measure(label) - 4;
+  const outerLabel = drawNote(label, leftX >= 0 ? leftX : Math.max(TRACK_START, end + 6));
+  if (start === end) return outerLabel;
   const arrow: Mark[] = [
     drawLine([start, y], [end, y], { stroke: 'text-2' }),
     { kind: 'path', d: `M${start} ${y}l7-4v8zM${end} ${y}l-7-4v8z`, fill: 'text-2' },
   ];
-  if (measure(whole) + 16 > end - start) return [...arrow, ...beside];
+  if (measure(label) + 16 > end - start) return [...arrow, ...outerLabel];
   const centre = Math.max((start + end) / 2, end - LAG_LABEL_REACH);
-  return [...arrow, ...drawNote(whole, centre - measure(whole) / 2)];
+  return [...arrow, ...drawNote(label, centre - measure(label) / 2)];
 }
