@@ -11,7 +11,7 @@ import type { Status } from './status/status.ts';
 
 const LAST_WRITE_INTERVAL_MS = 200;
 
-/** The tabs beside the client list. */
+/** The tabs of the main panel. */
 export const TABS = ['partitions', 'sequence', 'batches'] as const;
 
 /** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */

@@ -9,7 +9,7 @@ export function describeLastWrite(items: readonly SequenceItem[]): Status | unde
     (item) =>
       item.kind === 'marker' ||
       (item.kind === 'response' && getErrorTone(item.errorCode ?? 0) === 'rejected') ||
-      (item.kind === 'request' && item.api === 'Produce') ||
+      (item.kind === 'request' && ['Produce', 'EndTxn'].includes(item.api)) ||
       (item.kind === 'process' && item.change === 'restarted'),
   );
   const later = items.slice(last === undefined ? 0 : items.indexOf(last));
