@@ -76,7 +76,7 @@ test.describe('the sandbox', () => {
     await expect(lane.getByRole('gridcell', { name: /offset \d+, open/ })).toHaveCount(0);
     await expect(card.region).toContainText(/PID 0.*transactional.id=billing-1/s);
     await lane.getByRole('gridcell', { name: /ABORT marker/ }).click();
-    await expect(ui.inspector).toContainText('fenced by a new instance');
+    await expect(ui.inspector).toContainText('A fenced its previous instance');
   });
 
   test('times out the transaction of a removed producer, survives a reload and resets after confirmation', async ({
