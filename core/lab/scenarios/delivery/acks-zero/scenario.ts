@@ -51,6 +51,7 @@ async function run(context: ScenarioContext): Promise<void> {
     context.check('stored', { expected: 'order-1 order-1 order-1', observed: sent.map(({ keys }) => keys) });
   });
   await context.step('load', () => measure(context));
+  context.setResultStep('frames');
 }
 
 /** Starts a producer, sends one record and waits until the broker has handled it. */

@@ -53,4 +53,5 @@ async function run(context: ScenarioContext): Promise<void> {
     const gap = await other.produce(9, ['t9']);
     context.check('unknownGap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: gap });
   });
+  context.setResultStep('fill');
 }

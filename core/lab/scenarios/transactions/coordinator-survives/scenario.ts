@@ -54,6 +54,7 @@ async function run(context: ScenarioContext): Promise<void> {
   await step('restart', () => restart(context, setup));
   await step('resume', () => commitOpenTransaction(context, setup));
   await step('read', () => read(context, setup));
+  context.setResultStep('restart');
 }
 
 /** Starts the broker and producers and commits one transaction without faults. */

@@ -12,7 +12,7 @@ const en = {
   title: 'The coordinator is killed during a commit',
   intro:
     'A separate broker process is killed while one transaction is Ongoing and another is in PrepareCommit. It is then restarted.',
-  result: 'Both transactions survive the broker crash and commit.',
+  result: 'Both transactions survive the broker crash.',
   cause:
     'The coordinator reloads __transaction_state, completes the prepared commit and keeps the other transaction open.',
   keywords: ['__transaction_state', 'transaction log', 'coordinator recovery', 'broker crash', 'kill -9'],
@@ -80,7 +80,7 @@ const ko: typeof en = {
   title: '커밋 도중 코디네이터 강제 종료',
   intro:
     '한 트랜잭션은 Ongoing, 다른 하나는 PrepareCommit일 때 별도 프로세스의 브로커를 강제 종료하고 재시작합니다.',
-  result: '브로커가 강제 종료되어도 두 트랜잭션 모두 커밋됩니다.',
+  result: '브로커가 강제 종료되어도 두 트랜잭션 모두 복구됩니다.',
   cause:
     '코디네이터가 __transaction_state를 다시 읽어, PrepareCommit은 완료하고 Ongoing은 그대로 유지합니다.',
   keywords: ['트랜잭션 로그', '코디네이터 복구', '브로커 장애', '강제 종료'],

@@ -49,6 +49,7 @@ async function run(context: ScenarioContext): Promise<void> {
     checkSession(context, topic, initialState);
   });
   await context.step('again', () => reinitialize(context, process));
+  context.setResultStep('session');
 }
 
 function checkSession(

@@ -47,6 +47,7 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('secondPartition', () => addSecondPartition(context, session));
   await context.step('minute', () => checkDefaultTimeout(context));
   await session.process.command({ kind: 'commit' });
+  context.setResultStep('firstRecord');
 }
 
 async function begin(context: ScenarioContext, topic: string, transactionalId: string): Promise<Session> {

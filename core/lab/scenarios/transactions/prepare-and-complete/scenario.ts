@@ -62,6 +62,7 @@ async function run(context: ScenarioContext): Promise<void> {
     await runTransaction(process, [...createOrders(0, 'o-3'), ...createOrders(1, 'o-4')], 'open');
     await endTransaction(context, process, 'abort');
   });
+  context.setResultStep('complete');
 }
 
 async function endTransaction(

@@ -43,6 +43,7 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('begin', () => runTransaction(setup.first, createOrders(0, 'o-1'), 'open'));
   await context.step('open', () => writeAfterOpenTransaction(context, setup));
   await context.step('end', () => commitOpenTransaction(context, setup));
+  context.setResultStep('open');
 }
 
 /** Starts both producers and commits a transaction. */

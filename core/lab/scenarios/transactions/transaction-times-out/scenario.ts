@@ -45,6 +45,7 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   await context.step('wait', () => waitForTimeout(context, process, transactionalId));
   await context.step('afterwards', () => continueAfterTimeout(context, process));
+  context.setResultStep('wait');
 }
 
 /**

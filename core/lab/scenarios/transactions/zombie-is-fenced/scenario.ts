@@ -45,6 +45,7 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('thaw', () => resumeZombie(context, zombie));
   await context.step('read', () => checkRewrittenOrders(context, topic));
   await context.step('before27', () => checkOldRequestVersions(context, zombie, successor));
+  context.setResultStep('read');
 }
 
 async function pauseMidTransaction(
