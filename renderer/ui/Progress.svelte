@@ -24,7 +24,7 @@
   aria-valuemax="100"
   aria-valuenow={percent}
 >
-  <span class="segments">
+  <span class="bar">
     {#each Array.from({ length: SEGMENT_COUNT }, (_, index) => index) as index (index)}
       <i class={{ on: isIndeterminate ? index < 3 : index < filled }}></i>
     {/each}
@@ -40,7 +40,7 @@
     align-items: center;
     gap: 10px;
   }
-  .segments {
+  .bar {
     display: flex;
     gap: 5px;
     align-items: flex-end;
