@@ -51,7 +51,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
     await activate(ui.button('Open in sandbox'));
     await expect(lesson.steps).toHaveCount(0);
-    await expect(page.getByRole('main')).toContainText('ack-lost');
+    await expect(page.getByRole('main')).toContainText('Producer A is ready to send to c17-');
+    await expect(page.getByRole('main')).toContainText('Idempotent');
   });
 }
 

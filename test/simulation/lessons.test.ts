@@ -78,6 +78,18 @@ describe('a run with edited settings', () => {
     expect(view).toMatchObject({ state: 'done', totals: [{ abortMarkers: 1 }] });
   });
 
+  test('is labelled as emulated even if it ends before its first check', async () => {
+    const { view } = await runTrial(async (context) => {
+      await context.startReadyProducer({
+        name: 'old',
+        topic: await context.createTopic('t'),
+        release: '2.3.1',
+      });
+      context.emulateBrokers('old', 3);
+    });
+    expect(view.sources).toEqual(['emulated-client', 'emulated-brokers']);
+  });
+
   test('ends before a benchmark', async () => {
     const { view } = await runTrial(async (context) => {
       await context.step('first', () => undefined);

@@ -138,6 +138,8 @@ export type ScenarioRunView = ScenarioVariant & {
   /** The topics to display for this run. */
   readonly topics: readonly string[];
   readonly processes: readonly string[];
+  /** The origins of all that the run has checked or recorded. */
+  readonly sources: readonly ResultSource[];
   readonly clientIds: readonly string[];
   /** The settings that the user changed, or null. With edits, a run has no expected values, question or outcomes. */
   readonly edits: LessonSettings | null;

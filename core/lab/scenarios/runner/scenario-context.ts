@@ -360,6 +360,7 @@ export class ScenarioContext {
 
   /** Advertises `count` brokers to one client until the run ends. */
   emulateBrokers(clientId: string, count: number): void {
+    this.#options.scenarioRun.sources.add('emulated-brokers');
     this.#run.onStop(emulateBrokers(this.lab.cluster, new Set([clientId]), count));
   }
 

@@ -64,6 +64,7 @@ interface ScenarioRunOptions {
 /** The state of one scenario run: its steps, checks, quiz question and claim outcomes. */
 export class ScenarioRun {
   readonly facts: { [name: string]: number | string } = {};
+  readonly sources = new Set<ResultSource>();
   readonly clientIds = new Set<string>();
   readonly panels: LessonPanel[] = [];
   /** A later entry for the same step and panel replaces an earlier one. */
@@ -147,6 +148,7 @@ export class ScenarioRun {
 
   check(check: ScenarioCheckView): void {
     const step = this.#getRunningStep(`Check ${check.id}`);
+    for (const source of check.sources) this.sources.add(source);
     step.checks = [
       ...step.checks,
       this.edits === null ? check : { ...check, expected: '', result: 'observed' },
@@ -175,6 +177,7 @@ export class ScenarioRun {
   }
 
   showProcess(process: string, settings: ProducerSettings): void {
+    if (!(settings.release ?? settings.profile ?? '4').startsWith('4')) this.sources.add('emulated-client');
     this.#processes.set(process, settings);
     this.#options.onChange();
   }
@@ -213,6 +216,7 @@ export class ScenarioRun {
       hasData: this.#state !== 'cancelled',
       topics: this.topics,
       processes: [...this.#processes.keys()],
+      sources: RESULT_SOURCES.filter((source) => this.sources.has(source)),
       clientIds: [...this.clientIds],
       edits,
       setup: { topics: [...this.#topics], producers: [...this.#processes.values()] },

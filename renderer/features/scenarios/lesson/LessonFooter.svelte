@@ -31,9 +31,6 @@
   const isResult = $derived(lesson.page?.kind === 'result');
   const isRunning = $derived(run.endedAtMs === null);
   const doneCount = $derived(run.steps.filter(({ endedAtMs }) => endedAtMs !== null).length);
-  const sources = $derived(
-    new Set(run.steps.flatMap(({ checks }) => checks.flatMap((check) => check.sources))),
-  );
   let isOpening = $state(false);
 
   function switchVariant(label: string): void {
@@ -74,7 +71,7 @@
   {:else if isResult && run.edits === null}
     <RunResults {run} />
   {:else}
-    <SourceLabels sources={[...sources]} />
+    <SourceLabels sources={run.sources} />
     {#if selection.current !== null && !isResult}
       <span>{text.t('lesson.inspectorNote')}</span>
     {/if}
