@@ -24,7 +24,8 @@ export interface TopicNameResolver {
 /** Returns the name of a topic entry in a request or response. */
 export function findTopicName(message: Message, topics: TopicNameResolver): string | undefined {
   const name = message['name'] || message['topic'];
-  if (typeof name === 'string') return name;
+  // Versions that identify topics by ID decode the name as an empty string.
+  if (typeof name === 'string' && name !== '') return name;
   const id = message['topicId'];
   return typeof id === 'string' ? topics.findName(id) : undefined;
 }
