@@ -1,3 +1,4 @@
+import type { EventType } from '#core/events/events.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
@@ -42,6 +43,11 @@ export class SequenceLab {
     await this.calls['faults.add']({ match: { api }, action, when: { kind: 'once' } });
   }
 
+  /** Resolves at the next event of a type. Does not advance time. */
+  waitForEvent(wanted: EventType): Promise<void> {
+    return new Promise((resolve) => this.sim.lab.bus.subscribe(({ type }) => type === wanted && resolve()));
+  }
+
   run(process: LabProcess, kind: 'begin' | 'commit' | 'abort'): Promise<unknown> {
     return this.sim.settle(process.command({ kind }));
   }
@@ -51,7 +57,10 @@ export class SequenceLab {
     return this.sim.settle(process.command({ kind: 'send', count: records.length, records }));
   }
 
-  async view({ clientId }: LabProcess, query?: Partial<InputOf<'diagrams.sequence'>>): Promise<SequenceView> {
+  async view(
+    { clientId }: Pick<LabProcess, 'clientId'>,
+    query?: Partial<InputOf<'diagrams.sequence'>>,
+  ): Promise<SequenceView> {
     return this.calls['diagrams.sequence']({
       run: null,
       clientIds: [clientId],

@@ -249,6 +249,8 @@ export class ExchangeReplay {
       };
     } else if (attempt?.resend)
       log.outcome = { kind: log.isOvertaken(attempt) ? 'reordered' : 'retried', offset: baseOffset };
+    // A successful retry would now be read as the result of this batch.
+    else if (log.outcome?.kind === 'retried' || log.outcome?.kind === 'deduplicated') log.outcome = null;
     const producers = log.describeProducers(data.producerId);
     this.#items.push({
       kind: 'appended',

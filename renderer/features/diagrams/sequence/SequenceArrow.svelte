@@ -57,6 +57,13 @@
     color: var(--text-3);
     font-size: var(--fs-dense);
   }
+  .lost,
+  .held {
+    width: min(100%, 19rem);
+  }
+  .leftward:is(.lost, .held) {
+    align-self: end;
+  }
   .main {
     color: var(--text-1);
     font-size: var(--title-size);

@@ -311,6 +311,10 @@
   }
   .button-row {
     justify-content: center;
+    max-width: 19rem;
+  }
+  .reply .button-row {
+    margin-left: auto;
   }
   .empty {
     grid-area: 1 / 1 / 2 / -1;

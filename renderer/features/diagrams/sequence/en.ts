@@ -7,9 +7,9 @@ export const sequenceEn = {
   'sequence.showPolling': 'Show all',
   'sequence.hidePolling': 'Hide Metadata, Heartbeat and empty Fetch requests',
   'sequence.omittedClients': '{count, plural, one {# more client is} other {# more clients are}} not shown.',
-  'sequence.where': 'From and to',
-  'sequence.what': 'Event',
-  'sequence.details': 'Details',
+  'sequence.where': 'from and to',
+  'sequence.what': 'event',
+  'sequence.details': 'details',
 
   'sequence.role.producer': 'Producer',
   'sequence.role.consumer': 'Consumer',

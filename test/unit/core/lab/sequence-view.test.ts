@@ -46,9 +46,7 @@ describe('sequence view', () => {
     const lab = await SequenceLab.start();
     const producer = await lab.startProducer({ config: { 'request.timeout.ms': '30000' } });
     await lab.addFault('Produce', { kind: 'hold', phase: 'response' });
-    const held = new Promise((resolve) =>
-      lab.sim.lab.bus.subscribe(({ type }) => type === 'fault.applied' && resolve(type)),
-    );
+    const held = lab.waitForEvent('fault.applied');
     const sent = producer.command({ kind: 'send', count: 1, records: null });
     await lab.sim.settle(held);
     for (const call of ['broker.crash', 'broker.start'] as const)
@@ -58,6 +56,37 @@ describe('sequence view', () => {
       /appended response:lost .*broker broker request deduplicated response$/,
     );
     expect((await lab.view(producer)).heldFrames).toEqual([]);
+  });
+
+  it('draws the fetched partition and the offset commit of a consumer', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({});
+    await lab.send(producer, 'A');
+    const { topic } = producer.settings;
+    const committed = lab.waitForEvent('group.offsetCommitted');
+    const starting = lab.calls['consumers.start']({
+      topic,
+      groupId: 'billing',
+      isolation: 'read_committed',
+      commitMode: 'auto',
+      output: null,
+    });
+    const [consumer] = await lab.sim.settle(Promise.all([starting, committed]));
+    const { items, logs } = await lab.view(consumer);
+    expect(items.find((item) => item.kind === 'offsetCommitted')).toMatchObject({
+      offset: 1,
+      isPending: false,
+    });
+    expect(logs).toMatchObject([{ topic, cells: [{ record: { value: 'A' } }] }]);
+  });
+
+  it('does not present a later record as stored once', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({});
+    await lab.addFault('Produce', { kind: 'loseResponse' });
+    await lab.send(producer, 'A');
+    await lab.send(producer, 'A');
+    expect((await lab.view(producer)).logs[0]?.outcome).toBeNull();
   });
 
   it('reports evicted events', async () => {
