@@ -48,13 +48,15 @@ const RECORDS_TO_SEND: readonly PlannedRecord[] = Array.from({ length: RECORDS }
   };
 });
 
-/** Formats the batch order in partition 0, such as `B0 B1 B2`. A batch with the records of two appears as `B0+B1`. */
+/** Formats the batch order in partition 0, such as `B0 B1 B2`. An unexpected batch appears as its records, `B0+B0+B1`. */
 export function formatBatchOrder(context: ScenarioContext, topic: string): string {
   return context
     .batches(topic, 0)
     .map((batch) => {
       const names = [...readRecords(batch)].map(({ value }) => String(value).trimEnd());
-      return [...new Set(names)].join('+');
+      const isWhole =
+        RECORDS_TO_SEND.filter(({ value }) => value.trimEnd() === names[0]).length === names.length;
+      return isWhole && new Set(names).size === 1 ? names[0] : names.join('+');
     })
     .join(' ');
 }

@@ -16,7 +16,7 @@ export const onceAndAgain: Scenario = {
   chapter: 'delivery',
   claims: ['C29'],
   variants: [KAFKA_4_TV2],
-  steps: ['idempotent', 'restart', 'transaction', 'restartInTransaction'],
+  steps: ['idempotent', 'restart', 'transaction', 'abort', 'restartInTransaction'],
   lesson: { diagram: 'sequence', settings: { 'enable.idempotence': 'true' } },
   question: ['one', 'two', 'refused'],
   text,
@@ -73,8 +73,8 @@ async function run(context: ScenarioContext): Promise<void> {
     await crashBeforeAck(context, process);
     return process;
   });
+  await context.step('abort', () => context.restartProducer(transactional));
   await context.step('restartInTransaction', async () => {
-    await context.restartProducer(transactional);
     await runTransaction(transactional, [ORDER], 'commit');
     await context.eventually(
       () => context.batches(topics.transaction, 0).filter(({ isControl }) => isControl).length === 2,

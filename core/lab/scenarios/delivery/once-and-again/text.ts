@@ -21,13 +21,15 @@ const en = {
     idempotent: 'Crash',
     restart: 'Resend',
     transaction: 'Crash in transaction',
+    abort: 'Restart',
     restartInTransaction: 'Resend and commit',
   },
   steps: {
     idempotent: 'An idempotent producer writes order-1 and is killed before the ACK.',
     restart: 'The application restarts and resends order-1.',
     transaction: 'A transactional producer writes order-1 and is killed before it commits.',
-    restartInTransaction: 'It restarts with the same transactional.id, resends order-1 and commits.',
+    abort: 'It restarts with the same transactional.id, which aborts the first copy.',
+    restartInTransaction: 'It resends order-1 and commits.',
   },
   checks: {
     stored: 'Records in the log before the restart',
@@ -73,13 +75,15 @@ const ko: typeof en = {
     idempotent: '강제 종료',
     restart: '재전송',
     transaction: '트랜잭션 중 종료',
+    abort: '재시작',
     restartInTransaction: '재전송 후 커밋',
   },
   steps: {
     idempotent: '멱등성 프로듀서가 order-1을 쓰고 ACK 전에 강제 종료됩니다.',
     restart: '재시작한 뒤 order-1을 다시 보냅니다.',
     transaction: '트랜잭션 프로듀서가 order-1을 쓰고 커밋 전에 강제 종료됩니다.',
-    restartInTransaction: '같은 transactional.id로 재시작해 order-1을 다시 보내고 커밋합니다.',
+    abort: '같은 transactional.id로 재시작하면 이전 트랜잭션이 중단됩니다.',
+    restartInTransaction: 'order-1을 다시 보내고 커밋합니다.',
   },
   checks: {
     stored: '재시작 전 로그의 레코드',

@@ -11,6 +11,9 @@ import { createOrders } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
 const TOPIC = 'orders';
+/** The transactional IDs that are in PrepareCommit and Ongoing when the broker is killed. */
+const PREPARED_ID = 'shop-a';
+const OPEN_ID = 'shop-b';
 const COMMIT_STATES = 'Empty Ongoing PrepareCommit CompleteCommit';
 /** A max.message.bytes value smaller than any batch, so that the partition rejects markers. */
 const TOO_SMALL_FOR_MARKERS = '1';
@@ -64,16 +67,16 @@ async function commitNormally(context: ScenarioContext, broker: RecordedBroker):
   const { bootstrap } = broker;
   await context.createAdmin(bootstrap).createTopics([{ name: TOPIC, partitions: 1, replicationFactor: 1 }]);
   const [prepared, open] = await Promise.all([
-    context.startReadyProducer({ name: 'prepared', topic: TOPIC, transactionalId: 'prepared' }, bootstrap),
-    context.startReadyProducer({ name: 'open', topic: TOPIC, transactionalId: 'open' }, bootstrap),
+    context.startReadyProducer({ name: 'producer', topic: TOPIC, transactionalId: PREPARED_ID }, bootstrap),
+    context.startReadyProducer({ name: 'producer', topic: TOPIC, transactionalId: OPEN_ID }, bootstrap),
   ]);
   context.addPanel('broker', { clients: [prepared, open], topics: [TOPIC] });
   await runTransaction(prepared, createOrders(0, 'o-1'), 'commit');
-  await waitForStates(context, disk, 'prepared', COMMIT_STATES);
+  await waitForStates(context, disk, PREPARED_ID, COMMIT_STATES);
   context.textParams['osPid'] = broker.process.osPid;
   context.check('life', {
     expected: COMMIT_STATES,
-    observed: await disk.readStates('prepared'),
+    observed: await disk.readStates(PREPARED_ID),
     process: prepared,
   });
   return { disk, broker, prepared, open };
@@ -96,18 +99,18 @@ async function kill(context: ScenarioContext, { disk, broker }: Setup): Promise<
   await broker.kill();
   context.check('decidedOnDisk', {
     expected: `${COMMIT_STATES} Ongoing PrepareCommit`,
-    observed: await disk.readStates('prepared'),
+    observed: await disk.readStates(PREPARED_ID),
   });
-  context.check('openOnDisk', { expected: 'Empty Ongoing', observed: await disk.readStates('open') });
+  context.check('openOnDisk', { expected: 'Empty Ongoing', observed: await disk.readStates(OPEN_ID) });
 }
 
 /** Restarts the broker, whose coordinator completes the prepared commit on its own. */
 async function restart(context: ScenarioContext, { broker, disk }: Setup): Promise<void> {
   await broker.start();
   const expectedStates = `${COMMIT_STATES} Ongoing PrepareCommit CompleteCommit`;
-  await waitForStates(context, disk, 'prepared', expectedStates);
+  await waitForStates(context, disk, PREPARED_ID, expectedStates);
   context.setCorrectAnswer('committed');
-  context.check('decidedAfter', { expected: expectedStates, observed: await disk.readStates('prepared') });
+  context.check('decidedAfter', { expected: expectedStates, observed: await disk.readStates(PREPARED_ID) });
   context.check('markerAfter', {
     expected: 'o-1 COMMIT o-2 o-3 COMMIT',
     observed: await disk.readContents(TOPIC),
@@ -116,9 +119,9 @@ async function restart(context: ScenarioContext, { broker, disk }: Setup): Promi
 
 async function commitOpenTransaction(context: ScenarioContext, { disk, open }: Setup): Promise<void> {
   const commitResult = await awaitOutcome(open.command({ kind: 'commit' }));
-  await waitForStates(context, disk, 'open', COMMIT_STATES);
+  await waitForStates(context, disk, OPEN_ID, COMMIT_STATES);
   context.check('openAnswered', { expected: 'NONE', observed: commitResult, process: open });
-  context.check('openAfter', { expected: COMMIT_STATES, observed: await disk.readStates('open') });
+  context.check('openAfter', { expected: COMMIT_STATES, observed: await disk.readStates(OPEN_ID) });
 }
 
 async function read(context: ScenarioContext, { broker, prepared, disk }: Setup): Promise<void> {
@@ -126,7 +129,7 @@ async function read(context: ScenarioContext, { broker, prepared, disk }: Setup)
   context.check('next', { expected: 'NONE', observed: next, process: prepared });
   // commitTransaction returns before the marker is written.
   await context.eventually(
-    async () => (await disk.readStates('prepared')).endsWith('CompleteCommit'),
+    async () => (await disk.readStates(PREPARED_ID)).endsWith('CompleteCommit'),
     'The last commit did not complete.',
   );
   const keys = await consumeKeys(context, TOPIC, 'read_committed', broker.bootstrap);

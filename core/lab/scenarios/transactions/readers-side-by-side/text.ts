@@ -85,7 +85,7 @@ const ko: typeof en = {
   title: 'read_committed와 read_uncommitted 비교',
   intro:
     '커밋된 레코드(c), 중단된 레코드(a), 트랜잭션 없는 레코드(p), 진행 중인 레코드(o)가 섞인 파티션을 두 격리 수준으로 읽습니다.',
-  result: 'read_committed는 중단된 레코드는 건너뛰고, 진행 중이면 기다립니다.',
+  result: 'read_committed는 중단된 레코드를 건너뛰고 LSO에서 기다립니다.',
   cause:
     '트랜잭션이 끝날 때까지 LSO는 {heldAt}번 오프셋에 머물렀습니다. read_uncommitted는 모든 레코드를 바로 받았습니다.',
   keywords: ['격리 수준', '트랜잭션 컨슈머', '마지막 안정 오프셋', '하이 워터마크'],
