@@ -10,7 +10,7 @@ import { RecordedBroker } from '../recorded-broker.ts';
 import { createOrders } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
-const TOPIC = 'orders';
+const TOPIC = 'c43-orders';
 /** The transactional IDs that are in PrepareCommit and Ongoing when the broker is killed. */
 const PREPARED_ID = 'shop-a';
 const OPEN_ID = 'shop-b';
