@@ -23,6 +23,7 @@ test('draws a lost ACK and a held EndTxn, and opens their marks', { tag: '@long'
   await producer.button('Commit').click();
   await mark(/^Release$/).click();
   await expect(mark(/EndTxn: COMMIT.*Released/)).toBeVisible();
+  await expect(mark('CompleteCommit')).toBeInViewport();
   await mark('CompleteCommit').click();
   await expect(ui.inspector).toContainText('__transaction_state');
   await mark('ACK lost').press('Enter');
@@ -32,6 +33,12 @@ test('draws a lost ACK and a held EndTxn, and opens their marks', { tag: '@long'
     await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
     await expectNoViolations(page, colorScheme);
   }
+
+  await diagram.hover();
+  await page.mouse.wheel(0, 10_000);
+  await page.getByRole('button', { name: 'Crash broker' }).click();
+  await page.getByRole('button', { name: /^Start (the )?broker/ }).click();
+  await expect(mark('The broker started')).toBeInViewport();
 
   await page.keyboard.press('l');
   await expect(diagram.getByRole('row', { name: /ACK lost/ })).toHaveCount(1);

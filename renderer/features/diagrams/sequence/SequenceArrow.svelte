@@ -90,6 +90,7 @@
   .detail {
     color: var(--text-2);
     font-size: var(--detail-size);
+    white-space: pre-line;
   }
   .track,
   .fault {

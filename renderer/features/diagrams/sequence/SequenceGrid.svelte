@@ -31,7 +31,7 @@
   const labWindow = useLabWindow();
   const { ticker, session } = labWindow;
   let isFollowing = $state(true);
-  let lastScrollTop = 0;
+  let lastScroll = { scrollTop: 0, range: 0 };
   let scroller: HTMLElement | undefined = $state();
   let contentHeight = $state(0);
   let viewportHeight = $state(0);
@@ -54,11 +54,12 @@
     if (isFollowing && viewportHeight > 0) scroller?.scrollTo({ top: contentHeight });
   });
 
-  /** Only scrolling up stops following: new rows can arrive between a scroll to the end and its event. */
+  /** Stops following only if the user scrolled up. New rows and resizing also move the position, but change the range. */
   function onScroll({ scrollTop, clientHeight, scrollHeight }: HTMLElement): void {
-    if (Math.ceil(scrollTop + clientHeight) + 1 >= scrollHeight) isFollowing = true;
-    else if (scrollTop < lastScrollTop) isFollowing = false;
-    lastScrollTop = scrollTop;
+    const range = scrollHeight - clientHeight;
+    if (Math.ceil(scrollTop) + 1 >= range) isFollowing = true;
+    else if (scrollTop < lastScroll.scrollTop && range === lastScroll.range) isFollowing = false;
+    lastScroll = { scrollTop, range };
   }
 
   /** Returns the width to the right of a lifeline. Clients exchange no messages, so they stand close together. */

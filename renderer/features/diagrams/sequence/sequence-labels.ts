@@ -160,12 +160,10 @@ function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, 
   const count = batches.reduce((sum, batch) => sum + batch.recordCount, 0);
   const ranges = batches.slice(0, 3).map((batch) => formatOffsets(batch.baseSequence, batch.lastSequence));
   const range = ranges.join(' / ') + (batches.length > ranges.length ? ' / …' : '');
+  const sequence = join(session, t(session ? 'sequence.sequence' : 'sequence.noSequence', { range }));
   return {
     title: `${resend === 'certain' ? t('sequence.retry') : api}: ${formatRecords(batches[0]?.records[0], count, t)}`,
-    detail:
-      details.acks === 0
-        ? t('sequence.noAck')
-        : join(transaction, session, t(session ? 'sequence.sequence' : 'sequence.noSequence', { range })),
+    detail: details.acks === 0 ? t('sequence.noAck') : [sequence, transaction].filter(Boolean).join('\n'),
   };
 }
 
