@@ -158,6 +158,8 @@ export interface ClientObserver {
   /** Called after the state, producer ID or epoch changes. */
   onStateChange?(notice: ProducerStateNotice): void;
   onRecordAppended?(notice: RecordAppendedNotice): void;
+  /** Reports an ApiException that failed a record in `send()`, such as RecordTooLargeException. */
+  onRecordRejected?(error: Error): void;
   onBatchCreated?(notice: BatchCreatedNotice): void;
   onBatchClosed?(notice: BatchClosedNotice): void;
   onBatchSent?(notice: BatchSentNotice): void;

@@ -430,6 +430,12 @@ export const EVENTS = {
       readonly partitionCount: number;
     }
   >('A record was assigned a partition and appended to a batch.', 'high'),
+  'producer.recordRejected': event<
+    ProducerOrigin & {
+      /** The name of the Java exception. */
+      readonly error: string;
+    }
+  >('send() failed in the producer, without a request.', 'high'),
   'producer.batchCreated': event<
     BatchOrigin & {
       readonly reservedBytes: number;

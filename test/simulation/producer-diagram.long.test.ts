@@ -10,6 +10,7 @@ import {
   createKeylessRecords,
   createKeys,
 } from '#core/lab/scenarios/producer-helpers.ts';
+import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { SeededRandom } from '../support/fakes/seeded-random.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
@@ -141,4 +142,24 @@ test('omits batches under load but keeps the totals and the latest record exact'
   );
   expect(draw()).toMatchObject({ isPartial: true, accumulator: { sentRecords: 3_000, reservedBytes: 0 } });
   expect(draw().records.at(-1)).toMatchObject({ record: { record: 3_000 }, batch: { baseOffset: 2_999 } });
+});
+
+test('reports a record that send() rejects', async () => {
+  const { sim, process } = await start({ 'max.request.size': '100' });
+  await expect(sim.settle(send(process, createKeylessRecords(1, 200)))).rejects.toThrow();
+  expect(sim.lab.journal.since(0).filter(({ type }) => type === 'producer.recordRejected')).toMatchObject([
+    { data: { error: 'RecordTooLargeException' } },
+  ]);
+});
+
+test.each([
+  { 'batch.size': '0' },
+  { 'batch.size': '1000000', 'linger.ms': '60000' },
+  { 'linger.ms': '0' },
+] as Config[])('a lesson example finishes with the edited settings %j', async (settings) => {
+  const sim = await SimLab.start();
+  expect(await sim.run('sticky-fills-batches', KAFKA_4_TV2, settings)).toMatchObject({
+    state: 'done',
+    totals: [{ records: 5 }, { records: 5 }],
+  });
 });

@@ -366,6 +366,7 @@ export class SendQueue {
       this.#rejectSend(send, error);
       return;
     }
+    this.#deps.accumulator.options.observer.onRecordRejected?.(error);
     const metadata = createFailureMetadata(send.topic, getPartition(send));
     callbacks.invoke(send.callback, metadata, error);
     try {

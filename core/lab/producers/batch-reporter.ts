@@ -3,6 +3,7 @@ import { preview } from '#core/base/preview.ts';
 import type { ClientObserver, RecordAppendedNotice } from '#core/client/client-observer.ts';
 import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
+import { describeFailure } from '../describe-failure.ts';
 
 type NoticeType = Extract<EventType, `producer.${string}`>;
 
@@ -54,6 +55,11 @@ export class BatchReporter {
   /** The hooks to pass to the producer. */
   readonly observer: ClientObserver = {
     onRecordAppended: (notice) => this.#onRecordAppended(notice),
+    onRecordRejected: (error) =>
+      this.#add({
+        type: 'producer.recordRejected',
+        data: { error: describeFailure(error).exception ?? error.name },
+      }),
     onBatchCreated: ({ topic, partition, batch, reservedBytes }) => {
       this.#batches.set(batch, { reservedBytes, waitingRecords: 0, isOmitted: false });
       this.#totals.reservedBytes += reservedBytes;
@@ -171,12 +177,10 @@ export class BatchReporter {
     }
     const records = this.#pending.filter((notice) => notice.type === 'producer.recordAppended');
     const lastRecords = new Map(records.map(({ data }) => [data.batch, data.record]));
-    const lastWaits = this.#pending
-      .filter(({ type }) => type === 'producer.memoryWaited')
-      .slice(-DETAILED_RECORDS);
+    const lastUnbatched = this.#pending.filter(({ data }) => !('batch' in data)).slice(-DETAILED_RECORDS);
     this.#pending = this.#pending.filter((notice) => {
       const { type, data } = notice;
-      if (!('batch' in data)) return lastWaits.includes(notice);
+      if (!('batch' in data)) return lastUnbatched.includes(notice);
       if (omitted.has(data.batch)) return false;
       return (
         type !== 'producer.recordAppended' ||

@@ -84,6 +84,7 @@ export class ExchangeReplay {
       case 'group.offsetCommitted':
         this.#onOffsetCommitted(event);
         break;
+      case 'producer.recordRejected':
       case 'producer.batchRetried':
       case 'producer.batchCompleted':
         this.#onBatchResult(event);
@@ -204,7 +205,9 @@ export class ExchangeReplay {
   }
 
   /** Only the producer can report why it closed a connection. Its report may arrive before or after the close. */
-  #onBatchResult(event: LabEvent<'producer.batchRetried' | 'producer.batchCompleted'>): void {
+  #onBatchResult(
+    event: LabEvent<'producer.recordRejected' | 'producer.batchRetried' | 'producer.batchCompleted'>,
+  ): void {
     const {
       seq,
       atMs,
@@ -225,7 +228,7 @@ export class ExchangeReplay {
     this.#lastNoResponse.delete(client);
     const last = this.#items.at(-1);
     const isRepeated = last?.kind === 'sendFailed' && last.client === client && last.error === error;
-    if (type === 'producer.batchCompleted' && !isRepeated)
+    if (type !== 'producer.batchRetried' && !isRepeated)
       this.#items.push({ kind: 'sendFailed', seq, atMs, client, error });
   }
 

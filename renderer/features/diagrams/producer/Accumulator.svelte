@@ -50,14 +50,15 @@
           {/if}
         </div>
         {#if batch}
-          {@const filledHeight = Math.min(1, batch.filledBytes / scaleBytes) * height}
+          {@const bytes = batch.sentBytes ?? batch.filledBytes}
+          {@const filledHeight = Math.min(1, bytes / scaleBytes) * height}
           {@const count = text.t('batches.count', { count: batch.recordCount })}
           {@const blocks = isNarrow ? [] : stackRecords(batch, filledHeight)}
           <button
             type="button"
             class="bar"
             title="P{partition}, {count}, {text.t('batches.bytes', {
-              bytes: batch.filledBytes,
+              bytes,
             })}, {formatBatchResult(text.t, batch)}"
             onclick={() => onSelect(batch)}
             onfocus={() => (focusedPartition = partition)}
@@ -74,7 +75,7 @@
               </span>
             {/each}
           </button>
-          <div class="fill">{formatFill(text.t, batch.filledBytes, batchSize, isNarrow)}</div>
+          <div class="fill">{formatFill(text.t, batch, batchSize, isNarrow)}</div>
           {#if sent.has(batch.batch)}
             <div class="sent"><ArrowDown size={18} aria-hidden="true" /></div>
           {/if}
@@ -84,9 +85,6 @@
       </div>
       {#if batch && (layout.hasOwnClocks || partition === clockPartition)}
         <div class="column" data-tone={getTone(batch)} style:left="{clockX}px">
-          {#if !layout.hasOwnClocks}
-            <div class="name">P{partition}</div>
-          {/if}
           <LingerClock {batch} {lingerMs} {nowMs} isShared={!layout.hasOwnClocks} />
         </div>
       {/if}

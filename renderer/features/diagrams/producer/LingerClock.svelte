@@ -33,7 +33,7 @@
     justify-items: center;
     gap: 1px;
     width: 70px;
-    margin-bottom: -0.6rem;
+    margin-bottom: -0.2rem;
     background: var(--bg-well);
     color: var(--text-3);
     font-size: var(--fs-micro);

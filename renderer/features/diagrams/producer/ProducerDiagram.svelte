@@ -135,7 +135,10 @@
   .stages {
     display: grid;
     flex: 1;
-    grid-template: auto auto minmax(24px, 1fr) minmax(9.5rem, 5fr) auto / 5.4rem minmax(420px, 1fr);
+    grid-template: auto auto minmax(24px, 1fr) minmax(9rem, 5fr) minmax(5rem, 6.75rem) / 5.4rem minmax(
+        420px,
+        1fr
+      );
     min-height: 0;
     padding: 4px var(--pad-panel) 8px;
     overflow: auto;

@@ -87,7 +87,6 @@
     display: flex;
     flex-direction: column;
     gap: 2px;
-    height: 5.75rem;
     margin-top: 1rem;
     color: var(--text-2);
   }

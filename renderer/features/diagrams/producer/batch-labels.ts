@@ -30,9 +30,16 @@ export function formatBatchResult(
   return t(`batches.state.${state}`) + (error === null ? '' : `: ${error}`);
 }
 
-/** Formats how full a batch is. Gives the size instead if it is oversized or below one percent. */
-export function formatFill(t: Translate, bytes: number, batchSize: number, isShort: boolean): string {
+/** Formats how full a batch is. Gives the size instead if it was compressed, or is oversized or below one percent. */
+export function formatFill(
+  t: Translate,
+  { sentBytes, filledBytes }: ProducerBatchView,
+  batchSize: number,
+  isShort: boolean,
+): string {
+  const bytes = sentBytes ?? filledBytes;
   const percent = Math.floor((bytes / batchSize) * 100);
   if (isShort) return bytes > batchSize ? '>100%' : `${percent || '<1'}%`;
+  if (bytes !== filledBytes) return t('batches.compressed', { bytes });
   return bytes > batchSize || percent === 0 ? t('batches.bytes', { bytes }) : t('batches.fill', { percent });
 }

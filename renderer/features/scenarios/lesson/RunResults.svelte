@@ -18,6 +18,7 @@
 
 <ul aria-label={text.t('scenarios.resultLabel')}>
   {#each run.outcomes as outcome (outcome.claim)}
+    {@const status = combineOutcomes([outcome])}
     <li>
       <button
         type="button"
@@ -26,7 +27,12 @@
       >
         {outcome.claim}
       </button>
-      <Chip glyph={combineOutcomes([outcome])} label={formatClaimResult(outcome, text)} />
+      <Chip
+        glyph={status}
+        label={outcome.verdict.kind === 'measured'
+          ? text.t(`glyph.${status}`)
+          : formatClaimResult(outcome, text)}
+      />
       <SourceLabels sources={outcome.sources} />
     </li>
   {/each}

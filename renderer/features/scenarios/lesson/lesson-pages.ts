@@ -30,12 +30,16 @@ function findPosition(run: ScenarioRunView, step: string | undefined, panel?: st
 /** Returns the last event that a page shows in a panel, and the event after which its step began. */
 export function getEventRange(run: ScenarioRunView, { kind, step }: LessonPage, panel: string) {
   const previous = run.steps[run.steps.findIndex(({ id }) => id === step?.id) - 1];
+  // The result page may return to an early step. Panels that do not belong to it keep their final picture.
+  const own = run.panels.find(({ id }) => id === panel)?.steps ?? [];
+  const isOtherPanel = kind === 'result' && run.resultStep !== undefined && !own.includes(run.resultStep);
+  const shown = (isOtherPanel ? own.at(-1) : undefined) ?? step?.id;
   return {
     // With edited settings, the events that the script took for the end may be followed by others.
     untilSeq:
       kind === 'result' && run.edits !== null
         ? Number.MAX_SAFE_INTEGER
-        : (findPosition(run, step?.id, panel) ?? 0),
+        : (findPosition(run, shown, panel) ?? 0),
     afterSeq: kind === 'step' ? (findPosition(run, previous?.id, panel) ?? null) : null,
   };
 }

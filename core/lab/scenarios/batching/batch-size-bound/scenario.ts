@@ -1,5 +1,4 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import type { PlannedRecord } from '../../../producers/producer-messages.ts';
 import { send } from '../../../runs/producer-actions.ts';
 import { BatchingExample } from '../../batching-example.ts';
 import { readStoredRecords } from '../../log-contents.ts';
@@ -96,6 +95,7 @@ async function sendManyRecords(context: ScenarioContext): Promise<void> {
     expected: reasons.length,
     observed: reasons.filter((reason) => reason === 'noRoom').length,
   });
+  for (const step of ['many', 'large']) context.setStepPosition(step, context.mark(), 'many');
   await process.command({ kind: 'flush' });
   await sent;
 }
@@ -103,11 +103,9 @@ async function sendManyRecords(context: ScenarioContext): Promise<void> {
 async function sendLargeRecord(context: ScenarioContext): Promise<void> {
   const [process, topic] = await startLingeringProducer(context, 'large');
   const mark = context.mark();
-  const records: readonly PlannedRecord[] = [
-    ...createKeylessRecords(1, VALUE_SIZE),
-    { partition: null, key: null, value: 'L'.repeat(LARGE_VALUE_SIZE) },
-    ...createKeylessRecords(1, VALUE_SIZE),
-  ];
+  const records = createKeylessRecords(3, VALUE_SIZE).map((record, i) =>
+    i === 1 ? { ...record, value: record.value.padEnd(LARGE_VALUE_SIZE) } : record,
+  );
   const sent = markHandled(send(process, records));
   await context.eventually(
     () => listTopicEvents(context, mark, 'log.appended', topic).length >= 2,

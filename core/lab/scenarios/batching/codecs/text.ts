@@ -16,7 +16,7 @@ const en = {
   keywords: ['codec', 'compression format', 'bandwidth'],
   panels: {
     plain: { title: 'Uncompressed' },
-    compressed: { title: 'Compressed', subtitle: "the fill level is the producer's estimate" },
+    compressed: { title: 'Compressed', subtitle: 'size estimated until sent' },
   },
   charts: {
     ratio: { title: 'Compression ratio (higher is smaller)', unit: '×' },
@@ -69,7 +69,7 @@ const ko: typeof en = {
   keywords: ['코덱', '압축 포맷', '압축 타입', '대역폭'],
   panels: {
     plain: { title: '압축 안 함' },
-    compressed: { title: '압축함', subtitle: '채운 비율은 프로듀서의 추정치' },
+    compressed: { title: '압축함', subtitle: '전송 전 크기는 추정치' },
   },
   charts: {
     ratio: { title: '압축률(높을수록 작아짐)', unit: '배' },

@@ -15,7 +15,10 @@ const en = {
     '{defaultRule, select, roundRobin {Until Kafka 2.3, records without a key take turns by default.} other {Since Kafka 2.4, records without a key stay together by default.}}',
   cause: 'Round robin leaves every batch partly empty, so Kafka 2.4 made sticky partitioning the default.',
   keywords: ['round-robin strategy', 'null key', 'keyless'],
-  panels: { default: { title: 'Default partitioner' }, named: { title: 'RoundRobinPartitioner' } },
+  panels: {
+    default: { title: 'Default partitioner' },
+    named: { title: 'RoundRobinPartitioner', subtitle: 'skips partitions from Kafka 2.4 to 3.9' },
+  },
   stepLabels: { default: 'Default', named: 'Round robin', sent: 'Send' },
   steps: {
     default:
@@ -68,7 +71,10 @@ const ko: typeof en = {
     '{defaultRule, select, roundRobin {Kafka 2.3까지는 키 없는 레코드를 라운드 로빈으로 분배합니다.} other {Kafka 2.4부터는 키 없는 레코드를 한 파티션에 모읍니다.}}',
   cause: '라운드 로빈은 배치가 잘 차지 않기 때문에 Kafka 2.4에서 기본값이 스티키 파티셔닝으로 바뀌었습니다.',
   keywords: ['라운드 로빈 전략', '라운드로빈', 'null 키', '키값'],
-  panels: { default: { title: '기본 파티셔너' }, named: { title: 'RoundRobinPartitioner' } },
+  panels: {
+    default: { title: '기본 파티셔너' },
+    named: { title: 'RoundRobinPartitioner', subtitle: 'Kafka 2.4~3.9에서는 파티션을 건너뜀' },
+  },
   stepLabels: { default: '기본 파티셔너', named: '라운드 로빈', sent: '전송' },
   steps: {
     default: '기본 파티셔너는 레코드 5개를 배치 {defaultUsed}개에 담습니다.',

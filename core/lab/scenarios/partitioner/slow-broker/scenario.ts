@@ -1,7 +1,7 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { measureSlowBroker } from '../../../experiments/slow-broker.ts';
 import { BatchingExample } from '../../batching-example.ts';
-import { addMetricChart, checkRuns, createBar, formatMedians } from '../../benchmark-helpers.ts';
+import { checkRuns, createBar, formatMedians } from '../../benchmark-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -63,7 +63,11 @@ async function run(context: ScenarioContext): Promise<void> {
   await showBacklog(context);
   const { contenders: variants, slowShare } = await context.step('race', async () => {
     const result = await context.measure(measureSlowBroker, LOAD);
-    addMetricChart(context, result.contenders, 'p99Ms');
+    const counts = result.contenders.find(({ id }) => id === 'sticky')?.runs[0]?.recordsByPartition ?? [];
+    context.addChart(
+      'records',
+      counts.map((count, partition) => createBar(`P${partition}`, count)),
+    );
     return result;
   });
   await context.step('compare', () => {
@@ -89,7 +93,7 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.addChart(
       'share',
-      variants.map(({ id }) => createBar(id, share(id) * 100)),
+      variants.map(({ id }) => createBar(id, Math.round(share(id) * 100))),
     );
     const p99 = formatMedians(variants, 'p99Ms', 1);
     context.observe('p99', { observed: p99 });

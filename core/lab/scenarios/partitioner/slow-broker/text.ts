@@ -18,7 +18,11 @@ const en = {
   keywords: ['skew', 'uneven distribution', 'adaptive partitioning'],
   panels: { sticky: { title: 'Sticky partitioner of Kafka 2.4 to 3.2', subtitle: 'emulated client' } },
   charts: {
-    p99Ms: { title: '99th percentile latency', unit: 'ms', bars: comparisonText.en.bars },
+    records: {
+      title: 'Records per partition, sticky 2.4 (emulated)',
+      unit: 'records',
+      bars: { P0: 'P0 (slow)' },
+    },
     share: {
       title: "Slow broker's share of the records (even: 33 %)",
       unit: '%',
@@ -29,7 +33,7 @@ const en = {
   steps: {
     backlog: 'The broker of P{slowPartition} has not responded, so its next batch keeps filling.',
     release: 'The slow broker gets four records at once. The others got one at a time.',
-    race: 'Three partitioners send the same load while one broker is 20 ms slower.',
+    race: 'Now under load: the broker of P0 takes 20 ms longer for every request.',
     compare: 'The slow broker gets {sticky} with Kafka 2.4 and {builtIn} since 3.3.',
   },
   checks: {
@@ -69,14 +73,14 @@ const ko: typeof en = {
   keywords: ['쏠림', '불균형', '편향', '적응형 파티셔닝'],
   panels: { sticky: { title: 'Kafka 2.4~3.2의 스티키 파티셔너', subtitle: '에뮬레이션한 클라이언트' } },
   charts: {
-    p99Ms: { title: '지연 시간 99번째 백분위수', unit: 'ms', bars: comparisonText.ko.bars },
+    records: { title: '스티키 2.4(에뮬레이션)의 파티션별 레코드 수', unit: '개', bars: { P0: 'P0(느림)' } },
     share: { title: '느린 브로커가 받은 비율(균등하면 33 %)', unit: '%', bars: comparisonText.ko.bars },
   },
   stepLabels: { backlog: '응답 없음', release: '응답 도착', race: '부하 측정', compare: '비율 비교' },
   steps: {
     backlog: 'P{slowPartition}의 브로커가 응답하지 않는 동안 다음 배치가 계속 채워집니다.',
     release: '빠른 브로커는 레코드를 1개씩, 느린 브로커는 4개를 한꺼번에 받습니다.',
-    race: '브로커 1대가 20 ms 느린 상태에서 파티셔너별로 같은 부하를 보냅니다.',
+    race: '이번에는 P0의 브로커가 매번 20 ms 느린 상태에서 부하를 보냅니다.',
     compare: '느린 브로커가 받는 비율은 2.4에서 {sticky}, 3.3부터는 {builtIn}입니다.',
   },
   checks: {
