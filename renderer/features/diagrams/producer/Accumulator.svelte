@@ -64,9 +64,9 @@
             onfocus={() => (focusedPartition = partition)}
             onblur={() => (focusedPartition = undefined)}
           >
-            {#each blocks as block (block.record.record)}
-              <span class="block" style:height="{block.height}px"
-                ><span>{formatRecordName(block.record)}</span></span
+            {#each blocks as block (block.record?.record ?? 0)}
+              <span class="block" class:header={!block.record} style:height="{block.height}px"
+                ><span>{block.record ? formatRecordName(block.record) : text.t('batches.header')}</span></span
               >
             {:else}
               <span class="block" style:height="{filledHeight}px"></span>
@@ -192,6 +192,11 @@
     font-family: var(--font-mono);
     font-weight: var(--fw-medium);
     transition: height var(--ms-2) var(--ease-out);
+  }
+  .header {
+    border-style: dotted;
+    color: var(--text-2);
+    font: inherit;
   }
   .block span {
     overflow: hidden;

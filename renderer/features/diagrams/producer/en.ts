@@ -17,6 +17,7 @@ export const producerDiagramEn = {
   'batches.compressed': '{bytes, number} B compressed',
   'batches.fill': '{percent}% full',
   'batches.offsets': 'offset {offsets}',
+  'batches.header': 'batch header',
   'batches.none': 'no batch',
   'batches.waiting': '+ {count, plural, one {# batch} other {# batches}} waiting',
   'batches.morePartitions': '{count, number} more partitions',

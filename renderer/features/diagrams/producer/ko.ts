@@ -19,6 +19,7 @@ export const producerDiagramKo: Record<keyof typeof producerDiagramEn, string> =
   'batches.compressed': '압축 후 {bytes, number} B',
   'batches.fill': '{percent}% 채움',
   'batches.offsets': '오프셋 {offsets}',
+  'batches.header': '배치 헤더',
   'batches.none': '배치 없음',
   'batches.waiting': '+ 배치 {count, number}개 대기',
   'batches.morePartitions': '그 밖의 파티션 {count, number}개',

@@ -12,6 +12,7 @@ const BAR_WIDTH_MAX = 150;
 const RECORD_HEIGHT_MIN = 13;
 /** An oversized batch is drawn to scale up to this multiple of batch.size. */
 const OVERSIZE_MAX = 1.4;
+const BATCH_HEADER_BYTES = 61;
 const BUFFER_CELLS_MAX = 16;
 
 /** Places the partitions and the arrows from the records to them. If space is short, the partitions share one clock. */
@@ -49,18 +50,22 @@ export function getScaleBytes({ queues, accumulator: { batchSize } }: ProducerDi
   return Math.max(1, Math.min(largest, batchSize * OVERSIZE_MAX));
 }
 
-/** Divides a batch's height among its records, bottom first. Returns none if any is unknown or too thin for a label. */
+/** Divides a batch's height among its header (null) and records, bottom first. Returns none if a record is unknown or too thin to label. */
 export function stackRecords(
   batch: ProducerBatchView,
   height: number,
-): readonly { readonly record: AppendedRecordView; readonly height: number }[] {
+): readonly { readonly record: AppendedRecordView | null; readonly height: number }[] {
+  const headerHeight = (BATCH_HEADER_BYTES / batch.filledBytes) * height;
+  // A header too thin to label is drawn as part of the first record.
+  const header = headerHeight < RECORD_HEIGHT_MIN ? [] : [{ record: null, height: headerHeight }];
+  const startBytes = header.length * BATCH_HEADER_BYTES;
   const blocks = batch.records.map((record, index) => {
-    const bytes = record.batchSizeBytes - (batch.records[index - 1]?.batchSizeBytes ?? 0);
+    const bytes = record.batchSizeBytes - (batch.records[index - 1]?.batchSizeBytes ?? startBytes);
     return { record, height: (bytes / batch.filledBytes) * height };
   });
   const isLegible =
     blocks.length === batch.recordCount && blocks.every((block) => block.height >= RECORD_HEIGHT_MIN);
-  return isLegible ? blocks : [];
+  return isLegible ? [...header, ...blocks] : [];
 }
 
 /** Returns the filled fraction of each cell of the memory gauge: one cell per buffer, or a single one if there are many. */
