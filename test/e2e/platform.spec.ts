@@ -10,8 +10,9 @@ test('language and theme are restored at another origin, as after a restart on a
 }) => {
   await page.goto(lab.url);
   await expect(page.getByRole('radio', { name: 'TV2' })).toBeVisible();
-  await page.getByRole('banner').getByRole('button').last().click();
-  await page.getByRole('radio', { name: '한국어' }).click();
+  await page.getByRole('button', { name: 'Settings' }).click();
+  await page.getByRole('radio', { name: 'Dark' }).click();
+  await page.getByRole('main').getByRole('radio', { name: '한국어' }).click();
   const readStored = () =>
     new StateStore(new NodeDisk(), lab.dataDirectory).read('windowSettings', WINDOW_SETTINGS);
   await expect.poll(readStored).toEqual({ theme: 'dark', language: 'ko' });
