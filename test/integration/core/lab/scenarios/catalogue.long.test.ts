@@ -19,3 +19,19 @@ test.each(SCENARIO_RUNS)(
     expect(running.lab.workspaces.describe()).toEqual({ topics: [], transactionalIds: [] });
   },
 );
+
+test("records a separate broker's events without attributing them to the lab's broker", {
+  timeout: 300_000,
+}, async () => {
+  const { lab } = running;
+  const { run } = await lab.scenarios.start({ scenario: 'coordinator-survives' }).ended;
+  const { events } = lab.recordedEvents(run);
+  const changes = events.flatMap(({ type, data }) => {
+    if (type === 'broker.stopped') return ['killed'];
+    return type === 'txn.stateChanged' && data.transactionalId === 'shop-a' ? [data.to] : [];
+  });
+  expect(changes.join(' ')).toContain('PrepareCommit killed PrepareCommit CompleteCommit');
+  const frames = events.flatMap(({ type, data }) => (type === 'frame.received' ? [data.frame] : []));
+  expect(new Set(frames).size).toBe(frames.length);
+  expect(lab.journal.since(0).filter(({ type }) => type === 'broker.stopped')).toEqual([]);
+});
