@@ -163,3 +163,16 @@ test.each([
     totals: [{ records: 5 }, { records: 5 }],
   });
 });
+
+test('never omits the newest batch of a partition, which later records may join', async () => {
+  const { sim, process, draw } = await start({ 'batch.size': '0' }, { partitions: 2 });
+  const records = createKeylessRecords(60, 100).map((record, i) => ({
+    ...record,
+    partition: Math.min(i, 1),
+  }));
+  await sim.settle(send(process, records));
+  expect(draw()).toMatchObject({
+    isPartial: true,
+    queues: [{ batch: { baseOffset: 0 } }, { batch: { baseOffset: 58 } }],
+  });
+});

@@ -16,7 +16,7 @@ export type BatchNotice = {
 const NOTICES_PER_MS = 0.2;
 /** Unused rate accumulates for this long, so that a short burst is reported without delay. */
 const BURST_MS = 5_000;
-/** New batches per report. Older ones are omitted entirely. */
+/** New batches per report. Older ones are omitted entirely, except for the newest of each partition. */
 const NEW_BATCHES_MAX = 48;
 /** Records reported at the start of each batch and at the end of each report. */
 const DETAILED_RECORDS = 6;
@@ -171,6 +171,8 @@ export class BatchReporter {
   #compact(): void {
     const created = this.#pending.filter((notice) => notice.type === 'producer.batchCreated');
     const omitted = new Set(created.slice(0, -NEW_BATCHES_MAX).map(({ data }) => data.batch));
+    const newest = new Map(created.map(({ data }) => [data.partition, data.batch]));
+    for (const number of newest.values()) omitted.delete(number);
     for (const number of omitted) {
       const batch = this.#batches.get(number);
       if (batch !== undefined) batch.isOmitted = true;
