@@ -21,7 +21,16 @@ export interface ModelAction {
 }
 
 const LIVE_PRODUCERS_MAX = 5;
-const AREAS = ['Logs', 'Transactions', 'Scenarios', 'Experiments', 'Doctor'];
+const AREAS = [
+  'Logs',
+  'Transactions',
+  'Groups',
+  'Requests',
+  'Scenarios',
+  'Experiments',
+  'Doctor',
+  'Settings',
+];
 const CLAIMS = ['C04', 'C17', 'C20', 'C32', 'C35', 'C39'];
 
 /** Returns the actions that are possible in the ledger's current state. */
@@ -75,14 +84,19 @@ function listProducerActions(
 ): ModelAction[] {
   const { label, state, transaction, transactionalId, isStale } = producer;
   const card = new ProcessCard(ui.page, label);
-  const press = (button: string, weight: number | false, update: () => unknown): ModelAction => ({
-    name: `${label}: ${button}`,
+  const onPanel = (name: string, weight: number | false, run: () => Promise<void>): ModelAction => ({
+    name: `${label}: ${name}`,
     weight: weight || 0,
     run: async () => {
-      await card.press(button);
-      await update();
+      await ui.selectClient(label);
+      await run();
     },
   });
+  const press = (button: string, weight: number | false, update: () => unknown): ModelAction =>
+    onPanel(button, weight, async () => {
+      await card.press(button);
+      await update();
+    });
   const end = (result: 'commit' | 'abort') => (): void => {
     if (isStale) producer.state = 'fenced';
     else ledger.endTransaction(transactionalId, result);
@@ -91,6 +105,7 @@ function listProducerActions(
   const isRunning = state === 'running';
   const isTransactional = transactionalId !== null;
   const isOpen = transaction === 'empty' || transaction === 'written';
+  const expiresFirst = !isStale && [...ledger.openIds][0] === transactionalId;
   // Two outcomes of a zombie's EndTxn depend on its own protocol version, which the ledger does not track: an empty
   // transaction may end without a request, and under TV2 a request with the previous epoch can count as a retry (KIP-890).
   const endWeight = transaction === 'empty' ? !isStale && 1 : producer.epochLag !== 1 && 4;
@@ -100,9 +115,7 @@ function listProducerActions(
       isRunning && isTransactional && transaction === 'none' && 16,
       () => (producer.transaction = 'empty'),
     ),
-    press('Send', isRunning && (isTransactional ? isOpen && 14 : 4), () =>
-      recordSend(ledger, producer, card),
-    ),
+    onPanel('Send', isRunning && (isTransactional ? isOpen && 14 : 4), () => send(ui, ledger, producer)),
     press('Commit', isRunning && isOpen && endWeight, end('commit')),
     press('Abort', isRunning && transaction !== 'none' && endWeight, end('abort')),
     press('Pause', isRunning && 2, () => (producer.state = 'paused')),
@@ -112,28 +125,33 @@ function listProducerActions(
       await card.expectState('running');
       ledger.startProducer(producer);
     }),
-    press('Skip to the timeout', state === 'dead' && transaction === 'written' && !isStale && 4, () =>
-      ledger.fence(transactionalId),
+    onPanel('Skip to the timeout', state === 'dead' && expiresFirst && 4, async () => {
+      await ui.button('Skip to the timeout').click();
+      ledger.fence(transactionalId);
+    }),
+    onPanel('Second instance', canStart && transaction === 'written' && 3, async () =>
+      ledger.startProducer({ ...producer, label: (await ui.startSecondInstance(card)).id }),
     ),
-    {
-      name: `${label}: Second instance`,
-      weight: canStart && isTransactional && transaction === 'written' ? 3 : 0,
-      run: async () => ledger.startProducer({ ...producer, label: (await ui.startSecondInstance(card)).id }),
-    },
   ];
 }
 
-async function recordSend(ledger: Ledger, producer: LedgerProducer, card: ProcessCard): Promise<void> {
+async function send(ui: LabPage, ledger: Ledger, producer: LedgerProducer): Promise<void> {
+  const card = new ProcessCard(ui.page, producer.label);
   const key = `o-${++producer.sentCount}`;
+  await card.region.getByLabel('Key', { exact: true }).fill(key);
+  await card.press('Send');
   if (!producer.isStale) {
+    // Send returns before the ACK arrives.
+    await card.press('Flush');
     ledger.append(producer.topic, key, producer.transactionalId);
     if (producer.transactionalId !== null) producer.transaction = 'written';
     return;
   }
   // A TV1 zombie can be fenced at AddPartitionsToTxn, before it sends the batch. The client's own state shows which happened.
-  await expect(card.region).toContainText(/ABORTABLE_ERROR|FATAL_ERROR/);
+  await ui.button('Output and details').click();
+  await expect(ui.inspector).toContainText(/ABORTABLE_ERROR|FATAL_ERROR/);
   producer.transaction = 'failed';
-  if ((await card.region.textContent())?.includes('FATAL_ERROR')) producer.state = 'fenced';
+  if ((await ui.inspector.textContent())?.includes('FATAL_ERROR')) producer.state = 'fenced';
   else ledger.reject(producer.topic, key);
 }
 
@@ -151,12 +169,12 @@ async function addTopic({ ui, ledger, random }: ModelContext): Promise<void> {
 
 async function addProducer(context: ModelContext, transactionalId: string | null): Promise<void> {
   const topic = pickTopic(context);
-  // One record per send and the longest timeout keep the outcome independent of batching and of the machine's speed.
+  // One record per send and long timeouts keep the outcome independent of batching and of the machine's speed.
   const card = await context.ui.addProducer({
     topic,
-    transactionalId: transactionalId ?? '',
+    ...(transactionalId === null ? { guarantee: 'Idempotent' } : { transactionalId, timeoutMs: 900_000 }),
     recordCount: 1,
-    timeoutMs: 900_000,
+    requestTimeoutMs: 30_000,
   });
   context.ledger.startProducer({ label: card.id, topic, transactionalId });
 }
@@ -176,6 +194,7 @@ async function runScenario({ ui, random }: ModelContext): Promise<void> {
   await ui.area('Scenarios').click();
   await ui.page.getByRole('option', { name: pick(random, CLAIMS) }).dblclick();
   await new LessonPage(ui.page).skipToResult();
+  await ui.button('Details').click();
   const result = ui.page.getByRole('list', { name: 'Result' });
   await expect(result).toBeVisible();
   await expect(result).not.toContainText(/failed|inconclusive/);

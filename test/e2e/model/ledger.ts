@@ -44,6 +44,8 @@ const partitioner = kafkajs.Partitioners.DefaultPartitioner();
 export class Ledger {
   readonly partitions: LedgerPartition[] = [];
   readonly producers: LedgerProducer[] = [];
+  /** The transactional IDs that have an open transaction, oldest first. */
+  readonly openIds = new Set<string | null>();
   transactionVersion: 1 | 2 = 2;
 
   get topics(): string[] {
@@ -86,6 +88,7 @@ export class Ledger {
 
   append(topic: string, key: string, transactionalId: string | null): void {
     const status = transactionalId === null ? 'plain' : 'open';
+    if (status === 'open') this.openIds.add(transactionalId);
     this.#findPartition(topic, key).entries.push({ status, key, transactionalId });
   }
 
@@ -94,6 +97,7 @@ export class Ledger {
   }
 
   endTransaction(transactionalId: string | null, result: 'commit' | 'abort'): void {
+    this.openIds.delete(transactionalId);
     for (const { entries } of this.partitions) {
       const open = entries.filter(
         (entry) => entry.status === 'open' && entry.transactionalId === transactionalId,

@@ -21,6 +21,7 @@ export interface ProducerFormValues {
   readonly topic?: string;
   readonly recordCount?: number;
   readonly timeoutMs?: number;
+  readonly requestTimeoutMs?: number;
 }
 
 /** Page object for a producer's card in the demo, or its panel in the sandbox while it is selected. */
@@ -134,6 +135,8 @@ export class LabPage {
     if (values.topic !== undefined) await form.getByLabel('topic', { exact: true }).fill(values.topic);
     if (values.timeoutMs !== undefined)
       await form.getByLabel('transaction.timeout.ms').fill(String(values.timeoutMs));
+    if (values.requestTimeoutMs !== undefined)
+      await form.getByLabel('request.timeout.ms').fill(String(values.requestTimeoutMs));
     await form.getByRole('button', { name: 'Start the producer' }).click();
     await expect(form).toBeHidden();
     if (values.recordCount !== undefined)
