@@ -15,8 +15,9 @@ export class ToastsStore {
 
   /** Shows a failed command's message and hint. */
   addFailure(failure: LabFailure): void {
-    // Input validation messages are meant for API developers, so show a generic one.
-    if (failure.code === 'BAD_INPUT') this.add({ glyph: 'fails', title: '', titleKey: 'toast.badInput' });
+    // Schema validation errors have no hint and are meant for API developers, so show a generic message.
+    if (failure.code === 'BAD_INPUT' && failure.hint === null)
+      this.add({ glyph: 'fails', title: '', titleKey: 'toast.badInput' });
     else this.add({ glyph: 'fails', title: '', failure });
   }
 
