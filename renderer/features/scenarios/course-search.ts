@@ -1,6 +1,9 @@
 import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
 import type { ClaimId, ScenarioView } from '#core/lab-api/views/scenario-views.ts';
 
+/** Words of a question that do not identify its subject. */
+const STOP_WORD = /^(why|how|what|when|do|does|is|are|an?|the|왜|어떻게|언제)$/i;
+
 /** Ignores case, hyphens and spacing, which varies in Korean: `적어도 한번` matches `적어도 한 번`. */
 function normalise(text: string): string {
   return text.normalize().toLowerCase().replaceAll(/[ _-]/g, '');
@@ -26,7 +29,8 @@ export function rateMatch(
   const all = [primary, ...claims.flatMap(describe), ...Object.keys(lesson.settings)].join('\n');
   if (contains(primary, query)) return 3;
   if (contains(all, query)) return 2;
-  return query.split(' ').every((word) => contains(all, word)) ? 1 : 0;
+  const words = query.split(/[ ?]/).filter((word) => word !== '' && !STOP_WORD.test(word));
+  return words.length > 0 && words.every((word) => contains(all, word)) ? 1 : 0;
 }
 
 /** Matches only from the start of an English word, so that `LSO` does not find `also`. */

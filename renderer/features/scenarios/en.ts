@@ -78,7 +78,7 @@ export const scenariosEn = {
   'lesson.view.sequence': 'Requests and responses',
   'lesson.view.lanes': 'Writes and reads',
   'lesson.view.none': 'Observed values',
-  'lesson.view.charts': 'Measured on this machine',
+  'lesson.view.charts': 'Measurements',
   'lesson.tab.lanes': 'Partitions',
   'lesson.tab.sequence': 'Sequence',
   'lesson.chartLegend': 'Bar: median. Line: minimum to maximum.',

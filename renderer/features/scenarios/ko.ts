@@ -79,7 +79,7 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.view.sequence': '요청과 응답',
   'lesson.view.lanes': '쓰기와 읽기',
   'lesson.view.none': '관찰한 값',
-  'lesson.view.charts': '이 컴퓨터에서 측정한 결과',
+  'lesson.view.charts': '측정 결과',
   'lesson.tab.lanes': '파티션',
   'lesson.tab.sequence': '시퀀스',
   'lesson.chartLegend': '막대는 중앙값, 선은 최솟값부터 최댓값까지입니다.',

@@ -108,6 +108,8 @@ describe('course search', () => {
     ['lso', 'C38'],
     ['적어도 한번', 'C17'],
     ['ack lost', 'C17'],
+    ['Why do retries duplicate?', 'C17'],
+    ['왜 중복?', 'C17'],
     ['중복없는 전송', 'C20'],
     ['exactly-once', 'C29'],
     ['라운드로빈', 'C04'],
@@ -117,7 +119,7 @@ describe('course search', () => {
     expect(findClaims(query)).toContain(claim);
   });
 
-  test.each(['ticky', '.*', '[\\'])('finds nothing for "%s"', (query) => {
+  test.each(['ticky', '?', '.*', '[\\'])('finds nothing for "%s"', (query) => {
     expect(findClaims(query)).toEqual([]);
   });
 });
