@@ -1,5 +1,10 @@
 import { refreshFailures } from './refresh-failures.ts';
 
+const INTERVAL_MIN_MS = 150;
+const INTERVAL_MAX_MS = 1000;
+/** An adaptive view waits this many times as long as its last load took, which limits its share of the broker's thread. */
+const IDLE_FACTOR = 25;
+
 /**
  * A value loaded from the lab and reloaded when invalidated, at most once per `intervalMs`. Loads never overlap, and an
  * invalidation during a load schedules another.
@@ -51,4 +56,16 @@ export class LiveView<T> {
       refreshFailures.set(this, { error, retry: () => this.reload() });
     }
   }
+}
+
+/** Creates a view that reloads less often the longer a load takes. Its value is null until the first load. */
+export function createAdaptiveView<T>(load: () => Promise<T>): LiveView<T | null> {
+  const view: LiveView<T | null> = new LiveView<T | null>(null, async () => {
+    const startMs = performance.now();
+    const value = await load();
+    const idleMs = (performance.now() - startMs) * IDLE_FACTOR;
+    view.intervalMs = Math.min(Math.max(idleMs, INTERVAL_MIN_MS), INTERVAL_MAX_MS);
+    return value;
+  });
+  return view;
 }

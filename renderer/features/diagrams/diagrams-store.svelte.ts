@@ -1,12 +1,7 @@
 import { createContext, untrack } from 'svelte';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { createAdaptiveView, type LiveView } from '../../app/connection/live-view.svelte.ts';
 import { refreshFailures } from '../../app/connection/refresh-failures.ts';
-
-const INTERVAL_MIN_MS = 150;
-const INTERVAL_MAX_MS = 1000;
-/** A diagram waits this many times as long as its last load took, which limits its share of the broker's thread. */
-const IDLE_FACTOR = 25;
 
 /** Keeps the mounted diagrams up to date. Diagrams that are not on screen cost nothing. */
 export class DiagramsStore {
@@ -26,13 +21,7 @@ export class DiagramsStore {
     // Parents create equal scope objects on every update, so scopes are compared by value.
     const key = $derived(JSON.stringify(getScope()));
     let scope: DiagramScope;
-    const view: LiveView<T | null> = new LiveView<T | null>(null, async () => {
-      const startMs = performance.now();
-      const value = await load(scope);
-      const idleMs = (performance.now() - startMs) * IDLE_FACTOR;
-      view.intervalMs = Math.min(Math.max(idleMs, INTERVAL_MIN_MS), INTERVAL_MAX_MS);
-      return value;
-    });
+    const view = createAdaptiveView(() => load(scope));
     $effect(() => {
       scope = JSON.parse(key);
       this.#mounted.set(view, scope);

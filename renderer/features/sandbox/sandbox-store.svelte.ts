@@ -2,14 +2,12 @@ import { createContext } from 'svelte';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { createAdaptiveView, LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import { DEFAULT_SETTINGS, OTHER_NAMES, type Preset, SHORT_WAITS } from './producer/presets.ts';
 import { createDraft, type RecordDraft } from './producer/record-draft.ts';
 import { describeLastWrite } from './status/last-write.ts';
 import type { Status } from './status/status.ts';
-
-const LAST_WRITE_INTERVAL_MS = 200;
 
 /** The tabs of the main panel. */
 export const TABS = ['partitions', 'sequence', 'batches'] as const;
@@ -31,10 +29,8 @@ export class SandboxStore {
     async () => (await this.#labWindow.session.call('clients.external', null)).value,
   );
   /** The result of the selected client's latest write. Not loaded in auto mode, where it changes too quickly to read. */
-  readonly lastWrite: LiveView<{ clientId: string; status: Status | undefined } | null> = new LiveView(
-    null,
+  readonly lastWrite: LiveView<{ clientId: string; status: Status | undefined } | null> = createAdaptiveView(
     () => this.#loadLastWrite(),
-    LAST_WRITE_INTERVAL_MS,
   );
   readonly #drafts = new Map<string, RecordDraft>();
   readonly #labWindow: LabWindow;
