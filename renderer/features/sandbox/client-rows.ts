@@ -25,7 +25,8 @@ export function toProcessRow(process: ProcessView, t: Translate): ClientRow {
     : t(`guarantee.${classifyGuarantee(settings)}`);
   return {
     clientId,
-    name,
+    // A consumer's process name is its group.id reduced to ASCII.
+    name: settings.consumer?.groupId ?? name,
     badge: toProcessLabel(process.id),
     facts: [t(`sandbox.role.${role}`), detail],
     isAlive: state !== 'dead',

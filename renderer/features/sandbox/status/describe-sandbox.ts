@@ -48,7 +48,7 @@ export function describeSandbox(state: SandboxState): Status {
   const { process, external, lastWrite } = state;
   const open = state.open.map((transaction) => describeTransaction(transaction, state));
   const isRoutine = lastWrite === undefined || ROUTINE.includes(lastWrite.name);
-  const stopped = describeStopped(process);
+  const stopped = describeStopped(state);
   const { name, params } =
     describeOutage(state) ??
     describeFencing(state) ??
@@ -113,7 +113,7 @@ function describeTransaction(transaction: TransactionView, { processes, lanes }:
   return { name: owner?.state === 'frozen' ? 'pausedOpen' : 'open', params };
 }
 
-function describeStopped(process: ProcessView | undefined): Status | undefined {
+function describeStopped({ process, lastWrite, open }: SandboxState): Status | undefined {
   switch (process?.state) {
     case 'starting':
       return { name: 'starting' };
@@ -122,6 +122,9 @@ function describeStopped(process: ProcessView | undefined): Status | undefined {
     case 'fenced':
       return { name: 'fatal', params: { error: process.fatalException ?? '' } };
     case 'dead':
+      // The timeout releases the LSO only if no other transaction is open.
+      if (lastWrite?.name === 'aborted' && lastWrite.params?.['cause'] === 'timeout' && open.length === 0)
+        return lastWrite;
       return { name: 'dead', params: { count: process.pendingRecords } };
     default:
       return undefined;

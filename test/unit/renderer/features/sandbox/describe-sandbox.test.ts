@@ -20,6 +20,7 @@ const openTransactions: LaneView['openTransactions'] = [
 const lane = { topic: 'orders', partition: 0, lastStableOffset: 3, openTransactions } as LaneView;
 const settings = { ...DEFAULT_SETTINGS, transactionalId: 'tx' };
 const fencing = { cause: 'newInstance', fenced: 'A', by: 'B' } as const;
+const timeoutAbort = { name: 'aborted', params: { cause: 'timeout' } } as const;
 const createProcess = (overrides: Partial<ProcessView>) =>
   ({ id: 'A', state: 'running', settings, openTransaction: transaction, ...overrides }) as ProcessView;
 
@@ -31,6 +32,8 @@ it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['open', {}, { lastWrite: { name: 'committed' } }],
   ['zombie', { fencing }, {}],
   ['dead', { fencing, state: 'dead' }, { open: [] }],
+  ['aborted', { state: 'dead' }, { open: [], lastWrite: timeoutAbort }],
+  ['dead', { state: 'dead' }, { open: [], lastWrite: { name: 'aborted' } }],
   ['timedOut', { fencing: { ...fencing, cause: 'timeout' } }, {}],
 ])('ranks %s first', (name, overrides, state) => {
   const process = createProcess(overrides);
