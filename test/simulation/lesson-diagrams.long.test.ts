@@ -41,7 +41,7 @@ test.each([
     ['order-1 order-1: duplicated', 'order-1: deduplicated'],
   ],
   ['order-kept', ['B0: rejected'], ['B0 B1 B2: retried']],
-  ['order-lost', ['B0: rejected', 'B0: rejected'], ['B0 B2 B1: reordered', 'B0 B1 B2: retried']],
+  ['order-lost', ['B0: rejected', 'B0: rejected'], ['B0 B2 B1: reordered', 'B0 B1 B2: none']],
 ])('%s draws its outcome only after the prediction', async (id, before, after) => {
   const describeLogs = await runLesson(id);
   expect(describeLogs('predict')).toEqual(before);
@@ -52,9 +52,9 @@ test.each([
   ['at-least-once', 'enable.idempotence', 'true', ['order-1: deduplicated', 'order-1: retried']],
   ['at-least-once', 'retries', '0', ['order-1: none', ': lost']],
   ['at-least-once', 'acks', '0', ['order-1: none', ': lost']],
-  ['at-most-once', 'retries', '3', ['A B C: retried', 'A C: lost']],
+  ['at-most-once', 'retries', '3', ['A B C: none', 'A C: lost']],
   ['order-kept', 'enable.idempotence', 'false', ['B0 B2 B1: reordered']],
-  ['order-lost', 'enable.idempotence', 'true', ['B0 B1 B2: retried', 'B0 B1 B2: retried']],
+  ['order-lost', 'enable.idempotence', 'true', ['B0 B1 B2: retried', 'B0 B1 B2: none']],
 ])('%s draws a different outcome with %s=%s', async (id, name, value, expected) => {
   const describeLogs = await runLesson(id, { [name]: value });
   expect(describeLogs('result')).toEqual(expected);
