@@ -164,6 +164,7 @@ async function addTopic({ ui, ledger, random }: ModelContext): Promise<void> {
   await form.getByLabel('partitions').fill(String(partitionCount));
   await form.getByRole('button', { name: /topic$/ }).click();
   await expect(form).toBeHidden();
+  await expect(ui.lane(`${topic}-0`)).toBeAttached();
   ledger.addTopic(topic, partitionCount);
 }
 
