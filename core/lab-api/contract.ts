@@ -153,6 +153,23 @@ export const labContract = {
   'lab.updateWindowSettings': command(WINDOW_SETTINGS).returns<null>(),
   'lab.setTransactionVersion': command(transactionVersion).returns<LabView>(),
 
+  /**
+   * Connects read-only with Kafka client properties, or with the file that contains them, and selects the cluster. It replaces an
+   * earlier connection only if it succeeds. Cancellable.
+   */
+  'remote.connect': command(
+    union([
+      object({ properties: record(string(), string()) }),
+      object({ path: pipe(string(), minLength(1), maxLength(4096)) }),
+    ]),
+  ).returns<null>(),
+  /** Routes later calls and event subscriptions to the remote cluster, or back to the embedded broker. */
+  'remote.select': command(object({ isSelected: boolean() })).returns<null>(),
+  /** Enabling needs the user's confirmation. Disabling ends the lab's processes there and deletes the demo's topic. */
+  'remote.setWritable': command(object({ isWritable: boolean() })).returns<null>(),
+  /** Disables writing and closes the connection, if there is one. */
+  'remote.disconnect': command(noInput).returns<null>(),
+
   'demo.describe': query(noInput).returns<Sequenced<DemoView>>(),
   /** Returns the screen at an index into `DemoView.steps`; null if there is no such step. */
   'demo.checkpoint': query(object({ step: integerBetween(0, OFFSET_MAX) })).returns<DemoCheckpoint | null>(),

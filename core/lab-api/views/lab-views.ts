@@ -28,7 +28,23 @@ export type TransactionVersion = 0 | 1 | 2;
 /** The state of the lab's broker. Unless it is `running`, views show the state at which the broker went down. */
 export type BrokerState = EventPayload<'broker.stateChanged'>['state'];
 
+/** The connection to a remote cluster. It contains no credentials. */
+export type RemoteView = {
+  readonly bootstrap: string;
+  readonly securityProtocol: 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL';
+  /** Whether the rest of the `LabView`, and every call without a `source`, refers to this cluster. */
+  readonly isSelected: boolean;
+  readonly isWritable: boolean;
+  /** The error of the latest refresh. While it is set, views show the last known state. */
+  readonly failure: LabFailure | null;
+};
+
+/** The features of a cluster beyond the Kafka protocol. */
+export const CAPABILITIES = ['files', 'faults', 'brokerEvents', 'control'] as const;
+
 export type LabView = {
+  readonly remote: RemoteView | null;
+  readonly capabilities: readonly (typeof CAPABILITIES)[number][];
   readonly startedAtMs: number;
   readonly nowMs: number;
   readonly broker: {

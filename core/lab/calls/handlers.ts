@@ -9,6 +9,7 @@ import { createLabCalls } from './lab-calls.ts';
 import { createLaneCalls } from './lane-calls.ts';
 import { createLogCalls } from './log-calls.ts';
 import { createProducerCalls } from './producer-calls.ts';
+import { createRemoteCalls } from './remote-calls.ts';
 import { createRequestCalls } from './request-calls.ts';
 import { createRunCalls } from './run-calls.ts';
 import { createSandboxCalls } from './sandbox-calls.ts';
@@ -20,6 +21,7 @@ import { createTransactionCalls } from './transaction-calls.ts';
 export function createLabHandlers(lab: Lab): LabHandlers {
   return {
     ...createLabCalls(lab),
+    ...createRemoteCalls(),
     ...createFaultCalls(lab),
     ...createRunCalls(lab),
     ...createProducerCalls(lab),

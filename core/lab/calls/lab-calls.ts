@@ -1,4 +1,4 @@
-import type { LabView } from '#core/lab-api/views/lab-views.ts';
+import { CAPABILITIES, type LabView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
@@ -39,6 +39,8 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
 function toLabView(lab: Lab): LabView {
   const { bootstrap, port, metadata, files, control } = lab.cluster;
   return {
+    remote: null,
+    capabilities: CAPABILITIES.filter((name) => lab.cluster[name] !== undefined),
     startedAtMs: lab.startedAtMs,
     nowMs: lab.clock.nowMs(),
     broker: { state: control?.state() ?? 'running', port },
