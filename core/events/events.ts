@@ -338,6 +338,9 @@ export const EVENTS = {
   ),
 
   'lab.reset': event<{ readonly startedAtMs: number }>('All data and history of the lab were deleted.'),
+  'remote.changed': event<Record<string, never>>(
+    'A remote cluster was connected, selected, deselected or disconnected, or writing was enabled or disabled.',
+  ),
   'demo.changed': event<Record<string, never>>('The demo started a new run or finished a step.'),
 
   'scenario.changed': event<{

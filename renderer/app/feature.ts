@@ -3,7 +3,7 @@ import type { Component } from 'svelte';
 import type { Translator } from '../i18n/use-text.svelte.ts';
 import type { Icon } from '../ui/icon.ts';
 import { AREAS, type Area } from './areas.ts';
-import type { LabEventBatch } from './connection/lab-session.svelte.ts';
+import { hasClusterChange, type LabEventBatch } from './connection/lab-session.svelte.ts';
 import type { LiveView } from './connection/live-view.svelte.ts';
 import { retryFailedRefreshes } from './connection/refresh-failures.ts';
 import type { Shortcut } from './keyboard-shortcuts.ts';
@@ -100,12 +100,11 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
       const categories = new Set(batch.events.map(({ type }) => type.slice(0, type.indexOf('.'))));
       // The types of dropped events are unknown.
       if (batch.dropped > 0) categories.add('log').add('produce');
-      if (categories.has('broker')) void retryFailedRefreshes();
+      const affectsAll = hasClusterChange(batch);
+      if (affectsAll) void retryFailedRefreshes();
       for (const feature of features) feature.onEvents?.(batch);
       for (const { view, invalidatedBy } of listActiveViews()) {
-        // A broker restart can change any live view.
-        if (invalidatedBy?.some((category) => categories.has(category) || categories.has('broker')))
-          view.invalidate();
+        if (invalidatedBy?.some((category) => categories.has(category) || affectsAll)) view.invalidate();
       }
     },
   });

@@ -35,6 +35,11 @@ export class Ticker {
 /** A batch of events, as the lab sends it. */
 export type LabEventBatch = Parameters<EventBatchListener>[0];
 
+/** Returns whether a batch can affect any view, as a broker restart or a poll of a remote cluster does. */
+export function hasClusterChange({ events }: LabEventBatch): boolean {
+  return events.some(({ type }) => /^(broker|cluster|remote)\./.test(type));
+}
+
 /** The connection state. `noKey`: the URL has no access key. `rejected`: the first connection attempt failed. */
 export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'rejected' | 'noKey';
 
@@ -68,6 +73,7 @@ export class LabSession {
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #wasConnected = false;
   #retryMs = RETRY_INITIAL_MS;
+  #isSwitching = false;
 
   constructor(ticker: Ticker) {
     this.#ticker = ticker;
@@ -76,6 +82,21 @@ export class LabSession {
   /** Whether calls can be made, which is the case before the initial load has finished. */
   get isOpen(): boolean {
     return this.#client !== undefined;
+  }
+
+  /** Whether calls go to a remote cluster instead of the embedded broker. */
+  get isRemote(): boolean {
+    return this.lab?.remote?.isSelected === true;
+  }
+
+  /** Whether the selected cluster rejects writes until the user enables them. */
+  get isReadOnly(): boolean {
+    return this.isRemote && this.lab?.remote?.isWritable === false;
+  }
+
+  /** Returns whether the selected cluster lacks a capability. */
+  lacks(capability: LabView['capabilities'][number]): boolean {
+    return this.lab?.capabilities.includes(capability) === false;
   }
 
   /** Connects, and reconnects whenever the connection is lost. */
@@ -122,18 +143,31 @@ export class LabSession {
   async describe(): Promise<void> {
     const lab = await this.call('lab.describe', null);
     if (this.lab !== null && this.lab.startedAtMs !== lab.startedAtMs) {
-      // The lab was reset. Reloading discards every selection and cache that refers to the deleted data.
-      saveView(null);
+      if (this.#isSwitching) return;
+      // The lab was reset or another cluster was selected. Reloading discards every selection and cache of the old data.
+      if (!this.isRemote && !lab.remote?.isSelected) saveView(null);
       location.reload();
+      return;
     }
     this.lab = lab;
     this.#ticker.synchronise(this.lab.nowMs);
   }
 
+  /** Runs an action that may select another cluster, and defers the resulting page reload until it has finished. */
+  async switchCluster(action: () => Promise<unknown>): Promise<void> {
+    this.#isSwitching = true;
+    try {
+      await action();
+    } finally {
+      this.#isSwitching = false;
+      await this.describe();
+    }
+  }
+
   /** Dispatches events and resolves after the next animation frame, which applies backpressure to the lab. */
   async #onBatch(client: LabClient, batch: LabEventBatch): Promise<void> {
     this.#listener?.onEvents(batch);
-    if (batch.events.some((event) => event.type.startsWith('broker.') || event.type === 'lab.reset'))
+    if (hasClusterChange(batch) || batch.events.some(({ type }) => type === 'lab.reset'))
       void trackRefresh(this, () => this.describe());
     if (batch.resync && client === this.#client) await this.#loadEverything(client);
     await nextFrame();

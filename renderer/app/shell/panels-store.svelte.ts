@@ -5,6 +5,8 @@ export class PanelsStore {
   isPaletteOpen = $state(false);
   isShortcutsOpen = $state(false);
   isResetOpen = $state(false);
+  /** Whether the confirmation for writing to a remote cluster is open. */
+  isEnablingWrites = $state(false);
   /** The protocol switch that awaits confirmation because it restarts the demo. */
   protocolToConfirm: TransactionVersion | null = $state(null);
   isEventList = $state(false);
