@@ -23,7 +23,11 @@ export default {
       comment:
         'Use Cluster (core/lab/cluster/cluster.ts). Only its embedded implementation may import the broker.',
       severity: 'error',
-      from: { path: '^core/lab/', pathNot: '^core/lab/cluster/embedded/' },
+      // Groups in log files are replayed with the coordinator's data structures.
+      from: {
+        path: '^core/lab/',
+        pathNot: '^core/lab/(cluster/embedded/|groups/(group-views|stored-groups)\\.ts$)',
+      },
       to: { path: '^core/(broker|log|coordinator)/' },
     },
     {

@@ -333,6 +333,8 @@ export const labContract = {
   'opened.open': command(
     object({ path: pipe(string(), minLength(1), maxLength(4096)) }),
   ).returns<LogSourceView>(),
+  /** Returns the time that the source's state refers to, or null if it has no timestamps. */
+  'opened.time': query(object({ id: sourceId })).returns<number | null>(),
   'opened.close': command(object({ id: sourceId })).returns<null>(),
   /**
    * Returns the offset gaps found by the background check. Null if the check is incomplete or its result is too large
@@ -345,15 +347,17 @@ export const labContract = {
   /** Null if no producer in the scope has a recorded record. */
   'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),
 
-  'groups.list': query(noInput).returns<readonly GroupView[]>(),
+  /** Null if the source lacks `__consumer_offsets`. */
+  'groups.list': query(object(sourceRef)).returns<readonly GroupView[] | null>(),
   /** Returns a group's partitions with the composition of their lag; none if the group does not exist. */
-  'groups.lag': query(object({ groupId: string() })).returns<readonly PartitionLagView[]>(),
+  'groups.lag': query(object({ ...sourceRef, groupId: string() })).returns<readonly PartitionLagView[]>(),
 
-  'transactions.list': query(noInput).returns<Sequenced<readonly TransactionView[]>>(),
+  /** Null if the source lacks `__transaction_state`. */
+  'transactions.list': query(object(sourceRef)).returns<Sequenced<readonly TransactionView[] | null>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */
   'transactions.skipToTimeout': command(object({ transactionalId })).returns<null>(),
   /** Returns the `__transaction_state` records of a transactional ID, oldest first. */
-  'transactions.records': query(object({ transactionalId })).returns<
+  'transactions.records': query(object({ ...sourceRef, transactionalId })).returns<
     Sequenced<readonly TransactionRecordView[]>
   >(),
 

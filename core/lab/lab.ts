@@ -23,7 +23,8 @@ import { EpochHistory } from './history/epoch-history.ts';
 import { ExternalClients } from './history/external-clients.ts';
 import { ProducerHistory } from './history/producer-history.ts';
 import { createTopic, type PartitionedRecord, writePlain } from './lab-clients.ts';
-import { type ClusterLogs, withHistory } from './logs/log-source.ts';
+import { toLogSource } from './logs/cluster-source.ts';
+import { type ClusterLogs, type LogSource, withHistory } from './logs/log-source.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
@@ -257,6 +258,15 @@ export class Lab implements LabContext {
     this.startedAtMs = this.clock.nowMs();
     await this.demo.reset();
     this.bus.publish('lab.reset', { startedAtMs: this.startedAtMs });
+  }
+
+  /**
+   * Returns an opened directory or log snapshot, or the cluster if `id` is undefined.
+   * @throws {LabError} NOT_OPENED
+   */
+  getSource(id: string | undefined): LogSource {
+    if (id !== undefined) return this.opened.get(id);
+    return toLogSource({ logs: this.logs, metadata: this.cluster.metadata });
   }
 
   /** Returns the retained events of a scenario run, or the lab's latest events if `run` is null. */

@@ -7,9 +7,12 @@ import { EMPTY_ASSIGNMENT, toOrderedPartitionEpochs, toTopicPartitions } from '.
 import type { ConsumerGroup } from './consumer/consumer-group.ts';
 import type { ConsumerMember } from './consumer/consumer-member.ts';
 import { computePreferredAssignor, orderTopicNames } from './consumer/subscriptions.ts';
-import type { TopicImage } from './consumer/topic-image.ts';
 import type { GroupDescription, GroupListing } from './group-requests.ts';
 import type { Group } from './group-table.ts';
+
+interface TopicNames {
+  byId(topicId: string): { readonly name: string } | undefined;
+}
 
 /** Partitions of one topic, with its ID and name. */
 export interface NamedPartitions {
@@ -64,7 +67,7 @@ export function describeClassicGroup(group: ClassicGroup): GroupDescription {
  */
 export function describeConsumerGroup(
   group: ConsumerGroup,
-  topics: TopicImage,
+  topics: TopicNames,
   defaultAssignor: string,
 ): ConsumerGroupDescription {
   const { groupId, state, groupEpoch, assignmentEpoch } = group;
@@ -81,7 +84,7 @@ export function describeConsumerGroup(
 function describeMember(
   group: ConsumerGroup,
   member: ConsumerMember,
-  topics: TopicImage,
+  topics: TopicNames,
 ): ConsumerMemberDescription {
   const { memberId, instanceId, rackId, memberEpoch, clientId, clientHost, subscribedTopicRegex } = member;
   return {
@@ -106,7 +109,7 @@ function describeMember(
 }
 
 /** Merges entries by topic and adds topic names. Omits deleted topics. */
-function toNamedPartitions(topics: TopicImage, assigned: readonly TopicPartitions[]): NamedPartitions[] {
+function toNamedPartitions(topics: TopicNames, assigned: readonly TopicPartitions[]): NamedPartitions[] {
   const partitions = new Map<string, number[]>();
   for (const { topicId, partitions: ids } of assigned) {
     partitions.set(topicId, [...(partitions.get(topicId) ?? []), ...ids]);

@@ -273,7 +273,8 @@ function isSubscribedTo(group: ConsumerGroup, topic: string): boolean {
   return false;
 }
 
-function loadClassicGroup(groupId: string, value: GroupMetadata): ClassicGroup {
+/** Restores a classic group from its metadata record. */
+export function loadClassicGroup(groupId: string, value: GroupMetadata): ClassicGroup {
   const group = new ClassicGroup(groupId, value.currentStateTimestamp);
   const { protocol } = value;
   for (const stored of value.members) {

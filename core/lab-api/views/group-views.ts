@@ -7,7 +7,7 @@ export type GroupView = {
   readonly type: 'classic' | 'consumer';
   /** Kafka's name for the state, such as Stable or Reconciling. */
   readonly state: string;
-  /** Null unless a classic group is Stable. Always set for a KIP-848 group. */
+  /** Null if a classic group is not Stable, or a stored KIP-848 group uses the broker's default. */
   readonly assignor: string | null;
   readonly members: readonly GroupMemberView[];
   /** The partitions that are assigned or have an offset, sorted by topic and number. */
@@ -32,7 +32,7 @@ export type GroupPartitionView = Readonly<TopicPartition> & {
   readonly committedOffset: number | null;
   /** Offsets sent with TxnOffsetCommit whose transactions have not ended. */
   readonly pendingOffsets: readonly { readonly offset: number; readonly producerId: number }[];
-  /** Null if the partition does not exist. */
+  /** Null if the source lacks the partition. */
   readonly highWatermark: number | null;
   /** High watermark minus committed offset, or null if either is unknown. Negative if the offset is beyond the log. */
   readonly lag: number | null;

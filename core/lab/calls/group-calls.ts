@@ -1,9 +1,10 @@
-import { Task } from '#core/base/task.ts';
+import type { Task } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { PartitionLagView } from '#core/lab-api/views/group-views.ts';
 import { countLag } from '../groups/count-lag.ts';
 import type { Lab } from '../lab.ts';
-import type { NamespaceHandlers } from './handler-support.ts';
+import type { LogSource } from '../logs/log-source.ts';
+import { createSourceReader, type NamespaceHandlers } from './handler-support.ts';
 
 /** The limits of one call, shared equally by the partitions that have a lag. */
 const OFFSETS_MAX = 100_000;
@@ -11,17 +12,18 @@ const BYTES_MAX = 8 * 1024 * 1024;
 
 /** Returns the handlers that describe consumer groups. */
 export function createGroupCalls(lab: Lab): NamespaceHandlers<'groups'> {
+  const read = createSourceReader(lab);
   return {
-    'groups.list': () => lab.cluster.metadata.groups(),
-    'groups.lag': ({ groupId }) => readLag(lab, groupId),
+    'groups.list': (input) => read(input, (source, task) => source.listGroups(task)),
+    'groups.lag': (input) => read(input, (source, task) => readLag(source, input.groupId, task)),
   };
 }
 
-async function readLag({ cluster, logs, clock }: Lab, groupId: string): Promise<PartitionLagView[]> {
-  const partitions = cluster.metadata.groups().find((group) => group.groupId === groupId)?.partitions ?? [];
+async function readLag(logs: LogSource, groupId: string, task: Task): Promise<PartitionLagView[]> {
+  const partitions =
+    (await logs.listGroups(task))?.find((group) => group.groupId === groupId)?.partitions ?? [];
   const shares = Math.max(1, partitions.filter(({ lag }) => lag !== null && lag > 0).length);
   const limits = { offsetsMax: Math.ceil(OFFSETS_MAX / shares), bytesMax: BYTES_MAX / shares };
-  const task = new Task({ clock });
   const views: PartitionLagView[] = [];
   for (const partition of partitions) {
     const { committedOffset: fromOffset, highWatermark: toOffset } = partition;

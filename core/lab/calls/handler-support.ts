@@ -1,6 +1,10 @@
+import { Task } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import type { CallName, LabHandlers } from '#core/lab-api/contract.ts';
+import type { CallName, InputOf, LabHandlers } from '#core/lab-api/contract.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
+import type { Lab } from '../lab.ts';
+import type { LogSource } from '../logs/log-source.ts';
+import { withUserErrors } from '../opened/log-source-registry.ts';
 
 /** The handlers of the calls in the given namespaces, such as `logs` for `logs.*`. */
 export type NamespaceHandlers<Namespace extends string> = Pick<
@@ -20,4 +24,17 @@ export function withSequence<T>(bus: EventBus, value: T): Sequenced<T> {
 export async function readWithSequence<T>(bus: EventBus, read: () => Promise<T>): Promise<Sequenced<T>> {
   const { seq } = bus;
   return { seq, value: await read() };
+}
+
+/** Returns a function that runs `use` on a call's source until that is closed, converting failures to user-facing errors. */
+export function createSourceReader(lab: Lab) {
+  return <T>(
+    input: InputOf<'logs.partitions'>,
+    use: (source: LogSource, task: Task) => Promise<T>,
+  ): Promise<T> => {
+    const source = lab.getSource(input.source);
+    return withUserErrors(source.path, () =>
+      use(source, new Task({ clock: lab.clock, signal: source.signal })),
+    );
+  };
 }

@@ -1,4 +1,4 @@
-import { onAbort, Task } from '#core/base/task.ts';
+import { onAbort, type Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
 import { readRecordAt } from '#core/inspect/pages/find-record.ts';
@@ -13,24 +13,23 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Lab } from '../lab.ts';
 import type { LogFiles, LogSource } from '../logs/log-source.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
-import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
+import {
+  createSourceReader,
+  type NamespaceHandlers,
+  readWithSequence,
+  withSequence,
+} from './handler-support.ts';
 
 /** Returns the handlers that read any log source, and those that open and close external ones. */
 export function createLogCalls(lab: Lab): NamespaceHandlers<'logs' | 'opened'> {
   const { bus, opened } = lab;
-  const { disk, clock } = lab.platform;
-  /** Runs `use` on the requested source until that is closed, converting failures to user-facing errors. */
-  const read = <T>(
-    input: InputOf<'logs.partitions'>,
-    use: (source: LogSource, task: Task) => Promise<T>,
-  ): Promise<T> => {
-    const source = input.source === undefined ? lab.logs : opened.get(input.source);
-    return withUserErrors(source.path, () => use(source, new Task({ clock, signal: source.signal })));
-  };
+  const { disk } = lab.platform;
+  const read = createSourceReader(lab);
   return {
     'opened.list': () => withSequence(bus, opened.list()),
     'opened.open': async ({ path }) => (await opened.open(path)).view(),
     'opened.close': ({ id }) => opened.close(id),
+    'opened.time': ({ id }) => read({ source: id }, () => opened.get(id).readTimeMs()),
     'opened.offsetGaps': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
 
     'logs.partitions': (input) =>

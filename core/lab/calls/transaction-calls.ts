@@ -1,28 +1,31 @@
-import { Task } from '#core/base/task.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { toTransactionView } from '../views/transaction-views.ts';
-import { type NamespaceHandlers, withSequence } from './handler-support.ts';
+import { createSourceReader, type NamespaceHandlers, readWithSequence } from './handler-support.ts';
 
 /** Returns the handlers of the `transactions.*` calls. */
 export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transactions'> {
-  const { bus, epochHistory, processes } = lab;
+  const { bus, opened } = lab;
+  const read = createSourceReader(lab);
   return {
-    'transactions.list': () => {
-      const views = lab.cluster.metadata
-        .transactions()
-        .map((transaction) => toTransactionView(transaction, epochHistory, processes.all()));
-      return withSequence(
-        bus,
-        views.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)),
-      );
-    },
+    'transactions.list': (input) =>
+      readWithSequence(bus, async () => {
+        const transactions = await read(input, (source, task) => source.listTransactions(task));
+        const epochHistory = input.source === undefined ? lab.epochHistory : undefined;
+        const processes = input.source === undefined ? lab.processes.all() : [];
+        const views = transactions?.map((each) => toTransactionView(each, epochHistory, processes));
+        return views?.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)) ?? null;
+      }),
     'transactions.skipToTimeout': ({ transactionalId }) =>
       requireCapability(lab.cluster, 'control').skipToTimeout(transactionalId),
-    'transactions.records': async ({ transactionalId }) => {
-      const task = new Task({ clock: lab.platform.clock });
-      return withSequence(bus, await readTransactionRecords(lab.cluster, transactionalId, task));
-    },
+    'transactions.records': ({ source, transactionalId }) =>
+      readWithSequence(bus, () =>
+        read({ source }, (_, task) =>
+          source === undefined
+            ? readTransactionRecords(lab.cluster, transactionalId, task)
+            : opened.get(source).readTransactionRecords(transactionalId, task),
+        ),
+      ),
   };
 }

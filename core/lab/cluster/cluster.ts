@@ -2,13 +2,14 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
-import type { BrokerState, TransactionVersion, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerState, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
 import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
+import type { ClusterTransaction } from './cluster-transaction.ts';
 
 /** The Kafka cluster that the lab runs against. No member is tied to one broker instance, so callers may keep any of them. */
 export interface Cluster extends Partial<ClusterCapabilities> {
@@ -137,16 +138,7 @@ export interface ClusterPartition {
   readonly sizeBytes: number;
 }
 
-/** The coordinator's state for one transactional ID. */
-export interface ClusterTransaction
-  extends Omit<TransactionView, 'partitions' | 'startedAtMs' | 'processes' | 'epochHistory'> {
-  /** Excludes partitions whose marker is already written. */
-  readonly partitions: readonly TopicPartition[];
-  /** ms since the Unix epoch; −1 if no transaction was opened since the last InitProducerId. */
-  readonly startedAtMs: number;
-  /** True while the transition to CompleteCommit or CompleteAbort is pending. */
-  readonly isCompleting: boolean;
-}
+export type { ClusterTransaction };
 
 /**
  * Returns an optional capability of a cluster.

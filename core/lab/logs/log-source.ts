@@ -6,6 +6,8 @@ import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { GroupView } from '#core/lab-api/views/group-views.ts';
+import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 
 /**
@@ -22,6 +24,10 @@ export interface LogSource {
   /** Returns all partitions, sorted by topic and partition number. */
   readonly listPartitions: (task: YieldingTask) => Promise<readonly SourcePartitionView[]>;
   readonly openPartition: (partition: TopicPartition) => Promise<PartitionReader>;
+  /** Returns the coordinators' state of each transactional ID, or null if the source lacks `__transaction_state`. */
+  readonly listTransactions: (task: YieldingTask) => Promise<readonly ClusterTransaction[] | null>;
+  /** Returns the consumer groups sorted by ID, or null if the source lacks `__consumer_offsets`. */
+  readonly listGroups: (task: YieldingTask) => Promise<readonly GroupView[] | null>;
 }
 
 /** Access to the files of a log source, which hex views and offset summaries require. */
@@ -39,7 +45,7 @@ export type StartSummary = (
 ) => RunningScan<OffsetSummaryView>;
 
 /** The logs of a running cluster. */
-export interface ClusterLogs extends LogSource {
+export interface ClusterLogs extends Omit<LogSource, 'listTransactions' | 'listGroups'> {
   /** Returns the last known state of one partition without reading its batches. */
   readonly describePartition: (partition: TopicPartition) => PartitionView;
 }

@@ -5,23 +5,28 @@ import { Task, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
+import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
 import { type ListedPartition, listPath, type PathListing } from '#core/inspect/pages/listing.ts';
 import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
 import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
 import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
+import { walkBatches } from '#core/inspect/pages/walk-batches.ts';
 import { baseName, dirName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/transactions/transaction-log.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { StartUpEffect } from '#core/inspect/views/startup-messages.ts';
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
+import { readStoredGroups } from '../groups/stored-groups.ts';
 import type { LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
 import { BackgroundCheck } from './background-check.ts';
+import { readStoredRecords, readStoredTransactions } from './stored-transactions.ts';
 
 /** Maximum time that `listPartitions` waits for the background load. */
 const LOAD_WAIT_MS = 100;
@@ -172,6 +177,64 @@ export class DirectoryLogSource implements LogSource {
         batch.transactionalId = this.#transactionalIds.get(batch.producerId) ?? null;
       },
     };
+  }
+
+  readonly listTransactions = this.#cachePerRevision((task) =>
+    readStoredTransactions(this.#options.disk, this.#partitionFiles, task),
+  );
+
+  readonly listGroups = this.#cachePerRevision(async (task) => {
+    const highWatermarks = new Map<string, number>();
+    for (const listed of this.#listing.partitions) {
+      const end = await this.#getOrLoad(listed).end;
+      // Without a clean shutdown, the checkpointed high watermark can be older than the committed offsets.
+      highWatermarks.set(
+        partitionName(end),
+        this.#listing.isCleanlyStopped ? end.highWatermark : end.logEndOffset,
+      );
+    }
+    return readStoredGroups(this.#options.disk, this.#partitionFiles, highWatermarks, task);
+  });
+
+  /** Returns the time that the state refers to: the newest timestamp at a log end. Null if there is none. */
+  readonly readTimeMs = this.#cachePerRevision(async (task) => {
+    let timeMs = -1;
+    for (const listed of this.#listing.partitions) {
+      const { logEndOffset } = await this.#getOrLoad(listed).end;
+      const from = findLogPosition(this.#options.disk, listed.files, logEndOffset - 1);
+      if (from === undefined) continue;
+      for await (const { scanner } of walkBatches(this.#options.disk, listed.files, {
+        from,
+        depth: 'contents',
+        task,
+      }))
+        timeMs = Math.max(timeMs, scanner.head.maxTimestamp);
+    }
+    return timeMs < 0 ? null : timeMs;
+  });
+
+  /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */
+  async readTransactionRecords(id: string, task: Task): Promise<readonly TransactionRecordView[]> {
+    const transaction = (await this.listTransactions())?.find(
+      ({ transactionalId }) => transactionalId === id,
+    );
+    return transaction ? readStoredRecords(this.#options.disk, this.#partitionFiles, transaction, task) : [];
+  }
+
+  /** Shares the result of a scan between callers until the files change. A failed scan is repeated. */
+  #cachePerRevision<T>(scan: (task: Task) => Promise<T>): () => Promise<T> {
+    let cached: { readonly revision: number; readonly result: Promise<T> } | undefined;
+    return () => {
+      if (cached?.revision !== this.revision) {
+        cached = { revision: this.revision, result: this.#run(scan) };
+        cached.result.catch(() => (cached = undefined));
+      }
+      return cached.result;
+    };
+  }
+
+  get #partitionFiles(): readonly PartitionFiles[] {
+    return this.#listing.partitions.map(({ files }) => files);
   }
 
   get files(): LogFiles {

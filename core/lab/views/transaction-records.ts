@@ -8,7 +8,7 @@ import type { ClusterMetadata } from '../cluster/cluster.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
 
 /** Maximum records returned per transactional ID; the latest are kept. */
-const RECORDS_MAX = 1_000;
+export const RECORDS_MAX = 1_000;
 
 /** The parts of a cluster that locate and read a transactional ID's records. */
 export interface StateLogAccess {

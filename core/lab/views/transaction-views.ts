@@ -8,7 +8,7 @@ import type { LabProcess } from '../producers/lab-process.ts';
 /** Returns the coordinator's state for a transactional ID, with its epoch history and the processes that use it. */
 export function toTransactionView(
   transaction: ClusterTransaction,
-  epochHistory: EpochHistory,
+  epochHistory: EpochHistory | undefined,
   processes: readonly LabProcess[],
 ): TransactionView {
   const { transactionalId } = transaction;
@@ -33,10 +33,10 @@ export function toTransactionView(
 /** Returns the epoch history of an ID. An ID from before this lab session has a single entry with an unknown cause. */
 function listEpochEntries(
   { transactionalId, producerId, producerEpoch, lastUpdateMs }: ClusterTransaction,
-  epochHistory: EpochHistory,
+  epochHistory: EpochHistory | undefined,
   processes: readonly LabProcess[],
 ): readonly EpochHistoryEntry[] {
-  const recorded = epochHistory.list(transactionalId);
+  const recorded = epochHistory?.list(transactionalId) ?? [];
   const fallback = {
     producerId,
     epoch: producerEpoch,
@@ -46,7 +46,7 @@ function listEpochEntries(
   } as const;
   return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
     ...entry,
-    fencing: epochHistory.findFencing(entry.producerId, entry.epoch - 1),
+    fencing: epochHistory?.findFencing(entry.producerId, entry.epoch - 1),
     holders: processes
       .filter(
         ({ reportedState }) =>

@@ -26,7 +26,7 @@ export class GroupsStore {
   }
 
   async #load(session: LabSession): Promise<Groups> {
-    const groups = await session.call('groups.list', null);
+    const groups = (await session.call('groups.list', {})) ?? [];
     const shown = groups.find(({ groupId }) => groupId === this.#groupId) ?? groups[0];
     this.#groupId = shown?.groupId;
     return { groups, shown, lag: shown ? await session.call('groups.lag', { groupId: shown.groupId }) : [] };

@@ -14,7 +14,7 @@ export class TransactionsStore {
   constructor(session: LabSession) {
     this.list = new LiveView<readonly TransactionView[]>(
       [],
-      async () => (await session.call('transactions.list', null)).value,
+      async () => (await session.call('transactions.list', {})).value ?? [],
     );
     this.records = new LiveView<readonly TransactionRecordView[]>([], async () => {
       const transactionalId = this.shownId;

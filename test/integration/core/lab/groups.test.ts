@@ -31,7 +31,7 @@ it('reports the members, pending offsets and lag of a KIP-848 group', async () =
     clientHost: '/127.0.0.1',
   });
   const assignment = [PARTITION, { ...PARTITION, partition: 1 }];
-  expect(await calls['groups.list'](null)).toMatchObject([
+  expect(await calls['groups.list']({})).toMatchObject([
     {
       type: 'consumer',
       state: 'Stable',

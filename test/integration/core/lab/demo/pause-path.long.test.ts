@@ -118,7 +118,7 @@ describe.each<TransactionVersion>([1, 2])(
     });
 
     it('records the cause of each epoch', async () => {
-      const { value: transactions } = await client.call('transactions.list', null);
+      const transactions = (await client.call('transactions.list', {})).value ?? [];
       const epochEntries = transactions[0]?.epochHistory.map(
         ({ epoch, cause, process }) => `${epoch} ${cause} ${toProcessLabel(process)}`,
       );
@@ -154,7 +154,7 @@ describe.each<TransactionVersion>([1, 2])(
       ]);
       expect(lanes[0]?.rejectedWrites).toHaveLength(1);
       expect(lanes[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
-      const { value: transactions } = await client.call('transactions.list', null);
+      const transactions = (await client.call('transactions.list', {})).value ?? [];
       const epochHistory = transactions.find(
         (transaction) => transaction.transactionalId === 'demo-order-service',
       )?.epochHistory;

@@ -8,7 +8,7 @@ import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 
 async function classifyAll({ calls }: SandboxLab): Promise<readonly string[]> {
-  const transactions = (await calls['transactions.list'](null)).value;
+  const transactions = (await calls['transactions.list']({})).value ?? [];
   return (await calls['producers.list'](null)).value.map((process) =>
     classifyProcess(
       process,

@@ -1,0 +1,98 @@
+import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { CONSUMER_PROTOCOL_TYPE } from '#core/coordinator/group/classic/classic-group.ts';
+import { readEmbeddedAssignment } from '#core/coordinator/group/embedded-protocol.ts';
+import type {
+  ConsumerGroupDescription,
+  NamedPartitions,
+} from '#core/coordinator/group/group-descriptions.ts';
+import type { GroupDescription } from '#core/coordinator/group/group-requests.ts';
+import type { PendingOffset } from '#core/coordinator/group/offsets/offset-store.ts';
+import type { GroupPartitionView, GroupView } from '#core/lab-api/views/group-views.ts';
+
+type Membership = Pick<GroupView, 'type' | 'assignor' | 'members'>;
+type HighWatermarkLookup = (partition: TopicPartition) => number | undefined;
+
+interface GroupOffsets {
+  readonly committed: readonly Pick<PendingOffset, 'topic' | 'partition' | 'entry'>[];
+  readonly pending: readonly PendingOffset[];
+}
+
+/** Combines a coordinator's description of a group with the group's offsets. */
+export function toGroupView(
+  group: GroupDescription | ConsumerGroupDescription,
+  offsets: GroupOffsets,
+  findHighWatermark: HighWatermarkLookup,
+): GroupView {
+  const membership = 'protocolType' in group ? describeClassicMembers(group) : describeConsumerMembers(group);
+  const assigned = membership.members.flatMap(({ assignment }) => assignment ?? []);
+  const partitions = describePartitions(offsets, assigned, findHighWatermark);
+  return { groupId: group.groupId, state: group.state, ...membership, partitions };
+}
+
+function describeClassicMembers(group: GroupDescription): Membership {
+  return {
+    type: 'classic',
+    assignor: group.protocol || null,
+    members: group.members.map(({ memberId, groupInstanceId, clientId, assignment }) => ({
+      memberId,
+      instanceId: groupInstanceId,
+      clientId,
+      assignment: group.protocolType === CONSUMER_PROTOCOL_TYPE ? parseAssignment(assignment) : null,
+      targetAssignment: null,
+    })),
+  };
+}
+
+function parseAssignment(bytes: Buffer): TopicPartition[] | null {
+  if (bytes.length === 0) return [];
+  const topics = readEmbeddedAssignment(bytes)?.assignedPartitions;
+  return topics ? flatten(topics.map(({ topic, partitions }) => ({ topicName: topic, partitions }))) : null;
+}
+
+function describeConsumerMembers(group: ConsumerGroupDescription): Membership {
+  return {
+    type: 'consumer',
+    assignor: group.assignorName || null,
+    members: group.members.map(({ memberId, instanceId, clientId, assignment, targetAssignment }) => ({
+      memberId,
+      instanceId,
+      clientId,
+      assignment: flatten(assignment),
+      targetAssignment: flatten(targetAssignment),
+    })),
+  };
+}
+
+function describePartitions(
+  { committed, pending }: GroupOffsets,
+  assigned: readonly TopicPartition[],
+  findHighWatermark: HighWatermarkLookup,
+): GroupPartitionView[] {
+  const committedOffsets = new Map(committed.map((stored) => [partitionName(stored), stored.entry.offset]));
+  const partitions = new Map(
+    [...assigned, ...committed, ...pending].map((each) => [partitionName(each), each]),
+  );
+  return [...partitions]
+    .map(([name, { topic, partition }]) => {
+      // A client can commit −1, which Kafka treats as no offset.
+      const offset = committedOffsets.get(name) ?? -1;
+      const highWatermark = findHighWatermark({ topic, partition }) ?? null;
+      return {
+        topic,
+        partition,
+        committedOffset: offset < 0 ? null : offset,
+        pendingOffsets: pending
+          .filter((stored) => stored.topic === topic && stored.partition === partition)
+          .map(({ entry, producerId }) => ({ offset: entry.offset, producerId })),
+        highWatermark,
+        lag: offset < 0 || highWatermark === null ? null : highWatermark - offset,
+      };
+    })
+    .sort(comparePartitions);
+}
+
+function flatten(topics: readonly Omit<NamedPartitions, 'topicId'>[]): TopicPartition[] {
+  return topics
+    .flatMap(({ topicName: topic, partitions }) => partitions.map((partition) => ({ topic, partition })))
+    .sort(comparePartitions);
+}

@@ -1,0 +1,11 @@
+import type { Cluster } from '../cluster/cluster.ts';
+import type { LogSource } from './log-source.ts';
+
+/** Combines a cluster's logs with the last known state of its coordinators. */
+export function toLogSource({ logs, metadata }: Pick<Cluster, 'logs' | 'metadata'>): LogSource {
+  return {
+    ...logs,
+    listTransactions: async () => metadata.transactions(),
+    listGroups: async () => metadata.groups(),
+  };
+}
