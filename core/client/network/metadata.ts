@@ -213,7 +213,7 @@ export class Metadata {
       if (name === undefined) continue;
       const error = errorName(topic.errorCode);
       errors.set(name, error);
-      if (error === 'NONE') topics.set(name, this.#mergeTopic(name, topic));
+      if (error === 'NONE') topics.set(name, toTopicInfo(name, topic, this.#topics.get(name)));
       if (isInvalidMetadataError(error)) isComplete = false;
       if (topic.partitions.some(({ errorCode }) => isInvalidMetadataError(errorName(errorCode))))
         isComplete = false;
@@ -230,37 +230,41 @@ export class Metadata {
     return isComplete;
   }
 
-  #mergeTopic(name: string, response: TopicMetadataResponse): TopicInfo {
-    const cached = this.#topics.get(name);
-    const isSameTopicId = cached !== undefined && cached.topicId === response.topicId;
-    const partitions: PartitionInfo[] = [];
-    for (const partition of response.partitions) {
-      const previous = isSameTopicId ? cached.partitions[partition.partitionIndex] : undefined;
-      const isOlder = previous !== undefined && partition.leaderEpoch < previous.leaderEpoch;
-      partitions[partition.partitionIndex] = isOlder
-        ? previous
-        : {
-            topic: name,
-            partition: partition.partitionIndex,
-            leader: partition.leaderId,
-            leaderEpoch: partition.leaderEpoch,
-            replicas: partition.replicaNodes,
-            inSyncReplicas: partition.isrNodes,
-          };
-    }
-    return {
-      name,
-      topicId: response.topicId,
-      isInternal: response.isInternal,
-      partitions,
-      available: partitions.filter(hasLeader),
-    };
-  }
-
   #armExpiry(): void {
     this.#cancelExpiry();
     this.#cancelExpiry = this.#clock.schedule(this.#options.maxAgeMs, () => this.requestUpdate());
   }
+}
+
+/** Converts a topic of a Metadata response, keeping those `cached` partitions that have a newer leader epoch. */
+export function toTopicInfo(
+  name: string,
+  response: TopicMetadataResponse,
+  cached: TopicInfo | undefined,
+): TopicInfo {
+  const isSameTopicId = cached !== undefined && cached.topicId === response.topicId;
+  const partitions: PartitionInfo[] = [];
+  for (const partition of response.partitions) {
+    const previous = isSameTopicId ? cached.partitions[partition.partitionIndex] : undefined;
+    const isOlder = previous !== undefined && partition.leaderEpoch < previous.leaderEpoch;
+    partitions[partition.partitionIndex] = isOlder
+      ? previous
+      : {
+          topic: name,
+          partition: partition.partitionIndex,
+          leader: partition.leaderId,
+          leaderEpoch: partition.leaderEpoch,
+          replicas: partition.replicaNodes,
+          inSyncReplicas: partition.isrNodes,
+        };
+  }
+  return {
+    name,
+    topicId: response.topicId,
+    isInternal: response.isInternal,
+    partitions,
+    available: partitions.filter(hasLeader),
+  };
 }
 
 function hasLeader({ leader }: PartitionInfo): boolean {
