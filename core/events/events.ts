@@ -337,6 +337,7 @@ export const EVENTS = {
     'An external client connected or disconnected, or its role, producer ID, group or topics changed.',
   ),
 
+  'cluster.refreshed': event<Record<string, never>>('The last known state of a remote cluster changed.'),
   'lab.reset': event<{ readonly startedAtMs: number }>('All data and history of the lab were deleted.'),
   'remote.changed': event<Record<string, never>>(
     'A remote cluster was connected, selected, deselected or disconnected, or writing was enabled or disabled.',

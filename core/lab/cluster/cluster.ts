@@ -1,4 +1,5 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
@@ -17,6 +18,8 @@ export interface Cluster extends Partial<ClusterCapabilities> {
   readonly bootstrap: string;
   /** The port of the bootstrap broker. */
   readonly port: number;
+  /** The platform for every client of this cluster. It carries the credentials and enforces a read-only connection. */
+  readonly clientPlatform: ClientPlatform;
   readonly metadata: ClusterMetadata;
   readonly admin: ClusterAdmin;
   readonly logs: ClusterLogs;

@@ -36,6 +36,7 @@ interface CoordinatorState {
 export class EmbeddedCluster implements Cluster {
   readonly bootstrap: string;
   readonly port: number;
+  readonly clientPlatform: Cluster['clientPlatform'];
   readonly logs: Cluster['logs'];
   readonly faults: ClusterCapabilities['faults'];
   readonly brokerEvents: ClusterCapabilities['brokerEvents'];
@@ -61,6 +62,7 @@ export class EmbeddedCluster implements Cluster {
     });
     this.bootstrap = `${HOST}:${broker.port}`;
     this.port = broker.port;
+    this.clientPlatform = options.platform;
     this.logs = createEmbeddedLogs(this.#lifecycle, options.platform.disk, options.directory);
     this.faults = broker.interceptor;
     this.brokerEvents = broker.interceptor;
