@@ -15,20 +15,6 @@ export interface TransactionStart {
   readonly firstOffset: number;
 }
 
-/** An entry of the transaction index; `lastOffset` is the offset of the ABORT marker. */
-export type AbortedTransaction = TransactionStart & { readonly lastOffset: number };
-
-/** Returns the transaction index entry that covers a batch, if any. */
-export function findAbortEntry(
-  entries: readonly AbortedTransaction[],
-  { producerId, baseOffset }: TrackedBatch,
-): AbortedTransaction | undefined {
-  return entries.find(
-    (entry) =>
-      entry.producerId === producerId && entry.firstOffset <= baseOffset && entry.lastOffset >= baseOffset,
-  );
-}
-
 /** Builds the views of batches in offset order, and fills in their transaction status as markers are read. */
 export class BatchViewBuilder {
   readonly #transactions = new TransactionTracker();
@@ -71,25 +57,9 @@ export class BatchViewBuilder {
     return batch;
   }
 
-  /**
-   * Decides the shown batches whose marker was not read: open if the producer state lists their transaction, aborted if the
-   * transaction index does, and otherwise committed. `loadAborted` is called at most once.
-   */
-  decideRemaining(open: readonly TransactionStart[], loadAborted: () => readonly AbortedTransaction[]): void {
-    let entries: readonly AbortedTransaction[] | undefined;
-    for (const [producerId, shown] of this.#undecided) {
-      const openSince = open.find((transaction) => transaction.producerId === producerId)?.firstOffset;
-      for (const batch of shown) {
-        if (openSince !== undefined && openSince <= batch.baseOffset) {
-          batch.transactionFirstOffset = openSince;
-          continue;
-        }
-        entries ??= loadAborted();
-        const entry = findAbortEntry(entries, batch);
-        batch.verdict = entry === undefined ? 'committed' : 'aborted';
-        batch.markerOffset = entry?.lastOffset ?? null;
-      }
-    }
+  /** The shown batches whose marker was not read, grouped by transaction. */
+  get undecided(): readonly (readonly TrackedBatch[])[] {
+    return [...this.#undecided.values()];
   }
 
   #join(batch: TrackedBatch, isShown: boolean): void {

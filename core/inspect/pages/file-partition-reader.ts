@@ -11,6 +11,7 @@ import { readAbortedRanges } from '../summary/auxiliary-state.ts';
 import type { TrackedBatch } from './batch-view-builder.ts';
 import { findLogPosition, findOffsetByTimestamp } from './index-lookup.ts';
 import type { PartitionReader, ScannedBatch } from './partition-reader.ts';
+import { findIndexedOutcomes } from './transaction-outcome.ts';
 import { type LogPosition, type WalkedBatch, walkBatches } from './walk-batches.ts';
 
 /** Larger batches are read in chunks. */
@@ -54,7 +55,8 @@ export function createFileReader({
       batches: readBatches(from, task),
     }),
     listOpenTransactions: openTransactions,
-    listAbortedTransactions: () => readAbortedRanges(disk, files),
+    findOutcomes: async (batches) =>
+      findIndexedOutcomes(batches, await openTransactions(), () => readAbortedRanges(disk, files)),
     async findUnindexedAborts(aborted, markerSegments, task) {
       const unindexed: TrackedBatch[] = [];
       for (const { baseOffset, path } of files.segments) {

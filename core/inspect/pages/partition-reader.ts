@@ -3,8 +3,9 @@ import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
-import type { AbortedTransaction, TrackedBatch, TransactionStart } from './batch-view-builder.ts';
+import type { TrackedBatch, TransactionStart } from './batch-view-builder.ts';
 import type { TimestampLookupResult } from './index-lookup.ts';
+import type { TransactionalBatch, TransactionOutcome } from './transaction-outcome.ts';
 import type { LogPosition } from './walk-batches.ts';
 
 /** Reads the batches and transaction state of one partition, from its files or from a running broker. */
@@ -13,12 +14,17 @@ export interface PartitionReader {
   readonly logStartOffset: number;
   /** True if a broker owns the log: its open transactions are cheap to list, and compaction can move its batches. */
   readonly isLive: boolean;
+  /** Limits the offsets read before a page to find where its transactions start, if reading is expensive. */
+  readonly lookBehindOffsets?: number;
   /** Scans from the batch that contains `offset`, or an earlier one. Unless `isLive`, `position` overrides the lookup. */
   scan(offset: number, task: YieldingTask, position?: LogPosition): BatchScan;
   /** Returns the open transactions. Unless `isLive`, this may scan the whole log. */
   listOpenTransactions(): Promise<readonly TransactionStart[]>;
-  /** Returns at least the aborted transactions that overlap `fromOffset` (inclusive) to `toOffset` (exclusive). */
-  listAbortedTransactions(fromOffset: number, toOffset: number): readonly AbortedTransaction[];
+  /** Returns the outcome of each batch's transaction, for a caller that stopped scanning before the markers. */
+  findOutcomes(
+    batches: readonly TransactionalBatch[],
+    task: YieldingTask,
+  ): Promise<readonly TransactionOutcome[]>;
   /**
    * Returns those of the aborted batches that the transaction index lacks, which read_committed consumers therefore receive.
    * @param markerSegments Segment base offsets by ABORT marker offset.
@@ -44,7 +50,7 @@ interface BatchScan {
 /** The current batch of a scan. It is valid until the next is read. */
 export interface ScannedBatch {
   readonly head: MutableBatchHeader;
-  /** Base offset of the segment. */
+  /** Base offset of the segment. Like `head.position`, it is −1 for a fetched batch. */
   readonly segment: number;
   readonly marker: Marker | undefined;
   /** Returns the whole batch, or undefined if it is too large to load. */

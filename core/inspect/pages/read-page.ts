@@ -80,9 +80,13 @@ async function readRange(
   const { batches, builder, markerSegments, isAtEnd } = await scanRange(reader, range, task);
   // At the end of the files, a transaction without a marker is open, so the slow lookup is unnecessary.
   if (builder.hasUndecided && (reader.isLive || !isAtEnd)) {
-    builder.decideRemaining(await reader.listOpenTransactions(), () =>
-      reader.listAbortedTransactions(batches[0]?.baseOffset ?? 0, (batches.at(-1)?.baseOffset ?? 0) + 1),
+    const { undecided } = builder;
+    const outcomes = await reader.findOutcomes(
+      undecided.flatMap((shown) => shown.slice(-1)),
+      task,
     );
+    for (const [index, shown] of undecided.entries())
+      for (const batch of shown) Object.assign(batch, outcomes[index]);
   }
   const aborted = batches.filter(({ verdict }) => verdict === 'aborted');
   for (const batch of await reader.findUnindexedAborts(aborted, markerSegments, task))
@@ -94,7 +98,8 @@ async function readRange(
 /** Collects the batches of a range, then reads on until their markers are found or the look-ahead limit is reached. */
 async function scanRange(reader: PartitionReader, range: ScanRange, task: YieldingTask) {
   const fromOffset = Math.max(range.fromOffset, reader.logStartOffset);
-  const scan = reader.scan(fromOffset - LOOK_AROUND_OFFSETS, task);
+  const lookBehind = Math.min(LOOK_AROUND_OFFSETS, reader.lookBehindOffsets ?? Infinity);
+  const scan = reader.scan(fromOffset - lookBehind, task);
   const builder = new BatchViewBuilder(scan.isFromStart);
   const markerSegments = new Map<number, number>();
   const page = new PageBuffer(range);

@@ -1,14 +1,13 @@
 import type { YieldingTask } from '#core/base/task.ts';
-import { findAbortEntry } from '#core/inspect/pages/batch-view-builder.ts';
 import type { PartitionReader, ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
+import { findAbortEntry, findIndexedOutcomes } from '#core/inspect/pages/transaction-outcome.ts';
 import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
 import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { getLastOffset, isLegacyFormat } from '#core/log/segment/stored-batch.ts';
-import { readMarker } from '#core/protocol/records/control-record.ts';
-import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
+import { getLastOffset } from '#core/log/segment/stored-batch.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { toScannedBatch } from '../scanned-batch.ts';
 
 /** The amount read in one event loop tick. A chunk has at least one batch. */
 const CHUNK_BYTES = 128 * 1024;
@@ -27,8 +26,12 @@ export function createLiveReader(getLog: () => PartitionLog): PartitionReader {
       batches: scanBatches(getLog, offset, task),
     }),
     listOpenTransactions: async () => listOpenTransactions(getLog()),
-    listAbortedTransactions: (fromOffset, toOffset) =>
-      getLog().collectAbortedTransactions(fromOffset, toOffset),
+    async findOutcomes(batches) {
+      const offsets = batches.map(({ baseOffset }) => baseOffset);
+      return findIndexedOutcomes(batches, listOpenTransactions(getLog()), () =>
+        getLog().collectAbortedTransactions(Math.min(...offsets), Math.max(...offsets) + 1),
+      );
+    },
     async findUnindexedAborts(aborted) {
       const [first] = aborted;
       const last = aborted.at(-1);
@@ -70,15 +73,7 @@ async function* scanBatches(
     if (chunk === undefined) return;
     let { position } = chunk;
     for (const batch of chunk.batches) {
-      const isLegacy = isLegacyFormat(batch);
-      if (isLegacy) head.readLegacy(batch.bytes, batch.start, position);
-      else head.readCurrent(batch.bytes, batch.start, position);
-      yield {
-        head,
-        segment: chunk.segment,
-        marker: head.isControl ? readMarker(batch) : undefined,
-        load: async () => (isLegacy ? new LegacyMessage(batch.bytes, batch.start) : batch),
-      };
+      yield toScannedBatch(batch, head, { segment: chunk.segment, position });
       position += batch.size;
       offset = Math.max(offset, getLastOffset(batch) + 1);
       const pause = task.yieldIfDue();
