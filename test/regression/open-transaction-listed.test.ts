@@ -24,7 +24,7 @@ describe.each<TransactionVersion>([1, 2])('transaction version %i', (transaction
 
       const admin = harness.admin();
       const listed = await harness.settle(admin.listTransactions({ states: ['Ongoing'] }));
-      expect(listed).toEqual([{ transactionalId: 'open', producerId, state: 'Ongoing' }]);
+      expect(listed).toEqual([{ transactionalId: 'open', coordinatorId: 1, producerId, state: 'Ongoing' }]);
       const [described] = await harness.settle(admin.describeTransactions(['open']));
       expect(described).toMatchObject({ state: 'Ongoing', producerId, producerEpoch, partitions: [T0] });
       const [states = []] = await harness.settle(admin.describeProducers([T0]));
