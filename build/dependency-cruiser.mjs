@@ -66,6 +66,7 @@ export default {
           `^(${NODE_FOLDERS.join('|')})/`,
           // These use Node only for computation.
           '^core/protocol/(compression/|records/native-addon)',
+          '^core/client/security/',
           '^core/lab/producers/latency-histogram',
         ],
       },

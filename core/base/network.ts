@@ -33,6 +33,41 @@ export interface Network {
    * @throws {Error} with `code` 'EADDRINUSE' when the port is taken.
    */
   listen(port: number, onConnection: (socket: NetworkSocket) => void): Promise<Listener>;
-  /** Opens a connection. Rejects with a system error that has a `code` such as 'ECONNREFUSED'. */
-  connect(host: string, port: number): Promise<NetworkSocket>;
+  /** Opens a connection. Rejects with a system error that has a `code` such as 'ECONNREFUSED', or a `TlsError`. */
+  connect(host: string, port: number, options?: ConnectOptions): Promise<NetworkSocket>;
+}
+
+/** Options of an outbound connection. */
+export interface ConnectOptions {
+  /** If set, the connection uses TLS or fails. */
+  readonly tls?: TlsSettings | undefined;
+  /** Abandons the attempt. It has no effect on an established connection. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Client TLS settings. Certificates and the key are unencrypted PEM. */
+export type TlsSettings = {
+  /** The trusted certificates. Defaults to the public root CAs. */
+  readonly ca?: string;
+  /** The client's certificate chain for mutual TLS, leaf first. */
+  readonly cert?: string;
+  readonly key?: string;
+  readonly verifiesHostName: boolean;
+};
+
+/** A failed TLS handshake. `message` is a short detail, such as the name of the alert. */
+export class TlsError extends Error {
+  override readonly name = 'TlsError';
+  readonly reason:
+    | 'untrusted'
+    | 'expired'
+    | 'hostName'
+    | 'certificateRejected'
+    | 'tlsNotEnabled'
+    | 'tlsFailed';
+
+  constructor(reason: TlsError['reason'], detail: string) {
+    super(detail);
+    this.reason = reason;
+  }
 }

@@ -1,10 +1,15 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Network } from '#core/base/network.ts';
 import type { Random } from '#core/base/random.ts';
+import type { SecuritySettings } from './security/connection-settings.ts';
 
 /** The platform services that a client depends on. */
 export interface ClientPlatform {
   readonly clock: Clock;
   readonly network: Network;
   readonly random: Random;
+  /** Applies to every connection. It is separate from the client config, which is displayed and recorded. */
+  readonly security?: SecuritySettings | undefined;
+  /** While it returns true, requests that could change the cluster are rejected before they are sent. */
+  readonly isReadOnly?: (() => boolean) | undefined;
 }

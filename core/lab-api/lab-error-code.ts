@@ -1,5 +1,6 @@
 /** The codes of errors that originate in the lab. Kafka errors use Kafka's names instead. */
 export type LabErrorCode =
+  | 'AUTHENTICATION_FAILED'
   | 'BAD_HEX'
   | 'BAD_INPUT'
   | 'BROKER_DOWN'
@@ -39,6 +40,7 @@ export type LabErrorCode =
   | 'PROCESS_ENDED'
   | 'PROCESS_NOT_STARTED'
   | 'PROCESS_RUNNING'
+  | 'READ_ONLY'
   | 'SCENARIO_BUSY'
   | 'SNAPSHOTS_UNAVAILABLE'
   | 'SOURCE_CHANGED'

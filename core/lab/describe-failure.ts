@@ -1,12 +1,21 @@
 import { AssertionError } from '#core/base/assert.ts';
 import { describeError, verbatim } from '#core/base/message.ts';
 import { ClientError } from '#core/client/client-error.ts';
+import { ConnectionError } from '#core/client/connection-error.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { kafkaMessage } from '#core/protocol/errors.ts';
 import { IllegalStateError, KafkaError } from '#core/protocol/kafka-error.ts';
+
+const CONNECTION_ERROR_CODES = {
+  settings: 'CONFIG',
+  network: 'NETWORK_EXCEPTION',
+  tls: 'AUTHENTICATION_FAILED',
+  sasl: 'AUTHENTICATION_FAILED',
+  readOnly: 'READ_ONLY',
+} as const;
 
 /** Converts any thrown value to a user-facing failure. */
 export function describeFailure(error: unknown): LabFailure {
@@ -34,6 +43,14 @@ function classifyError(error: unknown): LabFailure {
  */
 function describeKafkaError(thrown: KafkaError): LabFailure {
   const { code, error: name, exception, message } = thrown;
+  if (thrown instanceof ConnectionError) {
+    return createLabFailure({
+      code: CONNECTION_ERROR_CODES[thrown.kind],
+      exception,
+      message: thrown.description,
+      hint: null,
+    });
+  }
   // A client-side exception has no code of its own. It often wraps the broker's error, as after fencing.
   if (thrown instanceof ClientError) {
     return thrown.cause instanceof KafkaError

@@ -81,6 +81,8 @@ export class KafkaConsumer {
   async #pollUntil(deadline: Deadline): Promise<readonly ConsumerRecord[]> {
     const { progress, group, subscription, positions, validator, collector, fetcher } = this.#components;
     while (!this.#isClosed) {
+      const { authenticationFailure } = this.#components.core.client;
+      if (authenticationFailure !== undefined) throw authenticationFailure;
       const lastCount = progress.count;
       if (subscription.isGroupManaged) await group?.membership.poll(deadline);
       group?.autoCommit?.commitIfDue();

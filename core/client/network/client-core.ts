@@ -4,17 +4,15 @@ import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import { LATEST_RELEASE, type ReleaseNumber } from '../client-release.ts';
+import { getSecurityProtocol } from '../security/connection-settings.ts';
 import { getMaxApiVersions } from './api-versions.ts';
 import { type Backoff, ExponentialBackoff, FixedBackoff } from './backoff.ts';
-import type { Node } from './cluster.ts';
+import { type Node, parseAddress } from './cluster.ts';
 import { Metadata } from './metadata.ts';
 import { NetworkClient } from './network-client.ts';
 
 /** First release with exponential retry backoff (KIP-580). */
 const EXPONENTIAL_BACKOFF_SINCE: ReleaseNumber = 307;
-
-/** Matches `host:port`, with IPv6 hosts in brackets. */
-const ADDRESS = /^\[?([^[\]]+)\]?:([0-9]+)$/;
 
 export interface ClientCoreOptions {
   readonly clientId: string;
@@ -36,14 +34,14 @@ export interface ClientCore {
 
 /**
  * Creates the network client and metadata cache for a producer, consumer or admin client.
- * @throws {ConfigException} If `bootstrap.servers` is empty or invalid, or `security.protocol` is not PLAINTEXT.
+ * @throws {ConfigException} If `bootstrap.servers` is empty or invalid, or `security.protocol` conflicts with the platform.
  */
 export function createClientCore(
   platform: ClientPlatform,
   config: ConfigValues<typeof CLIENT_CONFIG>,
   options: ClientCoreOptions,
 ): ClientCore {
-  requirePlaintext(config['security.protocol']);
+  checkSecurityProtocol(config['security.protocol'], getSecurityProtocol(platform.security ?? {}));
   const bootstrap = parseBootstrapNodes(config['bootstrap.servers']);
   const { release = LATEST_RELEASE } = options;
   const backoff =
@@ -74,25 +72,24 @@ export function createClientCore(
   return { client, metadata, backoff };
 }
 
-/** Rejects TLS and SASL. Ignoring the setting would send in plain text what the user expects to be protected. */
-function requirePlaintext(protocol: string): void {
-  if (protocol.toUpperCase() === 'PLAINTEXT') return;
+/** Rejects a protocol that the platform lacks. Ignoring it would send in plain text what the user expects to be protected. */
+function checkSecurityProtocol(protocol: string, provided: string): void {
+  if (['PLAINTEXT', provided].includes(protocol.toUpperCase())) return;
   throw ConfigException.invalidValue(
     'security.protocol',
     protocol,
-    'The Fencepost client supports only PLAINTEXT. Remove the setting and connect to a PLAINTEXT listener.',
+    `This connection supports only ${provided}. Remove the setting; TLS and SASL are configured when connecting to a remote cluster.`,
   );
 }
 
 /** Parses bootstrap addresses into nodes with IDs -1, -2 and so on. */
 function parseBootstrapNodes(addresses: readonly string[]): readonly Node[] {
   const nodes = addresses.map((address, index): Node => {
-    const match = ADDRESS.exec(address);
-    const port = Number(match?.[2]);
-    if (match === null || port > 65535) {
+    const parsed = parseAddress(address);
+    if (parsed === undefined) {
       throw new ConfigException(`Invalid url in bootstrap.servers: ${address}`, 'bootstrap.servers');
     }
-    return { id: -1 - index, host: match[1] as string, port };
+    return { id: -1 - index, ...parsed };
   });
   if (nodes.length > 0) return nodes;
   throw new ConfigException('No resolvable bootstrap urls given in bootstrap.servers', 'bootstrap.servers');

@@ -33,3 +33,14 @@ export interface TopicInfo {
   /** The partitions that have a leader. */
   readonly available: readonly PartitionInfo[];
 }
+
+/** Parses `host:port`, with an IPv6 host in brackets. Returns undefined if the address is malformed. */
+export function parseAddress(address: string): Omit<Node, 'id'> | undefined {
+  const [, host, port] = /^\[?([^[\]]+)\]?:([0-9]+)$/.exec(address) ?? [];
+  return host === undefined || Number(port) > 65535 ? undefined : { host, port: Number(port) };
+}
+
+/** Formats a node's address as `host:port`, with an IPv6 host in brackets. */
+export function formatAddress({ host, port }: Node): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+}

@@ -62,6 +62,8 @@ export class Connection {
   readonly #onChange: () => void;
   #inFlight: InFlightRequest[] = [];
   #isClosed = false;
+  #firstBytes: Buffer | undefined;
+  #socketError: Error | undefined;
   #lastUsedMs: number;
   #cancelTimer: Cancel = () => undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -74,11 +76,22 @@ export class Connection {
     this.#onChange = onChange;
     this.#lastUsedMs = context.clock.monotonicMs();
     socket.onBytes((chunk) => this.#receive(chunk));
-    socket.onClose(() => this.close('NETWORK_EXCEPTION'));
+    socket.onClose((error) => {
+      this.#socketError = error;
+      this.close('NETWORK_EXCEPTION');
+    });
   }
 
   get isClosed(): boolean {
     return this.#isClosed;
+  }
+  /** The first two bytes received, which identify a peer that uses another protocol. */
+  get firstBytes(): Buffer | undefined {
+    return this.#firstBytes;
+  }
+  /** The error that closed the socket, if any. */
+  get socketError(): Error | undefined {
+    return this.#socketError;
   }
   get inFlightCount(): number {
     return this.#inFlight.length;
@@ -127,6 +140,7 @@ export class Connection {
 
   #receive(chunk: Buffer): void {
     if (this.#isClosed) return;
+    this.#firstBytes ??= Buffer.from(chunk.subarray(0, 2));
     try {
       this.#frames.push(chunk, (frame) => this.#handleResponse(frame));
     } catch (error) {

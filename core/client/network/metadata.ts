@@ -4,6 +4,7 @@ import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { Metadata as MetadataApi } from '#core/protocol/messages/03-metadata.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
+import { type ConnectionError, isFatalConnectionError } from '../connection-error.ts';
 import { Signal } from '../signal.ts';
 import type { Backoff } from './backoff.ts';
 import type { Node, PartitionInfo, TopicInfo } from './cluster.ts';
@@ -46,6 +47,8 @@ export class Metadata {
   #isRefreshing = false;
   #isClosed = false;
   #failedAttempts = 0;
+  /** The error that ended the last refresh, if a retry cannot resolve it. */
+  #fatalError: ConnectionError | undefined;
   #cancelExpiry: Cancel = () => undefined;
   /** Ends a backoff early. */
   readonly #interrupt = new Signal();
@@ -111,9 +114,13 @@ export class Metadata {
     return this.#version;
   }
 
-  /** Resolves to true once the metadata is newer than `version`, or false on timeout or close. */
+  /**
+   * Resolves to true once the metadata is newer than `version`, or false on timeout or close.
+   * @throws {ConnectionError} If authentication fails.
+   */
   async awaitUpdate(version: number, timeoutMs: number): Promise<boolean> {
     if (this.#version <= version && !this.#isClosed) await this.updated.wait(this.#clock, timeoutMs);
+    if (this.#version <= version && this.#fatalError !== undefined) throw this.#fatalError;
     return this.#version > version;
   }
 
@@ -166,8 +173,9 @@ export class Metadata {
     if (!this.#isUrgent && sinceMs < delayMs) await this.#interrupt.wait(this.#clock, delayMs - sinceMs);
   }
 
-  /** Sends one Metadata request. Returns false if it fails or another refresh is needed. */
+  /** Sends one Metadata request. Returns false if another attempt is needed. */
   async #refreshOnce(): Promise<boolean> {
+    this.#fatalError = undefined;
     const node = await this.#selectNode();
     if (node === undefined) return false;
     const topics = this.#options.metadataTopics();
@@ -176,13 +184,16 @@ export class Metadata {
         api: MetadataApi,
         body: {
           topics: topics.map((name) => ({ name })),
-          allowAutoTopicCreation: this.#options.allowAutoTopicCreation,
+          allowAutoTopicCreation: this.#options.allowAutoTopicCreation && !this.#client.isReadOnly,
         },
       });
       return this.#update(body, topics);
-    } catch {
+    } catch (error) {
       // The next attempt uses another node, or this one after its reconnect backoff.
-      return false;
+      if (!isFatalConnectionError(error)) return false;
+      this.#fatalError = error;
+      this.updated.notify();
+      return true;
     }
   }
 

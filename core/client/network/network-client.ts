@@ -3,13 +3,17 @@ import { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
+import { ConnectionError } from '../connection-error.ts';
+import { connectionMessage } from '../connection-messages.ts';
 import { Signal } from '../signal.ts';
 import type { MaxApiVersions, NodeApiVersions, VersionLimits } from './api-versions.ts';
 import { createUnsupportedVersionError, FinalizedFeatures } from './api-versions.ts';
 import { ExponentialBackoff } from './backoff.ts';
 import type { Node } from './cluster.ts';
+import { createUnreachableError } from './connect-failure.ts';
 import type { NodeConnectionContext } from './node-connection.ts';
 import { NodeConnection } from './node-connection.ts';
+import { ReadOnlyGuard } from './read-only-guard.ts';
 
 const COORDINATOR_ID_BASE = 2147483647;
 
@@ -67,6 +71,7 @@ export class NetworkClient {
   readonly #options: NetworkClientOptions;
   readonly #context: NodeConnectionContext;
   readonly #nodeConnections = new Map<number, NodeConnection>();
+  readonly #readOnlyGuard = new ReadOnlyGuard();
   #topicName: (topicId: string) => string | undefined = () => undefined;
   #correlationId = 0;
   #isClosed = false;
@@ -104,8 +109,9 @@ export class NetworkClient {
 
   /** True when a request can be sent to the node right now. */
   isReady(node: Node): boolean {
-    const connection = this.#getNodeConnection(node).connection;
-    return connection !== undefined && connection.inFlightCount < this.#options.maxInFlightRequests;
+    const { connection, needsReauthentication } = this.#getNodeConnection(node);
+    if (connection === undefined || needsReauthentication) return false;
+    return connection.inFlightCount < this.#options.maxInFlightRequests;
   }
 
   /** Like `isReady`, but also starts connecting if the reconnect backoff has elapsed. */
@@ -130,6 +136,7 @@ export class NetworkClient {
       const remainingMs = deadlineMs - clock.monotonicMs();
       if (remainingMs <= 0) return false;
       const nodeConnection = this.#getNodeConnection(node);
+      if (nodeConnection.authenticationFailure !== undefined) return false;
       if (nodeConnection.state === 'ready') await this.changed.wait(clock, remainingMs);
       else if (nodeConnection.state === 'disconnected')
         await this.changed.wait(clock, Math.min(nodeConnection.delayMs, remainingMs));
@@ -139,7 +146,7 @@ export class NetworkClient {
 
   /**
    * Sends a request to a connected node. Rejects with UNSUPPORTED_VERSION if there is no usable version,
-   * NETWORK_EXCEPTION on disconnect, or REQUEST_TIMED_OUT.
+   * NETWORK_EXCEPTION on disconnect, REQUEST_TIMED_OUT, or a `ConnectionError` if a read-only client may not send it.
    */
   async send<A>(node: Node, request: ClientRequest<A>): Promise<ClientResponse<A>> {
     const { connection, versions } = this.#getNodeConnection(node);
@@ -149,25 +156,43 @@ export class NetworkClient {
     const api = request.api as ApiDefinition;
     const version = versions.latestUsableVersion(api, request.versions);
     if (version === undefined) throw createUnsupportedVersionError(api, request.versions);
-    const { body } = request;
+    const body =
+      typeof request.body === 'function'
+        ? (request.body as (version: number) => unknown)(version)
+        : request.body;
+    if (this.isReadOnly && !this.#readOnlyGuard.allows(api, version, body))
+      throw new ConnectionError('readOnly', connectionMessage('connection.readOnly', { api: api.name }));
     const response = await connection.send({
       api,
       version,
-      body: typeof body === 'function' ? (body as (version: number) => unknown)(version) : body,
+      body,
       timeoutMs: request.timeoutMs ?? this.#options.requestTimeoutMs,
       expectsResponse: request.expectsResponse ?? true,
       onSent: request.onSent,
     });
+    this.#readOnlyGuard.observe(api, response);
     return { version, body: response as ResponseData<A> };
   }
 
-  /** Waits until the node is ready, then sends. Rejects with NETWORK_EXCEPTION when it cannot be reached in time. */
+  /** Waits until the node is ready, then sends. Rejects with a `ConnectionError` if connecting fails or times out. */
   async request<A>(node: Node, request: ClientRequest<A>): Promise<ClientResponse<A>> {
     if (!(await this.awaitReady(node, this.#options.requestTimeoutMs))) {
-      const { id, host, port } = node;
-      throw new KafkaError('NETWORK_EXCEPTION', `Node ${id} at ${host}:${port} could not be reached`);
+      const reason = connectionMessage(this.#isClosed ? 'connection.closed' : 'connection.timedOut');
+      throw this.#getNodeConnection(node).lastFailure ?? createUnreachableError(node, reason);
     }
     return this.send(node, request);
+  }
+
+  /** True while requests that could change the cluster are rejected. */
+  get isReadOnly(): boolean {
+    return this.#platform.isReadOnly?.() ?? false;
+  }
+
+  /** A recent TLS or SASL failure on any node. Callers must report it instead of retrying. */
+  get authenticationFailure(): ConnectionError | undefined {
+    for (const { authenticationFailure } of this.#nodeConnections.values())
+      if (authenticationFailure !== undefined) return authenticationFailure;
+    return undefined;
   }
 
   /** True after `close()`. Callers must stop retrying. */
@@ -189,7 +214,7 @@ export class NetworkClient {
 
   /**
    * Returns the ready node with the fewest in-flight requests. Falls back to a connecting node, then to a disconnected
-   * node that is not backing off, then to `undefined`.
+   * node that is not backing off, then to one that reports an authentication failure, then to `undefined`.
    */
   leastLoadedNode(nodes: readonly Node[]): Node | undefined {
     let best: Node | undefined;
@@ -209,7 +234,8 @@ export class NetworkClient {
   #scoreLoad(node: Node): number {
     const nodeConnection = this.#getNodeConnection(node);
     if (this.isReady(node)) return nodeConnection.connection?.inFlightCount ?? 0;
-    if (nodeConnection.state === 'connecting') return 1e6;
+    if (nodeConnection.state === 'connecting' || nodeConnection.needsReauthentication) return 1e6;
+    if (nodeConnection.authenticationFailure !== undefined) return 3e6;
     return nodeConnection.state === 'disconnected' && nodeConnection.delayMs === 0
       ? 2e6
       : Number.POSITIVE_INFINITY;

@@ -1,17 +1,26 @@
 import type { NetworkSocket } from '#core/base/network.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
-import type { ApiDefinition, ResponseData } from '#core/protocol/schema/api.ts';
+import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import type { ClientPlatform } from '../client-platform.ts';
+import type { ConnectionError } from '../connection-error.ts';
+import { authenticate } from '../security/sasl.ts';
 import { Signal } from '../signal.ts';
 import type { MaxApiVersions } from './api-versions.ts';
 import { createUnsupportedVersionError, NodeApiVersions } from './api-versions.ts';
 import type { ExponentialBackoff } from './backoff.ts';
-import type { Node } from './cluster.ts';
+import { formatAddress, type Node } from './cluster.ts';
+import { toConnectionError } from './connect-failure.ts';
 import type { ConnectionContext } from './connection.ts';
 import { Connection } from './connection.ts';
 
 const CLIENT_SOFTWARE = { clientSoftwareName: 'fencepost', clientSoftwareVersion: '0.1.0' };
+
+/** How long an authentication failure is reported without a new attempt. Repeated logins can lock an account. */
+const AUTHENTICATION_BACKOFF_MS = 30_000;
+
+/** The fraction of a SASL session's lifetime after which the next request first re-authenticates (KIP-368). */
+const SESSION_RENEWAL_FRACTION = 0.85;
 
 /** State shared by all node connections of a client. */
 export interface NodeConnectionContext {
@@ -28,7 +37,7 @@ export interface NodeConnectionContext {
 }
 
 /**
- * The connection state of one node: disconnected, connecting or ready. Connecting includes the ApiVersions handshake.
+ * The connection state of one node: disconnected, connecting or ready. Connecting includes TLS, ApiVersions and SASL.
  * Reconnects use exponential backoff.
  * @see Kafka's `ClusterConnectionStates`
  */
@@ -40,6 +49,9 @@ export class NodeConnection {
   #versions: NodeApiVersions | undefined;
   #failures = 0;
   #retryAtMs = 0;
+  #renewSessionAtMs = Number.POSITIVE_INFINITY;
+  #lastFailure: ConnectionError | undefined;
+  #opening: AbortController | undefined;
   #isClosed = false;
   readonly #attemptEnded = new Signal();
 
@@ -64,6 +76,18 @@ export class NodeConnection {
     if (this.#state !== 'disconnected') return 0;
     return Math.max(0, this.#retryAtMs - this.#context.platform.clock.monotonicMs());
   }
+  /** The reason why the last attempt failed, until the next one starts. */
+  get lastFailure(): ConnectionError | undefined {
+    return this.#lastFailure;
+  }
+  /** The TLS or SASL failure that currently prevents connecting, if any. */
+  get authenticationFailure(): ConnectionError | undefined {
+    return this.#lastFailure?.retriable === false && this.delayMs > 0 ? this.#lastFailure : undefined;
+  }
+  /** True if `connect` must renew the SASL session before further requests. */
+  get needsReauthentication(): boolean {
+    return this.#state === 'ready' && this.#context.platform.clock.monotonicMs() >= this.#renewSessionAtMs;
+  }
 
   /** Updates the node's address and closes any connection to the old one. */
   updateAddress(node: Node): void {
@@ -74,12 +98,15 @@ export class NodeConnection {
     this.#failures = 0;
   }
 
-  /** Starts connecting if disconnected and the reconnect backoff has elapsed. */
+  /** Starts connecting if disconnected and the reconnect backoff has elapsed, or renews an expiring SASL session. */
   connect(): void {
-    if (this.#isClosed || this.#state !== 'disconnected' || this.delayMs > 0) return;
+    const isDue = this.#state === 'disconnected' ? this.delayMs === 0 : this.needsReauthentication;
+    if (this.#isClosed || !isDue) return;
     this.#state = 'connecting';
-    void this.#handshake().catch(() => {
-      // Every failure is handled the same way: notify waiters and back off.
+    this.#lastFailure = undefined;
+    void this.#handshake().catch((error: unknown) => {
+      const { tls } = this.#context.platform.security ?? {};
+      this.#lastFailure = toConnectionError(error, { node: this.#node, tls, connection: this.#connection });
       this.#connection?.close('NETWORK_EXCEPTION');
       this.#handleDisconnect();
     });
@@ -94,11 +121,39 @@ export class NodeConnection {
   /** Closes the connection permanently. */
   close(): void {
     this.#isClosed = true;
+    this.#opening?.abort();
     this.#connection?.close('NETWORK_EXCEPTION');
     this.#attemptEnded.notify();
   }
 
+  /** Makes the node ready. Re-authentication keeps the connection and its API versions. */
   async #handshake(): Promise<void> {
+    const connection = this.#connection ?? (await this.#openConnection());
+    if (this.#versions === undefined) {
+      const response = await this.#fetchApiVersions(connection);
+      this.#versions = new NodeApiVersions(response, this.#context.versionLimits);
+      this.#context.onApiVersions(response);
+    }
+    await this.#authenticate(connection, this.#versions);
+    if (connection.isClosed) throw new KafkaError('NETWORK_EXCEPTION');
+    this.#state = 'ready';
+    this.#failures = 0;
+    this.#attemptEnded.notify();
+    this.#context.onChange();
+  }
+
+  async #authenticate(connection: Connection, versions: NodeApiVersions): Promise<void> {
+    const { clock, security } = this.#context.platform;
+    if (security?.sasl === undefined) return;
+    const lifetimeMs = await authenticate(security.sasl, formatAddress(connection.node), (api, body) => {
+      const version = versions.latestUsableVersion(api as ApiDefinition);
+      if (version === undefined) throw createUnsupportedVersionError(api as ApiDefinition);
+      return this.#send(connection, api, version, body);
+    });
+    this.#renewSessionAtMs = clock.monotonicMs() + lifetimeMs * SESSION_RENEWAL_FRACTION;
+  }
+
+  async #openConnection(): Promise<Connection> {
     const node = this.#node;
     const socket = await this.#open(node);
     if (this.#isClosed || node !== this.#node) {
@@ -109,13 +164,7 @@ export class NodeConnection {
       this.#handleConnectionChange(),
     );
     this.#connection = connection;
-    const response = await this.#fetchApiVersions(connection);
-    this.#versions = new NodeApiVersions(response, this.#context.versionLimits);
-    this.#state = 'ready';
-    this.#failures = 0;
-    this.#context.onApiVersions(response);
-    this.#attemptEnded.notify();
-    this.#context.onChange();
+    return connection;
   }
 
   /**
@@ -123,18 +172,19 @@ export class NodeConnection {
    * destroyed.
    */
   #open({ host, port }: Node): Promise<NetworkSocket> {
-    const { clock, network } = this.#context.platform;
+    const { clock, network, security } = this.#context.platform;
+    const opening = new AbortController();
+    this.#opening = opening;
     return new Promise((resolve, reject) => {
-      let hasTimedOut = false;
       const cancel = clock.schedule(this.#context.connectionSetupTimeoutMs, () => {
-        hasTimedOut = true;
-        reject(new KafkaError('NETWORK_EXCEPTION', `Connecting to ${host}:${port} took too long`));
+        opening.abort();
+        reject(new KafkaError('REQUEST_TIMED_OUT'));
       });
-      network.connect(host, port).then(
+      network.connect(host, port, { tls: security?.tls, signal: opening.signal }).then(
         (socket) => {
           cancel();
-          if (hasTimedOut) socket.destroy();
-          else resolve(socket);
+          if (opening.signal.aborted) socket.destroy();
+          resolve(socket);
         },
         (error: unknown) => {
           cancel();
@@ -149,23 +199,29 @@ export class NodeConnection {
    */
   async #fetchApiVersions(connection: Connection): Promise<ResponseData<typeof ApiVersions>> {
     const maxVersion = this.#context.versionLimits[ApiVersions.key] ?? ApiVersions.versions[1];
-    const first = await this.#sendApiVersions(connection, maxVersion);
+    const first = await this.#send(connection, ApiVersions, maxVersion, CLIENT_SOFTWARE);
     if (first.errorCode === 0) return first;
     const offered = first.apiKeys.find(({ apiKey }) => apiKey === ApiVersions.key);
-    const second = await this.#sendApiVersions(connection, Math.min(offered?.maxVersion ?? 0, maxVersion));
+    const version = Math.min(offered?.maxVersion ?? 0, maxVersion);
+    const second = await this.#send(connection, ApiVersions, version, CLIENT_SOFTWARE);
     if (second.errorCode === 0) return second;
     throw createUnsupportedVersionError(ApiVersions as unknown as ApiDefinition);
   }
 
-  async #sendApiVersions(connection: Connection, version: number): Promise<ResponseData<typeof ApiVersions>> {
-    const body = await connection.send({
-      api: ApiVersions as unknown as ApiDefinition,
+  async #send<A>(
+    connection: Connection,
+    api: A,
+    version: number,
+    body: EncodableRequest<A>,
+  ): Promise<ResponseData<A>> {
+    const response = await connection.send({
+      api: api as ApiDefinition,
       version,
-      body: CLIENT_SOFTWARE,
+      body,
       timeoutMs: this.#context.requestTimeoutMs,
       expectsResponse: true,
     });
-    return body as ResponseData<typeof ApiVersions>;
+    return response as ResponseData<A>;
   }
 
   #handleConnectionChange(): void {
@@ -177,7 +233,10 @@ export class NodeConnection {
     this.#state = 'disconnected';
     this.#connection = undefined;
     this.#versions = undefined;
-    const delayMs = this.#context.backoff.delayMs(this.#failures++);
+    const delayMs =
+      this.#lastFailure?.retriable === false
+        ? AUTHENTICATION_BACKOFF_MS
+        : this.#context.backoff.delayMs(this.#failures++);
     this.#retryAtMs = this.#context.platform.clock.monotonicMs() + delayMs;
     this.#attemptEnded.notify();
     this.#context.onChange();

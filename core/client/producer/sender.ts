@@ -107,11 +107,22 @@ export class Sender {
 
   #runOnce(): void {
     this.#cancelTimer();
-    if (this.#processTransactions()) return;
+    if (this.#handleAuthenticationFailure() || this.#processTransactions()) return;
     const nextMs = this.#sendBatches();
     if (nextMs !== Number.POSITIVE_INFINITY) {
       this.#cancelTimer = this.#platform.clock.schedule(Math.max(nextMs, 0), () => this.wakeup());
     }
+  }
+
+  /** Fails all pending work and returns true if authentication with a broker has failed. */
+  #handleAuthenticationFailure(): boolean {
+    const { client, transactions } = this.#deps;
+    const failure = client.authenticationFailure;
+    if (failure === undefined) return false;
+    if (transactions?.manager.machine.hasFatalError === false)
+      transactions.manager.transitionToFatalError(failure);
+    this.#abortBatches(failure);
+    return true;
   }
 
   /**

@@ -1,5 +1,5 @@
 /**
- * The TLS settings, with Kafka 4.3 defaults. They are validated as in Java, but this client supports only PLAINTEXT.
+ * The TLS settings, with Kafka 4.3 defaults. They are validated as in Java; connections use `ClientPlatform.security`.
  * @see Kafka's `SslConfigs`
  */
 import { defineConfig } from '../definition/config-def.ts';

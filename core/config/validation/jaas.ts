@@ -40,7 +40,7 @@ export function checkJaas(text: string, profile: ClientProfile): void {
     const message = `JAAS config property contains ${modules.length} login modules, should be 1 module`;
     throw createJaasError(message, profile);
   }
-  const name = (modules[0] ?? '').trim();
+  const name = (modules[0]?.name ?? '').trim();
   if (!DISALLOWED[profile].includes(name)) return;
   throw createJaasError(
     profile === '3.x'
@@ -51,20 +51,38 @@ export function checkJaas(text: string, profile: ClientProfile): void {
   );
 }
 
-/** Returns each entry's login module name, or null if the entry does not start with a word. */
-function parseLoginModules(text: string, profile: ClientProfile): readonly (string | null)[] {
+/**
+ * Returns the options of the single login module, or undefined if the configuration is invalid. The syntax error is
+ * discarded because it can quote part of a password.
+ */
+export function parseJaasOptions(text: string): LoginModule['options'] | undefined {
+  try {
+    const modules = parseLoginModules(text, '4.x');
+    return modules.length === 1 ? modules[0]?.options : undefined;
+  } catch (error) {
+    if (error instanceof ConfigException) return undefined;
+    throw error;
+  }
+}
+
+/** One JAAS entry. A name or option key is null if its token is not a word. */
+interface LoginModule {
+  readonly name: string | null;
+  readonly options: ReadonlyMap<string | null, string>;
+}
+
+function parseLoginModules(text: string, profile: ClientProfile): readonly LoginModule[] {
   const tokens = new JaasTokenizer(text);
-  const modules: (string | null)[] = [];
+  const modules: LoginModule[] = [];
   while (tokens.next() !== 'end') {
-    modules.push(tokens.word);
-    readEntry(tokens, profile);
+    modules.push({ name: tokens.word, options: readEntry(tokens, profile) });
   }
   if (modules.length === 0) throw createJaasError('Login module not specified in JAAS config', profile);
   return modules;
 }
 
 /** Reads an entry's control flag and options, up to the semicolon. */
-function readEntry(tokens: JaasTokenizer, profile: ClientProfile): void {
+function readEntry(tokens: JaasTokenizer, profile: ClientProfile): LoginModule['options'] {
   if (tokens.next() === 'end')
     throw createJaasError('Login module control flag not specified in JAAS config', profile);
   const flag = tokens.word;
@@ -72,13 +90,15 @@ function readEntry(tokens: JaasTokenizer, profile: ClientProfile): void {
     throw createJaasError('Login module control flag is not available in the JAAS config', profile);
   if (!FLAGS.includes(flag.toUpperCase()))
     throw createJaasError(`Invalid login module control flag '${flag}' in JAAS config`, profile);
+  const options = new Map<string | null, string>();
   for (;;) {
     const kind = tokens.next();
-    if (kind === ';') return;
+    if (kind === ';') return options;
     if (kind === 'end') throw createJaasError('JAAS config entry not terminated by semi-colon', profile);
     const key = tokens.word;
-    const hasValue = tokens.next() === '=' && tokens.next() !== 'end' && tokens.word !== null;
-    if (!hasValue) throw createJaasError(`Value not specified for key '${key}' in JAAS config`, profile);
+    const value = tokens.next() === '=' && tokens.next() !== 'end' ? tokens.word : null;
+    if (value === null) throw createJaasError(`Value not specified for key '${key}' in JAAS config`, profile);
+    options.set(key, value);
   }
 }
 

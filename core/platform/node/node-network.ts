@@ -1,5 +1,6 @@
+import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import type { Listener, Network, NetworkSocket } from '#core/base/network.ts';
+import type { ConnectOptions, Listener, Network, NetworkSocket } from '#core/base/network.ts';
 
 const LOOPBACK = '127.0.0.1';
 
@@ -14,14 +15,17 @@ class NodeSocket implements NetworkSocket {
   #isCorked = false;
   #error: Error | undefined;
 
-  constructor(socket: Socket) {
+  /** @param classifyError Returns a more specific error to report in place of a socket error. */
+  constructor(socket: Socket, classifyError?: (error: Error) => Error | undefined) {
     this.#socket = socket;
     this.remoteAddress = `${socket.remoteAddress ?? LOOPBACK}:${socket.remotePort ?? 0}`;
     this.localAddress = `${socket.localAddress ?? LOOPBACK}:${socket.localPort ?? 0}`;
     socket.setNoDelay(true);
     // Without an error listener, a connection reset would crash the process. `onClose` reports the error.
     socket.on('error', (error) => {
-      this.#error = error;
+      this.#error ??= classifyError?.(error) ?? error;
+      // A TLS socket stays open after a fatal alert.
+      socket.destroy();
     });
   }
 
@@ -89,15 +93,39 @@ export class NodeNetwork implements Network {
     });
   }
 
-  connect(host: string, port: number): Promise<NetworkSocket> {
-    return new Promise((resolve, reject) => {
-      const socket = connect({ host, port });
-      socket.once('error', reject);
-      socket.once('connect', () => {
-        socket.off('error', reject);
-        resolve(new NodeSocket(socket));
+  async connect(host: string, port: number, { tls, signal }: ConnectOptions = {}): Promise<NetworkSocket> {
+    if (tls === undefined) return new NodeSocket(await awaitOpen(connect({ host, port }), 'connect', signal));
+    // Loaded on demand, because node:tls adds to the start-up time of every process.
+    const { startTls, toHandshakeError, findCertificateAlert } = await import('./node-tls.ts');
+    const transport = await awaitOpen(connect({ host, port }), 'connect', signal);
+    try {
+      const socket = startTls(transport, host, tls);
+      await awaitOpen(socket, 'secureConnect', signal).catch((error: Error) => {
+        throw signal?.aborted ? error : toHandshakeError(error, socket);
       });
-    });
+      return new NodeSocket(socket, findCertificateAlert);
+    } catch (error) {
+      transport.destroy();
+      throw error;
+    }
+  }
+}
+
+/** Waits for a socket to open, and destroys it on failure or cancellation. */
+async function awaitOpen(
+  socket: Socket,
+  event: 'connect' | 'secureConnect',
+  signal: AbortSignal | undefined,
+): Promise<Socket> {
+  // `once` handles only the first error, and an unhandled one would crash the process.
+  socket.on('error', () => undefined);
+  try {
+    await once(socket, event, { signal });
+    return socket;
+  } catch (error) {
+    socket.destroy();
+    // A host name with several addresses fails with one error for each.
+    throw error instanceof AggregateError ? error.errors[0] : error;
   }
 }
 

@@ -1,4 +1,4 @@
-/** SaslHandshake (API key 17): negotiates a SASL mechanism. Always rejected, because the lab has no authentication. */
+/** SaslHandshake (API key 17): negotiates a SASL mechanism. */
 import { defineApi } from '../schema/api.ts';
 import { array, int16, string, struct } from '../schema/field.ts';
 

@@ -1,4 +1,4 @@
-/** SaslAuthenticate (API key 36): exchanges SASL tokens. Always rejected, because the lab has no authentication. */
+/** SaslAuthenticate (API key 36): exchanges SASL tokens. */
 import { defineApi } from '../schema/api.ts';
 import { bytes, int16, int64, string, struct } from '../schema/field.ts';
 

@@ -1,5 +1,6 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
+import { connectionMessagesKo } from './connection-ko.ts';
 import { corruptionMessagesKo } from './corruption-ko.ts';
 import { decodeMessagesKo } from './decode-ko.ts';
 import { kafkaMessagesKo } from './kafka-ko.ts';
@@ -11,6 +12,7 @@ import { zipMessagesKo } from './zip-ko.ts';
 /** Korean templates for the messages that core creates, by key. See core/base/message.ts. */
 export const errorsKo: { readonly [key: string]: string } = {
   ...directoryMessagesKo,
+  ...connectionMessagesKo,
   ...kafkaMessagesKo,
   ...labMessagesKo,
   ...snapshotMessagesKo,

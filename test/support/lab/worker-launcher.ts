@@ -84,9 +84,9 @@ class LaunchedWorker implements LaunchedProcess {
   }
 
   #createTrackedConnect({ network }: Platform): Platform['network']['connect'] {
-    return async (host, port) => {
+    return async (host, port, options) => {
       if (this.#isDead) throw Object.assign(new Error('The worker is gone.'), { code: 'ECONNREFUSED' });
-      const socket = await network.connect(host, port);
+      const socket = await network.connect(host, port, options);
       this.#sockets.add(socket);
       return socket;
     };

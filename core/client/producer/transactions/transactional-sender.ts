@@ -3,6 +3,7 @@ import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { ClientError } from '../../client-error.ts';
 import type { ClientPlatform } from '../../client-platform.ts';
+import { isFatalConnectionError } from '../../connection-error.ts';
 import type { Node } from '../../network/cluster.ts';
 import type { Metadata } from '../../network/metadata.ts';
 import type { NetworkClient } from '../../network/network-client.ts';
@@ -92,7 +93,8 @@ export class TransactionalSender {
       ({ body } = await this.#client.send(node, request.request));
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error;
-      if (error.error === 'UNSUPPORTED_VERSION') this.#manager.fatalError(request, error);
+      if (error.error === 'UNSUPPORTED_VERSION' || isFatalConnectionError(error))
+        this.#manager.fatalError(request, error);
       else await this.#findCoordinatorAndRetry(request);
       return;
     }
