@@ -361,7 +361,7 @@ export const labContract = {
     Sequenced<readonly TransactionRecordView[]>
   >(),
 
-  /** Evaluates a `.properties` file as the given Java client version would. */
+  /** Evaluates a pasted configuration as the given Java client version would. */
   'config.examine': query(
     object({
       text: pipe(string(), maxLength(65_536)),

@@ -4,7 +4,7 @@ import { CONSUMER_TABLES, PRODUCER_TABLES } from '../client/profile-tables.ts';
 import type { ConfigTable } from '../definition/config-def.ts';
 import { ConfigException } from '../definition/config-exception.ts';
 import type { ConfigKey, ConfigType } from '../definition/config-key.ts';
-import { type PropertyEntry, parseProperties } from '../definition/parse-properties.ts';
+import type { PropertyEntry } from '../definition/parse-properties.ts';
 import { formatConfigValue, parseType } from '../definition/parse-value.ts';
 import type { ConfigNote, NullableRawConfig } from '../definition/raw-config.ts';
 import type { IdempotenceStatus } from '../validation/idempotence.ts';
@@ -17,6 +17,8 @@ import {
   lintPropertiesText,
   type PropertyEntryMap,
 } from './config-findings.ts';
+import type { AnalyzedClientType, ConfigFormat, PastedConfig } from './formats/pasted-config.ts';
+import { readPastedConfig } from './formats/read-pasted-config.ts';
 import { diagnoseUnknownKey, hasKey, type UnknownKey } from './unknown-key.ts';
 
 /** A setting's default in one client profile. */
@@ -67,12 +69,16 @@ export type ProfileComparison = {
 
 /** The result of `analyzeConfig`. Java messages are verbatim; findings are codes that the UI translates. */
 export type ConfigAnalysis = {
+  readonly format: ConfigFormat;
+  readonly client: AnalyzedClientType;
+  /** Null if the format is unsupported or the result depends on an unresolved value. */
+  readonly starts: boolean | null;
   readonly profile: ClientProfile;
   /** The emulated Java client release. */
   readonly release: string;
-  /** Null if the configuration is valid. */
+  /** Null unless `starts` is false. */
   readonly startupError: ClientStartupError | null;
-  /** Null if the configuration is invalid. */
+  /** Null for a consumer, for an invalid configuration, or if it depends on an unresolved value. */
   readonly idempotence: IdempotenceStatus | null;
   /** All settings of this version, sorted by name. If the configuration is invalid, no overrides are applied. */
   readonly settings: readonly AnalyzedSetting[];
@@ -80,66 +86,99 @@ export type ConfigAnalysis = {
   readonly unknown: readonly UnknownSetting[];
   readonly notes: readonly ConfigNote[];
   readonly findings: readonly ConfigFinding[];
-  /** Results for the other two major versions, oldest first. */
+  /** Results for the other two major versions, oldest first. Empty if `starts` is null or the text shows its version. */
   readonly elsewhere: readonly ProfileComparison[];
 };
 
 const HIDDEN = '[hidden]';
+const BOOTSTRAP = 'bootstrap.servers';
+/** The keys that decide whether a producer is idempotent. */
+const IDEMPOTENCE_KEY = /^(?:acks|retries|enable\.idempotence|transactional\.id|max\.in\.flight\..*)$/;
+/** The keys whose values cannot make another setting valid. */
+const INDEPENDENT_KEY = /^(?:bootstrap\.servers|client\.id|transactional\.id|.*serializer)$/;
 
-/** The parsed properties text. `given` holds the last entry for each key, in order of first appearance. */
+/** The resolved settings. `given` holds the last entry for each key, in order of first appearance. */
 interface ConfigInput {
   readonly client: ClientAnalyzer;
-  readonly entries: readonly PropertyEntry[];
   readonly given: ReadonlyMap<string, PropertyEntry>;
-  readonly malformedLine: number | null;
+  readonly error: PastedConfig['error'];
+  /** Whether to assume a valid `bootstrap.servers`. */
+  readonly assumesBootstrap: boolean;
 }
 
 /** Limits spelling suggestions for unknown keys, so that pasting an unrelated file stays fast. */
 const MAX_SUGGESTIONS = 200;
 
 /**
- * Analyses `.properties` text for a Java client profile: effective values, unknown keys, errors, findings and
+ * Analyses text in any `ConfigFormat` for a Java client profile: effective values, unknown keys, errors, findings and
  * differences from other profiles.
  *
- * Assumes that third-party classes are on the classpath and that omitted serializers are passed to the constructor.
+ * Assumes that third-party classes are on the classpath and that omitted serializers and servers are set elsewhere.
  * Configuration errors are returned, not thrown.
  */
 export function analyzeConfig(
   text: string,
-  profile: ClientProfile,
-  clientName: AnalyzedClientType = 'producer',
+  selectedProfile: ClientProfile,
+  preferredClient?: AnalyzedClientType,
 ): ConfigAnalysis {
-  const { entries, malformedLine } = parseProperties(text);
-  const client = CLIENT_ANALYZERS[clientName];
-  const input: ConfigInput = {
-    client,
-    entries,
-    malformedLine,
-    given: new Map(entries.map((entry) => [entry.key, entry])),
-  };
+  const pasted = readPastedConfig(text, selectedProfile, preferredClient);
+  const { format, client, error, profile = selectedProfile, unresolved = [] } = pasted;
+  const given = new Map(pasted.entries.map((entry) => [entry.key, entry]));
+  for (const { key } of unresolved) given.delete(key ?? '');
+  const unknown = [...given.values()]
+    .filter(({ key }) => !hasKey(CLIENT_ANALYZERS[client].tables[profile], key))
+    .map((entry, index) => ({
+      ...entry,
+      ...diagnoseUnknownKey(entry.key, profile, { suggestNearest: index < MAX_SUGGESTIONS, client }),
+    }));
+  const assumesBootstrap = !given.has(BOOTSTRAP) && !unknown.some(({ nearest }) => nearest === BOOTSTRAP);
+  const input: ConfigInput = { client: CLIENT_ANALYZERS[client], given, error, assumesBootstrap };
   const current = evaluateProfile(input, profile);
-  const unknown = [...input.given.values()].filter(({ key }) => !hasKey(client.tables[profile], key));
+  const dependsOn = (matches: (key: string) => boolean): boolean =>
+    format === 'unsupported' || unresolved.some(({ key }) => key === null || matches(key));
+  const isValid = current.started !== null;
+  const starts = dependsOn((key) => isValid || !INDEPENDENT_KEY.test(key)) ? null : isValid;
+  const started = dependsOn((key) => IDEMPOTENCE_KEY.test(key)) ? null : current.started;
+  const otherProfiles =
+    starts === null || pasted.profile ? [] : CLIENT_PROFILES.filter((other) => other !== profile);
+  const findings: readonly ConfigFinding[] = [
+    ...(assumesBootstrap ? [createWarning('bootstrap-assumed', BOOTSTRAP, null)] : []),
+    ...(started?.findings(profile, given) ?? []),
+    ...lintPropertiesText(pasted.entries, { profile, given, serializers: input.client.serializers }),
+  ];
   return {
+    format,
+    client,
     profile,
     release: RELEASE_BY_PROFILE[profile],
-    startupError: current.startupError,
-    idempotence: current.started?.idempotence ?? null,
-    settings: describeSettings(input, current),
-    unknown: unknown.map((entry, index) => ({
-      ...entry,
-      ...diagnoseUnknownKey(entry.key, profile, {
-        suggestNearest: index < MAX_SUGGESTIONS,
-        client: clientName,
-      }),
-    })),
-    notes: current.started?.notes ?? [],
-    findings: [
-      ...(current.started?.findings(profile, input.given) ?? []),
-      ...lintPropertiesText(entries, { profile, given: input.given, serializers: client.serializers }),
-    ],
-    elsewhere: CLIENT_PROFILES.filter((candidate) => candidate !== profile).map((candidate) =>
-      compareProfiles(input, current, evaluateProfile(input, candidate)),
+    starts,
+    startupError: starts === false ? current.startupError : null,
+    idempotence: started?.idempotence ?? null,
+    settings: describeSettings(input, { ...current, started }).filter(
+      (setting) => setting.given !== null || !dependsOn((key) => key === setting.key),
     ),
+    unknown,
+    notes: started?.notes ?? [],
+    findings: [
+      ...(format === 'unsupported' ? [createWarning('unsupported-format', null, null)] : []),
+      ...unresolved.map(({ key, line }) => createWarning('unresolved-value', key, line)),
+      ...findings
+        .filter(({ keys }) => !dependsOn((key) => keys.includes(key)))
+        // A log hides the JAAS configuration.
+        .filter(({ code }) => format !== 'client-log' || code !== 'jaas-elsewhere'),
+      ...(pasted.findings ?? []),
+    ],
+    elsewhere: otherProfiles.map((other) => compareProfiles(input, current, evaluateProfile(input, other))),
+  };
+}
+
+function createWarning(code: ConfigFinding['code'], key: string | null, line: number | null): ConfigFinding {
+  return {
+    code,
+    severity: 'warning',
+    keys: key === null ? [] : [key],
+    line,
+    params: line === null ? {} : { line: String(line) },
   };
 }
 
@@ -150,19 +189,16 @@ interface ProfileResult {
 }
 
 function evaluateProfile(input: ConfigInput, profile: ClientProfile): ProfileResult {
-  const { client, given, malformedLine } = input;
-  if (malformedLine !== null) {
-    const sentence = 'Malformed \\uxxxx encoding.';
-    const thrown = { exception: 'java.lang.IllegalArgumentException', sentence, cause: null };
-    return { profile, started: null, startupError: { ...thrown, key: null, line: malformedLine } };
-  }
+  const { client, given } = input;
   try {
+    if (input.error !== undefined) throw input.error.exception;
     const settings = Object.fromEntries([...given].map(([key, { value }]) => [key, value]));
+    if (input.assumesBootstrap) settings[BOOTSTRAP] = 'localhost:9092';
     return { profile, started: client.resolve(settings, profile), startupError: null };
   } catch (error) {
     if (!(error instanceof ConfigException)) throw error;
     const key = error.key ?? null;
-    const line = key === null ? null : (given.get(key)?.line ?? null);
+    const line = input.error?.line ?? given.get(key ?? '')?.line ?? null;
     return {
       profile,
       started: null,
@@ -227,7 +263,7 @@ function formatEffectiveValue(
   { started: resolved }: ProfileResult,
   configured: string | null,
 ): string | null {
-  if (resolved === null) return configured;
+  if (resolved === null || key === BOOTSTRAP) return configured;
   const { values } = resolved;
   if (key === 'client.id') return resolved.clientId(given.has(key) ? String(values[key]) : undefined);
   if (key === 'acks' && configured?.toLowerCase() === 'all' && values['acks'] === '-1') return configured;
@@ -260,9 +296,6 @@ function compareProfiles(
     .filter((candidate) => candidate.here !== candidate.there);
   return { profile, startupError, idempotence, differs };
 }
-
-/** The client types whose configuration can be analysed. */
-export type AnalyzedClientType = 'producer' | 'consumer';
 
 /** A validated producer or consumer configuration. */
 interface ResolvedClientConfig {

@@ -7,59 +7,12 @@ import { getClassRole } from '../validation/class-checks.ts';
 import { parseHosts } from '../validation/common-client-checks.ts';
 import { parseLoginModuleName, usesSasl } from '../validation/jaas.ts';
 import type { ResolvedProducerConfig } from '../validation/resolve-producer-config.ts';
+import type { analysisMessage } from './analysis-messages.ts';
 
-/** A notable effect of a configuration that the Java client does not report. Names in braces are keys of `params`. */
-type ConfigFindingCode =
-  /** Without idempotence, retries with several in-flight requests can reorder records. {inFlight} */
-  | 'order-at-risk'
-  /** Without idempotence, a retry after a lost ACK duplicates the batch. {retries} */
-  | 'duplicates-possible'
-  /** With acks=0, writes are not acknowledged and offsets are reported as −1. */
-  | 'acks-none'
-  /** With acks=1, unreplicated records are lost if the leader fails. */
-  | 'acks-leader-only'
-  /** Idempotence is enabled by default, but other settings disable it. {because} */
-  | 'idempotence-lost-silently'
-  /** `retries` is set above 0, but delivery.timeout.ms usually expires first. {retries} {deliveryTimeoutMs} */
-  | 'retries-bounded-by-timeout'
-  /** {batchSize} {maxRequestSize} */
-  | 'batch-over-request-size'
-  /** {batchSize} {bufferMemory} */
-  | 'buffer-under-batch-size'
-  /** batch.size=0 sends each record in its own batch. */
-  | 'batching-off'
-  /** The timeout exceeds the broker's default transaction.max.timeout.ms of 900000. {timeoutMs} */
-  | 'transaction-timeout-over-broker-max'
-  /** transaction.timeout.ms has no effect without transactional.id. */
-  | 'transaction-timeout-unused'
-  /** Without group.id, a consumer needs manual assignment and cannot commit offsets. */
-  | 'no-group'
-  /** enable.auto.commit is in effect. {intervalMs} */
-  | 'auto-commit'
-  /** With auto.offset.reset=latest, a group without committed offsets skips existing records. */
-  | 'begins-at-end'
-  /** With group.protocol=consumer, the broker controls timeouts and assignors. */
-  | 'coordinator-decides'
-  /** isolation.level=read_uncommitted: aborted records are read. */
-  | 'reads-uncommitted'
-  /** A class that does not ship with Kafka must be on the class path. {class} {sentence} */
-  | 'class-not-of-kafka'
-  /** No key.serializer or value.serializer: they must be passed to the constructor. {key} {sentence} */
-  | 'serializer-not-given'
-  /** Only the syntax of TLS and SASL settings is checked, not keys, logins or brokers. {protocol} */
-  | 'security-unchecked'
-  /** Host names are not resolved. If none resolves, the Java client fails with {sentence}. {hosts} */
-  | 'hosts-unchecked'
-  /** Without sasl.jaas.config, the Java client needs a JAAS file from a system property, or fails with {sentence}. */
-  | 'jaas-elsewhere'
-  /** sasl.jaas.config is well-formed, but its login module and credentials are not tested. {module} */
-  | 'jaas-untried'
-  /** The file starts with a byte order mark, which Java reads as part of the first key. {key} */
-  | 'byte-order-mark'
-  /** The key is set on several lines; the last one wins. {lines} {line} */
-  | 'given-twice'
-  /** The value has trailing spaces, which the properties format keeps and the client trims. */
-  | 'spaces-at-end';
+type CodeOfKey<Key> = Key extends `doctor.finding.${infer Code}` ? Code : never;
+
+/** A notable effect of a configuration that the Java client does not report. Each has a template in `analysisMessage`. */
+type ConfigFindingCode = CodeOfKey<keyof typeof analysisMessage.templates>;
 
 /** A notice or warning about a client configuration that is valid but may be unintended. */
 export type ConfigFinding = {

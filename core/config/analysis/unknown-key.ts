@@ -1,8 +1,9 @@
 import { BROKER_CONFIG } from '../broker/broker-config.ts';
 import type { ClientProfile } from '../client/client-profile.ts';
 import { CLIENT_PROFILES } from '../client/client-profile.ts';
-import { ADMIN_TABLES, CONSUMER_TABLES, PRODUCER_TABLES } from '../client/profile-tables.ts';
+import { ADMIN_TABLES, CLIENT_TABLES } from '../client/profile-tables.ts';
 import type { ConfigTable } from '../definition/config-def.ts';
+import type { ConfigKey } from '../definition/config-key.ts';
 
 /** The diagnosis of a key that a client does not recognise. */
 export type UnknownKey = {
@@ -23,8 +24,6 @@ export interface UnknownKeyOptions {
   readonly client?: 'producer' | 'consumer';
 }
 
-const TABLES = { producer: PRODUCER_TABLES, consumer: CONSUMER_TABLES };
-
 /** Classifies a key that the client does not recognise in `profile`, and optionally suggests a similar key. */
 export function diagnoseUnknownKey(
   key: string,
@@ -33,7 +32,7 @@ export function diagnoseUnknownKey(
 ): UnknownKey {
   return {
     reason: classifyKey(key, profile, client),
-    nearest: suggestNearest ? findNearestKey(key, TABLES[client][profile]) : null,
+    nearest: suggestNearest ? findNearestKey(key, CLIENT_TABLES[client][profile]) : null,
   };
 }
 
@@ -42,12 +41,24 @@ export function hasKey(table: ConfigTable, key: string): boolean {
   return Object.hasOwn(table, key) && table[key]?.isAbsent !== true;
 }
 
-function classifyKey(key: string, profile: ClientProfile, client: keyof typeof TABLES): UnknownKey['reason'] {
+/** Returns the definition of a producer or consumer key in any profile. */
+export function findDefinition(key: string): ConfigKey | undefined {
+  const tables = [...Object.values(CLIENT_TABLES.producer), ...Object.values(CLIENT_TABLES.consumer)];
+  return tables.find((table) => hasKey(table, key))?.[key];
+}
+
+function classifyKey(
+  key: string,
+  profile: ClientProfile,
+  client: keyof typeof CLIENT_TABLES,
+): UnknownKey['reason'] {
   const other = client === 'producer' ? 'consumer' : 'producer';
-  const profilesWithKey = CLIENT_PROFILES.filter((candidate) => hasKey(TABLES[client][candidate], key));
+  const profilesWithKey = CLIENT_PROFILES.filter((candidate) =>
+    hasKey(CLIENT_TABLES[client][candidate], key),
+  );
   if (profilesWithKey.some((candidate) => candidate > profile)) return 'later';
   if (profilesWithKey.length > 0) return 'earlier';
-  if (CLIENT_PROFILES.some((candidate) => hasKey(TABLES[other][candidate], key))) return other;
+  if (CLIENT_PROFILES.some((candidate) => hasKey(CLIENT_TABLES[other][candidate], key))) return other;
   if (CLIENT_PROFILES.some((candidate) => hasKey(ADMIN_TABLES[candidate], key))) return 'admin';
   return hasKey(BROKER_CONFIG, key) ? 'broker' : 'custom';
 }

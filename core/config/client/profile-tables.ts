@@ -192,3 +192,6 @@ export const ADMIN_TABLES: { readonly [P in ClientProfile]: typeof ADMIN_CONFIG 
   '3.x': deriveTable(ADMIN_CONFIG, ADMIN_3X, [{ ...JMX, after: 'metrics.recording.level' }]),
   '4.x': ADMIN_CONFIG,
 };
+
+/** The config definitions by client type and profile. */
+export const CLIENT_TABLES: Readonly<Record<'producer' | 'consumer', Record<ClientProfile, ConfigTable>>> = { producer: PRODUCER_TABLES, consumer: CONSUMER_TABLES };

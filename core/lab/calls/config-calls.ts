@@ -1,5 +1,4 @@
 import { encodeJavaUtf8 } from '#core/base/utf8.ts';
-import { analyzeConfig } from '#core/config/analysis/analyze-config.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { KeyInput, KeyPartitionsView, PartitionKeysInput } from '#core/lab-api/views/config-views.ts';
@@ -9,7 +8,11 @@ import type { NamespaceHandlers } from './handler-support.ts';
 /** Returns the handlers of the config doctor and the key tester. Neither depends on the running lab. */
 export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
   return {
-    'config.examine': ({ text, profile, client }) => analyzeConfig(text, profile, client),
+    'config.examine': async ({ text, profile, client }) => {
+      // Keeps the YAML parser out of start-up.
+      const { analyzeConfig } = await import('#core/config/analysis/analyze-config.ts');
+      return analyzeConfig(text, profile, client);
+    },
     'keys.partition': computeKeyPartitions,
   };
 }

@@ -25,7 +25,9 @@
         <li>
           <Glyph name={finding.severity === 'warning' ? 'depends' : 'notRun'} size={12} />
           <div>
-            <b class="mono">{finding.keys.join(', ')}</b>
+            {#if finding.keys.length > 0}
+              <b class="mono">{finding.keys.join(', ')}</b>
+            {/if}
             <span>{text.t(`doctor.finding.${finding.code}`, finding.params)}</span>
           </div>
         </li>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The config doctor: a properties editor and its analysis for the selected client version. */
   import { untrack } from 'svelte';
-  import type { AnalyzedClientType } from '#core/config/analysis/analyze-config.ts';
+  import type { AnalyzedClientType } from '#core/config/analysis/formats/pasted-config.ts';
   import type { ClientProfile } from '#core/config/client/client-profile.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';

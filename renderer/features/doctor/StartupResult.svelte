@@ -18,15 +18,29 @@
   const text = useText();
 
   function formatIdempotence({ isOn, reason, because }: IdempotenceStatus): string {
-    return `${text.t(isOn ? 'doctor.idempotent' : 'doctor.notIdempotent')} ${text.t(`doctor.idempotence.${reason}`, { because: because.join(', ') })}`;
+    const status = text.t(isOn ? 'doctor.idempotent' : 'doctor.notIdempotent');
+    // A log does not show whether a value was set explicitly.
+    if (result.format === 'client-log' && reason !== 'disabled') return status;
+    return `${status} ${text.t(`doctor.idempotence.${reason}`, { because: because.join(', ') })}`;
   }
 </script>
 
 <section class={{ rejected: result.startupError !== null }} aria-live="polite">
   <h2>
-    <Glyph name={result.startupError === null ? 'holds' : 'fails'} size={14} />
-    {text.t(result.startupError === null ? 'doctor.starts' : 'doctor.rejected', { release: result.release })}
+    {#if result.starts === null}
+      <Glyph name="depends" size={14} />
+      {text.t('doctor.undetermined')}
+    {:else}
+      <Glyph name={result.starts ? 'holds' : 'fails'} size={14} />
+      {text.t(result.starts ? 'doctor.starts' : 'doctor.rejected', { release: result.release })}
+    {/if}
   </h2>
+  {#if result.format !== 'unsupported'}
+    {@const { format, client, profile } = result}
+    <p>
+      {text.t(format === 'client-log' ? 'doctor.readAsLog' : 'doctor.readAs', { format, client, profile })}
+    </p>
+  {/if}
   {#if result.startupError}
     <code>{result.startupError.exception}: {result.startupError.sentence}</code>
     {#if result.startupError.cause}

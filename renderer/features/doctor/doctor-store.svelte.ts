@@ -1,10 +1,9 @@
 import { createContext } from 'svelte';
-import type { AnalyzedClientType, ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
+import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
+import type { AnalyzedClientType } from '#core/config/analysis/formats/pasted-config.ts';
 import type { ClientProfile } from '#core/config/client/client-profile.ts';
 import { InputQuery } from '../../app/connection/input-query.svelte.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-
-const STORAGE_KEYS = { producer: 'fencepost.properties', consumer: 'fencepost.properties.consumer' } as const;
 
 const EXAMPLES: { readonly [C in AnalyzedClientType]: string } = {
   producer: `# producer.properties
@@ -23,24 +22,17 @@ isolation.level=read_committed
 `,
 };
 
-function loadSavedText(client: AnalyzedClientType): string {
-  try {
-    return sessionStorage.getItem(STORAGE_KEYS[client]) ?? EXAMPLES[client];
-  } catch {
-    return EXAMPLES[client];
-  }
-}
-
 /** Holds the producer or consumer properties being edited and their analysis for the selected client version. */
 export class DoctorStore {
   /** The client type that the properties configure. */
   client: AnalyzedClientType = $state('producer');
-  text = $state(loadSavedText('producer'));
+  text = $state(EXAMPLES.producer);
   profile: ClientProfile = $state('4.x');
   readonly query: InputQuery<ConfigAnalysis>;
   /** Whether to also list settings that are not set explicitly. */
   showsAll = $state(false);
-  readonly #texts: { [C in AnalyzedClientType]?: string } = {};
+  /** Kept in memory only, because pasted settings often contain passwords. */
+  readonly #texts = { ...EXAMPLES };
 
   constructor(session: LabSession) {
     this.query = new InputQuery(() =>
@@ -50,11 +42,6 @@ export class DoctorStore {
 
   setText(text: string): void {
     this.text = text;
-    try {
-      sessionStorage.setItem(STORAGE_KEYS[this.client], text);
-    } catch {
-      // Storage is unavailable, so the text will not survive a reload.
-    }
     this.query.schedule();
   }
 
@@ -67,7 +54,7 @@ export class DoctorStore {
   selectClient(client: AnalyzedClientType): void {
     this.#texts[this.client] = this.text;
     this.client = client;
-    this.text = this.#texts[client] ?? loadSavedText(client);
+    this.text = this.#texts[client];
     this.query.result = null;
     void this.query.run();
   }

@@ -3,7 +3,7 @@ import type { doctorEn } from './en.ts';
 /** Korean text for the config doctor. */
 export const doctorKo: Record<keyof typeof doctorEn, string> = {
   'doctor.title': '설정 진단',
-  'doctor.subtitle': '프로듀서나 컨슈머 설정을 붙여 넣으면 오류와 실제 적용되는 값을 확인할 수 있습니다',
+  'doctor.subtitle': 'properties, Spring 설정, Java 코드 또는 클라이언트 시작 로그를 붙여 넣으세요',
   'doctor.client': '클라이언트',
   'doctor.client.producer': '프로듀서',
   'doctor.client.consumer': '컨슈머',
@@ -77,6 +77,21 @@ export const doctorKo: Record<keyof typeof doctorEn, string> = {
     '텍스트가 바이트 순서 표시(BOM)로 시작합니다. Java는 이것을 첫 키의 글자로 읽으므로 "{key}"와는 다른 키가 되어 무시합니다. BOM 없는 UTF-8로 저장하세요.',
   'doctor.finding.given-twice': '{lines}번째 줄에 중복 지정되어 {line}번째 줄이 적용됩니다.',
   'doctor.finding.spaces-at-end': '줄 끝의 공백은 값에 속하지만 클라이언트가 잘라 냅니다.',
+  'doctor.finding.unresolved-value':
+    '{line}번째 줄의 값은 실행 시점에 정해집니다. 검사하려면 실제 값으로 바꿔 주세요.',
+  'doctor.finding.unsupported-format':
+    '지원하는 형식의 Java 프로듀서·컨슈머 설정이 아닙니다. properties, 올바른 spring.kafka 설정, props.put 코드 또는 클라이언트 시작 로그를 붙여 넣으세요. librdkafka, kafkajs 등 다른 클라이언트는 기본값과 규칙이 다릅니다.',
+  'doctor.finding.bootstrap-assumed':
+    '설정의 일부로 보고 검사했습니다. 다른 곳에서 bootstrap.servers를 지정해야 클라이언트가 시작됩니다.',
+  'doctor.finding.several-configs': '같은 종류의 클라이언트 설정이 {count}개 있어 첫 번째만 검사했습니다.',
+  'doctor.finding.spring-ignores':
+    'Spring Boot에 없는 속성이어서 경고 없이 무시됩니다. Kafka 설정은 {prefix}properties 아래에 지정하세요.',
+  'doctor.finding.spring-defaults': '입력한 내용에는 없지만 Spring이 지정하는 설정입니다.',
+  'doctor.undetermined': '클라이언트가 시작되는지 판단할 수 없습니다',
+  'doctor.readAs':
+    '{client, select, producer {프로듀서} other {컨슈머}}의 {format, select, properties {properties 설정으로} java {Java 코드로} other {Spring Boot 설정으로}} 읽었습니다.',
+  'doctor.readAsLog':
+    '{profile} {client, select, producer {프로듀서} other {컨슈머}}의 시작 로그로 읽었습니다.',
   'doctor.effective': '적용되는 설정',
   'doctor.showAll': '기본값도 보기',
   'doctor.key': '설정',

@@ -1,0 +1,37 @@
+import type { ClientProfile } from '../../client/client-profile.ts';
+import type { ConfigException } from '../../definition/config-exception.ts';
+import type { PropertyEntry } from '../../definition/parse-properties.ts';
+import type { ConfigFinding } from '../config-findings.ts';
+
+/** The client types whose configuration can be analysed. */
+export type AnalyzedClientType = 'producer' | 'consumer';
+
+/** The notation of a configuration. `unsupported` covers other client libraries and unrelated text. */
+export type ConfigFormat =
+  | 'properties'
+  | 'spring-properties'
+  | 'spring-yaml'
+  | 'java'
+  | 'client-log'
+  | 'unsupported';
+
+/** A setting whose value is known only at run time. `key` is null if it could be any setting. */
+export interface UnresolvedSetting {
+  readonly key: string | null;
+  readonly line: number;
+}
+
+/** The settings that one Java client would receive from a pasted text. */
+export interface PastedConfig {
+  readonly format: ConfigFormat;
+  readonly entries: readonly PropertyEntry[];
+  /** Set if the text shows which client it configures. */
+  readonly client?: AnalyzedClientType | undefined;
+  /** Set if the text shows the client's version. */
+  readonly profile?: ClientProfile | undefined;
+  readonly unresolved?: readonly UnresolvedSetting[];
+  /** An error that the string values of `entries` cannot reproduce. */
+  readonly error?: { readonly exception: ConfigException; readonly line: number } | undefined;
+  /** Findings about the notation. */
+  readonly findings?: readonly ConfigFinding[];
+}

@@ -1,0 +1,72 @@
+import { getOwn } from '#core/base/get-own.ts';
+import { CLIENT_PROFILES, type ClientProfile } from '../../client/client-profile.ts';
+import { CLIENT_TABLES } from '../../client/profile-tables.ts';
+import type { PropertyEntry } from '../../definition/parse-properties.ts';
+import { hasKey } from '../unknown-key.ts';
+import type { AnalyzedClientType, PastedConfig } from './pasted-config.ts';
+
+const HEADER = /(Producer|Consumer)Config values:/;
+/** Allows a prefix, such as the container name that Docker Compose adds. */
+const SETTING = /(?:^|\s)([a-z][a-z0-9.]*) =(?: (.*))?$/;
+/** Recognises an excerpt without the header by Java's notation for lists and classes. */
+const LOGGED_VALUE = /\b(?:bootstrap\.servers = \[.*\]\s*$|serializer = class )/m;
+/** A block with this many settings is taken to be complete, so that missing keys indicate an older version. */
+const COMPLETE_KEYS_MIN = 50;
+
+/**
+ * Reads the blocks of effective settings that Java clients log at start-up.
+ * @see Kafka's `AbstractConfig.logAll`
+ */
+export function readClientLog(text: string, selected: ClientProfile): readonly PastedConfig[] {
+  const lines = text.split(/\r?\n/);
+  const starts = lines.flatMap((line, index) => (HEADER.test(line) ? [index + 1] : []));
+  if (starts.length === 0 && LOGGED_VALUE.test(text))
+    starts.push(lines.findIndex((line) => SETTING.test(line)));
+  const major = /Kafka version ?: (\d)\./.exec(text)?.[1];
+  return starts.flatMap((start) => {
+    const logged = readBlock(lines, start);
+    if (logged.length === 0) return [];
+    const isConsumer =
+      lines[start - 1]?.includes('ConsumerConfig') || logged.some(({ key }) => key === 'group.id');
+    const client = isConsumer ? 'consumer' : 'producer';
+    const profile =
+      CLIENT_PROFILES.find((name) => name === `${major}.x`) ?? inferProfile(logged, client, selected);
+    const isDisabledImplicitly = lines[start - 2]?.includes('Idempotence will be disabled');
+    // The client rejects some settings only if they are explicit, so logged defaults must not become entries.
+    const entries = logged.filter(({ key, value }) => {
+      if (value === 'null' || value === 'hidden' || (key === 'enable.idempotence' && isDisabledImplicitly))
+        return false;
+      const definition = getOwn(CLIENT_TABLES[client][profile], key);
+      return definition !== undefined && !definition.isAbsent && value !== definition.default;
+    });
+    return { format: 'client-log', client, profile, entries };
+  });
+}
+
+function readBlock(lines: readonly string[], start: number): readonly PropertyEntry[] {
+  const entries: PropertyEntry[] = [];
+  for (let index = start; ; index++) {
+    const [, key, logged = ''] = SETTING.exec(lines[index]?.trimEnd() ?? '') ?? [];
+    if (key === undefined) return entries;
+    const items = /^\[(.*)\]$/.exec(logged)?.[1]?.split(', ') ?? [logged];
+    entries.push({ key, value: items.map((item) => item.replace(/^class /, '')).join(','), line: index + 1 });
+  }
+}
+
+/** Returns the profile whose keys best match the logged ones, preferring the selected one. */
+function inferProfile(
+  logged: readonly PropertyEntry[],
+  client: AnalyzedClientType,
+  selected: ClientProfile,
+): ClientProfile {
+  const countDifferences = (profile: ClientProfile): number => {
+    const table = CLIENT_TABLES[client][profile];
+    const shared = logged.filter(({ key }) => hasKey(table, key)).length;
+    const missing = Object.keys(table).filter((key) => hasKey(table, key)).length - shared;
+    return logged.length - shared + (logged.length < COMPLETE_KEYS_MIN ? 0 : missing);
+  };
+  return CLIENT_PROFILES.reduce(
+    (best, next) => (countDifferences(next) < countDifferences(best) ? next : best),
+    selected,
+  );
+}
