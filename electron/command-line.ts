@@ -1,9 +1,10 @@
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { parsePort } from '#core/host/parse-port.ts';
+import type { StartLabOptions } from '#core/host/start-lab.ts';
 
 /** The options of `fencepost lab` that apply to the desktop application. */
-export interface CommandLine {
+export interface CommandLine extends Pick<StartLabOptions, 'listeners' | 'advertisedListeners'> {
   readonly data: string | undefined;
   readonly port: number | undefined;
   /** Absolute paths to open read-only. */
@@ -21,12 +22,25 @@ export function parseCommandLine(args: readonly string[], appPath: string | unde
   const { values, positionals } = parseArgs({
     args: args.slice(args.findIndex((argument) => path.resolve(argument) === appPath) + 1),
     // `--ui-port` has no effect here; it is declared so that its value is not opened as a path.
-    options: { data: { type: 'string' }, port: { type: 'string' }, 'ui-port': { type: 'string' } },
+    options: {
+      data: { type: 'string' },
+      port: { type: 'string' },
+      'ui-port': { type: 'string' },
+      listeners: { type: 'string' },
+      'advertised-listeners': { type: 'string' },
+    },
     strict: false,
   });
   const data = typeof values.data === 'string' && !values.data.startsWith('--') ? values.data : undefined;
   const port = values.port === undefined ? undefined : parsePort(String(values.port));
   const paths = positionals.filter((argument) => argument !== '').map((argument) => path.resolve(argument));
-  if (data !== values.data) return { data, port, paths, invalidOption: 'data' };
-  return { data, port, paths, invalidOption: Number.isNaN(port) ? 'port' : undefined };
+  const options = {
+    data,
+    port,
+    paths,
+    listeners: values.listeners?.toString(),
+    advertisedListeners: values['advertised-listeners']?.toString(),
+  };
+  if (data !== values.data) return { ...options, invalidOption: 'data' };
+  return { ...options, invalidOption: Number.isNaN(port) ? 'port' : undefined };
 }

@@ -16,12 +16,17 @@ export class LabHost {
   #isStopped = false;
 
   /** Starts the lab. On failure, shows the reason, exits the application and returns undefined. */
-  static async start({ data: dataOption, port }: CommandLine): Promise<LabHost | undefined> {
+  static async start({
+    data: dataOption,
+    port,
+    listeners,
+    advertisedListeners,
+  }: CommandLine): Promise<LabHost | undefined> {
     const data = getChosenDataDirectory(dataOption);
     try {
       return new LabHost(
         await monitorStartup(data ?? getDefaultDataDirectory(), (onRecovering) =>
-          startUserLab({ data, port, onRecovering }),
+          startUserLab({ data, port, listeners, advertisedListeners, onRecovering }),
         ),
       );
     } catch (error) {

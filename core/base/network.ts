@@ -20,16 +20,16 @@ export interface NetworkSocket {
   end(): void;
 }
 
-/** A listening port on loopback. */
+/** A listening port. */
 export interface Listener {
   readonly port: number;
   close(): Promise<void>;
 }
 
-/** TCP networking. `listen` deliberately has no host parameter: the lab binds only to 127.0.0.1. */
+/** TCP networking. */
 export interface Network {
   /**
-   * Listens on 127.0.0.1:`port` (0 picks a free one).
+   * Listens on `port` (0 picks a free one) of `host`, which defaults to 127.0.0.1.
    * @throws {Error} with `code` 'EADDRINUSE' when the port is taken.
    */
   listen(port: number, onConnection: (socket: NetworkSocket) => void): Promise<Listener>;

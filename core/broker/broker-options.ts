@@ -23,7 +23,7 @@ export interface BrokerOptions {
   readonly config: { readonly [key: string]: string };
   /** The data directory, created if missing. */
   readonly directory: string;
-  /** The port to listen on, or 0 for any free port. */
+  /** The port to listen on at 127.0.0.1, in addition to the `listeners` config, or 0 for any free port. */
   readonly port: number;
   /**
    * Finalized level of `transaction.version`, capped at the profile's maximum. Defaults to the stored level, or to the

@@ -1,5 +1,6 @@
 import { repeat } from '#core/base/clock.ts';
-import type { Listener, NetworkSocket } from '#core/base/network.ts';
+import type { NetworkSocket } from '#core/base/network.ts';
+import { type Endpoint, parseListeners } from '#core/config/broker/listeners.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
@@ -10,11 +11,11 @@ import { type BrokerComponents, createBrokerComponents } from './create-broker-c
 import { GuardedClock } from './guarded-clock.ts';
 import { Connection } from './network/connection.ts';
 import { Dispatcher } from './network/dispatcher.ts';
+import { openSocketServer, type SocketServer } from './network/socket-server.ts';
 import { createRevocableDisk, type RevocableDisk } from './revocable-disk.ts';
 import type { TransactionVersion } from './settings/finalized-features.ts';
 import type { TopicCatalog } from './topics/topic-catalog.ts';
 
-export const HOST = '127.0.0.1';
 /** Interval between checks for idle connections. */
 const IDLE_CHECK_INTERVAL_MS = 10_000;
 
@@ -25,7 +26,7 @@ interface InstanceResources {
 }
 
 /**
- * A single Kafka broker with its transaction and group coordinators, listening on 127.0.0.1.
+ * A single Kafka broker with its transaction and group coordinators.
  *
  * Startup binds the port, reads fencepost.json, opens the logs, becomes leader of every partition at its next leader
  * epoch (which loads the coordinators) and then serves connections. The port is bound first so that a port conflict
@@ -37,7 +38,7 @@ export class Broker {
   readonly #platform: BrokerPlatform;
   readonly #bus: EventBus;
   readonly #components: BrokerComponents;
-  readonly #listener: Listener;
+  readonly #listener: SocketServer;
   readonly #dispatcher: Dispatcher;
   readonly #connections = new Set<Connection>();
   readonly interceptor: Interceptor;
@@ -56,28 +57,32 @@ export class Broker {
     const clock = new GuardedClock(brokerOptions.platform.clock, brokerOptions.bus);
     const disk = createRevocableDisk(brokerOptions.platform.disk);
     const options = { ...brokerOptions, platform: { ...brokerOptions.platform, clock, disk } };
-    const pendingSockets: NetworkSocket[] = [];
-    let accept = (socket: NetworkSocket): void => {
-      pendingSockets.push(socket);
+    const pendingSockets = new Map<NetworkSocket, Endpoint>();
+    let accept = (socket: NetworkSocket, advertised: Endpoint): void => {
+      pendingSockets.set(socket, advertised);
     };
-    const listener = await options.platform.network.listen(options.port, (socket) => accept(socket));
+    const listener = await openSocketServer(
+      options.platform.network,
+      parseListeners(options.config, options.port),
+      (socket, advertised) => accept(socket, advertised),
+    );
     let components: BrokerComponents;
     try {
-      components = await createBrokerComponents(options, { host: HOST, port: listener.port });
+      components = await createBrokerComponents(options);
     } catch (error) {
-      for (const socket of pendingSockets) socket.destroy();
+      for (const socket of pendingSockets.keys()) socket.destroy();
       await listener.close();
       throw error;
     }
     const broker = new Broker(brokerOptions, listener, components, { clock, disk });
-    accept = (socket) => broker.#accept(socket);
-    for (const socket of pendingSockets) broker.#accept(socket);
+    accept = (socket, advertised) => broker.#accept(socket, advertised);
+    for (const [socket, advertised] of pendingSockets) accept(socket, advertised);
     return broker;
   }
 
   private constructor(
     options: BrokerOptions,
-    listener: Listener,
+    listener: SocketServer,
     components: BrokerComponents,
     resources: InstanceResources,
   ) {
@@ -99,7 +104,7 @@ export class Broker {
     });
     repeat(resources.clock, IDLE_CHECK_INTERVAL_MS, () => this.#closeIdleConnections());
     bus.publish('broker.started', {
-      nodeId: components.services.node.nodeId,
+      nodeId: components.services.nodeId,
       port: listener.port,
       transactionVersion: this.transactionVersion,
     });
@@ -109,8 +114,13 @@ export class Broker {
     return this.#listener.port;
   }
 
+  /** The bound addresses that other machines can reach without authentication. */
+  get exposedAddresses(): readonly string[] {
+    return this.#listener.exposedAddresses;
+  }
+
   get nodeId(): number {
-    return this.#components.services.node.nodeId;
+    return this.#components.services.nodeId;
   }
 
   get clusterId(): string {
@@ -201,7 +211,7 @@ export class Broker {
     this.#resources.clock.close();
   }
 
-  #accept(socket: NetworkSocket): void {
+  #accept(socket: NetworkSocket, advertised: Endpoint): void {
     if (this.#stopped !== undefined) {
       socket.destroy();
       return;
@@ -209,6 +219,7 @@ export class Broker {
     const connection = new Connection(this.#platform.clock, this.#bus, {
       id: ++this.#counters.connection,
       socket,
+      advertised,
       maxRequestBytes: this.#components.services.settings.values['socket.request.max.bytes'],
       handle: (frame, from) => this.#dispatcher.handle(frame, from),
     });

@@ -43,10 +43,7 @@ export interface BrokerComponents {
 }
 
 /** Opens the data directory and starts all components except the network listener. */
-export async function createBrokerComponents(
-  options: BrokerOptions,
-  address: { readonly host: string; readonly port: number },
-): Promise<BrokerComponents> {
+export async function createBrokerComponents(options: BrokerOptions): Promise<BrokerComponents> {
   const { platform, bus, directory } = options;
   const { clock, disk, random } = platform;
   const xxh3 = await loadXxh3();
@@ -88,7 +85,7 @@ export async function createBrokerComponents(
   groups.start();
   await makeLeaders(topics, { transactions, groups, purgatory });
   skipUsedProducerIds(file, logs);
-  const node = { nodeId: logs.nodeId, ...address };
+  const { nodeId } = logs;
   const apis = getServedApis(profile);
   return {
     apis,
@@ -102,10 +99,10 @@ export async function createBrokerComponents(
       groupSettings,
       features,
       clusterId: logs.clusterId,
-      node,
+      nodeId,
       logs,
       topics,
-      topicCreation: new TopicCreation(node.nodeId, settings, topics),
+      topicCreation: new TopicCreation(nodeId, settings, topics),
       replicas,
       purgatory,
       fetchSessions: new FetchSessionCache(

@@ -3,6 +3,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Random } from '#core/base/random.ts';
+import type { Endpoint } from '#core/config/broker/listeners.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
@@ -19,13 +20,6 @@ import type { TopicCatalog } from './topics/topic-catalog.ts';
 import type { TopicCreation } from './topics/topic-creation.ts';
 import type { MarkerWriter } from './transactions/marker-writer.ts';
 import type { TransactionVerification } from './transactions/transaction-verification.ts';
-
-/** The advertised address of this broker. */
-export interface NodeAddress {
-  readonly nodeId: number;
-  readonly host: string;
-  readonly port: number;
-}
 
 /** The advertised version range of an API. */
 export interface ApiVersionRange {
@@ -44,7 +38,7 @@ export interface BrokerServices {
   readonly groupSettings: GroupSettings;
   readonly features: FinalizedFeatures;
   readonly clusterId: string;
-  readonly node: NodeAddress;
+  readonly nodeId: number;
   readonly logs: LogManager;
   readonly topics: TopicCatalog;
   readonly topicCreation: TopicCreation;
@@ -67,6 +61,8 @@ export interface RequestContext {
   readonly connection: number;
   /** The client address in the format of group descriptions, such as `/127.0.0.1`. */
   readonly clientHost: string;
+  /** This broker's address for the listener that received the request. */
+  readonly advertised: Endpoint;
   readonly services: BrokerServices;
   /** Present for a Produce request while the event bus has subscribers. */
   readonly produceTrace?: ProduceTrace;

@@ -13,6 +13,7 @@ import type { TransactionVersion } from '#core/broker/settings/finalized-feature
 import type { ProfileName } from '#core/broker/version-profile.ts';
 import { VERSION_PROFILES } from '#core/broker/version-profile.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
+import { DEFAULT_PORT, findListenerPort, LISTENER_KEYS } from '#core/config/broker/listeners.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { FaultInjector } from '#core/faults/fault-injector.ts';
@@ -20,13 +21,21 @@ import { formatStartFailure } from '#core/host/start-failure.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { CommandError, EXIT_FAILED, EXIT_OK, parsePortOption, printError, UsageError } from './command.ts';
+import {
+  CommandError,
+  EXIT_FAILED,
+  EXIT_OK,
+  parsePortOption,
+  printError,
+  UsageError,
+  warnIfExposed,
+} from './command.ts';
 import { ProgressLine } from './progress-line.ts';
 import { StartupReporter } from './startup-reporter.ts';
 
 /** Options of `fencepost broker`. */
 export interface BrokerArguments {
-  readonly port: string;
+  readonly port?: string | undefined;
   readonly data: string;
   readonly transactionVersion?: `${TransactionVersion}` | undefined;
   /** Kafka release to emulate: 2.x, 3.x or 4.x. */
@@ -77,6 +86,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
     throw toStartupError(error, args);
   }
   for (const warning of broker.warnings) printError('broker', `warning: ${warning}`);
+  warnIfExposed('broker', broker.exposedAddresses);
   process.stdout.write(`ready 127.0.0.1:${broker.port}\n`);
   await signal;
   // A second signal exits immediately.
@@ -106,12 +116,13 @@ function toBrokerOptions(args: BrokerArguments): BrokerOptions {
       `--transaction-version ${version}: a broker of release ${profile} supports at most ${transactionVersionMax}`,
     );
   }
+  const config = { ...HEADLESS_DEFAULTS, ...parseSettings(args.set) };
   return {
     platform,
     bus: new EventBus(platform.clock),
-    config: { ...HEADLESS_DEFAULTS, ...parseSettings(args.set) },
+    config,
     directory: path.resolve(args.data),
-    port: parsePortOption('--port', args.port),
+    port: parsePortOption('--port', args.port ?? String(findListenerPort(config) ?? DEFAULT_PORT)),
     profile,
     ...(version === undefined ? {} : { transactionVersion: version }),
   };
@@ -125,7 +136,7 @@ function parseSettings(pairs: readonly string[]): { [key: string]: string } {
     const key = pair.slice(0, equals);
     settings.set(key, pair.slice(equals + 1));
     // Kafka ignores unknown keys. Ignore them too, but warn the user.
-    if (!Object.hasOwn(BROKER_CONFIG, key)) {
+    if (!Object.hasOwn(BROKER_CONFIG, key) && !LISTENER_KEYS.some((known) => known === key)) {
       printError('broker', `--set ${key} has no effect: this broker has no such setting`);
     }
   }

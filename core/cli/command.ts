@@ -68,3 +68,12 @@ export async function runInterruptibly<T>(action: (signal: AbortSignal) => Promi
     for (const signal of SIGNALS) process.off(signal, cancel);
   }
 }
+
+/** Warns about each broker address that other machines can reach. */
+export function warnIfExposed(command: string, addresses: readonly string[]): void {
+  for (const address of addresses)
+    printError(
+      command,
+      `warning: listening on ${address} with no authentication; anyone who can reach it can read and delete all data`,
+    );
+}

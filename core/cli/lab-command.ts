@@ -6,13 +6,25 @@ import { join, resolve } from 'node:path';
 import { getRendererDirectory } from '#core/host/entries.ts';
 import { type LoopbackHost, openLoopbackHost } from '#core/host/loopback-host.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
-import { getChosenDataDirectory, type LogRecoveryEvent, startUserLab } from '#core/host/start-lab.ts';
+import {
+  getChosenDataDirectory,
+  type LogRecoveryEvent,
+  type StartLabOptions,
+  startUserLab,
+} from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { CommandError, EXIT_FAILED, parsePortOption, printError } from './command.ts';
+import {
+  CommandError,
+  EXIT_FAILED,
+  parsePortOption,
+  printError,
+  UsageError,
+  warnIfExposed,
+} from './command.ts';
 import { ProgressLine } from './progress-line.ts';
 import { formatRecoveryProgress } from './startup-reporter.ts';
 
-export interface LabArguments {
+export interface LabArguments extends Pick<StartLabOptions, 'listeners' | 'advertisedListeners'> {
   readonly port?: string | undefined;
   readonly uiPort: string;
   readonly data?: string | undefined;
@@ -25,6 +37,8 @@ const SNAPSHOT_EXTENSION = /\.fence$/i;
 /** Runs a lab, with `paths` opened read-only, until a termination signal arrives. Returns the exit status. */
 export async function runLab(paths: readonly string[], args: LabArguments): Promise<number> {
   const port = args.port === undefined ? undefined : parsePortOption('--port', args.port);
+  if (args.advertisedListeners && !args.listeners)
+    throw new UsageError('--advertised-listeners requires --listeners');
   const uiPort = parsePortOption('--ui-port', args.uiPort);
   const directory = getRendererDirectory();
   if (!existsSync(join(directory, 'index.html'))) {
@@ -33,7 +47,7 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
   const data = getChosenDataDirectory(args.data);
   const progress = new ProgressLine(process.stderr);
   const onRecovering = (event: LogRecoveryEvent): void => progress.show(formatRecoveryProgress(event));
-  const running = await startUserLab({ port, data, onRecovering })
+  const running = await startUserLab({ ...args, port, data, onRecovering })
     .finally(() => progress.clear())
     .catch((error: unknown) => {
       throw new CommandError(formatStartFailure(error, { port, data }));
@@ -57,6 +71,7 @@ async function announceAndWait(lab: Lab, host: LoopbackHost, args: LabArguments)
   // Installs the signal handlers first: a script may send a signal as soon as it has read the address.
   const exitStatus = waitForTermination();
   warnIfTemporary(lab);
+  warnIfExposed('lab', lab.cluster.control?.exposedAddresses() ?? []);
   const { bootstrap } = lab.cluster;
   const data = lab.directory;
   process.stdout.write(

@@ -67,7 +67,10 @@ function addBroker(fencepost: Command): void {
   fencepost
     .command('broker')
     .description('Run a headless broker; prints "ready 127.0.0.1:PORT" when it accepts connections')
-    .option('--port <port>', 'port on 127.0.0.1, or 0 for any free port', '9092')
+    .option(
+      '--port <port>',
+      'port on 127.0.0.1, or 0 for any free port (default: that of listeners, or 9092)',
+    )
     .requiredOption('--data <dir>', 'Kafka log directory; created if it does not exist')
     .addOption(createTransactionVersionOption(['0', '1', '2']))
     .addOption(
@@ -92,6 +95,14 @@ function addLab(fencepost: Command): void {
     .description('Run the lab and serve its UI to a browser')
     .argument('[path...]', 'log snapshots, Kafka log directories or files to open read-only')
     .option('--port <port>', "the broker's port (default: 9092, or any free port if 9092 is unavailable)")
+    .option(
+      '--listeners <list>',
+      'more addresses to listen on, such as DOCKER://0.0.0.0:29092; no authentication',
+    )
+    .option(
+      '--advertised-listeners <list>',
+      'their addresses for clients, such as DOCKER://host.docker.internal:29092',
+    )
     .option('--ui-port <port>', 'HTTP port of the UI, or 0 for any free port', '0')
     .option('--data <dir>', 'data directory (default: FENCEPOST_DATA, or the per-user data folder)')
     .option('--no-open', 'print the URL without opening a browser')

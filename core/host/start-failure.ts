@@ -3,11 +3,11 @@ import { describeDiskError, findDiskError } from '#core/base/disk-error.ts';
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { describeError, type Message, translateMessage } from '#core/base/message.ts';
+import { DEFAULT_PORT } from '#core/config/broker/listeners.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { startMessage, startMessagesKo } from './start-failure-messages.ts';
 
-const DEFAULT_PORT = 9092;
 const KOREAN = { ...startMessagesKo, ...directoryMessagesKo, ...diskMessagesKo };
 
 interface StartContext {
@@ -24,11 +24,12 @@ export function formatStartFailure(error: unknown, context: StartContext): strin
   return escapeUnprintable(text.replaceAll('\n', ' '));
 }
 
-function describeStartFailure(error: unknown, { port = DEFAULT_PORT, data }: StartContext): Message {
+function describeStartFailure(error: unknown, { data, ...context }: StartContext): Message {
   const cause: NodeJS.ErrnoException | undefined = findDiskError(error);
   if (error instanceof LogDirectoryError && (error.problem !== 'unreadable' || cause === undefined))
     return startMessage(`start.${error.problem}`, { reason: error.description });
   if (cause === undefined) return describeError(error);
+  const port = 'port' in cause ? Number(cause.port) : (context.port ?? DEFAULT_PORT);
   if (cause.code === 'EADDRINUSE') {
     const owner = findPortOwner(Number(port));
     return owner === undefined

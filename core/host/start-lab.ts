@@ -3,6 +3,7 @@ import { isAbsolute, join, resolve } from 'node:path';
 import type { Cancel } from '#core/base/clock.ts';
 import { describeError } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
+import { DEFAULT_PORT } from '#core/config/broker/listeners.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab } from '#core/lab/lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
@@ -20,9 +21,6 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { ProcessHost } from './process-host.ts';
 import { ProcessScanWorker } from './process-scan-worker.ts';
 
-/** Kafka's default port. */
-const DEFAULT_PORT = 9092;
-
 /** Progress of log recovery. */
 export type LogRecoveryEvent = EventPayload<'log.recovering'>;
 
@@ -33,6 +31,10 @@ export interface StartLabOptions {
   readonly data?: string | undefined;
   /** The broker's port, or 0 for any. Defaults to 9092, or to any free port if 9092 is unavailable. */
   readonly port?: number | undefined;
+  /** Additional listeners, in the syntax of Kafka's `listeners`. */
+  readonly listeners?: string | undefined;
+  /** The addresses to report on those listeners, in the syntax of `advertised.listeners`. */
+  readonly advertisedListeners?: string | undefined;
   readonly transactionVersion?: TransactionVersion | undefined;
   /** Receives the progress of log recovery after an unclean shutdown. */
   readonly onRecovering?: (recovering: LogRecoveryEvent) => void;
@@ -61,7 +63,10 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
   const launcher = new ProcessHost();
   const scans = new ProcessScanWorker();
   try {
-    const lab = await startOnPort(options.port, (port) =>
+    const { listeners = '', advertisedListeners = '' } = options;
+    // The lab's own clients need a listener that advertises loopback, so they must not share one with the user's.
+    const isDefaultTaken = listeners.includes(`:${DEFAULT_PORT}`);
+    const lab = await startOnPort(options.port ?? (isDefaultTaken ? 0 : undefined), (port) =>
       Lab.start({
         platform: options.platform ?? createNodePlatform(),
         launcher,
@@ -70,6 +75,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
         machine: describeMachine(),
         directory,
         port,
+        brokerConfig: listeners === '' ? {} : { listeners, 'advertised.listeners': advertisedListeners },
         snapshotPlatform: {
           packing: new NodePacking(),
           makeFolder: () => createTemporaryDirectory('pack').replaceAll('\\', '/'),

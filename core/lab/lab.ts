@@ -45,6 +45,8 @@ export interface LabOptions {
   readonly directory: string;
   /** The broker's port; 0 picks a free one. */
   readonly port: number;
+  /** Broker configs by Kafka name. */
+  readonly brokerConfig?: { readonly [key: string]: string };
   readonly transactionVersion?: TransactionVersion | undefined;
   /** Reports the progress of log recovery after an unclean shutdown, before `start` resolves. */
   readonly onRecovering?: ((recovering: EventPayload<'log.recovering'>) => void) | undefined;
@@ -123,7 +125,7 @@ export class Lab implements LabContext {
       bus,
       directory,
       port,
-      config: {},
+      config: options.brokerConfig ?? {},
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     }).finally(unsubscribe);
     const lab = new Lab(options, { bus, journal, frames, cluster });

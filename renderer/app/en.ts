@@ -40,6 +40,8 @@ export const appEn = {
   'connection.noKey.title': 'The address has no access key',
   'connection.rejected.title': 'Invalid access key',
 
+  'toast.exposed':
+    'The broker listens on {address} with no authentication. Anyone who can reach it can read and delete all data.',
   'toast.unknownSettings':
     'Some retention settings of this data folder are unknown, so the affected data never expires. To enable cleanup, set retention.ms on each topic.',
   'toast.badInput': 'These values are not valid.',

@@ -5,7 +5,7 @@
  * created if both the request and auto.create.topics.enable allow it. As in Kafka, which creates it asynchronously,
  * that response still reports UNKNOWN_TOPIC_OR_PARTITION and the next request finds the topic.
  *
- * Not implemented: racks, multiple listeners and offline replicas.
+ * Not implemented: racks and offline replicas.
  */
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
@@ -36,7 +36,7 @@ function handle(request: MetadataRequest, context: RequestContext): EncodableRes
   const { version, services } = context;
   const errorResponse = validateTopics(request, version);
   if (errorResponse !== undefined) return errorResponse;
-  const { nodeId, host, port } = services.node;
+  const { nodeId } = services;
   const operations = request.includeTopicAuthorizedOperations
     ? TOPIC_OPERATIONS
     : AUTHORIZED_OPERATIONS_OMITTED;
@@ -45,7 +45,7 @@ function handle(request: MetadataRequest, context: RequestContext): EncodableRes
     version <= CLUSTER_OPERATIONS_UNTIL &&
     request.includeClusterAuthorizedOperations;
   return {
-    brokers: [{ nodeId, host, port }],
+    brokers: [{ nodeId, ...context.advertised }],
     clusterId: services.clusterId,
     controllerId: nodeId,
     topics: getTopicMetadata(request, context).map((topic) => ({

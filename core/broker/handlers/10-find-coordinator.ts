@@ -20,12 +20,13 @@ export const findCoordinator = defineHandler(FindCoordinator, handle);
 
 function handle(
   request: RequestData<typeof FindCoordinator>,
-  { version, services }: RequestContext,
+  { version, services, advertised }: RequestContext,
 ): EncodableResponse<typeof FindCoordinator> {
   const topic = TOPIC_BY_KEY_TYPE[request.keyType];
   const error: ErrorName = topic === undefined ? 'INVALID_REQUEST' : 'NONE';
   if (topic !== undefined) services.topicCreation.getOrCreateInternalTopic(topic);
-  const node = error === 'NONE' ? services.node : { nodeId: -1, host: '', port: -1 };
+  const node =
+    error === 'NONE' ? { nodeId: services.nodeId, ...advertised } : { nodeId: -1, host: '', port: -1 };
   const code = errorCode(error);
   if (version < BATCHED_SINCE) {
     return { errorCode: code, errorMessage: error === 'NONE' ? 'NONE' : ERRORS[error].description, ...node };

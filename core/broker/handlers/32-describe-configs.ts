@@ -73,14 +73,11 @@ function describeResource(
 }
 
 /** Validates the broker ID and returns no entries, because this broker has no loggers. */
-function describeLoggers(name: string, { node }: BrokerServices): DescribeResult {
+function describeLoggers(name: string, { nodeId }: BrokerServices): DescribeResult {
   if (name === '') return toErrorResult('INVALID_REQUEST', 'Broker id must not be empty');
   if (!isInteger(name)) return toInvalidBrokerIdResult(name);
-  if (matchesNodeId(name, node.nodeId)) return { error: 'NONE', message: '', entries: [] };
-  return toErrorResult(
-    'INVALID_REQUEST',
-    `Unexpected broker id, expected ${node.nodeId} but received ${name}`,
-  );
+  if (matchesNodeId(name, nodeId)) return { error: 'NONE', message: '', entries: [] };
+  return toErrorResult('INVALID_REQUEST', `Unexpected broker id, expected ${nodeId} but received ${name}`);
 }
 
 function describeTopicResource(name: string, { topics, settings }: BrokerServices): DescribeResult {
@@ -96,14 +93,14 @@ function describeGroup(groupId: string, { groupSettings }: BrokerServices): Desc
   return { error: 'NONE', message: '', entries: groupSettings.describe(groupId) };
 }
 
-function describeBroker(name: string, { settings, node }: BrokerServices): DescribeResult {
-  if (matchesNodeId(name, node.nodeId)) return { error: 'NONE', message: '', entries: settings.describe() };
+function describeBroker(name: string, { settings, nodeId }: BrokerServices): DescribeResult {
+  if (matchesNodeId(name, nodeId)) return { error: 'NONE', message: '', entries: settings.describe() };
   // An empty name selects the dynamic cluster-wide defaults.
   if (name === '') return { error: 'NONE', message: '', entries: settings.describeDefaults() };
   if (!isInteger(name)) return toInvalidBrokerIdResult(name);
   return toErrorResult(
     'INVALID_REQUEST',
-    `Unexpected broker id, expected ${node.nodeId} or empty string, but received ${name}`,
+    `Unexpected broker id, expected ${nodeId} or empty string, but received ${name}`,
   );
 }
 

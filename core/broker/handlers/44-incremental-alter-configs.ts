@@ -59,7 +59,7 @@ function handle(
     const isDuplicate = (counts.get(toResourceKey(resource)) ?? 0) > 1;
     const result: AlterResourceResult = isDuplicate
       ? { error: 'INVALID_REQUEST', message: 'Each resource must appear at most once.' }
-      : changeResource(resource, changes, services.node.nodeId);
+      : changeResource(resource, changes, services.nodeId);
     return toResourceResponse(resource, result);
   });
   if (!validateOnly) changes.apply();

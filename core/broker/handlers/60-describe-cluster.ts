@@ -16,10 +16,10 @@ export const describeCluster = defineHandler(DescribeCluster, handle);
 
 function handle(
   { endpointType, includeClusterAuthorizedOperations }: RequestData<typeof DescribeCluster>,
-  { services }: RequestContext,
+  { services, advertised: { host, port } }: RequestContext,
 ): EncodableResponse<typeof DescribeCluster> {
   if (endpointType !== BROKER_ENDPOINT) return toErrorResponse(endpointType);
-  const { nodeId, host, port } = services.node;
+  const { nodeId } = services;
   return {
     errorCode: 0,
     clusterId: services.clusterId,

@@ -42,13 +42,13 @@ function handle(
   };
 }
 
-function listResourceNames(type: number, { node, topics, groupSettings }: BrokerServices): string[] {
+function listResourceNames(type: number, { nodeId, topics, groupSettings }: BrokerServices): string[] {
   switch (type) {
     case RESOURCE_TYPES.topic:
       return [...topics.all()].map(({ name }) => name);
     case RESOURCE_TYPES.broker:
     case RESOURCE_TYPES.brokerLogger:
-      return [String(node.nodeId)];
+      return [String(nodeId)];
     case RESOURCE_TYPES.group:
       return [...groupSettings.groupIds()];
     default:

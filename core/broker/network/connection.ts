@@ -1,5 +1,6 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { NetworkSocket } from '#core/base/network.ts';
+import type { Endpoint } from '#core/config/broker/listeners.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { FrameError, FrameSplitter } from '#core/protocol/frame.ts';
 
@@ -23,6 +24,8 @@ export interface ConnectionOptions {
   /** Unique within the broker, starting at 1. */
   readonly id: number;
   readonly socket: NetworkSocket;
+  /** The broker address to report to this client. */
+  readonly advertised: Endpoint;
   /** socket.request.max.bytes */
   readonly maxRequestBytes: number;
   readonly handle: FrameHandler;
@@ -43,6 +46,7 @@ const LINGER_MS = 1000;
 export class Connection {
   readonly id: number;
   readonly remoteAddress: string;
+  readonly advertised: Endpoint;
   readonly #socket: NetworkSocket;
   readonly #clock: Clock;
   readonly #bus: EventBus;
@@ -67,6 +71,7 @@ export class Connection {
     this.id = options.id;
     this.#socket = options.socket;
     this.remoteAddress = options.socket.remoteAddress;
+    this.advertised = options.advertised;
     this.#handle = options.handle;
     this.#splitter = new FrameSplitter(options.maxRequestBytes);
     this.#lastActiveMs = clock.monotonicMs();

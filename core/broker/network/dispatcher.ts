@@ -291,6 +291,7 @@ function createRequestContext(
     clientId: header.clientId,
     connection: connection.id,
     clientHost: `/${connection.remoteAddress.slice(0, connection.remoteAddress.lastIndexOf(':'))}`,
+    advertised: connection.advertised,
     services,
     onDisconnect: (listener) => connection.onClose(listener),
   };

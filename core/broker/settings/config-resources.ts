@@ -118,8 +118,8 @@ export class ConfigChanges {
   }
 
   #addBroker(name: string, change: ConfigChange): AlterResourceResult {
-    const { settings, node, features } = this.#services;
-    const brokerIdError = validateBrokerId(name, node.nodeId);
+    const { settings, nodeId, features } = this.#services;
+    const brokerIdError = validateBrokerId(name, nodeId);
     if (brokerIdError !== undefined) return brokerIdError;
     const scope = name === '' ? 'brokerDefaultConfigs' : 'brokerConfigs';
     const before = this.#broker[scope] ?? settings.getDynamicConfigs(scope);

@@ -194,4 +194,7 @@ export const ADMIN_TABLES: { readonly [P in ClientProfile]: typeof ADMIN_CONFIG 
 };
 
 /** The config definitions by client type and profile. */
-export const CLIENT_TABLES: Readonly<Record<'producer' | 'consumer', Record<ClientProfile, ConfigTable>>> = { producer: PRODUCER_TABLES, consumer: CONSUMER_TABLES };
+export const CLIENT_TABLES: Readonly<Record<'producer' | 'consumer', Record<ClientProfile, ConfigTable>>> = {
+  producer: PRODUCER_TABLES,
+  consumer: CONSUMER_TABLES,
+};

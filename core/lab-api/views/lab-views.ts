@@ -67,6 +67,8 @@ export type LabView = {
   readonly hasSignals: boolean;
   /** True if some settings of the data directory could not be determined, so cleanup is disabled where they would apply. */
   readonly hasUnknownSettings: boolean;
+  /** The broker's addresses that other machines can reach without authentication. */
+  readonly exposedAddresses: readonly string[];
   /** The log source or snapshot passed on the command line, which a new window shows first. Null if none. */
   readonly given: { readonly kind: 'opened' | 'archive'; readonly id: string } | null;
 };

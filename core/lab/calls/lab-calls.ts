@@ -52,6 +52,7 @@ function toLabView(lab: Lab): LabView {
     kafkaVersion: KAFKA_VERSION,
     transactionVersion: metadata.transactionVersion(),
     hasSignals: lab.processes.pauseMethod === 'signal',
+    exposedAddresses: lab.cluster.control?.exposedAddresses() ?? [],
     hasUnknownSettings: files !== undefined && files.warnings().length > 0,
     given: lab.launchTarget,
   };

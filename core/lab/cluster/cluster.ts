@@ -95,6 +95,8 @@ export interface ClusterFiles {
 /** Direct control over the broker and its timers. */
 export interface BrokerControl {
   state(): BrokerState;
+  /** Returns the broker's addresses that other machines can reach without authentication. */
+  exposedAddresses(): readonly string[];
   /**
    * Shuts the broker down cleanly or crashes it, unless it is already down. `metadata` and `logs` then keep their last state, and
    * operations that need the broker throw BROKER_DOWN.

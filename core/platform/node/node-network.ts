@@ -80,13 +80,13 @@ class NodeSocket implements NetworkSocket {
   };
 }
 
-/** A TCP `Network` that listens only on 127.0.0.1 but can connect to any host. */
+/** A TCP `Network` on Node's sockets. */
 export class NodeNetwork implements Network {
-  listen(port: number, onConnection: (socket: NetworkSocket) => void): Promise<Listener> {
+  listen(port: number, onConnection: (socket: NetworkSocket) => void, host = LOOPBACK): Promise<Listener> {
     const server = createServer((socket) => onConnection(new NodeSocket(socket)));
     return new Promise((resolve, reject) => {
       server.once('error', reject);
-      server.listen(port, LOOPBACK, () => {
+      server.listen(port, host, () => {
         server.off('error', reject);
         resolve({ port: getPort(server), close: () => stopListening(server) });
       });

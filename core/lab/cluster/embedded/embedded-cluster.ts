@@ -1,10 +1,11 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { Broker, HOST } from '#core/broker/broker.ts';
+import { Broker } from '#core/broker/broker.ts';
 import type { BrokerOptions } from '#core/broker/broker-options.ts';
 import { INITIAL_LEADER_EPOCH } from '#core/broker/topics/catalog-recovery.ts';
 import { namesCollide } from '#core/broker/topics/topic-names.ts';
+import { LOOPBACK_HOST } from '#core/config/broker/listeners.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { captureLiveLogs } from '#core/snapshot/source/captured-logs.ts';
@@ -60,7 +61,7 @@ export class EmbeddedCluster implements Cluster {
     this.#lifecycle = new BrokerLifecycle(broker, options, () => {
       this.#stateAtStop = { transactions: this.metadata.transactions(), groups: this.metadata.groups() };
     });
-    this.bootstrap = `${HOST}:${broker.port}`;
+    this.bootstrap = `${LOOPBACK_HOST}:${broker.port}`;
     this.port = broker.port;
     this.clientPlatform = options.platform;
     this.logs = createEmbeddedLogs(this.#lifecycle, options.platform.disk, options.directory);
@@ -200,6 +201,7 @@ export class EmbeddedCluster implements Cluster {
   };
 
   readonly control: BrokerControl = {
+    exposedAddresses: () => this.#latest.exposedAddresses,
     state: () => this.#lifecycle.state,
     stop: (mode) => this.#lifecycle.stop(mode),
     start: () => this.#lifecycle.start(),

@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
+import { Kafka } from 'kafkajs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { CLI_ARGS } from '../../../support/system/cli.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
@@ -45,6 +46,34 @@ function start(...args: readonly string[]) {
 }
 
 describe('fencepost broker', () => {
+  test('advertises the address of each listener and warns about those beyond loopback', {
+    timeout: TIMEOUT_MS,
+  }, async () => {
+    const { output, ready } = start(
+      '--data',
+      directory,
+      '--set',
+      'listeners=HOST://localhost:0,DOCKER://0.0.0.0:0',
+      '--set',
+      'advertised.listeners=DOCKER://localhost:0',
+    );
+    const port = await ready;
+    const warning = /^.*listening on 0\.0\.0\.0:(\d+) with no authentication.*\n$/;
+    await expect.poll(() => output.err, { timeout: TIMEOUT_MS }).toMatch(warning);
+    const listBrokers = async (bootstrapPort: number) => {
+      const admin = new Kafka({
+        brokers: [`127.0.0.1:${bootstrapPort}`],
+        logLevel: 0,
+        connectionTimeout: TIMEOUT_MS,
+      }).admin();
+      await admin.connect();
+      return (await admin.describeCluster().finally(() => admin.disconnect())).brokers;
+    };
+    expect(await listBrokers(port)).toMatchObject([{ host: '127.0.0.1', port }]);
+    const exposedPort = Number(warning.exec(output.err)?.[1]);
+    expect(await listBrokers(exposedPort)).toMatchObject([{ host: 'localhost', port: exposedPort }]);
+  });
+
   test.for(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)(
     'prints a ready line and shuts down cleanly on %s',
     { timeout: TIMEOUT_MS },

@@ -33,6 +33,7 @@ async function openConnection(handle: (body: string) => ResponseAction | Promise
     connection = new Connection(clock, bus, {
       id: 1,
       socket: wire,
+      advertised: { host: '127.0.0.1', port: 9092 },
       maxRequestBytes: MAX,
       handle: (bytes) => {
         handled.push(bytes.toString());
