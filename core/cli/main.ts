@@ -15,12 +15,14 @@ import packageJson from '../../package.json' with { type: 'json' };
 import type { BrokerArguments } from './broker-command.ts';
 import { CommandError, EXIT_FAILED, EXIT_OK, EXIT_USAGE, printError } from './command.ts';
 import type { DemoArguments } from './demo-command.ts';
+import type { DoctorArguments } from './doctor-command.ts';
 import type { DumpArguments } from './dump-command.ts';
 import type { ExportArguments } from './export-command.ts';
 import { addExamples, stripHelpForUnknownCommand } from './help.ts';
 import type { LabArguments } from './lab-command.ts';
 import type { OpenArguments } from './open-command.ts';
 import type { ScenarioRunArguments } from './scenario-command.ts';
+import { addClusterOptions } from './source-options.ts';
 
 /** Collects the values of a repeatable option. */
 function collectValues(value: string, previous: readonly string[]): readonly string[] {
@@ -53,6 +55,7 @@ function createProgram(): Command {
     addDemo,
     addInspect,
     addDump,
+    addDoctor,
     addExport,
     addOpen,
     addScenario,
@@ -141,6 +144,18 @@ function addInspect(fencepost: Command): void {
     .action(async (target: string, options: { json: boolean; summary: boolean }) => {
       const { runInspect } = await import('./inspect-command.ts');
       flushAndExit(await runInspect(target, options));
+    });
+}
+
+function addDoctor(fencepost: Command): void {
+  addClusterOptions(fencepost.command('doctor'))
+    .description('Diagnose blocked LSOs, hanging transactions, fencing and other problems, read-only')
+    .argument('[path]', 'same as --data')
+    .option('--data <dir>', 'Kafka log directory, partition directory or log snapshot')
+    .option('--json', 'print one JSON document instead of text', false)
+    .action(async (path: string | undefined, options: DoctorArguments) => {
+      const { runDoctor } = await import('./doctor-command.ts');
+      flushAndExit(await runDoctor(path, options));
     });
 }
 

@@ -19,7 +19,7 @@ export interface PartitionReader {
   /** Scans from the batch that contains `offset`, or an earlier one. Unless `isLive`, `position` overrides the lookup. */
   scan(offset: number, task: YieldingTask, position?: LogPosition): BatchScan;
   /** Returns the open transactions. Unless `isLive`, this may scan the whole log. */
-  listOpenTransactions(): Promise<readonly TransactionStart[]>;
+  listOpenTransactions(): Promise<readonly (TransactionStart & { readonly epoch: number })[]>;
   /** Returns the outcome of each batch's transaction, for a caller that stopped scanning before the markers. */
   findOutcomes(
     batches: readonly TransactionalBatch[],

@@ -3,6 +3,7 @@ import type { Lab } from '../lab.ts';
 import { createClientCalls } from './client-calls.ts';
 import { createConfigCalls } from './config-calls.ts';
 import { createDiagramCalls } from './diagram-calls.ts';
+import { createDoctorCalls } from './doctor-calls.ts';
 import { createFaultCalls } from './fault-calls.ts';
 import { createGroupCalls } from './group-calls.ts';
 import { createLabCalls } from './lab-calls.ts';
@@ -34,6 +35,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createRequestCalls(lab),
     ...createSnapshotCalls(lab),
     ...createDiagramCalls(lab),
+    ...createDoctorCalls(lab),
     ...createTraceCalls(lab),
     ...createConfigCalls(),
   };

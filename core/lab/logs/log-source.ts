@@ -7,6 +7,7 @@ import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
+import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 
@@ -28,6 +29,14 @@ export interface LogSource {
   readonly listTransactions: (task: YieldingTask) => Promise<readonly ClusterTransaction[] | null>;
   /** Returns the consumer groups sorted by ID, or null if the source lacks `__consumer_offsets`. */
   readonly listGroups: (task: YieldingTask) => Promise<readonly GroupView[] | null>;
+  /** Resolves when the state of every partition has loaded. Absent for a cluster. */
+  loadDirectory?(): Promise<LoadedDirectory>;
+}
+
+/** The state of a log directory as a whole. */
+export interface LoadedDirectory extends Pick<LogSourceView, 'isCleanlyStopped' | 'files'> {
+  /** The newest timestamp at a log end, or null if there is none. */
+  readonly timeMs: number | null;
 }
 
 /** Access to the files of a log source, which hex views and offset summaries require. */

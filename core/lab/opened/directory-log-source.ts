@@ -24,7 +24,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { readStoredGroups } from '../groups/stored-groups.ts';
-import type { LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
+import type { LoadedDirectory, LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
 import { BackgroundCheck } from './background-check.ts';
 import { readStoredRecords, readStoredTransactions } from './stored-transactions.ts';
 
@@ -159,6 +159,12 @@ export class DirectoryLogSource implements LogSource {
       const { corruptions, isChecked } = this.#check.getResult(listed, view.corruptions);
       return { ...view, isChecked, corruptions: sortBySeverity(corruptions) };
     });
+  }
+
+  async loadDirectory(): Promise<LoadedDirectory> {
+    await this.#loading;
+    const timeMs = await this.readTimeMs();
+    return { ...this.view(), timeMs };
   }
 
   /** Returns a reader once the partition's end offset has loaded. */

@@ -3,6 +3,7 @@ import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
 import { connectionMessagesKo } from './connection-ko.ts';
 import { corruptionMessagesKo } from './corruption-ko.ts';
 import { decodeMessagesKo } from './decode-ko.ts';
+import { diagnosisMessagesKo } from './diagnosis-ko.ts';
 import { kafkaMessagesKo } from './kafka-ko.ts';
 import { labMessagesKo } from './lab-ko.ts';
 import { pathMessagesKo } from './path-ko.ts';
@@ -20,5 +21,6 @@ export const errorsKo: { readonly [key: string]: string } = {
   ...diskMessagesKo,
   ...corruptionMessagesKo,
   ...decodeMessagesKo,
+  ...diagnosisMessagesKo,
   ...zipMessagesKo,
 };

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { formatDescribeCommand, formatDescribeProducersCommand } from '#core/lab-api/kafka-commands.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { FrameView, RejectedWriteDetails } from '#core/lab-api/views/lab-views.ts';
   import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
@@ -22,10 +23,6 @@
   /** A rejected write: its request, the response, and the checks that the broker recorded. */
   import TermText from '../../../ui/terms/TermText.svelte';
   import RequestList from '../../timeline/inspector/RequestList.svelte';
-  import {
-    formatDescribeCommand,
-    formatDescribeProducersCommand,
-  } from '../../transactions/inspector/kafka-commands.ts';
   import RejectedWriteList from './RejectedWriteList.svelte';
 
   interface Props {

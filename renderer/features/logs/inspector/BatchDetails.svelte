@@ -5,6 +5,7 @@
   import Play from '@lucide/svelte/icons/play';
   import Scan from '@lucide/svelte/icons/scan-line';
   import { segmentFileName } from '#core/format/file-names.ts';
+  import { formatAbortCommand } from '#core/lab-api/kafka-commands.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
@@ -20,7 +21,6 @@
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  import { formatAbortCommand } from '../../transactions/inspector/kafka-commands.ts';
   import OpenTransactionTimer from '../../transactions/inspector/OpenTransactionTimer.svelte';
   import { formatPartitionLabel } from '../partition-reader.ts';
   import RecordContents from './RecordContents.svelte';

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
   import { javaStringHash } from '#core/base/java-hash.ts';
+  import { formatDescribeCommand } from '#core/lab-api/kafka-commands.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
@@ -13,7 +14,6 @@
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
-  import { formatDescribeCommand } from './kafka-commands.ts';
   import OpenTransactionTimer from './OpenTransactionTimer.svelte';
 
   interface Props {

@@ -1,0 +1,87 @@
+/** `fencepost doctor SOURCE`: diagnoses a log directory, a log snapshot or a cluster without changing it. */
+import { Task, type TaskControl } from '#core/base/task.ts';
+import { EventBus } from '#core/events/event-bus.ts';
+import { tryStat } from '#core/inspect/read/file-access.ts';
+import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import { LogSourceRegistry } from '#core/lab/opened/log-source-registry.ts';
+import type { DiagnosisView } from '#core/lab-api/views/diagnosis-views.ts';
+import { NodePacking } from '#core/platform/node/node-packing.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
+import { ARCHIVE_FILES } from '#core/snapshot/archive/manifest.ts';
+import { openArchive } from '#core/snapshot/archive/read-archive.ts';
+import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
+import {
+  CommandError,
+  EXIT_INTERRUPTED,
+  EXIT_OK,
+  printLine,
+  resolvePath,
+  runInterruptibly,
+  UsageError,
+} from './command.ts';
+import { formatDiagnosisJson, formatDiagnosisText } from './format-diagnosis.ts';
+import { ReadProgress } from './progress-line.ts';
+import { resolveSource, type SourceArguments } from './source-options.ts';
+
+const platform = createNodePlatform();
+const { disk, clock } = platform;
+
+/** The options of `doctor`. */
+export interface DoctorArguments extends SourceArguments {
+  readonly json: boolean;
+}
+
+/** Prints the diagnosis. The exit status is 0 whenever it ran, regardless of the findings. */
+export async function runDoctor(path: string | undefined, args: DoctorArguments): Promise<number> {
+  if (path !== undefined && args.data !== undefined)
+    throw new UsageError('specify either a path or --data, not both');
+  const data = path ?? args.data;
+  if (data === '') throw new UsageError('the path is empty; specify a log directory or a .fence file');
+  const source = await resolveSource(disk, { ...args, data });
+  const progress = new ReadProgress('doctor', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
+  const diagnosis = await runInterruptibly(async (signal) => {
+    const control = { signal, onProgress: progress.show };
+    try {
+      if (source.kind === 'remote') throw new UsageError('specify a log directory');
+      const isSnapshot = /\.fence$/i.test(source.path) && tryStat(disk, source.path)?.isFile;
+      return await (isSnapshot ? diagnoseSnapshot : diagnoseDirectory)(source.path, control);
+    } catch (error) {
+      throw signal.aborted ? new CommandError('interrupted', EXIT_INTERRUPTED) : error;
+    } finally {
+      progress.clear();
+    }
+  });
+  printLine(args.json ? formatDiagnosisJson(diagnosis) : formatDiagnosisText(diagnosis));
+  return EXIT_OK;
+}
+
+async function diagnoseDirectory(path: string, control: TaskControl): Promise<DiagnosisView> {
+  const scans = new InlineScanWorker(platform);
+  const registry = new LogSourceRegistry({ disk, clock, scans, bus: new EventBus(clock) });
+  try {
+    const source = await registry.open(path);
+    const isTooLarge = source.view().check.state === 'too-large';
+    return await diagnose({ ...control, source, clock, scans: isTooLarge ? undefined : scans });
+  } finally {
+    await registry.closeAll();
+  }
+}
+
+async function diagnoseSnapshot(path: string, control: TaskControl): Promise<DiagnosisView> {
+  const folder = resolvePath(createTemporaryDirectory('pack'));
+  try {
+    await openArchive(
+      { disk, packing: new NodePacking(), path, task: new Task({ ...control, clock }) },
+      folder,
+    );
+    return await diagnoseDirectory(`${folder}/${ARCHIVE_FILES.logs}`, control);
+  } catch (error) {
+    if (error instanceof InvalidSnapshotError)
+      throw new CommandError(`${path} cannot be opened: ${error.message}`);
+    throw error;
+  } finally {
+    disk.removeDirectory(folder);
+  }
+}

@@ -1,0 +1,70 @@
+/** The result of diagnosing a log source. `doctor --json` prints the codes and field names, so they are fixed. */
+import type { Message } from '#core/base/message.ts';
+
+/** The checks, in the order in which findings of equal severity are listed. */
+export const FINDING_CODES = [
+  'corrupt-file',
+  'hanging-transaction',
+  'lso-blocked',
+  'stuck-in-prepare',
+  'fencing-loop',
+  'producer-fenced',
+  'pending-offsets',
+  'lag-without-records',
+  'key-skew',
+  'tiny-batches',
+] as const;
+
+export type FindingCode = (typeof FINDING_CODES)[number];
+
+/** Most severe first. An `error` needs intervention; an `info` also occurs on a healthy cluster. */
+export const SEVERITIES = ['error', 'warning', 'info'] as const;
+
+/** A record that supports a finding. */
+export type EvidenceLink = {
+  readonly label: Message;
+  readonly topic: string;
+  readonly partition: number;
+  /** Null if the evidence is the partition as a whole. */
+  readonly offset: number | null;
+};
+
+/** A problem or notable state of a log source. */
+export type FindingView = {
+  readonly code: FindingCode;
+  readonly severity: (typeof SEVERITIES)[number];
+  /** One sentence with the observed values. */
+  readonly observation: Message;
+  /** One sentence with the consequence or the remedy. */
+  readonly advice: Message;
+  readonly evidence: readonly EvidenceLink[];
+  /** The Apache Kafka command that shows the same state. It is read-only. Null if Kafka has no such tool. */
+  readonly command: string | null;
+  readonly topic?: string | undefined;
+  readonly partition?: number | undefined;
+  readonly transactionalId?: string | undefined;
+  readonly groupId?: string | undefined;
+  readonly producerId?: number | undefined;
+  readonly cause?: 'new-instance' | 'timeout' | undefined;
+  /** The transaction that is still open, as `kafka-transactions abort` identifies it. */
+  readonly openTransaction?:
+    | { readonly topic: string; readonly partition: number; readonly startOffset: number }
+    | undefined;
+  /** When the state began or the event occurred, in ms since the Unix epoch. */
+  readonly sinceMs?: number | undefined;
+};
+
+/** Checks that did not run, or covered only part of the source. */
+export type SkippedChecks = { readonly codes: readonly FindingCode[]; readonly reason: Message };
+
+/** The findings of all checks, most severe first. */
+export type DiagnosisView = {
+  /** The time up to which durations are measured: now in a cluster, the last write in files. Null if unknown. */
+  readonly observedAtMs: number | null;
+  /** True for a cluster, false for files. */
+  readonly isLive: boolean;
+  /** True if the source has files whose batches have not all been verified. */
+  readonly hasUnverifiedFiles: boolean;
+  readonly findings: readonly FindingView[];
+  readonly skipped: readonly SkippedChecks[];
+};

@@ -1,0 +1,263 @@
+import type { Clock } from '#core/base/clock.ts';
+import { groupBy } from '#core/base/group-by.ts';
+import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
+import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { countLag } from '../groups/count-lag.ts';
+import type { EpochHistory } from '../history/epoch-history.ts';
+import type { LoadedDirectory, LogSource } from '../logs/log-source.ts';
+import type { Coverage } from './coverage.ts';
+import type { CorruptFileEvidence, Evidence, OpenTransactionEvidence, StateRecord } from './evidence.ts';
+import { SAMPLE_SIZE_MIN } from './rules/traffic-rules.ts';
+import {
+  SCAN_BYTES_MAX,
+  sampleOpenTransaction,
+  sampleRecords,
+  sampleStateLog,
+  TAIL_OFFSETS,
+} from './sample-logs.ts';
+
+const OPEN_CHECKS = ['hanging-transaction', 'lso-blocked', 'pending-offsets'] as const;
+const COORDINATOR_CHECKS = ['hanging-transaction', 'stuck-in-prepare'] as const;
+const HISTORY_CHECKS = ['fencing-loop', 'producer-fenced'] as const;
+const LAG_CHECKS = ['lag-without-records'] as const;
+const TRAFFIC_CHECKS = ['key-skew', 'tiny-batches'] as const;
+const FILE_CHECKS = ['corrupt-file'] as const;
+
+/** Files without a clean shutdown marker count as final after this time without a write. */
+const QUIET_MS = 30_000;
+/** A larger lag is assumed to include committed records. */
+const LAG_MAX = 10_000;
+
+/** The source to diagnose, and optional ways to examine it further. */
+export interface DiagnosisOptions extends TaskControl {
+  readonly source: LogSource;
+  readonly clock: Clock;
+  /** The cluster's address. Omitted for files. */
+  readonly bootstrap?: string | undefined;
+  /** Updates the coordinator state of a source that caches it. */
+  readonly refresh?: (() => Promise<void>) | undefined;
+  /** The epoch bumps that the lab observed on this source. */
+  readonly epochHistory?: EpochHistory | undefined;
+  /** If given, verifies every batch. Otherwise only the corruption that the source has already found is reported. */
+  readonly scans?: ScanWorker | undefined;
+}
+
+interface Context extends DiagnosisOptions {
+  readonly task: Task;
+  readonly coverage: Coverage;
+}
+
+type Partitions = readonly SourcePartitionView[];
+
+/**
+ * Reads the evidence for all rules. Reads that fail or exceed a limit are recorded in `coverage`.
+ * @throws {TaskCancelledError}
+ */
+export async function collectEvidence(context: Context): Promise<Evidence> {
+  const { source, clock, task, bootstrap = 'localhost:9092' } = context;
+  const directory = source.loadDirectory && (await task.race(source.loadDirectory()));
+  const partitions = await listPartitions(context);
+  // Taken before the state is read, so that a slow diagnosis does not make transactions appear older.
+  const nowMs = clock.nowMs();
+  const { openTransactions, transactions } = await readTransactions(context, partitions);
+  const evidence = {
+    bootstrap,
+    openTransactions,
+    transactions,
+    histories: await readHistories(context, partitions, transactions?.length !== 0),
+    lags: await readLags(context),
+    samples: await readSamples(context, partitions),
+    corruptFiles: await readCorruptFiles(context, partitions, directory),
+  };
+  if (directory === undefined) return { ...evidence, origin: 'cluster', observedAtMs: nowMs };
+  const observedAtMs = directory.timeMs ?? -1;
+  const isFinal = directory.isCleanlyStopped === true || Math.abs(nowMs - observedAtMs) >= QUIET_MS;
+  return { ...evidence, origin: isFinal ? 'final-files' : 'changing-files', observedAtMs };
+}
+
+async function listPartitions({ source, task, coverage }: Context): Promise<Partitions> {
+  const partitions = await task.race(source.listPartitions(task));
+  const unknown = partitions.find(({ isEndKnown, isSurveyed }) => !isEndKnown || !isSurveyed);
+  if (unknown !== undefined) {
+    const reason = diagnosisMessage('diagnosis.skip.offsets', { partition: partitionName(unknown) });
+    coverage.skip([...OPEN_CHECKS, ...TRAFFIC_CHECKS], reason);
+  }
+  return partitions;
+}
+
+async function listOpenTransactions(
+  { source, coverage }: Context,
+  partitions: Partitions,
+): Promise<readonly OpenTransactionEvidence[]> {
+  const lists = await coverage.readEach(OPEN_CHECKS, partitions, async (log) => {
+    const { topic, partition, logStartOffset, logEndOffset } = log;
+    const open = await (await source.openPartition(log)).listOpenTransactions();
+    return open
+      .filter(({ firstOffset }) => firstOffset < logEndOffset)
+      .sort((a, b) => a.firstOffset - b.firstOffset)
+      .map(({ producerId, epoch, firstOffset }, index) => {
+        const lso = index === 0 ? Math.max(firstOffset, logStartOffset) : null;
+        return { topic, partition, producerId, epoch, firstOffset, lso, logEndOffset };
+      });
+  });
+  return lists.flat();
+}
+
+/**
+ * Reads the coordinators' state, then the open transactions that began below the log ends listed earlier. In this order, a
+ * transaction that begins or ends meanwhile does not appear to hang.
+ */
+async function readTransactions(context: Context, partitions: Partitions) {
+  const { source, task, coverage, refresh } = context;
+  const countBlocked = (log: PartitionView) => log.logEndOffset - log.lastStableOffset;
+  const blocked = partitions
+    .filter((log) => log.isSurveyed && (countBlocked(log) > 0 || log.openTransactions.length > 0))
+    .sort((a, b) => countBlocked(b) - countBlocked(a));
+  const transactions = await coverage.read(COORDINATOR_CHECKS, async () => {
+    if (blocked.length > 0) await refresh?.();
+    return source.listTransactions(task);
+  });
+  if (transactions === null)
+    coverage.skip(COORDINATOR_CHECKS, diagnosisMessage('diagnosis.skip.noTransactions'));
+  const open = await listOpenTransactions(context, blocked);
+  const owned = new Set(transactions?.map(({ producerId }) => producerId));
+  if (transactions && open.some(({ producerId }) => !owned.has(producerId)))
+    coverage.skip(['hanging-transaction'], diagnosisMessage('diagnosis.skip.noOwner'));
+  const samples = new Map(
+    await coverage.readEach(
+      OPEN_CHECKS,
+      open,
+      async (each) => [each, await sampleOpenTransaction(source, each, task)] as const,
+    ),
+  );
+  return {
+    transactions: transactions ?? null,
+    openTransactions: open.map((each) => ({ ...each, ...samples.get(each) })),
+  };
+}
+
+function countOffsets({ logStartOffset, logEndOffset }: PartitionView): number {
+  return logEndOffset - logStartOffset;
+}
+
+async function readHistories(
+  { source, task, coverage, epochHistory }: Context,
+  partitions: Partitions,
+  mayHaveTransactions: boolean,
+): Promise<Evidence['histories']> {
+  const logs = partitions.filter((log) => isTransactionStateLog(log) && countOffsets(log) > 0);
+  if (logs.length === 0 && mayHaveTransactions)
+    coverage.skip(HISTORY_CHECKS, diagnosisMessage('diagnosis.skip.noTransactions'));
+  if (logs.some((log) => countOffsets(log) > TAIL_OFFSETS))
+    coverage.skip(HISTORY_CHECKS, diagnosisMessage('diagnosis.skip.history', { count: TAIL_OFFSETS }));
+  const histories = new Map<string, StateRecord[]>();
+  await coverage.readEach(HISTORY_CHECKS, logs, async (log) => {
+    for (const { transactionalId, partition, offset, value } of await sampleStateLog(source, log, task)) {
+      if (value === null) {
+        histories.delete(transactionalId);
+        continue;
+      }
+      const { partitions: _, ...state } = value;
+      const epochCause = epochHistory
+        ?.list(transactionalId)
+        .find(
+          ({ producerId, epoch }) => producerId === state.producerId && epoch === state.producerEpoch,
+        )?.cause;
+      const history = histories.get(transactionalId) ?? [];
+      history.push({ ...state, partition, offset, epochCause });
+      histories.set(transactionalId, history);
+    }
+    return log;
+  });
+  // The partitions are read concurrently, so the insertion order varies.
+  return new Map([...histories].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+async function readLags({ source, task, coverage }: Context): Promise<Evidence['lags']> {
+  const groups = await coverage.read(LAG_CHECKS, () => source.listGroups(task));
+  if (groups === null)
+    coverage.skip(['pending-offsets', ...LAG_CHECKS], diagnosisMessage('diagnosis.skip.noGroups'));
+  const lagging = (groups ?? [])
+    .flatMap(({ groupId, partitions }) =>
+      partitions.flatMap(({ topic, partition, committedOffset, lag }) =>
+        committedOffset === null || lag === null ? [] : { groupId, topic, partition, committedOffset, lag },
+      ),
+    )
+    .filter(({ lag }) => lag > 0 && lag <= LAG_MAX)
+    .sort((a, b) => a.lag - b.lag);
+  return coverage.readEach(LAG_CHECKS, lagging, async (each) => {
+    const { committedOffset: fromOffset, lag } = each;
+    const range = { fromOffset, toOffset: fromOffset + lag, offsetsMax: LAG_MAX, bytesMax: SCAN_BYTES_MAX };
+    return { ...each, counts: await countLag(await source.openPartition(each), range, task) };
+  });
+}
+
+function readSamples(
+  { source, task, coverage }: Context,
+  partitions: Partitions,
+): Promise<Evidence['samples']> {
+  const logs = partitions
+    .filter(({ isInternal, isEndKnown }) => !isInternal && isEndKnown)
+    .sort((a, b) => countOffsets(b) - countOffsets(a));
+  const topics = [...groupBy(logs, ({ topic }) => topic).values()].flatMap((all) => {
+    const [largest] = all;
+    return largest && countOffsets(largest) >= SAMPLE_SIZE_MIN ? { largest, all } : [];
+  });
+  return coverage.readEach(TRAFFIC_CHECKS, topics, async ({ largest, all }) => ({
+    ...(await sampleRecords(source, largest, task)),
+    offsetCounts: all.map(countOffsets),
+  }));
+}
+
+async function readCorruptFiles(
+  { source, coverage, scans, signal, onProgress = () => undefined }: Context,
+  partitions: Partitions,
+  directory: LoadedDirectory | undefined,
+): Promise<readonly CorruptFileEvidence[]> {
+  const { files } = source;
+  if (files === undefined) {
+    coverage.skip(FILE_CHECKS, diagnosisMessage('diagnosis.skip.noFiles'));
+    return [];
+  }
+  const isVerified = partitions.every(({ isChecked, segments }) => isChecked || segments.length === 0);
+  if (!isVerified && !scans) coverage.skip(FILE_CHECKS, diagnosisMessage('diagnosis.skip.unverified'));
+  const summary =
+    isVerified || !scans
+      ? undefined
+      : await coverage.read(FILE_CHECKS, () =>
+          files.summarize((options) => {
+            const { result, cancel } = scans.startSummary(
+              { ...options, topic: null, partition: 0 },
+              onProgress,
+            );
+            return { result: result.finally(onAbort(signal, cancel)), cancel };
+          }),
+        );
+  const scanned = new Map(summary?.partitions.map((each) => [partitionName(each), each.damages]));
+  const corrupt = partitions.flatMap(({ topic, partition, corruptions }) => {
+    const location = { topic, partition };
+    const all = [...(scanned.get(partitionName(location)) ?? []), ...corruptions].filter(
+      ({ kind }) => kind !== 'too-large',
+    );
+    // A corrupt segment also invalidates its indexes, so it is the cause to report.
+    const first = all.find(({ kind }) => kind !== 'side-file') ?? all[0];
+    return first ? { ...first, ...first.says, location } : [];
+  });
+  const inPartitions = await coverage.readEach(FILE_CHECKS, corrupt, async (each) => ({
+    ...each,
+    path: `${(await files.findPartition(each.location)).directory}/${each.file}`,
+  }));
+  const outside = (directory?.files ?? []).flatMap(
+    ({ name: file, corruption: found }): CorruptFileEvidence[] => {
+      const path = `${files.directory}/${file}`;
+      return found
+        ? [{ location: undefined, file, path, kind: 'side-file', position: 0, expected: null, found }]
+        : [];
+    },
+  );
+  return [...inPartitions, ...outside];
+}

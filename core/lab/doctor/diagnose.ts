@@ -1,0 +1,68 @@
+import { Task } from '#core/base/task.ts';
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import {
+  type DiagnosisView,
+  FINDING_CODES,
+  type FindingCode,
+  type FindingView,
+  SEVERITIES,
+} from '#core/lab-api/views/diagnosis-views.ts';
+import { collectEvidence, type DiagnosisOptions } from './collect-evidence.ts';
+import { Coverage } from './coverage.ts';
+import { findFencedProducers, findFencingLoops, findStuckInPrepare } from './rules/coordinator-rules.ts';
+import { findCorruptFiles } from './rules/file-rules.ts';
+import {
+  findBlockedLsos,
+  findHangingTransactions,
+  findPendingOffsets,
+} from './rules/open-transaction-rules.ts';
+import type { Rule } from './rules/rule.ts';
+import { findKeySkew, findLagWithoutRecords, findTinyBatches } from './rules/traffic-rules.ts';
+
+const RULES: Record<FindingCode, Rule> = {
+  'corrupt-file': findCorruptFiles,
+  'hanging-transaction': findHangingTransactions,
+  'lso-blocked': findBlockedLsos,
+  'stuck-in-prepare': findStuckInPrepare,
+  'fencing-loop': findFencingLoops,
+  'producer-fenced': findFencedProducers,
+  'pending-offsets': findPendingOffsets,
+  'lag-without-records': findLagWithoutRecords,
+  'key-skew': findKeySkew,
+  'tiny-batches': findTinyBatches,
+};
+
+const FINDINGS_PER_RULE_MAX = 200;
+
+/**
+ * Runs all checks on a log source without changing it.
+ * @throws {TaskCancelledError}
+ * @throws {LabError} If the partitions cannot be listed. Later failures are reported as skipped checks.
+ */
+export async function diagnose(options: DiagnosisOptions): Promise<DiagnosisView> {
+  const task = new Task(options);
+  const coverage = new Coverage(task);
+  const evidence = await collectEvidence({ ...options, task, coverage });
+  const findings = FINDING_CODES.flatMap((code) => {
+    const all = RULES[code](evidence).map((finding) => ({ code, ...finding }));
+    const listed = all.sort(compareSeverity).slice(0, FINDINGS_PER_RULE_MAX);
+    if (listed.length < all.length)
+      coverage.skip(
+        [code],
+        diagnosisMessage('diagnosis.skip.findings', { count: listed.length, total: all.length }),
+      );
+    return listed;
+  });
+  const { skipped } = coverage;
+  return {
+    observedAtMs: evidence.observedAtMs < 0 ? null : evidence.observedAtMs,
+    isLive: evidence.origin === 'cluster',
+    hasUnverifiedFiles: skipped.some(({ reason }) => reason.key === 'diagnosis.skip.unverified'),
+    findings: findings.sort(compareSeverity),
+    skipped,
+  };
+}
+
+function compareSeverity(a: FindingView, b: FindingView): number {
+  return SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
+}

@@ -1,0 +1,91 @@
+import type { Message } from '#core/base/message.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { StoredTransaction } from '#core/inspect/transactions/transaction-log.ts';
+import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import type { LagCounts } from '#core/lab-api/views/group-views.ts';
+import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
+
+/** The input of the Doctor's rules: plain data read from a log source. Times are in ms since the Unix epoch. */
+export interface Evidence {
+  /** `cluster` is read live, `changing-files` were written moments ago, and `final-files` are no longer written. */
+  readonly origin: 'cluster' | 'changing-files' | 'final-files';
+  /** Now in a cluster; the newest timestamp in files, or −1 if there is none. */
+  readonly observedAtMs: number;
+  /** The address to use in commands. */
+  readonly bootstrap: string;
+  readonly openTransactions: readonly OpenTransactionEvidence[];
+  /** Null if the source has no coordinator state. */
+  readonly transactions: readonly ClusterTransaction[] | null;
+  /** The recent state records of each transactional ID, oldest first. */
+  readonly histories: ReadonlyMap<string, readonly StateRecord[]>;
+  readonly lags: readonly LagEvidence[];
+  readonly samples: readonly TopicSample[];
+  readonly corruptFiles: readonly CorruptFileEvidence[];
+}
+
+/** A transaction that was open in a partition both before and after the coordinators' state was read. */
+export interface OpenTransactionEvidence extends TopicPartition, Partial<OpenTransactionRecords> {
+  readonly producerId: number;
+  readonly epoch: number;
+  readonly firstOffset: number;
+  /** The LSO if this is the partition's oldest open transaction, otherwise null. */
+  readonly lso: number | null;
+  readonly logEndOffset: number;
+}
+
+/** The facts about an open transaction that require reading the partition's records. */
+export interface OpenTransactionRecords {
+  /** The timestamp of its first remaining batch, or −1. The producer can set any value. */
+  readonly firstTimestampMs: number;
+  /** True if records of other producers follow it. Read only from files. */
+  readonly blocksOthers: boolean;
+  /** In `__consumer_offsets`, the key of its first offset commit. */
+  readonly offsetCommit: (TopicPartition & { readonly group: string }) | undefined;
+}
+
+/** A record of `__transaction_state`. */
+export interface StateRecord extends Omit<StoredTransaction, 'partitions'> {
+  readonly partition: number;
+  readonly offset: number;
+  /** The reason why the record's epoch began, if the lab observed it. Logs do not store this. */
+  readonly epochCause: EpochHistoryEntry['cause'] | undefined;
+}
+
+/** The composition of a group's lag in one partition. */
+export interface LagEvidence extends TopicPartition {
+  readonly groupId: string;
+  readonly committedOffset: number;
+  readonly lag: number;
+  readonly counts: LagCounts;
+}
+
+/** The distribution of a topic's offsets, and recent records of its largest partition. */
+export interface TopicSample extends TopicPartition {
+  /** The number of retained offsets of each partition, largest first. */
+  readonly offsetCounts: readonly number[];
+  readonly batches: readonly SampledBatch[];
+  /** The number of records whose keys were read. */
+  readonly keysRead: number;
+  /** The most frequent key and its first offset. Undefined if all keys are null. */
+  readonly topKey: { readonly text: string; readonly count: number; readonly offset: number } | undefined;
+  /** The segment file of the first batch; a placeholder if the source has no files. */
+  readonly path: string;
+}
+
+/** A batch of data records. */
+export interface SampledBatch {
+  readonly offset: number;
+  readonly records: number;
+  readonly sizeBytes: number;
+  /** Time since the same producer's previous batch. Null if unknown, or if a marker lies between them. */
+  readonly gapMs: number | null;
+}
+
+/** The first corruption of a partition, or that of a file outside any partition. */
+export interface CorruptFileEvidence extends Pick<CorruptionView, 'file' | 'kind' | 'position'> {
+  readonly location: TopicPartition | undefined;
+  readonly path: string;
+  readonly expected: Message | null;
+  readonly found: Message;
+}

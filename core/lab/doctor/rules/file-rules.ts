@@ -1,0 +1,18 @@
+import { verbatim } from '#core/base/message.ts';
+import { parseSegmentFileName } from '#core/format/file-names.ts';
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { formatDumpCommand } from '#core/lab-api/kafka-commands.ts';
+import type { Rule } from './rule.ts';
+
+/** Reports corrupt segments as errors, and corrupt indexes, producer snapshots and checkpoints as warnings. */
+export const findCorruptFiles: Rule = ({ corruptFiles }) =>
+  corruptFiles.map(({ location, file, path, kind, position, expected, found }) => ({
+    severity: kind === 'side-file' ? 'warning' : 'error',
+    ...location,
+    observation: expected
+      ? diagnosisMessage('diagnosis.corrupt.at', { file, position, expected, found })
+      : diagnosisMessage('diagnosis.corrupt', { file, found }),
+    advice: diagnosisMessage(kind === 'side-file' ? 'diagnosis.corrupt.auxiliary' : 'diagnosis.corrupt.log'),
+    evidence: location ? [{ label: verbatim(file), ...location, offset: null }] : [],
+    command: parseSegmentFileName(file) ? formatDumpCommand(path) : null,
+  }));

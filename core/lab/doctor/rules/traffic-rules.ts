@@ -1,0 +1,97 @@
+/** Rules about how records are produced and consumed. */
+import { partitionName } from '#core/base/topic-partition.ts';
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import {
+  formatDescribeGroupCommand,
+  formatDumpCommand,
+  formatGetOffsetsCommand,
+} from '#core/lab-api/kafka-commands.ts';
+import type { Rule } from './rule.ts';
+
+/** Fewer offsets or batches do not support a conclusion. */
+export const SAMPLE_SIZE_MIN = 100;
+/** The size of a skewed partition, as a multiple of the mean of the others. */
+const SKEW_FACTOR = 3;
+/** Without a frequent key, the imbalance has another cause, such as sticky partitioning or added partitions. */
+const HOT_KEY_PERCENT = 20;
+const TINY_BATCH = { records: 2, bytes: 1_024 };
+/** A modest `linger.ms` would merge batches that are this close. */
+const MERGEABLE_GAP_MS = 20;
+
+const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
+const toPercent = (part: number, whole: number) => Math.floor((100 * part) / whole);
+
+/** Reports lag that consists only of markers and aborted records. */
+export const findLagWithoutRecords: Rule = ({ lags, bootstrap }) =>
+  lags
+    .filter(({ lag, counts }) => counts.markers + counts.aborted === lag)
+    .map(({ groupId, committedOffset: offset, lag, counts, ...location }) => ({
+      severity: 'info',
+      ...location,
+      groupId,
+      observation: diagnosisMessage('diagnosis.lag', {
+        ...counts,
+        groupId,
+        lag,
+        partition: partitionName(location),
+      }),
+      advice: diagnosisMessage('diagnosis.lag.advice'),
+      evidence: [{ label: diagnosisMessage('diagnosis.link.committedOffset'), ...location, offset }],
+      command: formatDescribeGroupCommand(bootstrap, groupId),
+    }));
+
+/** Reports topics in which a frequent key makes one partition much larger than the others. */
+export const findKeySkew: Rule = ({ samples, bootstrap }) =>
+  samples.flatMap(({ topic, partition, offsetCounts, topKey, keysRead }) => {
+    const [largest = 0, ...others] = offsetCounts;
+    if (topKey === undefined || topKey.count < 2 || others.length === 0) return [];
+    const keyShare = toPercent(topKey.count, keysRead);
+    if (largest < (SKEW_FACTOR * sum(others)) / others.length || keyShare < HOT_KEY_PERCENT) return [];
+    return {
+      severity: 'warning',
+      topic,
+      partition,
+      observation: diagnosisMessage('diagnosis.skew', {
+        partition: partitionName({ topic, partition }),
+        share: toPercent(largest, sum(offsetCounts)),
+        partitions: offsetCounts.length,
+        keyShare,
+        records: keysRead,
+        key: topKey.text,
+      }),
+      advice: diagnosisMessage('diagnosis.skew.advice'),
+      evidence: [
+        { label: diagnosisMessage('diagnosis.link.example'), topic, partition, offset: topKey.offset },
+      ],
+      command: formatGetOffsetsCommand(bootstrap, topic),
+    };
+  });
+
+/** Reports topics with small batches of which most could have been merged. */
+export const findTinyBatches: Rule = ({ samples }) =>
+  samples.flatMap(({ topic, partition, batches, path }) => {
+    const mergeable = batches.filter(({ gapMs }) => gapMs !== null && gapMs <= MERGEABLE_GAP_MS);
+    const [example] = mergeable;
+    if (!example || batches.length < SAMPLE_SIZE_MIN || mergeable.length < batches.length / 2) return [];
+    const records = sum(batches.map((batch) => batch.records)) / batches.length;
+    const bytes = sum(batches.map((batch) => batch.sizeBytes)) / batches.length;
+    if (records > TINY_BATCH.records || bytes > TINY_BATCH.bytes) return [];
+    return {
+      severity: 'info',
+      topic,
+      partition,
+      observation: diagnosisMessage('diagnosis.tiny', {
+        partition: partitionName({ topic, partition }),
+        batches: batches.length,
+        records: records.toFixed(1),
+        bytes: Math.round(bytes),
+        share: toPercent(mergeable.length, batches.length),
+        gapMs: MERGEABLE_GAP_MS,
+      }),
+      advice: diagnosisMessage('diagnosis.tiny.advice'),
+      evidence: [
+        { label: diagnosisMessage('diagnosis.link.example'), topic, partition, offset: example.offset },
+      ],
+      command: formatDumpCommand(path),
+    };
+  });

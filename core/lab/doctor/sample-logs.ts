@@ -1,0 +1,138 @@
+/** Bounded reads of single partitions for the Doctor. */
+import { preview } from '#core/base/preview.ts';
+import type { YieldingTask } from '#core/base/task.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
+import type { PartitionReader, ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
+import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
+import type { PartitionView } from '#core/inspect/views/log-views.ts';
+import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
+import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
+import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { decodeStored } from '#core/protocol/schema/codec.ts';
+import { OffsetCommitKey } from '#core/protocol/stored/offset-commit.ts';
+import type { LogSource } from '../logs/log-source.ts';
+import type {
+  OpenTransactionEvidence,
+  OpenTransactionRecords,
+  SampledBatch,
+  TopicSample,
+} from './evidence.ts';
+
+/** A scan ends after the batch that reaches this size. */
+export const SCAN_BYTES_MAX = 1024 * 1024;
+/** The number of offsets read from the end of a partition. */
+export const TAIL_OFFSETS = 1_000;
+/** Keys are compared by a prefix of this length. */
+const KEY_BYTES_MAX = 1_024;
+
+async function* scanRange(
+  reader: PartitionReader,
+  fromOffset: number,
+  toOffset: number,
+  task: YieldingTask,
+): AsyncGenerator<ScannedBatch> {
+  const start = Math.max(fromOffset, reader.logStartOffset);
+  if (start >= toOffset) return;
+  let bytes = 0;
+  for await (const scanned of reader.scan(start, task).batches) {
+    if (scanned.head.lastOffset < start) continue;
+    yield scanned;
+    bytes += scanned.head.size;
+    if (bytes >= SCAN_BYTES_MAX || scanned.head.lastOffset + 1 >= toOffset) return;
+  }
+}
+
+/** Returns the keys of a batch's first records. Legacy messages have none here. */
+async function readKeys(scanned: ScannedBatch, countMax: number) {
+  const keys: { key: Buffer | null; offset: number }[] = [];
+  const batch = await scanned.load();
+  if (!(batch instanceof RecordBatch)) return keys;
+  const cursor = await openRecordsAsync(batch);
+  while (keys.length < countMax && cursor.next())
+    keys.push({ key: cursor.key, offset: batch.baseOffset + cursor.offsetDelta });
+  return keys;
+}
+
+/** Reads the beginning of an open transaction. */
+export async function sampleOpenTransaction(
+  source: LogSource,
+  open: OpenTransactionEvidence,
+  task: YieldingTask,
+): Promise<OpenTransactionRecords> {
+  const reader = await source.openPartition(open);
+  const { firstOffset, logEndOffset } = open;
+  const found = { firstTimestampMs: -1, blocksOthers: false };
+  let offsetCommit: OpenTransactionRecords['offsetCommit'];
+  for await (const scanned of scanRange(reader, firstOffset, logEndOffset, task)) {
+    const { producerId, maxTimestamp, isControl } = scanned.head;
+    const isOwn = producerId === open.producerId;
+    if (found.firstTimestampMs < 0) {
+      found.firstTimestampMs = maxTimestamp;
+      const [first] =
+        isOwn && !isControl && open.topic === CONSUMER_OFFSETS ? await readKeys(scanned, 1) : [];
+      if (first?.key) offsetCommit = decodeStored(OffsetCommitKey, first.key).value;
+    }
+    if (reader.isLive) break;
+    found.blocksOthers = !isOwn && !isControl;
+    if (found.blocksOthers) break;
+  }
+  return { ...found, offsetCommit };
+}
+
+/** Reads the latest records of a `__transaction_state` partition. */
+export async function sampleStateLog(
+  source: LogSource,
+  log: PartitionView,
+  task: YieldingTask,
+): Promise<readonly TransactionRecordView[]> {
+  const reader = await source.openPartition(log);
+  const records: TransactionRecordView[] = [];
+  for await (const scanned of scanRange(reader, log.logEndOffset - TAIL_OFFSETS, log.logEndOffset, task)) {
+    const batch = await scanned.load();
+    if (!(batch instanceof RecordBatch)) continue;
+    for (const record of decodeTransactionBatch(log.partition, batch, await openRecordsAsync(batch)))
+      records.push(record);
+  }
+  return records;
+}
+
+/** Reads the batch sizes and keys at the end of a partition. */
+export async function sampleRecords(
+  source: LogSource,
+  log: PartitionView,
+  task: YieldingTask,
+): Promise<Omit<TopicSample, 'offsetCounts'>> {
+  const { topic, partition, logEndOffset } = log;
+  const reader = await source.openPartition(log);
+  const batches: SampledBatch[] = [];
+  const keys = new Map<string, { text: string; count: number; offset: number }>();
+  const previousMs = new Map<number, number>();
+  let keysRead = 0;
+  let segment: number | undefined;
+  for await (const scanned of scanRange(reader, logEndOffset - TAIL_OFFSETS, logEndOffset, task)) {
+    const { head } = scanned;
+    const lastMs = previousMs.get(head.producerId) ?? -1;
+    previousMs.set(head.producerId, head.isControl ? -1 : head.maxTimestamp);
+    // Compacted batches and legacy messages do not show how the producer batched its records.
+    if (head.isControl || head.isSparse || head.magic < 2) continue;
+    segment ??= scanned.segment;
+    const gapMs = lastMs < 0 ? null : Math.abs(head.maxTimestamp - lastMs);
+    batches.push({ offset: head.baseOffset, records: head.count, sizeBytes: head.size, gapMs });
+    for (const { key, offset } of await readKeys(scanned, TAIL_OFFSETS)) {
+      keysRead++;
+      if (key === null) continue;
+      const id = key.toString('latin1', 0, KEY_BYTES_MAX);
+      const entry = keys.get(id) ?? { text: preview(key) ?? '', count: 0, offset };
+      entry.count++;
+      keys.set(id, entry);
+    }
+  }
+  const [topKey] = [...keys.values()].sort((a, b) => b.count - a.count);
+  const files = await source.files?.findPartition(log);
+  const path = files
+    ? `${files.directory}/${segmentFileName(segment ?? 0, 'log')}`
+    : `LOG_DIR/${partitionName(log)}/SEGMENT.log`;
+  return { topic, partition, batches, keysRead, topKey, path };
+}

@@ -1,0 +1,99 @@
+import type { Translation } from '#core/base/message.ts';
+import type { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+
+/** The Korean text of the Doctor's findings. */
+export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
+  'diagnosis.title.corrupt-file': '손상된 파일',
+  'diagnosis.title.hanging-transaction': '행잉 트랜잭션',
+  'diagnosis.title.lso-blocked': '멈춘 LSO',
+  'diagnosis.title.stuck-in-prepare': 'Prepare 상태에 멈춘 트랜잭션',
+  'diagnosis.title.fencing-loop': '서로 펜싱하는 인스턴스',
+  'diagnosis.title.producer-fenced': '펜싱된 프로듀서',
+  'diagnosis.title.pending-offsets': '커밋 대기 중인 트랜잭션 오프셋',
+  'diagnosis.title.lag-without-records': '읽을 레코드가 없는 랙',
+  'diagnosis.title.key-skew': '키 쏠림',
+  'diagnosis.title.tiny-batches': '너무 작은 배치',
+
+  'diagnosis.ms': '{count}ms',
+  'diagnosis.seconds': '{count}초',
+  'diagnosis.minutes': '{count}분',
+  'diagnosis.hours': '{count}시간',
+  'diagnosis.days': '{count}일',
+  'diagnosis.unknownDuration': '알 수 없는 시간',
+  'diagnosis.producer': 'PID {producerId} (에포크 {epoch})',
+  'diagnosis.namedProducer': '{transactionalId} (PID {producerId}, 에포크 {epoch})',
+
+  'diagnosis.lso':
+    '{producer}의 트랜잭션이 오프셋 {firstOffset}부터 열려 있어 {partition}의 LSO가 {lso}에 멈춰 있습니다(로그 끝 {end}).',
+  'diagnosis.lso.open':
+    '{age} 동안 열려 있으며, 커밋, 중단 또는 타임아웃으로 끝날 때까지 read_committed 컨슈머는 그 뒤를 읽지 못합니다.',
+  'diagnosis.lso.young':
+    '열린 지 {age}밖에 되지 않아 정상 범위이며, 트랜잭션이 끝나면 read_committed 컨슈머가 이어서 읽습니다.',
+  'diagnosis.lso.stored':
+    '마지막 기록 시점까지 {age} 동안 열려 있었으며, 커밋, 중단 또는 타임아웃으로 끝날 때까지 read_committed 컨슈머는 그 뒤를 읽지 못합니다.',
+  'diagnosis.hanging':
+    '{producer}의 트랜잭션이 {partition}의 오프셋 {firstOffset}부터 열려 있지만, 코디네이터는 {state} 상태이고 이 파티션을 추적하지 않습니다.',
+  'diagnosis.hanging.noOwner':
+    '{producer}의 트랜잭션이 {partition}의 오프셋 {firstOffset}부터 {age} 동안 열려 있지만, 이 소스에서 조회되는 트랜잭션 ID 중 이 PID를 쓰는 것이 없습니다.',
+  'diagnosis.hanging.advice':
+    '코디네이터가 추적하지 않는 트랜잭션은 타임아웃되지 않으므로, 직접 중단할 때까지 read_committed 컨슈머와 컴팩션을 막습니다.',
+  'diagnosis.prepare': '{transactionalId} 트랜잭션이 {age} 이상 {state} 상태에 머물러 있습니다.',
+  'diagnosis.prepare.advice':
+    '결과는 결정되었지만 완료되지 않았으므로, 코디네이터가 실행 중인지와 다음 파티션에 리더와 충분한 ISR이 있는지 확인하세요: {partitions}.',
+  'diagnosis.fenced':
+    '{transactionalId}의 다른 인스턴스가 initTransactions()를 호출해 열린 트랜잭션이 중단되고 에포크 {epoch}의 프로듀서가 펜싱되었습니다.',
+  'diagnosis.fenced.inferred':
+    '{transactionalId}의 에포크 {epoch} 트랜잭션이 initTransactions() 호출 직전에 중단되었으므로, 다른 인스턴스에 펜싱되었을 가능성이 높습니다.',
+  'diagnosis.fenced.advice':
+    '장애 후 재시작했다면 정상이지만, 두 인스턴스를 함께 실행해야 한다면 transactional.id를 서로 다르게 지정하세요.',
+  'diagnosis.timeout':
+    '{transactionalId}의 트랜잭션이 {age} 만에 타임아웃(transaction.timeout.ms={timeoutMs})으로 중단되고 에포크 {epoch}의 프로듀서가 펜싱되었습니다.',
+  'diagnosis.timeout.advice':
+    '프로듀서가 종료되거나 멈췄는지 확인하고, 처리가 느렸을 뿐이라면 더 자주 커밋하거나 타임아웃을 늘리세요.',
+  'diagnosis.loop': '{transactionalId} 프로듀서가 {age} 동안 트랜잭션 도중에 {count}번 펜싱되었습니다.',
+  'diagnosis.loop.idle':
+    '{transactionalId}의 initTransactions()가 {age} 동안 {count}번 호출되었고, 호출할 때마다 이전 인스턴스가 펜싱됩니다.',
+  'diagnosis.loop.advice':
+    '두 인스턴스가 이 transactional.id를 함께 쓴다면 서로 다르게 지정하고, 아니라면 한 인스턴스가 계속 재시작하는지 확인하세요.',
+  'diagnosis.pending':
+    '{producer}의 트랜잭션이 {groupId} 그룹의 {partition} 오프셋을 포함한 채 {age} 동안 열려 있습니다.',
+  'diagnosis.pending.unread':
+    '{producer}의 트랜잭션이 {partition}에 컨슈머 오프셋을 기록한 채 {age} 동안 열려 있습니다.',
+  'diagnosis.pending.advice':
+    '트랜잭션이 끝날 때까지 커밋된 오프셋은 바뀌지 않으며, 파티션을 넘겨받은 컨슈머는 UNSTABLE_OFFSET_COMMIT을 받고 대기합니다.',
+  'diagnosis.lag':
+    '{groupId} 그룹의 {partition} 랙 {lag} 중에 커밋된 레코드는 없습니다(마커 {markers}개, 중단된 레코드 {aborted}개).',
+  'diagnosis.lag.advice':
+    'read_committed 컨슈머가 처리할 레코드는 남아 있지 않으므로, 랙 알림 기준을 정할 때 이 값을 감안하세요.',
+  'diagnosis.skew':
+    '파티션 {partitions}개의 오프셋 중 {share}%가 {partition}에 있고, 이 파티션의 최근 레코드 {records}개 중 {keyShare}%의 키가 "{key}"입니다.',
+  'diagnosis.skew.advice':
+    '키가 같은 레코드는 같은 파티션과 컨슈머로 가므로, 파티션을 늘리는 대신 더 고르게 분포하는 키를 선택하세요.',
+  'diagnosis.tiny':
+    '{partition}의 최근 배치 {batches}개 중 {share}%가 직전 배치 후 {gapMs}ms 안에 만들어졌는데도, 배치당 평균 레코드는 {records}개, 크기는 {bytes}바이트입니다.',
+  'diagnosis.tiny.advice':
+    '배치마다 61바이트 헤더가 붙고 압축도 따로 하므로, linger.ms를 늘리고 전송할 때마다 결과를 기다리지 않도록 하세요.',
+  'diagnosis.corrupt': '{file} 검증에 실패했습니다: {found}.',
+  'diagnosis.corrupt.at':
+    '{file}의 바이트 위치 {position}부터 손상되었습니다(예상: {expected}, 실제: {found}).',
+  'diagnosis.corrupt.log':
+    '컨슈머가 여기서 실패하거나 레코드를 놓칠 수 있고 복구 중에 로그가 잘릴 수 있으므로, 디렉터리를 복사해 두고 정상 레플리카에서 파티션을 복원하세요.',
+  'diagnosis.corrupt.auxiliary':
+    '이 파일에는 레코드가 없지만 Kafka가 시작할 때 사용할 수 있으므로, 디렉터리를 복사해 두고 파일을 먼저 재생성하거나 복원하세요.',
+
+  'diagnosis.link.firstRecord': '첫 레코드',
+  'diagnosis.link.committedOffset': '커밋된 오프셋',
+  'diagnosis.link.example': '예시',
+
+  'diagnosis.skip.noTransactions': '이 소스에서는 트랜잭션 상태(__transaction_state)를 읽을 수 없습니다.',
+  'diagnosis.skip.noGroups': '이 소스에서는 커밋된 오프셋(__consumer_offsets)을 읽을 수 없습니다.',
+  'diagnosis.skip.noOwner':
+    '열린 트랜잭션의 코디네이터 상태가 이 소스에 없습니다. 다른 브로커에 있거나 ACL 때문에 조회되지 않을 수 있습니다.',
+  'diagnosis.skip.noFiles':
+    'Kafka 프로토콜로는 파일에 접근할 수 없습니다. 검증하려면 로그 디렉터리의 복사본을 여세요.',
+  'diagnosis.skip.unverified': '아직 체크섬을 검증하지 않은 배치가 있습니다.',
+  'diagnosis.skip.offsets': '{partition} 등 일부 파티션의 오프셋을 조회할 수 없습니다.',
+  'diagnosis.skip.limit': '대상 {total}개 중 {count}개만 검사했습니다.',
+  'diagnosis.skip.history': '__transaction_state는 파티션마다 최근 레코드를 최대 {count}개만 읽었습니다.',
+  'diagnosis.skip.findings': '진단 결과 {total}개 중 {count}개만 표시합니다.',
+};

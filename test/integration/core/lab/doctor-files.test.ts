@@ -1,0 +1,60 @@
+/** Diagnoses log directories that Apache Kafka wrote. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { formatDiagnosisJson, formatDiagnosisText } from '#core/cli/format-diagnosis.ts';
+import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
+
+const FIXTURES = path.resolve('test/fixtures');
+
+async function start() {
+  const { calls } = await SandboxLab.start();
+  return async (fixture: string) => {
+    const { id } = await calls['opened.open']({ path: path.join(FIXTURES, fixture) });
+    return calls['doctor.diagnose']({ source: id, verifiesFiles: true });
+  };
+}
+
+it.each(['txn-basic', 'txn-tv1'])('names the blocked LSO and both fenced producers in %s', async (name) => {
+  const diagnosis = await (await start())(`log-dirs/${name}/data`);
+  expect(diagnosis.findings.filter(({ severity }) => severity !== 'info')).toMatchObject([
+    { code: 'lso-blocked', topic: 'orders', partition: 2, transactionalId: 'tx-open' },
+    { code: 'producer-fenced', transactionalId: 'tx-timeout', cause: 'timeout' },
+    { code: 'producer-fenced', transactionalId: 'tx-zombie', cause: 'new-instance' },
+  ]);
+  expect(diagnosis.skipped).toEqual([]);
+  expect(JSON.parse(formatDiagnosisJson(diagnosis)).findings[0]).toMatchObject({
+    message: expect.stringContaining('tx-open (PID 6, epoch 0)'),
+    command:
+      'kafka-transactions.sh --bootstrap-server localhost:9092 describe-producers --topic orders --partition 2',
+  });
+  expect(formatDiagnosisText(diagnosis)).toContain('0 errors, 3 warnings');
+});
+
+it('has no warnings for healthy directories', async () => {
+  const diagnose = await start();
+  for (const name of ['plain', 'idempotent', 'logappendtime', 'delete-records', 'old-formats']) {
+    const { findings } = await diagnose(`log-dirs/${name}/data`);
+    expect(
+      findings.filter(({ severity }) => severity !== 'info'),
+      name,
+    ).toEqual([]);
+  }
+});
+
+it('skips the hanging check if the coordinator state is missing', async () => {
+  const { findings, skipped } = await (await start())('log-dirs/txn-basic/data/orders-2');
+  expect(findings).toMatchObject([{ code: 'lso-blocked', producerId: 6, transactionalId: undefined }]);
+  expect(skipped[0]?.codes).toContain('hanging-transaction');
+});
+
+it('reports corrupt segments, indexes and producer snapshots', async () => {
+  const diagnose = await start();
+  const names = fs
+    .readdirSync(`${FIXTURES}/damaged`)
+    .filter((name) => /^(bit|cut|index|snapshot)-/.test(name));
+  for (const name of names) {
+    const { findings } = await diagnose(`damaged/${name}/data`);
+    expect(findings[0]?.code, name).toBe('corrupt-file');
+  }
+});

@@ -1,0 +1,233 @@
+/** Produces each finding and a near miss on the broker, in simulated time. */
+import { describe, expect, it } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { DiagnosisOptions } from '#core/lab/doctor/collect-evidence.ts';
+import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import type { Lab } from '#core/lab/lab.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { rejectAppends } from '../../../support/lab/reject-appends.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
+
+const PARTITION = { topic: 'payments', partition: 0 };
+const RECORD = { ...PARTITION, key: 'card', value: 'paid' };
+const GROUP = { groupId: 'billing', generationId: -1, memberId: '', groupInstanceId: null };
+
+function createDriver(lab: Lab) {
+  const source = lab.getSource(undefined);
+  const run = (options?: Partial<DiagnosisOptions>) => diagnose({ source, clock: lab.clock, ...options });
+  const createProducer = (config = {}) =>
+    new KafkaProducer({
+      platform: lab.platform,
+      config: { 'bootstrap.servers': lab.cluster.bootstrap, ...config },
+    });
+  return {
+    lab,
+    source,
+    run,
+    createProducer,
+    wait: (ms: number) => sleep(lab.clock, ms),
+    /** Lets pending markers be written, then returns the severity and code of each finding. */
+    async list(options?: Partial<DiagnosisOptions>) {
+      await sleep(lab.clock, 50);
+      return (await run(options)).findings.map(({ severity, code, cause = '' }) =>
+        `${severity} ${code} ${cause}`.trim(),
+      );
+    },
+    /** Starts a new instance of `pay-tx` and leaves a transaction open. Its record has an old event time. */
+    async begin(config = {}) {
+      const producer = createProducer({ 'transactional.id': 'pay-tx', ...config });
+      await producer.initTransactions();
+      producer.beginTransaction();
+      await producer.send({ ...RECORD, timestamp: lab.clock.nowMs() - 3_600_000 });
+      return producer;
+    },
+  };
+}
+
+function simulate(
+  title: string,
+  body: (driver: ReturnType<typeof createDriver>) => Promise<void>,
+  version: 1 | 2 = 2,
+): void {
+  it(title, async () => {
+    const sim = await SimLab.start();
+    sim.lab.cluster.control?.setTransactionVersion(version);
+    await sim.settle(sim.lab.createTopic(PARTITION.topic, 3));
+    await sim.settle(body(createDriver(sim.lab)));
+  });
+}
+
+simulate(
+  'warns of a blocked LSO and pending offsets only once the transaction is old',
+  async ({ begin, list, run, wait }) => {
+    const producer = await begin();
+    await producer.sendOffsetsToTransaction([{ ...PARTITION, offset: 0 }], GROUP);
+    expect(await list()).toEqual(['info lso-blocked', 'info pending-offsets']);
+    await wait(30_000);
+    expect((await run()).findings).toMatchObject([
+      {
+        severity: 'warning',
+        ...PARTITION,
+        transactionalId: 'pay-tx',
+        evidence: [{ offset: 0 }, { label: { text: 'Ongoing' } }],
+      },
+      { severity: 'warning', code: 'pending-offsets', groupId: 'billing' },
+    ]);
+    await producer.commitTransaction();
+    expect(await list()).toEqual([]);
+  },
+);
+
+simulate('finds a transaction that completed without its marker', async ({ lab, begin, list }) => {
+  const producer = await begin();
+  rejectAppends(lab, PARTITION, 'UNSUPPORTED_FOR_MESSAGE_FORMAT');
+  await producer.commitTransaction();
+  expect(await list()).toEqual(['error hanging-transaction', 'warning lso-blocked']);
+});
+
+simulate(
+  'does not report transactions that end and begin during the diagnosis as hanging',
+  async ({ source, begin, list, wait }) => {
+    const producer = await begin();
+    const listTransactions: typeof source.listTransactions = async (task) => {
+      await producer.commitTransaction();
+      await wait(50);
+      const completed = await source.listTransactions(task);
+      producer.beginTransaction();
+      await producer.send(RECORD);
+      return completed;
+    };
+    expect(await list({ source: { ...source, listTransactions } })).toEqual([]);
+  },
+);
+
+simulate(
+  'reports a prepared transaction only once its markers are overdue',
+  async ({ lab, begin, list, wait }) => {
+    const producer = await begin();
+    rejectAppends(lab, PARTITION, 'KAFKA_STORAGE_ERROR');
+    await producer.commitTransaction();
+    expect(await list()).toEqual(['info lso-blocked']);
+    await wait(10_000);
+    expect(await list()).toEqual(['error stuck-in-prepare', 'info lso-blocked']);
+  },
+);
+
+describe.each([1, 2] as const)('under transaction version %i', (version) => {
+  simulate(
+    'distinguishes an abort and restart, a fencing and a fencing loop',
+    async ({ begin, list, wait }) => {
+      await (await begin()).abortTransaction();
+      await wait(3_000);
+      await (await begin()).commitTransaction();
+      await begin();
+      expect(await list()).toEqual(['info lso-blocked']);
+      await begin();
+      expect(await list()).toEqual(['warning producer-fenced new-instance', 'info lso-blocked']);
+      await begin();
+      expect(await list()).not.toContain('error fencing-loop');
+      await begin();
+      expect(await list()).toEqual(['error fencing-loop', 'info lso-blocked']);
+    },
+    version,
+  );
+
+  simulate(
+    'reports fencing by timeout',
+    async ({ begin, list, wait }) => {
+      await begin({ 'transaction.timeout.ms': '1000' });
+      await wait(12_000);
+      expect(await list()).toEqual(['warning producer-fenced timeout']);
+    },
+    version,
+  );
+
+  simulate(
+    'reports nothing for many small commits and aborts',
+    async ({ createProducer, list }) => {
+      const producer = createProducer({ 'transactional.id': 'pay-tx', 'linger.ms': '0' });
+      await producer.initTransactions();
+      for (let i = 0; i < 110; i++) {
+        producer.beginTransaction();
+        await producer.send({ ...RECORD, key: `card-${i}` });
+        await (i % 3 === 0 ? producer.abortTransaction() : producer.commitTransaction());
+      }
+      expect(await list()).toEqual([]);
+    },
+    version,
+  );
+});
+
+simulate(
+  'prefers the causes that the lab observed to those inferred from the log',
+  async ({ lab, begin, list }) => {
+    await (await begin()).abortTransaction();
+    await begin();
+    lab.cluster.control?.skipToTimeout('pay-tx');
+    expect(await list({ epochHistory: lab.epochHistory })).toEqual(['warning producer-fenced timeout']);
+  },
+);
+
+simulate(
+  'reports lag only while it contains no committed record',
+  async ({ begin, createProducer, list, run, wait }) => {
+    const producer = await begin();
+    await producer.sendOffsetsToTransaction([{ ...PARTITION, offset: 1 }], { ...GROUP, groupId: "it's; rm" });
+    await producer.commitTransaction();
+    producer.beginTransaction();
+    await producer.send(RECORD);
+    await producer.abortTransaction();
+    await wait(50);
+    expect((await run()).findings).toMatchObject([
+      {
+        code: 'lag-without-records',
+        observation: { params: { lag: 3, markers: 2, aborted: 1 } },
+        command: expect.stringContaining("--group 'it'\\''s; rm'"),
+      },
+    ]);
+    await createProducer().send(RECORD);
+    expect(await list()).toEqual([]);
+  },
+);
+
+simulate('reports an imbalance only if a frequent key causes it', async ({ createProducer, list }) => {
+  const producer = createProducer();
+  const send = (partition: number, key: string | null) =>
+    Promise.all(Array.from({ length: 200 }, () => producer.send({ ...RECORD, partition, key })));
+  await send(0, null);
+  expect(await list()).toEqual([]);
+  await send(0, 'hot');
+  expect(await list()).toEqual(['warning key-skew']);
+  await Promise.all([send(1, 'a'), send(2, 'b')]);
+  expect(await list()).toEqual([]);
+});
+
+simulate(
+  'reports tiny batches only if lingering could merge them',
+  async ({ createProducer, list, wait }) => {
+    const producer = createProducer({ 'linger.ms': '0' });
+    for (let i = 0; i < 100; i++) await Promise.all([producer.send({ ...RECORD, key: null }), wait(50)]);
+    expect(await list()).toEqual([]);
+    for (let i = 0; i < 110; i++) await producer.send({ ...RECORD, key: null });
+    expect(await list()).toEqual(['info tiny-batches']);
+  },
+);
+
+simulate(
+  'reports a failed read as a skipped check, and can be cancelled during a read',
+  async ({ source, begin, run }) => {
+    await begin();
+    const reason = labMessage('lab.brokerDown');
+    const listGroups = () => Promise.reject(labError('BROKER_DOWN', reason));
+    const { findings, skipped } = await run({ source: { ...source, listGroups } });
+    expect(findings).toHaveLength(1);
+    expect(skipped).toContainEqual({ codes: ['lag-without-records'], reason });
+
+    const abort = new AbortController();
+    const stalled = { ...source, listGroups: () => new Promise<null>(() => abort.abort()) };
+    await expect(run({ source: stalled, signal: abort.signal })).rejects.toThrow(TaskCancelledError);
+  },
+);
