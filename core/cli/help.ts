@@ -15,6 +15,11 @@ const EXAMPLES = [
   'fencepost scenario run C17',
   'fencepost bench start --rounds 3',
   'fencepost bench lab --json',
+  'fencepost transactions list --bootstrap kafka:9093 --command-config client.properties',
+  'fencepost transactions describe --bootstrap localhost:9092 --transactional-id payments-1',
+  'fencepost transactions describe-producers --bootstrap localhost:9092 --topic orders --partition 0',
+  'fencepost transactions find-hanging --bootstrap localhost:9092',
+  'fencepost transactions abort --bootstrap localhost:9092 --topic orders --partition 0 --start-offset 42',
 ];
 
 /** Appends the matching examples to the help of a command and of all its subcommands. */
@@ -29,12 +34,13 @@ const HELP_ARGUMENTS = new Set(['help', '--help', '-h']);
 
 /**
  * Removes the help flags if the arguments name an unknown command. Otherwise Commander would print the parent's help
- * for `bogus --help` instead of an error. Assumes that options before a command take no values.
+ * for `bogus --help` instead of an error.
  */
 export function stripHelpForUnknownCommand(program: Command, args: readonly string[]): readonly string[] {
   let command = program;
-  for (const arg of args) {
-    if (arg.startsWith('-') || HELP_ARGUMENTS.has(arg)) continue;
+  for (const [index, arg] of args.entries()) {
+    const isOptionValue = command.options.some(({ long, required }) => required && long === args[index - 1]);
+    if (isOptionValue || arg.startsWith('-') || HELP_ARGUMENTS.has(arg)) continue;
     if (command.commands.length === 0) break;
     const next = command.commands.find((candidate) => candidate.name() === arg);
     if (next === undefined) return args.filter((candidate) => !HELP_ARGUMENTS.has(candidate));

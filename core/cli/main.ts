@@ -9,9 +9,8 @@ import { Command, CommanderError, InvalidArgumentError, Option } from 'commander
 import { describeDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/views/experiment-views.ts';
+import { type ExperimentName, EXPERIMENTS } from '#core/lab-api/views/experiment-views.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
-import packageJson from '../../package.json' with { type: 'json' };
 import type { BrokerArguments } from './broker-command.ts';
 import { CommandError, EXIT_FAILED, EXIT_OK, EXIT_USAGE, printError } from './command.ts';
 import type { DemoArguments } from './demo-command.ts';
@@ -23,6 +22,8 @@ import type { LabArguments } from './lab-command.ts';
 import type { OpenArguments } from './open-command.ts';
 import type { ScenarioRunArguments } from './scenario-command.ts';
 import { addClusterOptions } from './source-options.ts';
+import { addTransactions } from './transactions-options.ts';
+import packageJson from '../../package.json' with { type: 'json' };
 
 /** Collects the values of a repeatable option. */
 function collectValues(value: string, previous: readonly string[]): readonly string[] {
@@ -62,6 +63,7 @@ function createProgram(): Command {
     addBench,
   ])
     add(fencepost);
+  addTransactions(fencepost, () => flushAndExit(EXIT_OK));
   addExamples(fencepost);
   return fencepost;
 }

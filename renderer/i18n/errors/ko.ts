@@ -1,4 +1,5 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
+import { abortMessagesKo } from '#core/lab/transactions/abort-messages.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
 import { connectionMessagesKo } from './connection-ko.ts';
 import { corruptionMessagesKo } from './corruption-ko.ts';
@@ -13,6 +14,7 @@ import { zipMessagesKo } from './zip-ko.ts';
 /** Korean templates for the messages that core creates, by key. See core/base/message.ts. */
 export const errorsKo: { readonly [key: string]: string } = {
   ...directoryMessagesKo,
+  ...abortMessagesKo,
   ...connectionMessagesKo,
   ...kafkaMessagesKo,
   ...labMessagesKo,

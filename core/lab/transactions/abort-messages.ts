@@ -1,0 +1,47 @@
+import { defineMessages, type Translation } from '#core/base/message.ts';
+
+/** The effects and risks of aborting a transaction, and the reasons why it cannot be aborted. */
+export const abortMessage = defineMessages({
+  'abort.marker':
+    'An ABORT marker for PID {producerId}, epoch {producerEpoch} is appended to {partition}. This cannot be undone.',
+  'abort.records':
+    'read_committed consumers never receive the records of this transaction, which starts at offset {startOffset}.',
+  'abort.lsoReleased': 'The LSO advances to the high watermark.',
+  'abort.lsoAdvances': 'The LSO advances to offset {offset}, where another open transaction starts.',
+  'abort.lsoStays': 'The LSO stays at offset {offset}, where an older open transaction starts.',
+  'abort.notHanging':
+    'This transaction is not hanging: its coordinator has {transactionalId} in state {state}. A commit would still succeed, but without these records, which breaks atomicity. Let the coordinator end the transaction instead.',
+  'abort.hanging':
+    'No coordinator reports this transaction. Kafka omits the transactional IDs that you lack Describe permission for, so check that its producer has stopped.',
+  'abort.coordinator':
+    'The coordinator aborts the open transaction of {transactionalId} in {partitions}. This cannot be undone.',
+  'abort.fence': 'Its producer (PID {producerId}, epoch {producerEpoch}) is fenced and must be restarted.',
+  'abort.notOpen':
+    '{partition} has no matching open transaction. It may have ended; check the producers of the partition again.',
+  'abort.notOngoing':
+    '{transactionalId} is in state {state}. Only an Ongoing transaction can be aborted through its coordinator.',
+  'abort.unknownId':
+    'Transactional ID {transactionalId} was not found. Check the ID, and that you have Describe permission for it.',
+});
+
+export const abortMessagesKo: Translation<typeof abortMessage> = {
+  'abort.marker':
+    '{partition}에 PID {producerId}, 에포크 {producerEpoch}의 ABORT 마커를 기록합니다. 되돌릴 수 없습니다.',
+  'abort.records':
+    '오프셋 {startOffset}에서 시작한 이 트랜잭션의 레코드는 read_committed 컨슈머에 전달되지 않습니다.',
+  'abort.lsoReleased': 'LSO가 하이 워터마크까지 올라갑니다.',
+  'abort.lsoAdvances': 'LSO가 다른 열린 트랜잭션이 시작되는 오프셋 {offset}까지 올라갑니다.',
+  'abort.lsoStays': '먼저 열린 트랜잭션이 있어 LSO는 오프셋 {offset}에 머뭅니다.',
+  'abort.notHanging':
+    '코디네이터가 아직 관리하는 트랜잭션입니다({transactionalId}, {state} 상태). 이 레코드가 빠진 채로 커밋이 성공해 원자성이 깨질 수 있으니 코디네이터가 트랜잭션을 끝내도록 하세요.',
+  'abort.hanging':
+    '어느 코디네이터에서도 이 트랜잭션이 조회되지 않습니다. Describe 권한이 없는 트랜잭션 ID도 조회되지 않으므로 프로듀서가 종료되었는지 확인하세요.',
+  'abort.coordinator':
+    '코디네이터가 {partitions}에 열려 있는 {transactionalId}의 트랜잭션을 중단합니다. 되돌릴 수 없습니다.',
+  'abort.fence': '프로듀서(PID {producerId}, 에포크 {producerEpoch})는 펜싱되므로 다시 시작해야 합니다.',
+  'abort.notOpen':
+    '{partition}에 일치하는 열린 트랜잭션이 없습니다. 이미 끝났을 수 있으니 파티션의 프로듀서를 다시 확인하세요.',
+  'abort.notOngoing':
+    '{transactionalId}의 상태는 {state}입니다. 코디네이터로는 Ongoing 상태의 트랜잭션만 중단할 수 있습니다.',
+  'abort.unknownId': '트랜잭션 ID를 찾을 수 없습니다: {transactionalId}. ID와 Describe 권한을 확인하세요.',
+};
