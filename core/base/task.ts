@@ -42,7 +42,12 @@ export function onAbort(signal: AbortSignal | undefined, listener: () => void): 
 }
 
 /** The part of `Task` that a read loop needs. */
-export type YieldingTask = Pick<Task, 'yieldIfDue'>;
+export type YieldingTask = Pick<Task, 'yieldIfDue'> & Partial<Pick<Task, 'race'>>;
+
+/** Awaits a slow operation, such as a request, unless the task is cancelled first. @throws {TaskCancelledError} */
+export function awaitCancellable<T>(task: YieldingTask, operation: Promise<T>): Promise<T> {
+  return task.race?.(operation) ?? operation;
+}
 
 /** Cancellation, progress reporting and cooperative yielding for a long operation that shares the event loop. */
 export class Task {

@@ -126,11 +126,11 @@ const partition = { topic: pipe(string(), minLength(1), maxLength(255)), partiti
 const sourcePartition = { ...sourceRef, ...partition };
 const maybePartition = { ...sourcePartition, topic: nullable(partition.topic) };
 const batchOffset = object({ ...sourcePartition, baseOffset: integerBetween(0, OFFSET_MAX) });
-/** A segment's base offset, and a byte position in its `.log`. */
+/** A segment's base offset, and a byte position in its `.log`. Both are −1 on a remote cluster. */
 const batchPosition = object({
   ...sourcePartition,
-  segment: integerBetween(0, OFFSET_MAX),
-  position: integerBetween(0, OFFSET_MAX),
+  segment: integerBetween(-1, OFFSET_MAX),
+  position: integerBetween(-1, OFFSET_MAX),
 });
 
 const pageQuery = {

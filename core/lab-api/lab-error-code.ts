@@ -21,6 +21,7 @@ export type LabErrorCode =
   | 'INVALID_SNAPSHOT'
   | 'MISSING_CAPABILITY'
   | 'NOT_ABORTED'
+  | 'NOT_AUTHORIZED'
   | 'NOT_A_LOG'
   | 'NOT_OPENED'
   | 'NO_RESPONSE'

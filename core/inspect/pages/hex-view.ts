@@ -2,6 +2,7 @@
 
 import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { OFFSET_INDEX_ENTRY, TIME_INDEX_ENTRY, TXN_INDEX_ENTRY } from '#core/format/indexes.ts';
 import { PRODUCER_SNAPSHOT_ENTRY, PRODUCER_SNAPSHOT_HEADER } from '#core/format/producer-snapshot.ts';
 import { SegmentCursor } from '#core/format/segment-cursor.ts';
@@ -85,6 +86,22 @@ async function readBatchHexView(file: DiskFile, target: HexViewTarget, task: Tas
     wholeSize,
     ...annotations,
     stop: corruption === null ? annotations.stop : toParseStop(corruption, target.position, annotations.stop),
+  };
+}
+
+/** Returns the hex view of a batch that was fetched from a broker. Positions are relative to the batch. */
+export async function toFetchedHexView(
+  bytes: Buffer,
+  partition: TopicPartition,
+  { yieldIfDue }: Task,
+): Promise<ByteView> {
+  return {
+    file: partitionName(partition),
+    position: 0,
+    fileSize: bytes.length,
+    wholeSize: bytes.length,
+    hex: bytes.toString('hex', 0, HEX_VIEW_BYTES_MAX),
+    ...(await explainBatch(bytes, { shownMax: HEX_VIEW_BYTES_MAX, topic: partition.topic, yieldIfDue })),
   };
 }
 

@@ -22,6 +22,7 @@ export type RecordStatus =
 export type MarkerCause = 'commit' | 'abort' | 'fence' | 'timeout' | 'admin';
 
 export type BatchView = {
+  /** Base offset of the segment. Like `position`, it is −1 on a remote cluster. */
   readonly segment: number;
   readonly position: number;
   readonly size: number;
@@ -90,6 +91,7 @@ export type PartitionView = {
   readonly partition: number;
   readonly isInternal: boolean;
   readonly leaderEpoch: number;
+  /** −1 if a remote cluster does not report it. */
   readonly sizeBytes: number;
   readonly logStartOffset: number;
   readonly lastStableOffset: number;
@@ -106,7 +108,7 @@ export type PartitionView = {
 
 /** A partition of a log source. */
 export type SourcePartitionView = PartitionView & {
-  /** False until the log end is loaded. Until then, offsets are derived from file names. */
+  /** False until the log end is loaded. Until then, offsets are derived from file names, or −1 on a remote cluster. */
   readonly isEndKnown: boolean;
   /** False until the open transactions are loaded. Until then, the last stable offset is unknown. */
   readonly isSurveyed: boolean;

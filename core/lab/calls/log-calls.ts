@@ -1,12 +1,14 @@
+import type { Disk } from '#core/base/disk.ts';
 import { onAbort, type Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
 import { readRecordAt } from '#core/inspect/pages/find-record.ts';
-import { readFileHexView } from '#core/inspect/pages/hex-view.ts';
+import { readFileHexView, toFetchedHexView } from '#core/inspect/pages/hex-view.ts';
 import { detectFileKind } from '#core/inspect/pages/listing.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { type LogPosition, walkBatches } from '#core/inspect/pages/walk-batches.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -52,12 +54,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs' | 'opened'> {
           (await reader.findOffsetByTimestamp(input.timestampMs, task)) ?? { offset: null, timestampMs: -1 }
         );
       }),
-    'logs.batchBytes': (input) =>
-      read(input, async (source, task) => {
-        const { segment: baseOffset, position } = await locateBatch(source, input, task);
-        const path = getSegmentPath(await requireFiles(source).findPartition(input), baseOffset);
-        return readFileHexView(disk, { path, kind: 'log', baseOffset, position, topic: input.topic }, task);
-      }),
+    'logs.batchBytes': (input) => read(input, (source, task) => readBatchBytes(disk, source, input, task)),
     'logs.fileBytes': ({ topic, partition, file, position, ...input }) =>
       read(input, async (source, task) => {
         const files = requireFiles(source);
@@ -100,16 +97,30 @@ function requireFiles({ files, path }: LogSource): LogFiles {
 }
 
 /** Prefers the position in a file, where offsets can be corrupt, and the offset in a live log, where batches can move. */
-async function locateBatch(
+async function readBatchBytes(
+  disk: Disk,
   source: LogSource,
   input: InputOf<'logs.batchBytes'>,
   task: Task,
-): Promise<LogPosition> {
+): Promise<ByteView> {
+  const readFile = async ({ segment, position }: LogPosition): Promise<ByteView> => {
+    const path = getSegmentPath(await requireFiles(source).findPartition(input), segment);
+    return readFileHexView(
+      disk,
+      { path, kind: 'log', baseOffset: segment, position: Math.max(0, position), topic: input.topic },
+      task,
+    );
+  };
   const reader = await source.openPartition(input);
-  if (!('baseOffset' in input) || ('position' in input && !reader.isLive)) return input;
+  if (!('baseOffset' in input) || ('position' in input && !reader.isLive)) return readFile(input);
   const { baseOffset } = input;
-  for await (const { head, segment } of reader.scan(baseOffset, task).batches) {
-    if (head.baseOffset === baseOffset) return { segment, position: head.position };
+  for await (const { head, segment, load } of reader.scan(baseOffset, task).batches) {
+    if (head.baseOffset === baseOffset) {
+      const fetched = source.files === undefined ? await load() : undefined;
+      return fetched === undefined
+        ? readFile({ segment, position: head.position })
+        : toFetchedHexView(fetched.bytes.subarray(fetched.start, fetched.start + fetched.size), input, task);
+    }
     if (head.lastOffset >= baseOffset) break;
   }
   throw labError('NO_SUCH_BATCH', labMessage('lab.noBatch', { offset: baseOffset }), 'hint.deleted');

@@ -61,6 +61,8 @@ export interface ClusterMetadata {
   coordinatorPartition(transactionalId: string): number;
   /** Returns the consumer groups with their members and offsets, sorted by group ID. */
   groups(): readonly GroupView[];
+  /** Returns true if some broker has never listed them, because it is unreachable or lacks the API. */
+  isIncomplete?(part: 'transactions' | 'groups'): boolean;
 }
 
 /** Operations that every Kafka cluster offers through its admin API. */
@@ -128,7 +130,8 @@ export interface ClusterTopic {
   readonly name: string;
   readonly id: string;
   readonly partitionCount: number;
-  readonly overrides: TopicSpec['overrides'];
+  /** Absent on a remote cluster, whose topic configs are not polled. */
+  readonly overrides?: TopicSpec['overrides'];
   readonly isInternal: boolean;
 }
 
@@ -140,6 +143,7 @@ export interface ClusterPartition {
   readonly lastStableOffset: number;
   readonly highWatermark: number;
   readonly logEndOffset: number;
+  /** −1 if unknown. */
   readonly sizeBytes: number;
 }
 

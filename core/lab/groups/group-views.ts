@@ -6,20 +6,25 @@ import type {
   NamedPartitions,
 } from '#core/coordinator/group/group-descriptions.ts';
 import type { GroupDescription } from '#core/coordinator/group/group-requests.ts';
-import type { PendingOffset } from '#core/coordinator/group/offsets/offset-store.ts';
 import type { GroupPartitionView, GroupView } from '#core/lab-api/views/group-views.ts';
 
 type Membership = Pick<GroupView, 'type' | 'assignor' | 'members'>;
 type HighWatermarkLookup = (partition: TopicPartition) => number | undefined;
 
-interface GroupOffsets {
-  readonly committed: readonly Pick<PendingOffset, 'topic' | 'partition' | 'entry'>[];
-  readonly pending: readonly PendingOffset[];
+type GroupOffset = TopicPartition & { readonly entry: { readonly offset: number } };
+
+/** A group of either protocol, as its coordinator describes it. */
+export type DescribedGroup = GroupDescription | ConsumerGroupDescription;
+
+/** The committed offsets of a group, and those of open transactions. */
+export interface GroupOffsets {
+  readonly committed: readonly GroupOffset[];
+  readonly pending: readonly (GroupOffset & { readonly producerId: number })[];
 }
 
 /** Combines a coordinator's description of a group with the group's offsets. */
 export function toGroupView(
-  group: GroupDescription | ConsumerGroupDescription,
+  group: DescribedGroup,
   offsets: GroupOffsets,
   findHighWatermark: HighWatermarkLookup,
 ): GroupView {

@@ -5,7 +5,7 @@ import type { LogSource } from './log-source.ts';
 export function toLogSource({ logs, metadata }: Pick<Cluster, 'logs' | 'metadata'>): LogSource {
   return {
     ...logs,
-    listTransactions: async () => metadata.transactions(),
-    listGroups: async () => metadata.groups(),
+    listTransactions: async () => (metadata.isIncomplete?.('transactions') ? null : metadata.transactions()),
+    listGroups: async () => (metadata.isIncomplete?.('groups') ? null : metadata.groups()),
   };
 }

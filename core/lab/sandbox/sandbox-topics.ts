@@ -51,7 +51,7 @@ export function listSandboxTopics({ cluster, workspaces }: Lab): readonly Sandbo
     .topics()
     .filter(({ name, isInternal }) => !isInternal && workspaces.findOwner(name) === 'sandbox')
     .map(({ name, partitionCount, overrides }) => {
-      const limit = Number(overrides['retention.bytes'] ?? -1);
+      const limit = Number(overrides?.['retention.bytes'] ?? -1);
       return { name, partitionCount, retentionBytes: limit < 0 ? null : limit };
     })
     .sort((a, b) => (a.name < b.name ? -1 : 1));

@@ -94,7 +94,7 @@ export class ReplayHarness implements Network, BrokerUnderTest {
     return this.#requireInstance().broker;
   }
 
-  get #bootstrap(): string {
+  get bootstrap(): string {
     return `127.0.0.1:${this.#port}`;
   }
 
@@ -196,7 +196,7 @@ export class ReplayHarness implements Network, BrokerUnderTest {
     return host === undefined ? socket.then((open) => new TestClient(open)) : socket;
   }
 
-  get #platform() {
+  get platform() {
     return { clock: this.clock, network: this, random: new SeededRandom(100 + this.#nextSeed++) };
   }
 
@@ -206,24 +206,24 @@ export class ReplayHarness implements Network, BrokerUnderTest {
   }
 
   producer(config: Config = {}, observer: ClientObserver = {}): KafkaProducer {
-    const settings = { 'bootstrap.servers': this.#bootstrap, ...config };
-    return this.#track(new KafkaProducer({ platform: this.#platform, config: settings, observer }));
+    const settings = { 'bootstrap.servers': this.bootstrap, ...config };
+    return this.#track(new KafkaProducer({ platform: this.platform, config: settings, observer }));
   }
 
   /** Creates a consumer that starts at the earliest offset and has auto-commit disabled. */
   consumer(config: Config = {}, observer: ClientObserver = {}): KafkaConsumer {
     const settings = {
-      'bootstrap.servers': this.#bootstrap,
+      'bootstrap.servers': this.bootstrap,
       'auto.offset.reset': 'earliest',
       'enable.auto.commit': 'false',
       ...config,
     };
-    return this.#track(new KafkaConsumer({ platform: this.#platform, config: settings, observer }));
+    return this.#track(new KafkaConsumer({ platform: this.platform, config: settings, observer }));
   }
 
   admin(): KafkaAdmin {
-    const config = { 'bootstrap.servers': this.#bootstrap };
-    return this.#track(new KafkaAdmin({ platform: this.#platform, config }));
+    const config = { 'bootstrap.servers': this.bootstrap };
+    return this.#track(new KafkaAdmin({ platform: this.platform, config }));
   }
 
   /** Advances simulated time. */

@@ -1,0 +1,33 @@
+import type { TopicInfo } from '#core/client/network/cluster.ts';
+import type { PartitionView } from '#core/inspect/views/log-views.ts';
+import type { GroupView } from '#core/lab-api/views/group-views.ts';
+import type { ClusterTransaction } from '../cluster-transaction.ts';
+
+/** Stands for a number that the Kafka protocol does not report, such as the position of a batch in its segment. */
+export const UNKNOWN = -1;
+
+/** The transactional IDs or groups of a cluster. */
+export interface CoordinatorState<Item> {
+  readonly byId: ReadonlyMap<string, Item>;
+  /** False until all brokers have listed their items in one poll. */
+  readonly isKnown: boolean;
+}
+
+/** The last known state of a remote cluster. */
+export interface RemoteState {
+  readonly clusterId: string;
+  readonly topics: ReadonlyMap<string, TopicInfo>;
+  /** By `partitionName`. A partition is absent until its leader has reported its offsets. */
+  readonly partitions: ReadonlyMap<string, PartitionView>;
+  readonly transactions: CoordinatorState<ClusterTransaction>;
+  readonly groups: CoordinatorState<GroupView>;
+}
+
+/** The state before the first poll. */
+export const INITIAL_STATE: RemoteState = {
+  clusterId: '',
+  topics: new Map(),
+  partitions: new Map(),
+  transactions: { byId: new Map(), isKnown: false },
+  groups: { byId: new Map(), isKnown: false },
+};

@@ -1,0 +1,67 @@
+import { awaitCancellable, type YieldingTask } from '#core/base/task.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { AdminDriver } from '#core/client/admin/admin-driver.ts';
+import { settle, unwrap } from '#core/client/admin/admin-result.ts';
+import { fetchPartition, listOffsets } from '#core/client/admin/partition-requests.ts';
+import { EARLIEST_TIMESTAMP } from '#core/client/consumer/subscription-state.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { toReadError } from './remote-errors.ts';
+
+/** The fetch size doubles from the minimum, because most scans read one page. */
+const FETCH_BYTES = { min: 128 * 1024, max: 2 * 1024 * 1024 };
+/** A fetch below the high watermark is empty if compaction removed the rest, but also while tiered storage is slow. */
+const EMPTY_FETCHES_MAX = 5;
+
+/**
+ * Yields a partition's stored batches, one non-empty array per fetch, from the batch that contains `fromOffset`. It follows leader
+ * changes, and skips offsets that retention deletes meanwhile.
+ *
+ * @param range `toOffset` is exclusive, and defaults to the high watermark of the first response.
+ * @throws {LabError} If the partition is forbidden, deleted, or has no reachable leader within the driver's timeout.
+ * @throws {TaskCancelledError}
+ */
+export async function* fetchBatches(
+  driver: AdminDriver,
+  partition: TopicPartition,
+  range: { readonly fromOffset: number; readonly toOffset?: number },
+  task: YieldingTask,
+): AsyncGenerator<readonly RecordBatch[], void> {
+  let { fromOffset: offset, toOffset } = range;
+  let maxBytes = FETCH_BYTES.min;
+  for (let emptyFetches = 0; offset < (toOffset ?? Infinity) && emptyFetches < EMPTY_FETCHES_MAX; ) {
+    const fetched = await awaitCancellable(task, fetchRetained(driver, partition, offset, maxBytes));
+    if (fetched === undefined) return;
+    toOffset ??= fetched.highWatermark;
+    const end = toOffset;
+    const batches = fetched.records === null ? [] : [...iterateBatches(fetched.records)];
+    const last = batches.at(-1);
+    emptyFetches = last === undefined ? emptyFetches + 1 : 0;
+    // The offset field of a legacy message holds its last offset.
+    if (last !== undefined) offset = Math.max(offset, last.magic < 2 ? last.baseOffset : last.lastOffset) + 1;
+    maxBytes = Math.min(2 * maxBytes, FETCH_BYTES.max);
+    const inRange = batches.filter(({ baseOffset }) => baseOffset < end);
+    if (inRange.length > 0) yield inRange;
+  }
+}
+
+/** Fetches from `offset`, or from the log start offset if that is higher. Returns undefined if `offset` is beyond the log. */
+async function fetchRetained(
+  driver: AdminDriver,
+  partition: TopicPartition,
+  fromOffset: number,
+  maxBytes: number,
+) {
+  try {
+    for (let offset = fromOffset; ; ) {
+      const fetched = await settle(fetchPartition(driver, partition, { offset, maxBytes }));
+      if (!(fetched instanceof KafkaError && fetched.error === 'OFFSET_OUT_OF_RANGE')) return unwrap(fetched);
+      const [start] = (await listOffsets(driver, [partition], { timestamp: EARLIEST_TIMESTAMP })).map(unwrap);
+      if (start === undefined || start.offset <= offset) return undefined;
+      offset = start.offset;
+    }
+  } catch (error) {
+    throw toReadError(error, partition);
+  }
+}

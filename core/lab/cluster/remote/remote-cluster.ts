@@ -1,0 +1,195 @@
+import type { Cancel } from '#core/base/clock.ts';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
+import { AdminDriver } from '#core/client/admin/admin-driver.ts';
+import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
+import { checkConnection } from '#core/client/check-connection.ts';
+import type { ClientPlatform } from '#core/client/client-platform.ts';
+import { ConnectionError } from '#core/client/connection-error.ts';
+import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import { LabError, labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import type { KafkaError } from '#core/protocol/kafka-error.ts';
+import { describeFailure } from '../../describe-failure.ts';
+import { ADMIN_CLIENT_ID } from '../../lab-clients.ts';
+import type { Cluster } from '../cluster.ts';
+import { INITIAL_STATE, type RemoteState } from './cluster-state.ts';
+import { pollCluster } from './poll-cluster.ts';
+import { createRemoteAdmin } from './remote-admin.ts';
+import { createRemoteLogs } from './remote-logs.ts';
+import { createRemoteMetadata } from './remote-metadata.ts';
+
+/** The pause between polls. Above its minimum it is a multiple of the last poll's duration, so large clusters are polled less. */
+const POLL_PAUSE = { readOnlyMs: 5_000, writableMs: 1_000, maxMs: 60_000, durationFactor: 10 };
+const REQUEST_TIMEOUT_MS = 10_000;
+/** Long enough for the controller to replace a killed leader, which takes `broker.session.timeout.ms` (9 s). */
+const RETRY_TIMEOUT_MS = 25_000;
+
+interface RemoteClusterOptions {
+  readonly platform: ClientPlatform;
+  /** Receives `cluster.refreshed`, `topic.created` and `topic.deleted`. Without a bus, the state changes only on `refresh`. */
+  readonly bus?: EventBus | undefined;
+  readonly settings: ConnectionSettings;
+  /** Cancels connecting. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** A cluster that is reached only through the Kafka protocol. It has no optional capabilities, and starts read-only. */
+export class RemoteCluster implements Cluster {
+  readonly bootstrap: string;
+  readonly port: number;
+  readonly clientPlatform: ClientPlatform;
+  readonly metadata: Cluster['metadata'];
+  readonly admin: Cluster['admin'];
+  readonly logs: Cluster['logs'];
+  readonly #bus: EventBus | undefined;
+  /** Does not retry, because the next poll does. It has its own connections, so large fetches cannot delay it. */
+  readonly #poller: AdminDriver;
+  readonly #reader: AdminDriver;
+  readonly #adminClient: KafkaAdmin;
+  readonly #closing = new AbortController();
+  #state = INITIAL_STATE;
+  #failure: LabFailure | null = null;
+  /** The serialised state and failure of the last `cluster.refreshed` event. */
+  #published = '';
+  #isWritable = false;
+  #lastPoll: Promise<void> = Promise.resolve();
+  #isPollQueued = false;
+  #cancelTimer: Cancel = () => undefined;
+
+  /**
+   * Connects and loads the cluster's state.
+   * @throws {LabError} If no broker can be reached, authentication fails, or `signal` is aborted.
+   */
+  static async connect(options: RemoteClusterOptions): Promise<RemoteCluster> {
+    const { platform, signal } = options;
+    let cluster: RemoteCluster | undefined;
+    try {
+      cluster = new RemoteCluster(options);
+      await checkConnection(cluster.clientPlatform, cluster.bootstrap, signal);
+      await new Task({ clock: platform.clock, signal }).race(cluster.refresh());
+      if (cluster.#state === INITIAL_STATE && cluster.failure) throw new LabError(cluster.failure);
+      return cluster;
+    } catch (error) {
+      await cluster?.close();
+      throw error instanceof TaskCancelledError
+        ? labError('CANCELLED', labMessage('lab.cancelled'))
+        : new LabError(describeFailure(error));
+    }
+  }
+
+  private constructor({
+    platform: { clock, network, random },
+    bus,
+    settings: { bootstrap, ...security },
+  }: RemoteClusterOptions) {
+    this.bootstrap = bootstrap;
+    this.port = Number(/:(\d+)\s*(?:,|$)/.exec(bootstrap)?.[1]);
+    this.clientPlatform = { clock, network, random, security, isReadOnly: () => !this.#isWritable };
+    this.#bus = bus;
+    const createOptions = (retryTimeoutMs: number) => ({
+      platform: this.clientPlatform,
+      config: {
+        'bootstrap.servers': bootstrap,
+        'client.id': ADMIN_CLIENT_ID,
+        'request.timeout.ms': String(REQUEST_TIMEOUT_MS),
+        'default.api.timeout.ms': String(retryTimeoutMs),
+      },
+    });
+    this.#poller = new AdminDriver(createOptions(0));
+    this.#reader = new AdminDriver(createOptions(RETRY_TIMEOUT_MS));
+    this.#adminClient = new KafkaAdmin(createOptions(RETRY_TIMEOUT_MS));
+    const getState = (): RemoteState => this.#state;
+    this.metadata = createRemoteMetadata(this.#poller, getState);
+    this.admin = createRemoteAdmin(this.#adminClient, this);
+    this.logs = {
+      ...createRemoteLogs(this.#reader, getState),
+      path: bootstrap,
+      signal: this.#closing.signal,
+    };
+  }
+
+  /** The reason why the last poll left some or all of the state out of date, or null. */
+  get failure(): LabFailure | null {
+    return this.#failure;
+  }
+
+  /** Allows or forbids requests that change the cluster, for all clients on `clientPlatform`. */
+  setWritable(isWritable: boolean): void {
+    this.#isWritable = isWritable;
+  }
+
+  /** Resolves after a poll that starts after this call. It never rejects; see `failure`. */
+  refresh(): Promise<void> {
+    if (this.#isPollQueued) return this.#lastPoll;
+    this.#isPollQueued = true;
+    this.#lastPoll = this.#lastPoll.then(() => {
+      this.#isPollQueued = false;
+      return this.#poll();
+    });
+    return this.#lastPoll;
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort();
+    this.#cancelTimer();
+    this.#poller.close();
+    this.#reader.close();
+    await this.#adminClient.close();
+  }
+
+  async #poll(): Promise<void> {
+    const { clock } = this.clientPlatform;
+    const startedMs = clock.monotonicMs();
+    const previous = this.#state;
+    this.#cancelTimer();
+    try {
+      const { state, errors } = await pollCluster(this.#poller, previous);
+      const outage = errors.find(isOutage);
+      this.#state = state;
+      this.#failure = outage === undefined ? null : describeFailure(outage);
+    } catch (error) {
+      this.#failure = describeFailure(error);
+    }
+    if (this.#bus === undefined || this.#closing.signal.aborted) return;
+    const { readOnlyMs, writableMs, maxMs, durationFactor } = POLL_PAUSE;
+    // A failed poll spends its time on timeouts, which is no measure of the cluster's size.
+    const scaledMs = this.#failure ? 0 : Math.min(maxMs, durationFactor * (clock.monotonicMs() - startedMs));
+    this.#cancelTimer = clock.schedule(
+      Math.max(this.#isWritable ? writableMs : readOnlyMs, scaledMs),
+      () => void this.refresh(),
+    );
+    this.#publishChanges(this.#bus, previous);
+  }
+
+  #publishChanges(bus: EventBus, previous: RemoteState): void {
+    const { topics, partitions, transactions, groups } = this.#state;
+    const serialised = JSON.stringify([
+      this.#failure,
+      [...topics.keys()].sort(),
+      [...partitions.values()],
+      [...transactions.byId.values()],
+      [...groups.byId.values()],
+    ]);
+    const isChanged = serialised !== this.#published;
+    this.#published = serialised;
+    if (previous === INITIAL_STATE) return;
+    for (const [topic, { topicId }] of previous.topics)
+      if (topics.get(topic)?.topicId !== topicId) bus.publish('topic.deleted', { topic });
+    for (const [topic, { topicId, partitions: created }] of topics)
+      if (previous.topics.get(topic)?.topicId !== topicId)
+        bus.publish('topic.created', { topic, topicId, partitions: created.length });
+    if (isChanged) bus.publish('cluster.refreshed', {});
+  }
+}
+
+/** Excludes missing permissions and APIs, which affect one feature, and leader changes, which the next poll resolves. */
+function isOutage(error: KafkaError): boolean {
+  return (
+    error instanceof ConnectionError ||
+    ['NETWORK_EXCEPTION', 'REQUEST_TIMED_OUT', 'LEADER_NOT_AVAILABLE', 'KAFKA_STORAGE_ERROR'].includes(
+      error.error,
+    )
+  );
+}

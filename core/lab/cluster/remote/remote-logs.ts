@@ -1,0 +1,33 @@
+import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { AdminDriver } from '#core/client/admin/admin-driver.ts';
+import type { PartitionView } from '#core/inspect/views/log-views.ts';
+import type { ClusterLogs } from '../../logs/log-source.ts';
+import type { RemoteState } from './cluster-state.ts';
+import { toPartitionView } from './poll-partitions.ts';
+import { createNoPartitionError } from './remote-errors.ts';
+import { createRemoteReader } from './remote-partition-reader.ts';
+
+/** Creates the log source of a remote cluster. Partitions are listed from its last known state, and read with `driver`. */
+export function createRemoteLogs(
+  driver: AdminDriver,
+  getState: () => RemoteState,
+): Omit<ClusterLogs, 'path'> {
+  const describePartition = (partition: TopicPartition): PartitionView => {
+    const { topics, partitions } = getState();
+    const info = topics.get(partition.topic)?.partitions[partition.partition];
+    if (info === undefined) throw createNoPartitionError(partition);
+    return partitions.get(partitionName(info)) ?? toPartitionView(info);
+  };
+  return {
+    describePartition,
+    openPartition: async (partition) => createRemoteReader(driver, describePartition(partition)),
+    listPartitions: async () =>
+      [...getState().topics.values()]
+        .flatMap(({ partitions }) => partitions.map(describePartition))
+        .map((view) => {
+          const isEndKnown = view.highWatermark >= 0;
+          return { ...view, isEndKnown, isSurveyed: isEndKnown, isChecked: false, corruptions: [] };
+        })
+        .sort(comparePartitions),
+  };
+}

@@ -1,0 +1,119 @@
+import { expect, test } from 'vitest';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
+import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { readTransactionRecords } from '#core/lab/views/transaction-records.ts';
+import { ReplayHarness } from '../../../../support/broker/replay-harness.ts';
+import { connectRemote } from '../../../../support/lab/remote-cluster.ts';
+
+const T0 = { topic: 't', partition: 0 };
+const PAGE = { fromOffset: 0, direction: 'up', recordsMax: 100 } as const;
+
+/** Writes a committed and an aborted transaction on each side of one that stays open at offset 4. */
+async function startWithOpenTransaction() {
+  const harness = await ReplayHarness.start({ topics: ['t'], partitions: 2 });
+  const done = await harness.startTransactionalProducer('done');
+  const open = await harness.startTransactionalProducer('open');
+  const commitAndAbort = async () => {
+    await harness.runTransaction(done, 't', ['kept']);
+    await harness.runTransaction(done, 't', ['dropped'], 'abort');
+  };
+  await commitAndAbort();
+  open.beginTransaction();
+  await harness.send(open, 't', 'held');
+  await commitAndAbort();
+  const connection = await connectRemote(harness);
+  return { harness, open, reader: await connection.remote.logs.openPartition(T0), ...connection };
+}
+
+test('reports offsets, transactions and record statuses, without segments or positions', async () => {
+  const { harness, remote, reader, task } = await startWithOpenTransaction();
+  expect(remote.logs.describePartition(T0)).toMatchObject({
+    lastStableOffset: 4,
+    highWatermark: 9,
+    sizeBytes: harness.broker.logs.get(T0)?.sizeBytes,
+    segments: [],
+    openTransactions: [{ firstOffset: 4 }],
+  });
+  expect(remote.metadata.transaction('open')).toMatchObject({ state: 'Ongoing', partitions: [T0] });
+  const records = await harness.settle(readTransactionRecords(remote, 'open', task));
+  expect(records.map(({ value }) => value?.state)).toEqual(['Empty', 'Ongoing']);
+  const page = await harness.settle(readBatchPage(reader, PAGE, task));
+  const ended = ['committed', 'marker-commit', 'aborted', 'marker-abort'];
+  expect(page.map(({ verdict }) => verdict)).toEqual([...ended, 'open', ...ended]);
+  expect(page[0]).toMatchObject({ segment: -1, position: -1 });
+
+  const data = page.filter(({ marker }) => marker === null);
+  const outcomes = await harness.settle(reader.findOutcomes(data, task));
+  expect(outcomes.map(({ verdict }) => verdict)).toEqual(data.map(({ verdict }) => verdict));
+});
+
+test('reports the members, pending offsets and lag of a group', async () => {
+  const { harness, remote, open } = await startWithOpenTransaction();
+  const consumer = harness.consumer({ 'group.id': 'g' });
+  consumer.subscribe(['t']);
+  await harness.pollUntilIdle(consumer, 4_000);
+  await harness.settle(open.sendOffsetsToTransaction([{ ...T0, offset: 2 }], consumer.groupMetadata()));
+  await harness.settle(remote.refresh());
+  expect(remote.metadata.groups()).toMatchObject([
+    {
+      members: [{ assignment: [T0, {}] }],
+      partitions: [{ committedOffset: null, pendingOffsets: [{ offset: 2 }] }, {}],
+    },
+  ]);
+  await harness.settle(open.commitTransaction());
+  await harness.advance(10);
+  await harness.settle(remote.refresh());
+  expect(remote.metadata.groups()[0]?.partitions[0]).toMatchObject({ pendingOffsets: [], lag: 8 });
+});
+
+test('polls an idle cluster with a fixed number of requests, and publishes only changes', async () => {
+  const harness = await ReplayHarness.start({ topics: ['t', 'u'], partitions: 10 });
+  const { remote, events } = await connectRemote(harness);
+  harness.events.length = 0;
+  await harness.settle(remote.refresh());
+  expect(harness.events.filter(({ type }) => type === 'frame.exchanged')).toHaveLength(6);
+  expect(events).toEqual([]);
+  await harness.send(harness.producer(), 't', 'a');
+  await harness.advance(6_000);
+  expect(events).toEqual(['cluster.refreshed']);
+});
+
+test('keeps the last state while the broker is down, and completes a read when it returns', async () => {
+  const { harness, remote, reader, task } = await startWithOpenTransaction();
+  const page = readBatchPage(reader, PAGE, task);
+  await harness.crash();
+  expect(await harness.settle(page)).toHaveLength(9);
+
+  await harness.advance(30_000);
+  expect(remote.failure).toBeNull();
+  await harness.stop();
+  await harness.settle(remote.refresh());
+  expect(remote.failure?.code).toBe('NETWORK_EXCEPTION');
+  expect(remote.metadata.partition(T0)?.highWatermark).toBe(9);
+  await expect(harness.settle(readBatchPage(reader, PAGE, task))).rejects.toThrow(
+    /Cannot read t-0: Cannot connect/,
+  );
+  const controller = new AbortController();
+  const cancelled = readBatchPage(
+    reader,
+    PAGE,
+    new Task({ clock: harness.clock, signal: controller.signal }),
+  );
+  controller.abort();
+  await expect(cancelled).rejects.toThrow(TaskCancelledError);
+});
+
+test('changes the cluster only once it is writable', async () => {
+  const { harness, remote, reader, task } = await startWithOpenTransaction();
+  const { admin, metadata } = remote;
+  const spec = { name: 'new', partitions: 2, overrides: {} };
+  await expect(harness.settle(admin.createTopic(spec))).rejects.toMatchObject({ kind: 'readOnly' });
+  remote.setWritable(true);
+  await harness.settle(admin.createTopic(spec));
+  expect(metadata.partitions('new')).toHaveLength(2);
+  await harness.settle(admin.releaseTransactionalId('open'));
+  expect(metadata.partition(T0)?.lastStableOffset).toBe(10);
+  await harness.settle(admin.deleteTopics(['t', 'missing']));
+  expect(metadata.topic('t')).toBeUndefined();
+  await expect(harness.settle(readBatchPage(reader, PAGE, task))).rejects.toThrow('t-0 does not exist');
+});
