@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { desktop } from './app/connection/desktop.ts';
   import StatusBanners from './app/connection/StatusBanners.svelte';
-  import { connectFeatures, listAreas } from './app/feature.ts';
+  import { connectFeatures, listAreas, withProps } from './app/feature.ts';
   import Inspector from './app/inspector/Inspector.svelte';
   import { runShortcut } from './app/keyboard-shortcuts.ts';
   import { LabWindow, setLabWindow } from './app/lab-window.svelte.ts';
@@ -18,13 +18,14 @@
   import FaultBanner from './features/faults/FaultBanner.svelte';
   import { FEATURES } from './features/index.ts';
   import ResetDialog from './features/settings/ResetDialog.svelte';
+  import UnavailableArea from './features/sources/UnavailableArea.svelte';
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
   import { setText } from './i18n/use-text.svelte.ts';
   import Toast from './ui/overlays/Toast.svelte';
 
   const labWindow = new LabWindow();
-  const { settings, session, layout, selection, inspected, toasts, panels } = labWindow;
+  const { settings, session, source, layout, selection, inspected, toasts, panels } = labWindow;
   setLabWindow(labWindow);
   const text = createTranslator(() => settings.language);
   setText(text);
@@ -32,16 +33,19 @@
   const shortcuts = features.flatMap((feature) => feature.shortcuts ?? []);
   connectFeatures(labWindow, features);
 
+  const area = $derived(listAreas(features).find(({ id }) => id === labWindow.area));
+  const whyUnavailable = $derived(area?.whyUnavailable?.());
   const screen = $derived(
     features.map((feature) => feature.screenOverride?.()).find(Boolean) ??
-      listAreas(features).find(({ id }) => id === labWindow.area)?.screen,
+      (whyUnavailable ? withProps(UnavailableArea, { reason: whyUnavailable }) : area?.screen),
   );
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
   const timelineHeight = $derived(layout.getTimelineHeight(labWindow.area));
   const isInspectorOverlaid = $derived(layout.isNarrow && selection.current !== null);
   const isInspectorShown = $derived(
     inspectorWidth > 0 &&
-      (selection.current !== null || !(layout.isNarrow || layout.isPresenting || labWindow.isScreenWide)),
+      (selection.current !== null ||
+        !(layout.isNarrow || layout.isPresenting || labWindow.isScreenWide || whyUnavailable)),
   );
 
   $effect(() => labWindow.ticker.start());
@@ -88,12 +92,16 @@
   <NavigationRail {features} />
   <main data-region tabindex="-1">
     <div class="workspace">
-      <FaultBanner />
+      {#if source.isLive}
+        <FaultBanner />
+      {/if}
       <StatusBanners />
       {#if session.lab === null}
         <StartScreen />
       {:else if screen}
-        <screen.component {...screen.props} />
+        {#key source.id}
+          <screen.component {...screen.props} />
+        {/key}
       {/if}
     </div>
     {#if !layout.isTimelineFolded}
@@ -131,7 +139,11 @@
   {/if}
   <div class="timeline" data-region>
     {#if session.lab !== null && !layout.isPresenting}
-      <TimelineDock />
+      {#if labWindow.lacksTimeline}
+        <p><b>{text.t('timeline.name')}</b> {text.t('source.lacksTimeline', { kind: source.kind })}</p>
+      {:else}
+        <TimelineDock />
+      {/if}
     {/if}
   </div>
 </div>
@@ -212,6 +224,13 @@
     min-width: 0;
     border-top: 1px solid var(--line);
     background: var(--bg-0);
+  }
+  .timeline p {
+    display: flex;
+    gap: 8px;
+    margin: auto 12px;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
   }
   .toasts {
     position: fixed;

@@ -95,9 +95,9 @@ async function openPaths(lab: Lab, paths: readonly string[]): Promise<void> {
 }
 
 async function openPath({ opened, snapshots }: Lab, path: string): Promise<Lab['launchTarget']> {
-  if (!SNAPSHOT_EXTENSION.test(path)) return { kind: 'opened', id: (await opened.open(path)).id };
+  if (!SNAPSHOT_EXTENSION.test(path)) return (await opened.open(path)).id;
   const view = await snapshots?.open({ path, upload: null });
-  return view === undefined ? null : { kind: 'archive', id: view.archiveId };
+  return view?.archiveId ?? null;
 }
 
 function warnIfTemporary({ dataFallback }: Lab): void {

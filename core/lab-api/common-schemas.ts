@@ -1,5 +1,16 @@
 /** Input schemas shared by several calls. */
-import { integer, maxLength, maxValue, minLength, minValue, number, pipe, regex, string } from 'valibot';
+import {
+  integer,
+  maxLength,
+  maxValue,
+  minLength,
+  minValue,
+  number,
+  optional,
+  pipe,
+  regex,
+  string,
+} from 'valibot';
 
 export const OFFSET_MAX = Number.MAX_SAFE_INTEGER;
 
@@ -10,3 +21,8 @@ export const integerBetween = (min: number, max: number) =>
 export const topic = pipe(string(), regex(/^[a-zA-Z0-9._-]{1,249}$/, 'is not a legal topic name'));
 export const partitionNumber = integerBetween(0, 2 ** 31 - 1);
 export const transactionalId = pipe(string(), minLength(1), maxLength(32_767));
+
+/** The ID of an opened directory, file or log snapshot. */
+export const sourceId = pipe(string(), regex(/^o[1-9][0-9]{0,9}$/, 'is not the id of anything opened'));
+/** The log source to read: the ID of an opened one, or the lab's cluster if omitted. */
+export const sourceRef = { source: optional(sourceId) };

@@ -34,7 +34,15 @@ import type { RecordContentsView, TransactionRecordView } from '#core/inspect/vi
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
-import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
+import {
+  integerBetween,
+  OFFSET_MAX,
+  partitionNumber,
+  sourceId,
+  sourceRef,
+  topic,
+  transactionalId,
+} from './common-schemas.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import type { ExternalClientView } from './views/client-views.ts';
@@ -118,9 +126,6 @@ const keyInput = variant('kind', [
   object({ kind: literal('null') }),
 ]);
 
-const sourceId = pipe(string(), regex(/^o[1-9][0-9]{0,9}$/, 'is not the id of anything opened'));
-/** The log source to read: the ID of an opened one, or the lab's cluster if omitted. */
-const sourceRef = { source: optional(sourceId) };
 /** The directory names of an opened source need not be legal topic names. */
 const partition = { topic: pipe(string(), minLength(1), maxLength(255)), partition: partitionNumber };
 const sourcePartition = { ...sourceRef, ...partition };
@@ -328,7 +333,7 @@ export const labContract = {
   /** Computes the offset summary of a partition, or of all partitions if `topic` is null. Cancellable. */
   'logs.summary': query(object(maybePartition)).returns<Sequenced<OffsetSummaryView>>(),
 
-  /** Lists the external log directories, partition directories and files that are open read-only. */
+  /** Lists the log snapshots, directories and files that are open read-only. */
   'opened.list': query(noInput).returns<Sequenced<readonly LogSourceView[]>>(),
   /** Opens an absolute path as a log source. Returns the existing source if the path is already open. */
   'opened.open': command(
@@ -395,12 +400,13 @@ export const labContract = {
   ).returns<SequenceView>(),
 
   /** Returns up to 5,000 timeline items after event `sinceSeq`, oldest first. */
-  'timeline.read': query(object({ sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<
+  'timeline.read': query(object({ ...sourceRef, sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<
     Sequenced<readonly TimelineItem[]>
   >(),
   /** Returns the newest 500 captured requests that match. An empty list or text matches all. */
   'requests.list': query(
     object({
+      ...sourceRef,
       clientIds: array(string()),
       apis: array(string()),
       topics: array(string()),
@@ -413,10 +419,12 @@ export const labContract = {
       untilFrame: nullable(integerBetween(0, OFFSET_MAX)),
     }),
   ).returns<RequestListView>(),
-  'requests.read': query(object({ frame: integerBetween(1, OFFSET_MAX) })).returns<RequestDetailsView>(),
+  'requests.read': query(
+    object({ ...sourceRef, frame: integerBetween(1, OFFSET_MAX) }),
+  ).returns<RequestDetailsView>(),
   /** Returns the annotated bytes of a captured request or response. */
   'requests.frameBytes': query(
-    object({ frame: integerBetween(1, OFFSET_MAX), side: picklist(['request', 'response']) }),
+    object({ ...sourceRef, frame: integerBetween(1, OFFSET_MAX), side: picklist(['request', 'response']) }),
   ).returns<ByteView>(),
 } as const;
 

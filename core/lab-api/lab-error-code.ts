@@ -34,7 +34,6 @@ export type LabErrorCode =
   | 'NO_SUCH_RUN'
   | 'NO_SUCH_SCENARIO'
   | 'NO_SUCH_SEGMENT'
-  | 'NO_SUCH_SNAPSHOT'
   | 'NO_SUCH_TRANSACTION'
   | 'NO_SUCH_VARIANT'
   | 'OTHER_WORKSPACE'

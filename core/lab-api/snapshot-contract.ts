@@ -5,7 +5,6 @@ import {
   literal,
   maxLength,
   minLength,
-  null_,
   nullable,
   object,
   optional,
@@ -17,9 +16,15 @@ import {
   variant,
 } from 'valibot';
 import type { Json } from '#core/events/events.ts';
-import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import { command, query } from './call.ts';
-import { integerBetween, OFFSET_MAX, partitionNumber, topic, transactionalId } from './common-schemas.ts';
+import {
+  integerBetween,
+  OFFSET_MAX,
+  partitionNumber,
+  sourceRef,
+  topic,
+  transactionalId,
+} from './common-schemas.ts';
 import {
   type ComparisonView,
   type ExportedFileView,
@@ -36,10 +41,10 @@ const LIST_MAX = 10_000;
 
 const path = pipe(string(), minLength(1), maxLength(4096));
 const name = pipe(string(), minLength(1), maxLength(64));
-const archiveRef = { archiveId: name };
 /** An output path, or null to download the file in chunks, as a browser must. */
 const target = { path: nullable(path) };
 const selection = {
+  ...sourceRef,
   topics: pipe(array(topic), maxLength(LIST_MAX), readonly()),
   transactionalIds: pipe(array(transactionalId), maxLength(LIST_MAX), readonly()),
   fromMs: nullable(integerBetween(0, OFFSET_MAX)),
@@ -49,16 +54,11 @@ const selection = {
   ),
 };
 const json = unknown() as unknown as GenericSchema<unknown, Json>;
-const snapshot = variant('kind', [
-  object({ kind: literal('lab') }),
-  object({ kind: literal('path'), path }),
-  object({ kind: literal('archive'), ...archiveRef }),
-]);
 
 export const snapshotContract = {
   /** Returns the contents, sizes and checks of a planned snapshot without writing it. */
   'snapshots.plan': query(object({ ...selection, ...target })).returns<SnapshotPlanView>(),
-  /** Writes and verifies a snapshot of the running lab, and responds when done. */
+  /** Writes and verifies a snapshot of a source, and responds when done. */
   'snapshots.export': command(
     object({
       ...selection,
@@ -72,12 +72,12 @@ export const snapshotContract = {
       ),
     }),
   ).returns<ExportedFileView>(),
-  /** Exports a partition, a segment or a range of records from the lab, or from the log source named by `opened`. */
+  /** Exports a partition, a segment or a range of records. */
   'snapshots.save': command(
     object({
       topic,
       partition: partitionNumber,
-      opened: optional(name),
+      ...sourceRef,
       ...target,
       part: variant('kind', [
         object({ kind: literal('partition') }),
@@ -116,19 +116,15 @@ export const snapshotContract = {
   'snapshots.open': command(
     object({ path: nullable(path), upload: nullable(name) }),
   ).returns<SnapshotArchiveView>(),
-  'snapshots.list': query(null_()).returns<readonly SnapshotArchiveView[]>(),
-  'snapshots.close': command(object(archiveRef)).returns<null>(),
-  /** Like `requests.frameBytes`, for an open snapshot. */
-  'snapshots.frameBytes': query(
-    object({ ...archiveRef, frame: integerBetween(1, OFFSET_MAX), side: picklist(['request', 'response']) }),
-  ).returns<ByteView>(),
   /** Returns the changes from `a` to `b` in records, transaction statuses, epochs and segments. */
-  'snapshots.compare': query(object({ a: snapshot, b: snapshot })).returns<ComparisonView>(),
+  'snapshots.compare': query(
+    object({ a: object(sourceRef), b: object(sourceRef) }),
+  ).returns<ComparisonView>(),
 
   /** Traces the transaction of a record or transactional ID and reports missing data. Cancellable. */
   'trace.read': query(
     object({
-      source: snapshot,
+      ...sourceRef,
       target: variant('kind', [
         object({
           kind: literal('record'),

@@ -22,6 +22,7 @@ import { FrameStore, IDLE_FRAMES_MAX } from './frames/frame-store.ts';
 import { EpochHistory } from './history/epoch-history.ts';
 import { ExternalClients } from './history/external-clients.ts';
 import { ProducerHistory } from './history/producer-history.ts';
+import type { SourceHistory } from './history/source-history.ts';
 import { createTopic, type PartitionedRecord, writePlain } from './lab-clients.ts';
 import { toLogSource } from './logs/cluster-source.ts';
 import { type ClusterLogs, type LogSource, withHistory } from './logs/log-source.ts';
@@ -269,6 +270,11 @@ export class Lab implements LabContext {
   getSource(id: string | undefined): LogSource {
     if (id !== undefined) return this.opened.get(id);
     return toLogSource({ logs: this.logs, metadata: this.cluster.metadata });
+  }
+
+  /** Like `getSource`, for the recorded events and requests. Returns null if the source has only log files. */
+  async readHistory(id: string | undefined): Promise<SourceHistory | null> {
+    return id === undefined ? this : this.opened.get(id).readHistory();
   }
 
   /** Returns the retained events of a scenario run, or the lab's latest events if `run` is null. */

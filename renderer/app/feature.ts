@@ -33,7 +33,13 @@ type InspectorPanels = {
 /** A feature's contributions to the window. Functions that return content or entries are evaluated reactively. */
 export interface Feature {
   /** An entry in the navigation rail, labelled with the message `area.<id>`. */
-  readonly area?: { readonly id: Area; readonly icon: Icon; readonly screen: Content };
+  readonly area?: {
+    readonly id: Area;
+    readonly icon: Icon;
+    readonly screen: Content;
+    /** Returns the reason why the selected source cannot provide this area. The window then shows it instead of the screen. */
+    readonly whyUnavailable?: () => string | undefined;
+  };
   /** Returns a screen that temporarily replaces the current area's. */
   readonly screenOverride?: () => Content | undefined;
   /** Components that are mounted in every area, such as dialogs. */
@@ -44,13 +50,17 @@ export interface Feature {
   readonly defaultInspector?: () => Content | undefined;
   /** Views that are loaded after every connection and invalidated by events. */
   readonly views?: readonly {
-    readonly view: Pick<LiveView<unknown>, 'reload' | 'invalidate'>;
+    readonly view: Pick<LiveView<unknown>, 'reload' | 'invalidate'> & { clear?(): void };
+    /** True if the view reads the selected source. It is cleared when that changes, and invalidated when its files do. */
+    readonly followsSource?: boolean;
     /** Restricts loading to the time that this area is shown. Its screen must reload the view when it is mounted. */
     readonly area?: Area;
     readonly invalidatedBy?: readonly EventCategory[];
   }[];
   /** Called after every connection, once the views of all features have loaded. */
   readonly onLoaded?: (isFirstLoad: boolean) => Promise<void> | void;
+  /** Called when another source is selected, before the views that follow it are reloaded. */
+  readonly onSourceChanged?: () => void;
   readonly onEvents?: (batch: LabEventBatch) => void;
   /** Returns entries for the palette's Commands group. */
   readonly commands?: () => readonly PaletteEntry[];
@@ -81,9 +91,15 @@ export function findInspectorPanel<Kind extends keyof SelectedByKind>(
 /** Connects to the lab and keeps the features' views up to date. */
 export function connectFeatures(labWindow: LabWindow, features: readonly Feature[]): void {
   const views = features.flatMap((feature) => feature.views ?? []);
-  const { session, settings, timeline } = labWindow;
+  const { session, settings, timeline, source, selection } = labWindow;
   const listActiveViews = () => views.filter(({ area }) => area === undefined || area === labWindow.area);
   let loadCount = 0;
+  source.onChange = () => {
+    selection.removeWhere(() => true);
+    for (const { view, followsSource } of views) if (followsSource) view.clear?.();
+    for (const feature of features) feature.onSourceChanged?.();
+    for (const { view, followsSource } of listActiveViews()) if (followsSource) void view.reload();
+  };
   session.start({
     async load() {
       settings.restore(session.lab?.windowSettings ?? {});
@@ -103,8 +119,12 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
       const affectsAll = hasClusterChange(batch);
       if (affectsAll) void retryFailedRefreshes();
       for (const feature of features) feature.onEvents?.(batch);
-      for (const { view, invalidatedBy } of listActiveViews()) {
-        if (invalidatedBy?.some((category) => categories.has(category) || affectsAll)) view.invalidate();
+      for (const { view, invalidatedBy, followsSource } of listActiveViews()) {
+        const isStale =
+          followsSource && !source.isLive
+            ? categories.has('opened')
+            : invalidatedBy?.some((category) => categories.has(category) || affectsAll);
+        if (isStale) view.invalidate();
       }
     },
   });

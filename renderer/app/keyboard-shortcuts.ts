@@ -20,7 +20,7 @@ const KEY_NAMES: { readonly [key: string]: string } = {
   ArrowRight: '→',
 };
 const TEXT_FIELDS = 'input, textarea, select, [contenteditable="true"], [role="combobox"]';
-const OPEN_DIALOG = '[data-dialog-content][data-state="open"]';
+const OPEN_DIALOG = ':is([data-dialog-content], [role="menu"])[data-state="open"]';
 
 /** Returns whether an event's target is inside an element that matches a selector. */
 export function isTargetWithin({ target }: Event, selector: string): boolean {

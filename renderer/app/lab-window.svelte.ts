@@ -5,12 +5,12 @@ import type { Workspace } from '#core/lab-api/workspace.ts';
 import { DemoStore } from '../features/demo/demo-store.svelte.ts';
 import { LabStore, type ProcessAction } from '../features/lab/lab-store.svelte.ts';
 import { LogsStore } from '../features/logs/logs-store.svelte.ts';
-import { OpenedLogsStore } from '../features/logs/opened/opened-logs-store.svelte.ts';
-import { type OpenedKind, SourceOpener } from '../features/logs/opened/source-opener.svelte.ts';
-import { isSamePartition, type PartitionRef, readBatches } from '../features/logs/partition-reader.ts';
+import { isSamePartition, type PartitionRef } from '../features/logs/partition-reader.ts';
 import { OffsetSummaryStore } from '../features/logs/summary/offset-summary-store.svelte.ts';
 import { ScenariosStore } from '../features/scenarios/scenarios-store.svelte.ts';
 import { SnapshotsStore } from '../features/snapshots/snapshots-store.svelte.ts';
+import { SourceOpener } from '../features/sources/source-opener.svelte.ts';
+import { SourceStore } from '../features/sources/source-store.svelte.ts';
 import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TraceStore } from '../features/trace/trace-store.svelte.ts';
 import { toTraceTarget } from '../features/trace/trace-target.ts';
@@ -40,33 +40,32 @@ export class LabWindow {
   readonly toasts = new ToastsStore();
   readonly announcer = new Announcer();
   readonly panels = new PanelsStore();
-  readonly layout: LayoutStore = new LayoutStore(this.settings, () => this.isLessonShown);
+  readonly layout: LayoutStore = new LayoutStore(
+    this.settings,
+    () => this.isLessonShown,
+    () => this.lacksTimeline,
+  );
   readonly session = new LabSession(this.ticker);
   readonly labStore = new LabStore(this.session);
-  readonly timeline = new TimelineStore(this.session);
-  readonly transactions = new TransactionsStore(this.session);
-  readonly opened = new OpenedLogsStore(this.session);
-  readonly logs = new LogsStore(this.session, this.opened);
-  readonly offsetSummary = new OffsetSummaryStore(this.session);
-  readonly snapshots = new SnapshotsStore(this.session, () => this.ticker.nowMs);
-  readonly trace = new TraceStore(this.session, this.opened, this.snapshots);
-  readonly opener = new SourceOpener({
-    logs: this.logs,
-    opened: this.opened,
-    snapshots: this.snapshots,
-    selection: this.selection,
-    onOpened: (kind) => this.#showOpened(kind),
-  });
+  /** The view before the page was reloaded. Null in a new window. */
+  readonly savedView = loadView();
+  readonly source = new SourceStore(this.session, this.ticker, this.savedView?.source);
+  readonly timeline = new TimelineStore(this.session, this.source);
+  readonly transactions = new TransactionsStore(this.session, this.source);
+  readonly logs = new LogsStore(this.session, this.source);
+  readonly offsetSummary = new OffsetSummaryStore(this.session, this.source);
+  readonly snapshots = new SnapshotsStore(this.session, this.source);
+  readonly trace = new TraceStore(this.session, this.source);
+  readonly opener: SourceOpener = new SourceOpener(this);
   readonly demo: DemoStore = new DemoStore(this);
   readonly scenarios = new ScenariosStore(this.session, this.selection);
-  readonly inspected = new SelectedBatchStore(this.session, this.selection, this.labStore, this.logs);
-  #area: Area = $state('lab');
-  readonly #savedView = loadView();
+  readonly inspected: SelectedBatchStore = new SelectedBatchStore(this);
+  #area: Area = $state(this.savedView?.area ?? 'lab');
   /** The selection to restore when the transaction trace closes. */
   #selectionBeforeTrace: SelectedItem | null = null;
 
   constructor() {
-    this.restoreView();
+    if (this.savedView?.isSandbox) this.labStore.mode = 'sandbox';
   }
 
   get area(): Area {
@@ -82,6 +81,7 @@ export class LabWindow {
 
   /** The workspace that the current area shows; null in areas that show the whole broker. */
   get workspace(): Workspace | null {
+    if (!this.source.isLive) return null;
     if (this.area === 'lab') return this.labStore.mode;
     if (this.area === 'scenarios') return 'scenario';
     return this.area === 'experiments' ? 'experiment' : null;
@@ -89,6 +89,8 @@ export class LabWindow {
 
   /** The origin for displayed times: the start of the demo or scenario on screen, otherwise the start of the lab. */
   readonly runStartMs = $derived.by(() => {
+    // Without recorded events there is no origin, and times are shown as dates.
+    if (!this.source.isLive) return this.timeline.items[0]?.atMs ?? Number.POSITIVE_INFINITY;
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
     const view = this.demo.view;
     if (this.area === 'scenarios' && this.scenarios.shown !== null) {
@@ -98,9 +100,9 @@ export class LabWindow {
     return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
   });
 
-  /** The bootstrap address of the lab's broker. */
+  /** The bootstrap address of the selected cluster, or a placeholder for files. */
   get bootstrap(): string {
-    return this.session.lab?.bootstrap ?? 'localhost:9092';
+    return (this.source.isLive && this.session.lab?.bootstrap) || 'HOST:PORT';
   }
 
   /** Runs a user action and shows a toast if it fails. Returns whether it succeeded. */
@@ -131,12 +133,17 @@ export class LabWindow {
     });
   }
 
+  /** Whether the selected source has no recorded events. */
+  get lacksTimeline(): boolean {
+    return this.source.kind !== 'lab' && this.timeline.items.length === 0;
+  }
+
   get isDemoShown(): boolean {
-    return this.area === 'lab' && this.labStore.mode === 'demo' && !this.trace.isOpen;
+    return this.workspace === 'demo' && !this.trace.isOpen;
   }
 
   get isLessonShown(): boolean {
-    return this.area === 'scenarios' && this.scenarios.shown !== null && !this.trace.isOpen;
+    return this.workspace === 'scenario' && this.scenarios.shown !== null && !this.trace.isOpen;
   }
 
   /** Whether the current screen also takes the inspector's width while nothing is selected. */
@@ -151,6 +158,7 @@ export class LabWindow {
 
   /** Shows the demo or the sandbox. */
   openLab(mode: LabStore['mode']): void {
+    this.source.select(undefined);
     this.goTo('lab');
     this.labStore.mode = mode;
   }
@@ -161,7 +169,7 @@ export class LabWindow {
     void this.attempt(async () => {
       const frame =
         this.timeline.findFrame(number) ??
-        (await this.session.call('requests.read', { frame: number })).summary;
+        (await this.session.call('requests.read', { ...this.source.ref, frame: number })).summary;
       this.selection.select({ kind: 'frame', frame });
     });
   }
@@ -187,8 +195,7 @@ export class LabWindow {
       .find(node)
       ?.bytes.find((candidate) => candidate.kind === 'file' && candidate.baseOffset !== null);
     if (bytes?.kind !== 'file' || bytes.baseOffset === null) return;
-    const { baseOffset } = bytes;
-    await this.attempt(async () => this.openBatch(await this.trace.resolvePartition(bytes), baseOffset));
+    await this.openBatch(bytes, bytes.baseOffset);
   }
 
   /** Opens the trace of the selected record or transaction; nothing happens when something else is selected. */
@@ -200,8 +207,7 @@ export class LabWindow {
     });
     if (target === null) return;
     this.#selectionBeforeTrace = selected;
-    const source = this.trace.resolveSource(selected?.kind === 'batch' ? selected : {});
-    await this.trace.open({ source, target });
+    await this.trace.open(target);
   }
 
   /** Closes the transaction trace and restores the previous selection. */
@@ -213,11 +219,11 @@ export class LabWindow {
 
   /** Opens a batch in Logs and shows its bytes. */
   async openBatch(ref: PartitionRef, baseOffset: number): Promise<void> {
-    const { topic, partition, opened } = ref;
+    const { topic, partition } = ref;
     this.goTo('logs');
-    this.selection.select({ kind: 'batch', topic, partition, opened, baseOffset, offset: baseOffset });
+    this.selection.select({ kind: 'batch', topic, partition, baseOffset, offset: baseOffset });
     await this.attempt(async () => {
-      await this.logs.openPartition({ topic, partition, opened });
+      await this.logs.openPartition({ topic, partition });
       await this.logs.showBytes({ kind: 'batch', baseOffset });
     });
   }
@@ -225,7 +231,7 @@ export class LabWindow {
   /** Opens the batch that contains an offset, or just the partition if there is none. */
   async openOffset(ref: PartitionRef, offset: number): Promise<void> {
     await this.attempt(async () => {
-      const read = await readBatches(this.session, ref, {
+      const read = await this.logs.readBatches(ref, {
         fromOffset: offset,
         direction: 'up',
         recordsMax: 1,
@@ -247,7 +253,9 @@ export class LabWindow {
 
   /** Starts and shows a scenario; a null variant is its first. */
   async runScenario(scenario: string, variant: ScenarioVariant | null): Promise<void> {
+    this.source.select(undefined);
     this.goTo('scenarios');
+    if (this.source.kind !== 'lab') return;
     await this.attempt(() => this.scenarios.run(scenario, variant));
   }
 
@@ -266,22 +274,9 @@ export class LabWindow {
     await this.attempt(() => this.logs.openPartition(ref));
   }
 
-  /** Saves the current area and mode for the next page load. */
+  /** Saves the current area, mode and source for the next page load. */
   saveView(): void {
-    saveView({ area: this.area, isSandbox: this.labStore.mode === 'sandbox' });
-  }
-
-  /** Returns to the area and mode that were shown before the page was reloaded. */
-  restoreView(): void {
-    const saved = this.#savedView;
-    if (saved === null) return;
-    this.#area = saved.area;
-    if (saved.isSandbox) this.labStore.mode = 'sandbox';
-  }
-
-  #showOpened(kind: OpenedKind): void {
-    this.goTo(kind === 'archive' ? 'snapshots' : 'logs');
-    if (this.selection.current?.kind === 'batch') this.selection.clear();
+    saveView({ area: this.area, isSandbox: this.labStore.mode === 'sandbox', ...this.source.ref });
   }
 }
 

@@ -1,8 +1,12 @@
-/** Keeps the current area and Lab mode across a page reload, in the history entry. A new window starts with the defaults. */
+/** Keeps the current area, source and Lab mode across a page reload, in the history entry. A new window starts with the defaults. */
 import * as v from 'valibot';
 import { AREAS } from './areas.ts';
 
-const SAVED_VIEW = v.object({ area: v.picklist(AREAS), isSandbox: v.boolean() });
+const SAVED_VIEW = v.object({
+  area: v.picklist(AREAS),
+  isSandbox: v.boolean(),
+  source: v.optional(v.string()),
+});
 
 type SavedView = v.InferOutput<typeof SAVED_VIEW>;
 

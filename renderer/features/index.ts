@@ -13,6 +13,7 @@ import { createSandboxFeature } from './sandbox/feature.ts';
 import { createScenariosFeature } from './scenarios/feature.ts';
 import { createSettingsFeature } from './settings/feature.ts';
 import { createSnapshotsFeature } from './snapshots/feature.ts';
+import { createSourcesFeature } from './sources/feature.ts';
 import { createTimelineFeature } from './timeline/feature.ts';
 import { createTraceFeature } from './trace/feature.ts';
 import { createTransactionsFeature } from './transactions/feature.ts';
@@ -25,6 +26,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createSandboxFeature,
   createFaultsFeature,
   createDiagramsFeature,
+  createSourcesFeature,
   createLogsFeature,
   createTransactionsFeature,
   createScenariosFeature,

@@ -17,6 +17,7 @@ import { sandboxEn } from '../features/sandbox/en.ts';
 import { scenariosEn } from '../features/scenarios/en.ts';
 import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
+import { sourcesEn } from '../features/sources/en.ts';
 import { timelineEn } from '../features/timeline/en.ts';
 import { traceEn } from '../features/trace/en.ts';
 import { transactionsEn } from '../features/transactions/en.ts';
@@ -46,6 +47,7 @@ export const en = {
   ...sandboxEn,
   ...scenariosEn,
   ...snapshotsEn,
+  ...sourcesEn,
   ...timelineEn,
   ...traceEn,
   ...transactionsEn,

@@ -17,6 +17,7 @@ import { sandboxKo } from '../features/sandbox/ko.ts';
 import { scenariosKo } from '../features/scenarios/ko.ts';
 import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
+import { sourcesKo } from '../features/sources/ko.ts';
 import { timelineKo } from '../features/timeline/ko.ts';
 import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
@@ -47,6 +48,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...sandboxKo,
   ...scenariosKo,
   ...snapshotsKo,
+  ...sourcesKo,
   ...timelineKo,
   ...traceKo,
   ...transactionsKo,

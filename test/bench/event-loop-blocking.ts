@@ -89,9 +89,9 @@ try {
   const client = new LabClient(windowEnd);
   await report('nothing', () => new Promise((resolve) => setTimeout(resolve, 1_000)));
   const topicPartition = { topic: 'big', partition: 0 };
-  const trace = (offset: number) =>
+  const trace = async (offset: number) =>
     client.call('trace.read', {
-      source: { kind: 'path', path: resolveFolder('large') },
+      source: (await lab.opened.open(resolveFolder('large'))).id,
       target: { kind: 'record', ...topicPartition, offset },
     });
   // The first batch of each block of 64 is transactional.
@@ -139,7 +139,7 @@ try {
     await report(`${part.toOffset} records as ${format}`, () =>
       client.call('snapshots.save', {
         ...topicPartition,
-        opened: id,
+        source: id,
         part: { ...part, format },
         path: resolveFolder(`records.${format}`),
       }),
@@ -149,7 +149,7 @@ try {
     client.call('snapshots.save', {
       topic: 'wide',
       partition: 0,
-      opened: opened.id,
+      source: opened.id,
       part: { kind: 'records', format: 'csv', fromOffset: 0, toOffset: null },
       path: resolveFolder('wide.csv'),
     }),

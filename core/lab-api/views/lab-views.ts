@@ -69,8 +69,8 @@ export type LabView = {
   readonly hasUnknownSettings: boolean;
   /** The broker's addresses that other machines can reach without authentication. */
   readonly exposedAddresses: readonly string[];
-  /** The log source or snapshot passed on the command line, which a new window shows first. Null if none. */
-  readonly given: { readonly kind: 'opened' | 'archive'; readonly id: string } | null;
+  /** The ID of the log source passed on the command line, which a new window shows first. Null if none. */
+  readonly given: string | null;
 };
 
 export type ProcessState = 'notStarted' | 'starting' | 'running' | 'frozen' | 'fenced' | 'dead';

@@ -3,6 +3,7 @@
  * so the same components display both.
  */
 import type { SourceFileView } from '#core/inspect/views/log-views.ts';
+import type { SnapshotArchiveView } from './snapshot-views.ts';
 
 /**
  * Progress of the background integrity check, which reads every batch. `too-large`: the source exceeds the size limit,
@@ -32,5 +33,7 @@ export type LogSourceView = {
   readonly isCleanlyStopped: boolean | null;
   /** From meta.properties; null without one. */
   readonly clusterId: string | null;
+  /** The log snapshot that was extracted to `path`, if any. */
+  readonly archive: SnapshotArchiveView | null;
   readonly check: IntegrityCheckView;
 };

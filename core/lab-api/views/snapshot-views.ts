@@ -177,6 +177,7 @@ export type RecordStatusCounts = { readonly [status: string]: number };
  * lab stops.
  */
 export type SnapshotArchiveView = {
+  /** The ID of its log source. */
   readonly archiveId: string;
   readonly name: string;
   readonly sizeBytes: number;
@@ -203,12 +204,6 @@ export type SnapshotArchiveView = {
   readonly checks: readonly SnapshotCheck[];
   readonly decided: readonly PreparedTransactionView[];
 };
-
-/** The logs to compare or trace: the running lab, a log directory or an open snapshot archive. */
-export type SnapshotRef =
-  | { readonly kind: 'lab' }
-  | { readonly kind: 'path'; readonly path: string }
-  | { readonly kind: 'archive'; readonly archiveId: string };
 
 /** One side of a comparison, for one partition. */
 export type ComparedPartition = {

@@ -6,9 +6,9 @@ import type { NamespaceHandlers } from './handler-support.ts';
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
-    'snapshots.plan': ({ path, ...selection }) => getService().plan(selection, path),
-    'snapshots.export': ({ path, scenario, ...selection }, control) =>
-      getService().export(selection, { path, control, scenario }),
+    'snapshots.plan': ({ path, source, ...selection }) => getService().plan(selection, path, source),
+    'snapshots.export': ({ path, scenario, source, ...selection }, control) =>
+      getService().export(selection, { path, control, scenario, source }),
     'snapshots.save': ({ path, ...part }, control) => getService().save(part, { path, control }),
     'snapshots.downloadChunk': ({ download, position }) => getService().transfers.fetch(download, position),
     'snapshots.releaseTransfer': ({ download }) => getService().transfers.drop(download),
@@ -17,10 +17,6 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
       receivedBytes: getService().transfers.appendChunk(upload, position, Buffer.from(base64, 'base64')),
     }),
     'snapshots.open': (input, control) => getService().open({ ...input, control }),
-    'snapshots.list': () => getService().listArchives(),
-    'snapshots.close': ({ archiveId }) => getService().closeArchive(archiveId),
-    'snapshots.frameBytes': ({ archiveId, frame, side }) =>
-      getService().getArchive(archiveId).readFrameBytes(frame, side),
     'snapshots.compare': (input, control) => compareSnapshotRefs(lab, { ...input, control }),
   };
 }

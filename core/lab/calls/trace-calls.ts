@@ -1,10 +1,9 @@
 import { Task } from '#core/base/task.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
 import type { TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { Lab } from '../lab.ts';
 import { toSnapshotError } from '../snapshots/snapshot-errors.ts';
-import { captureRef, requireSnapshots } from '../snapshots/snapshot-refs.ts';
+import { captureRef } from '../snapshots/snapshot-refs.ts';
 import { readTrace } from '../trace/read-trace.ts';
 import type { TraceEvents } from '../trace/trace-source.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -17,7 +16,7 @@ export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
       const read = async (task: Task): Promise<TransactionTraceView> => {
         const logs = await captureRef(lab, source, task.yieldIfDue);
         try {
-          return await readTrace({ disk, logs, lab: findTraceEvents(lab, source), task }, target);
+          return await readTrace({ disk, logs, lab: await findTraceEvents(lab, source), task }, target);
         } finally {
           logs.release();
         }
@@ -36,18 +35,14 @@ export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
 /**
  * Returns the recorded events of the running lab or a snapshot archive. Returns null if the source has only log files.
  */
-function findTraceEvents(lab: Lab, source: SnapshotRef): TraceEvents | null {
-  switch (source.kind) {
-    case 'lab':
-      return {
-        events: lab.journal.since(0),
-        isComplete: lab.journal.hasAllSince(0),
-        findProcessId: (clientId) => lab.processes.findProcessId(clientId),
-        hasFrame: (frame) => lab.frames.get(frame) !== undefined,
-      };
-    case 'path':
-      return null;
-    case 'archive':
-      return requireSnapshots(lab).getArchive(source.archiveId).getTraceEvents();
-  }
+async function findTraceEvents(lab: Lab, source: string | undefined): Promise<TraceEvents | null> {
+  const history = await lab.readHistory(source);
+  if (history === null) return null;
+  const processes = source === undefined ? lab.processes : history;
+  return {
+    events: history.journal.since(0),
+    isComplete: history.journal.hasAllSince(0),
+    findProcessId: (clientId) => processes.findProcessId(clientId),
+    hasFrame: (frame) => history.frames.get(frame) !== undefined,
+  };
 }

@@ -12,7 +12,7 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
     'transactions.list': (input) =>
       readWithSequence(bus, async () => {
         const transactions = await read(input, (source, task) => source.listTransactions(task));
-        const epochHistory = input.source === undefined ? lab.epochHistory : undefined;
+        const epochHistory = (await lab.readHistory(input.source))?.epochHistory;
         const processes = input.source === undefined ? lab.processes.all() : [];
         const views = transactions?.map((each) => toTransactionView(each, epochHistory, processes));
         return views?.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)) ?? null;

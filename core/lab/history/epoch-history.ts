@@ -33,7 +33,7 @@ export class EpochHistory {
   readonly #findProcessId: (clientId: string | null) => string | null;
   readonly #unsubscribe: Cancel;
 
-  constructor(bus: EventBus, findProcessId: (clientId: string | null) => string | null) {
+  constructor(bus: Pick<EventBus, 'subscribe'>, findProcessId: (clientId: string | null) => string | null) {
     this.#findProcessId = findProcessId;
     this.#unsubscribe = bus.subscribe((event) => this.#onEvent(event));
   }

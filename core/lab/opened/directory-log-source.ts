@@ -25,11 +25,22 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { readStoredGroups } from '../groups/stored-groups.ts';
 import type { LoadedDirectory, LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
+import type { OpenedArchive } from '../snapshots/opened-archive.ts';
 import { BackgroundCheck } from './background-check.ts';
 import { readStoredRecords, readStoredTransactions } from './stored-transactions.ts';
 
 /** Maximum time that `listPartitions` waits for the background load. */
 const LOAD_WAIT_MS = 100;
+
+/** The listing of a log snapshot that was exported without logs. */
+const NO_LOGS = {
+  kind: 'log-directory',
+  partitions: [],
+  files: [],
+  isCleanlyStopped: null,
+  clusterId: null,
+  sizeBytes: 0,
+} as const;
 
 /** The cached state of a partition, valid while its file signature is unchanged. */
 interface CachedPartition {
@@ -43,6 +54,8 @@ interface CachedPartition {
 
 interface DirectoryLogSourceOptions {
   readonly id: string;
+  /** The log snapshot that the directory was extracted from. It is closed with the source. */
+  readonly archive?: OpenedArchive | undefined;
   readonly disk: Disk;
   readonly clock: Clock;
   readonly scans: ScanWorker;
@@ -91,7 +104,8 @@ export class DirectoryLogSource implements LogSource {
    * @throws {NotALogError} If it contains no Kafka files.
    */
   static async open(options: DirectoryLogSourceOptions, path: string): Promise<DirectoryLogSource> {
-    const { disk, clock } = options;
+    const { disk, clock, archive } = options;
+    if (archive?.view.partitions.length === 0) return new DirectoryLogSource(options, { ...NO_LOGS, path });
     return new DirectoryLogSource(options, await listPath(disk, path, new Task({ clock })));
   }
 
@@ -104,7 +118,8 @@ export class DirectoryLogSource implements LogSource {
     return {
       id: this.id,
       path,
-      name: baseName(path),
+      name: this.#options.archive?.view.name ?? baseName(path),
+      archive: this.#options.archive?.view ?? null,
       kind,
       revision: this.revision,
       exists: this.#exists,
@@ -186,7 +201,7 @@ export class DirectoryLogSource implements LogSource {
   }
 
   readonly listTransactions = this.#cachePerRevision((task) =>
-    readStoredTransactions(this.#options.disk, this.#partitionFiles, task),
+    readStoredTransactions(this.#options.disk, this.partitionFiles, task),
   );
 
   readonly listGroups = this.#cachePerRevision(async (task) => {
@@ -199,11 +214,13 @@ export class DirectoryLogSource implements LogSource {
         this.#listing.isCleanlyStopped ? end.highWatermark : end.logEndOffset,
       );
     }
-    return readStoredGroups(this.#options.disk, this.#partitionFiles, highWatermarks, task);
+    return readStoredGroups(this.#options.disk, this.partitionFiles, highWatermarks, task);
   });
 
-  /** Returns the time that the state refers to: the newest timestamp at a log end. Null if there is none. */
+  /** Returns the time that the state refers to: the export from a running broker, or else the newest timestamp at a log end. */
   readonly readTimeMs = this.#cachePerRevision(async (task) => {
+    const archive = this.#options.archive?.view;
+    if (archive && archive.point !== 'closed' && archive.point !== 'crashed') return archive.createdAtMs;
     let timeMs = -1;
     for (const listed of this.#listing.partitions) {
       const { logEndOffset } = await this.#getOrLoad(listed).end;
@@ -219,12 +236,17 @@ export class DirectoryLogSource implements LogSource {
     return timeMs < 0 ? null : timeMs;
   });
 
+  /** Returns the events and requests of a log snapshot, or null if there are none. */
+  readonly readHistory = this.#cachePerRevision(
+    async (task) => this.#options.archive?.readHistory(task) ?? null,
+  );
+
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */
   async readTransactionRecords(id: string, task: Task): Promise<readonly TransactionRecordView[]> {
     const transaction = (await this.listTransactions())?.find(
       ({ transactionalId }) => transactionalId === id,
     );
-    return transaction ? readStoredRecords(this.#options.disk, this.#partitionFiles, transaction, task) : [];
+    return transaction ? readStoredRecords(this.#options.disk, this.partitionFiles, transaction, task) : [];
   }
 
   /** Shares the result of a scan between callers until the files change. A failed scan is repeated. */
@@ -239,7 +261,8 @@ export class DirectoryLogSource implements LogSource {
     };
   }
 
-  get #partitionFiles(): readonly PartitionFiles[] {
+  /** The segments of every partition, as last listed. */
+  get partitionFiles(): readonly PartitionFiles[] {
     return this.#listing.partitions.map(({ files }) => files);
   }
 
@@ -411,6 +434,7 @@ export class DirectoryLogSource implements LogSource {
     this.#abort.abort();
     this.#summaryScan?.cancel();
     this.#check.close();
+    this.#options.archive?.close();
   }
 }
 

@@ -10,6 +10,7 @@ import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
+import type { OpenedArchive } from '../snapshots/opened-archive.ts';
 import { DirectoryLogSource } from './directory-log-source.ts';
 
 const POLL_INTERVAL_MS = 2_000;
@@ -58,22 +59,34 @@ export class LogSourceRegistry {
       const normalizedPath = normalizeAbsolutePath(path);
       const existing = [...this.#sources.values()].find((source) => source.path === normalizedPath);
       if (existing !== undefined) return existing;
-      const opening = this.#opening.get(normalizedPath) ?? this.#openNow(normalizedPath);
+      const opening = this.#opening.get(normalizedPath) ?? this.#openNow(this.reserveId(), normalizedPath);
       this.#opening.set(normalizedPath, opening);
       return opening.finally(() => this.#opening.delete(normalizedPath));
     });
   }
 
-  async #openNow(path: string): Promise<DirectoryLogSource> {
+  /** Returns an unused source ID. */
+  reserveId(): string {
+    return `o${this.#nextId++}`;
+  }
+
+  /** Adds an extracted log snapshot, whose `archiveId` must come from `reserveId`. */
+  async addArchive(archive: OpenedArchive): Promise<void> {
+    await this.#openNow(archive.view.archiveId, archive.view.directory, archive);
+  }
+
+  async #openNow(id: string, path: string, archive?: OpenedArchive): Promise<DirectoryLogSource> {
     const { disk, clock, scans, bus } = this.#options;
-    const id = `o${this.#nextId++}`;
     const onChange = (what: string): void => this.#publish(id, what);
     const onProgress = ({ doneBytes, totalBytes }: TaskProgress): void =>
       bus.publish('inspect.progress', { opened: id, doing: 'check', doneBytes, totalBytes });
-    const source = await DirectoryLogSource.open({ id, disk, clock, scans, onChange, onProgress }, path);
+    const source = await DirectoryLogSource.open(
+      { id, archive, disk, clock, scans, onChange, onProgress },
+      path,
+    );
     this.#sources.set(id, source);
     this.#publish(id, 'opened');
-    this.#schedulePoll(source, POLL_INTERVAL_MS);
+    if (archive === undefined) this.#schedulePoll(source, POLL_INTERVAL_MS);
     return source;
   }
 

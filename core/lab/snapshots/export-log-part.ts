@@ -19,7 +19,7 @@ export interface LogPartSelection {
   readonly topic: string;
   readonly partition: number;
   /** ID of an opened log source; omitted for the lab's own log. */
-  readonly opened?: string | undefined;
+  readonly source?: string | undefined;
   readonly part: ExportScope;
 }
 
@@ -28,7 +28,7 @@ export interface LogExportContext {
   readonly platform: Platform;
   readonly cluster: Cluster;
   /** The opened external log directories. */
-  readonly opened: Pick<LogSourceRegistry, 'get'>;
+  readonly opened: LogSourceRegistry;
 }
 
 interface LogPartExport extends LogPartSelection {
@@ -47,7 +47,7 @@ export async function exportLogPart(
   packing: ArchiveCodecs,
   request: LogPartExport,
 ): Promise<readonly SnapshotCheck[]> {
-  const { topic, partition, opened, part, path, task } = request;
+  const { topic, partition, source, part, path, task } = request;
   const { disk } = lab.platform;
   const name = partitionName(request);
   const isSelected = (candidate: TopicPartition): boolean => partitionName(candidate) === name;
@@ -61,8 +61,8 @@ export async function exportLogPart(
       'hint.selectAnother',
     );
   };
-  if (opened !== undefined) {
-    const files = await lab.opened.get(opened).files.findPartition({ topic, partition });
+  if (source !== undefined) {
+    const files = await lab.opened.get(source).files.findPartition({ topic, partition });
     if (part.kind !== 'partition') return exportFromFiles(disk, files, { ...request, part });
     const names = disk.list(files.directory).flatMap((entry) => (entry.isFile ? [entry.name] : []));
     return zip(

@@ -1,7 +1,9 @@
 import type { TaskControl } from '#core/base/task.ts';
+import { dirName } from '#core/inspect/read/partition-files.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ComparisonView, SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
+import type { ComparisonView } from '#core/lab-api/views/snapshot-views.ts';
 import { compareSnapshots } from '#core/snapshot/compare/compare-snapshots.ts';
 import { type CapturedLogs, captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { requireCapability } from '../cluster/cluster.ts';
@@ -20,26 +22,20 @@ export function requireSnapshots({ snapshots }: Lab): SnapshotService {
 }
 
 /**
- * Resolves a reference to the running lab, a directory or an open archive. Yields while listing a directory.
+ * Captures the logs of an opened source, or of the cluster if `source` is undefined. Yields while listing a directory.
  * @throws {NotALogError} If the path contains no Kafka logs.
- * @throws {LabError} If the archive is not open.
+ * @throws {LabError} If the source is not open.
  */
 export async function captureRef(
   lab: Lab,
-  ref: SnapshotRef,
+  source: string | undefined,
   yieldIfDue: () => Promise<void> | undefined,
 ): Promise<CapturedLogs> {
-  const { disk } = lab.platform;
-  switch (ref.kind) {
-    case 'lab':
-      return requireCapability(lab.cluster, 'files').capture();
-    case 'path':
-      return captureDirectory(disk, { directory: ref.path, label: ref.path, yieldIfDue });
-    case 'archive': {
-      const { view } = requireSnapshots(lab).getArchive(ref.archiveId);
-      return captureDirectory(disk, { directory: view.directory, label: view.name, yieldIfDue });
-    }
-  }
+  if (source === undefined) return requireCapability(lab.cluster, 'files').capture();
+  const { path, kind, archive } = lab.opened.get(source).view();
+  // A transaction's other partitions and its coordinator's log are in the enclosing log directory.
+  const directory = { 'log-directory': path, partition: dirName(path), file: dirName(dirName(path)) }[kind];
+  return captureDirectory(lab.platform.disk, { directory, label: archive?.name ?? directory, yieldIfDue });
 }
 
 /**
@@ -48,14 +44,14 @@ export async function captureRef(
  */
 export function compareSnapshotRefs(
   lab: Lab,
-  request: { readonly control?: TaskControl | undefined; readonly a: SnapshotRef; readonly b: SnapshotRef },
+  request: { readonly control?: TaskControl | undefined } & InputOf<'snapshots.compare'>,
 ): Promise<ComparisonView> {
   return requireSnapshots(lab).jobs.run(request.control, async (task) => {
     const sources: CapturedLogs[] = [];
     try {
-      const a = await captureRef(lab, request.a, task.yieldIfDue);
+      const a = await captureRef(lab, request.a.source, task.yieldIfDue);
       sources.push(a);
-      const b = await captureRef(lab, request.b, task.yieldIfDue);
+      const b = await captureRef(lab, request.b.source, task.yieldIfDue);
       sources.push(b);
       return await compareSnapshots(lab.platform.disk, { a, b }, task);
     } catch (error) {

@@ -18,20 +18,19 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { type SnapshotHistory, selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
-import { sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
-import {
-  hasPart,
-  type ResolvedSelection,
-  resolveSelection,
-} from '#core/snapshot/source/resolve-selection.ts';
+import { isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import { hasPart, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import type { RecordedEvents } from '../diagrams/recorded-events.ts';
 import type { FrameStore } from '../frames/frame-store.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
+import type { ExportSource } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { OpenedArchive } from './opened-archive.ts';
+import { createOpenedExport } from './opened-export.ts';
 import { toSnapshotError } from './snapshot-errors.ts';
 
 /** The host facilities that `SnapshotService` needs in addition to `Platform`. */
@@ -63,8 +62,6 @@ export class SnapshotService {
   readonly transfers: FileTransfers;
   readonly #lab: SnapshotServiceContext;
   readonly #host: SnapshotPlatform;
-  readonly #archives = new Map<string, OpenedArchive>();
-  #openedCount = 0;
 
   constructor(lab: SnapshotServiceContext, host: SnapshotPlatform) {
     this.#lab = lab;
@@ -73,45 +70,37 @@ export class SnapshotService {
     this.transfers = new FileTransfers(lab.platform.disk, host.makeFolder);
   }
 
-  /** Cancels all jobs, which delete their partial output, and removes all temporary files. */
+  /** Cancels all jobs, which delete their partial output, and removes the pending transfers. */
   async close(): Promise<void> {
     await this.jobs.close();
     this.transfers.close();
-    for (const archiveId of [...this.#archives.keys()]) this.closeArchive(archiveId);
   }
 
   /** Returns the contents and size of an export without writing it. A null `path` means a temporary directory. */
-  async plan(selection: SnapshotSelection, path: string | null): Promise<SnapshotPlanView> {
-    const selected = await this.#select(selection);
-    const snapshot = await requireCapability(this.#lab.cluster, 'files').snapshot(selected.selects);
-    try {
-      const { events, frames } = selectHistory(this.#getHistory(), selected.selection);
-      const logBytes = sumSizeBytes(snapshot.files);
-      const frameBytes = frames.reduce(
-        (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
-        0,
-      );
-      const written =
-        (hasPart(selection, 'logs') ? logBytes : 0) + (hasPart(selection, 'frames') ? frameBytes : 0);
-      return {
-        selection: selected.selection,
-        atMs: this.#lab.clock.nowMs(),
-        partitions: snapshot.partitions,
-        fileCount: snapshot.files.length,
-        logBytes,
-        timelineEvents: events.length,
-        frameCount: frames.length,
-        frameBytes,
-        checks: [
-          ...selected.checks,
-          ...snapshot.checks,
-          ...this.#checkHistory(),
-          this.#checkFreeSpace(path, written),
-        ],
-      };
-    } finally {
-      snapshot.release();
-    }
+  async plan(
+    selection: SnapshotSelection,
+    path: string | null,
+    sourceId?: string,
+  ): Promise<SnapshotPlanView> {
+    const source = await this.#getSource(sourceId);
+    const selected = await resolveSelection(selection, source);
+    const logs = await source.estimate(selected.selects);
+    const { events, frames } = selectHistory(source.getHistory(), selected.selection);
+    const frameBytes = frames.reduce(
+      (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
+      0,
+    );
+    const written =
+      (hasPart(selection, 'logs') ? logs.logBytes : 0) + (hasPart(selection, 'frames') ? frameBytes : 0);
+    return {
+      selection: selected.selection,
+      atMs: this.#lab.clock.nowMs(),
+      ...logs,
+      timelineEvents: events.length,
+      frameCount: frames.length,
+      frameBytes,
+      checks: [...selected.checks, ...logs.checks, ...source.checks, this.#checkFreeSpace(path, written)],
+    };
   }
 
   export(
@@ -119,16 +108,18 @@ export class SnapshotService {
     options: {
       readonly path: string | null;
       readonly control?: TaskControl | undefined;
+      readonly source?: string | undefined;
       readonly scenario: SnapshotScenario | null;
     },
   ): Promise<ExportedFileView> {
     return this.#runExport(options, 'snapshot.fence', async (path, task) => {
       if (selection.parts?.length === 0)
         throw labError('EMPTY_SELECTION', labMessage('lab.emptySelection'), 'hint.selectPart');
-      const selected = await this.#select(selection);
+      const source = await this.#getSource(options.source);
+      const selected = await resolveSelection(selection, source);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
-      const snapshot = await requireCapability(this.#lab.cluster, 'files').snapshot(selected.selects);
+      const snapshot = await source.snapshot(selected.selects, task);
       try {
         const { disk, clock } = this.#lab.platform;
         const { packing, writtenBy } = this.#host;
@@ -137,9 +128,9 @@ export class SnapshotService {
           {
             snapshot,
             selection: selected.selection,
-            history: this.#getHistory(),
+            history: source.getHistory(),
             scenario: options.scenario,
-            checks: this.#checkHistory(),
+            checks: source.checks,
             writtenBy,
           },
         );
@@ -172,7 +163,7 @@ export class SnapshotService {
     const received = upload === null ? null : this.transfers.getCompletedUpload(upload);
     const path = received?.path ?? (options.path === null ? null : normalizeSeparators(options.path));
     if (path === null) throw labError('BAD_INPUT', verbatim('snapshots.open requires a path or an upload.'));
-    if (this.#archives.size >= OPEN_ARCHIVES_MAX) {
+    if (this.#lab.opened.list().filter(({ archive }) => archive !== null).length >= OPEN_ARCHIVES_MAX) {
       throw labError(
         'TOO_MANY_SNAPSHOTS',
         labMessage('lab.tooManySnapshots', { count: OPEN_ARCHIVES_MAX }),
@@ -185,10 +176,10 @@ export class SnapshotService {
       const folder = this.#host.makeFolder();
       try {
         const contents = await openArchive({ disk, packing: this.#host.packing, path, task }, folder);
-        const archiveId = `p${++this.#openedCount}`;
+        const archiveId = this.#lab.opened.reserveId();
         const sizeBytes = disk.stat(path)?.size ?? 0;
         const opened = new OpenedArchive(disk, folder, { archiveId, name, sizeBytes }, contents);
-        this.#archives.set(archiveId, opened);
+        await this.#lab.opened.addArchive(opened);
         return opened.view;
       } catch (error) {
         disk.removeDirectory(folder);
@@ -197,23 +188,6 @@ export class SnapshotService {
         if (upload !== null) this.transfers.drop(upload);
       }
     });
-  }
-
-  listArchives(): readonly SnapshotArchiveView[] {
-    return [...this.#archives.values()].map(({ view }) => view);
-  }
-
-  getArchive(archiveId: string): OpenedArchive {
-    const opened = this.#archives.get(archiveId);
-    if (opened === undefined)
-      throw labError('NO_SUCH_SNAPSHOT', labMessage('lab.snapshotNotOpen', { id: archiveId }), 'hint.reopen');
-    return opened;
-  }
-
-  closeArchive(archiveId: string): void {
-    const opened = this.#archives.get(archiveId);
-    this.#archives.delete(archiveId);
-    if (opened !== undefined) this.#lab.platform.disk.removeDirectory(opened.folder);
   }
 
   /** Runs `write` as a job. If `path` is null, it writes to a temporary file that the window can download. */
@@ -229,6 +203,7 @@ export class SnapshotService {
         : { download: null, path: normalizeSeparators(path) };
     const fileName = baseName(destination.path);
     try {
+      if (path !== null) this.#assertOutsideSources(destination.path);
       const checks = await this.jobs.run(control, (task) => write(destination.path, task));
       return {
         path: destination.download === null ? destination.path : null,
@@ -243,9 +218,19 @@ export class SnapshotService {
     }
   }
 
-  #select(selection: SnapshotSelection): Promise<ResolvedSelection> {
-    const { cluster, platform } = this.#lab;
-    return resolveSelection(selection, {
+  async #getSource(id: string | undefined): Promise<ExportSource> {
+    const { cluster, platform, opened } = this.#lab;
+    if (id !== undefined) return createOpenedExport(platform, this.#host.packing, opened.get(id));
+    const snapshot = (selects: PartitionFilter) => requireCapability(cluster, 'files').snapshot(selects);
+    return {
+      getHistory: () => this.#getHistory(),
+      checks: this.#checkHistory(),
+      snapshot,
+      async estimate(selects) {
+        const { partitions, files, checks, release } = await snapshot(selects);
+        release();
+        return { partitions, fileCount: files.length, logBytes: sumSizeBytes(files), checks };
+      },
       topics: new Set(cluster.metadata.topics().map(({ name }) => name)),
       findTopics: async (transactionalId) => {
         const task = new Task({ clock: platform.clock });
@@ -254,7 +239,14 @@ export class SnapshotService {
         const partitions = records.flatMap(({ value }) => value?.partitions ?? []);
         return new Set(partitions.map((name) => parsePartitionName(name)?.topic ?? name));
       },
-    });
+    };
+  }
+
+  #assertOutsideSources(path: string): void {
+    const { opened, platform } = this.#lab;
+    for (const { path: directory } of opened.list())
+      if (platform.disk.exists(directory) && isWithin(platform.disk, path, directory))
+        throw new UnsafeOutputPathError(labMessage('lab.outputInSource', { directory }));
   }
 
   #getHistory(): SnapshotHistory {

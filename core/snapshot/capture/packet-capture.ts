@@ -213,36 +213,25 @@ function findFreePort(wanted: number, taken: ReadonlySet<number>): number {
   return wanted;
 }
 
-/**
- * Extracts the frame that ends in packet `lastPacket`, without its size prefix, from a file written by `PacketCapture`.
- */
-export function extractFrame(capture: Buffer, lastPacket: number): Buffer | undefined {
-  const wanted: Buffer[] = [];
-  let stream: string | undefined;
-  let size = 0;
-  const packets: { readonly stream: string; readonly data: Buffer }[] = [];
-  let number = 0;
-  for (
-    let at = PCAP_FILE_HEADER_SIZE;
-    at + PCAP_RECORD_HEADER_SIZE <= capture.length && number < lastPacket;
-    number++
-  ) {
-    const length = capture.readUInt32LE(at + 8);
-    const packet = capture.subarray(at + PCAP_RECORD_HEADER_SIZE, at + PCAP_RECORD_HEADER_SIZE + length);
-    packets.push({ stream: packet.toString('hex', 34, 38), data: packet.subarray(54) });
-    at += PCAP_RECORD_HEADER_SIZE + length;
+/** Returns the frames in a file written by `PacketCapture`, without their size prefixes, by the packet in which each ends. */
+export function extractFrames(capture: Buffer): ReadonlyMap<number, Buffer> {
+  const frames = new Map<number, Buffer>();
+  /** By source and destination port. */
+  const incomplete = new Map<string, { readonly chunks: Buffer[]; missingBytes: number }>();
+  for (let at = PCAP_FILE_HEADER_SIZE, number = 1; at + PCAP_RECORD_HEADER_SIZE <= capture.length; number++) {
+    const start = at + PCAP_RECORD_HEADER_SIZE;
+    at = start + capture.readUInt32LE(at + 8);
+    const stream = capture.toString('hex', start + 34, start + 38);
+    const data = capture.subarray(start + 54, at);
+    if (!incomplete.has(stream) && data.length < 4) continue;
+    const frame = incomplete.get(stream) ?? { chunks: [], missingBytes: 4 + data.readInt32BE(0) };
+    frame.chunks.push(data);
+    frame.missingBytes -= data.length;
+    if (frame.missingBytes > 0) incomplete.set(stream, frame);
+    else incomplete.delete(stream);
+    if (frame.missingBytes === 0) frames.set(number, Buffer.concat(frame.chunks).subarray(4));
   }
-  // Walk backwards from the last packet until the size prefix matches the bytes collected.
-  for (const packet of packets.reverse()) {
-    stream ??= packet.stream;
-    if (packet.stream !== stream) continue;
-    wanted.push(packet.data);
-    size += packet.data.length;
-    if (packet.data.length >= 4 && packet.data.readInt32BE(0) === size - 4)
-      return Buffer.concat(wanted.reverse()).subarray(4);
-    if (packet.data.length < TCP_PAYLOAD_MAX && wanted.length > 1) return undefined;
-  }
-  return undefined;
+  return frames;
 }
 
 /** Counts the complete packets in a pcap file, stopping at a truncated one. I/O errors propagate. */

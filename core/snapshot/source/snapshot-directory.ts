@@ -169,7 +169,7 @@ function assertNotLocked(disk: Disk, directory: string): void {
 }
 
 /** Returns true for the KRaft metadata log, which is not exported. */
-function isMetadataTopic(topic: string): boolean {
+export function isMetadataTopic(topic: string): boolean {
   return topic === '__cluster_metadata';
 }
 

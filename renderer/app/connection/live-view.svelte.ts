@@ -16,12 +16,16 @@ export class LiveView<T> {
   intervalMs: number;
 
   readonly #load: () => Promise<T>;
+  readonly #initial: T;
+  /** Incremented by `clear`. */
+  #generation = 0;
   #isStale = false;
   #reading: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(initial: T, load: () => Promise<T>, intervalMs = 80) {
     this.value = initial;
+    this.#initial = initial;
     this.#load = load;
     this.intervalMs = intervalMs;
   }
@@ -36,11 +40,22 @@ export class LiveView<T> {
     }, this.intervalMs);
   }
 
+  /** Restores the initial value and abandons a load in progress. */
+  clear(): void {
+    this.#generation++;
+    this.#reading = undefined;
+    this.value = this.#initial;
+    this.isLoaded = false;
+    refreshFailures.delete(this);
+  }
+
   /** Resolves when a read that began after this call is done. */
   async reload(): Promise<void> {
     while (this.#reading !== undefined) await this.#reading;
-    this.#reading = this.#read();
-    await this.#reading;
+    const reading = this.#read();
+    this.#reading = reading;
+    await reading;
+    if (this.#reading !== reading) return;
     this.#reading = undefined;
     if (this.#isStale) this.invalidate();
   }
@@ -48,12 +63,15 @@ export class LiveView<T> {
   /** Keeps the previous value if loading fails, and reports the failure. */
   async #read(): Promise<void> {
     this.#isStale = false;
+    const generation = this.#generation;
     try {
-      this.value = await this.#load();
+      const value = await this.#load();
+      if (generation !== this.#generation) return;
+      this.value = value;
       this.isLoaded = true;
       refreshFailures.delete(this);
     } catch (error) {
-      refreshFailures.set(this, { error, retry: () => this.reload() });
+      if (generation === this.#generation) refreshFailures.set(this, { error, retry: () => this.reload() });
     }
   }
 }

@@ -3,7 +3,8 @@ import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LabStore } from '../../features/lab/lab-store.svelte.ts';
 import type { LogsStore } from '../../features/logs/logs-store.svelte.ts';
 import { isLoadedAround } from '../../features/logs/paging/batch-slices.ts';
-import { isSamePartition, type PartitionRef, readBatches } from '../../features/logs/partition-reader.ts';
+import { isSamePartition, type PartitionRef } from '../../features/logs/partition-reader.ts';
+import type { SourceStore } from '../../features/sources/source-store.svelte.ts';
 import type { LabSession } from '../connection/lab-session.svelte.ts';
 import { type BatchWithPartition, isSameTransaction } from './same-transaction.ts';
 import type { SelectedItem, SelectionStore } from './selection-store.svelte.ts';
@@ -13,9 +14,18 @@ const CONTEXT_RECORDS = 30;
 
 type BatchRef = Extract<SelectedItem, { kind: 'batch' }>;
 
+interface Stores {
+  readonly session: LabSession;
+  readonly source: SourceStore;
+  readonly selection: SelectionStore;
+  readonly labStore: LabStore;
+  readonly logs: LogsStore;
+}
+
 /** Resolves the selected batch from the loaded lanes and log table, or fetches it from the lab. */
 export class SelectedBatchStore {
   readonly #session: LabSession;
+  readonly #source: SourceStore;
   readonly #selection: SelectionStore;
   readonly #labStore: LabStore;
   readonly #logs: LogsStore;
@@ -24,7 +34,8 @@ export class SelectedBatchStore {
   /** Key of the last batch that was requested but not found. */
   #missing: string | null = $state(null);
 
-  constructor(session: LabSession, selection: SelectionStore, labStore: LabStore, logs: LogsStore) {
+  constructor({ session, source, selection, labStore, logs }: Stores) {
+    this.#source = source;
     this.#session = session;
     this.#selection = selection;
     this.#labStore = labStore;
@@ -61,10 +72,9 @@ export class SelectedBatchStore {
   /** Returns whether a batch is another batch of the selected transaction. */
   isLinked(partitionRef: PartitionRef, batch: BatchView): boolean {
     const selected = this.batch;
-    if (selected === null || selected.opened !== partitionRef.opened || this.isSelected(partitionRef, batch))
-      return false;
+    if (selected === null || this.isSelected(partitionRef, batch)) return false;
     // The transaction version of opened files is unknown, so an epoch may span several transactions.
-    const isVersion2 = selected.opened === undefined && this.#session.lab?.transactionVersion === 2;
+    const isVersion2 = this.#source.isLive && this.#session.lab?.transactionVersion === 2;
     return isSameTransaction(selected, { ...partitionRef, batch }, isVersion2);
   }
 
@@ -88,19 +98,27 @@ export class SelectedBatchStore {
     const isKnown = (candidate: BatchView) =>
       candidate.verdict !== 'open' && hasSelectedRecords(candidate, ref);
     if (batch === null ? this.#missing === toBatchKey(ref) : isKnown(batch.batch)) return;
-    const read = await readBatches(this.#session, ref, {
+    const sourceId = this.#source.id;
+    const read = await this.#logs.readBatches(ref, {
       fromOffset: Math.max(ref.baseOffset, ref.offset - CONTEXT_RECORDS),
       direction: 'up',
       recordsMax: 2 * CONTEXT_RECORDS + 1,
     });
+    if (sourceId !== this.#source.id) return;
     const found = read.find((candidate) => candidate.baseOffset === ref.baseOffset);
     if (found === undefined) this.#missing = toBatchKey(ref);
     else this.#cached = withPartition(ref, found);
   }
 
+  /** Discards the batch of the previous source. */
+  clear(): void {
+    this.#cached = null;
+    this.#missing = null;
+  }
+
   #findBatch(ref: BatchRef): BatchView | null {
-    const lane: LaneView | undefined = this.#labStore.lanes.value.find((candidate) =>
-      isSamePartition(candidate, ref),
+    const lane: LaneView | undefined = this.#labStore.lanes.value.find(
+      (candidate) => this.#source.isLive && isSamePartition(candidate, ref),
     );
     const { open } = this.#logs;
     const isOpen = open !== null && isSamePartition(open, ref);
@@ -119,11 +137,11 @@ function hasSelectedRecords(batch: BatchView, { offset }: BatchRef): boolean {
 }
 
 function toBatchKey(ref: BatchRef): string {
-  return `${ref.opened ?? ''} ${ref.topic}-${ref.partition}@${ref.baseOffset}`;
+  return `${ref.topic}-${ref.partition}@${ref.baseOffset}`;
 }
 
-function withPartition({ topic, partition, opened }: BatchRef, batch: BatchView): BatchWithPartition {
-  return { topic, partition, opened, batch };
+function withPartition({ topic, partition }: BatchRef, batch: BatchView): BatchWithPartition {
+  return { topic, partition, batch };
 }
 
 function matchesRef(ref: BatchRef, partitionRef: BatchWithPartition): boolean {

@@ -15,8 +15,6 @@ export type SelectedItem =
       readonly kind: 'batch';
       readonly topic: string;
       readonly partition: number;
-      /** ID of the opened log source. Omitted for the lab's broker. */
-      readonly opened?: string | undefined;
       readonly baseOffset: number;
       /** Offset of the selected record, or the base offset of a marker. */
       readonly offset: number;
@@ -53,7 +51,7 @@ export function getSelectionKey(selected: SelectedItem): string {
     case 'transaction':
       return `transaction ${selected.transactionalId}`;
     case 'batch':
-      return `batch ${selected.opened ?? ''} ${selected.topic}-${selected.partition} ${selected.baseOffset}`;
+      return `batch ${selected.topic}-${selected.partition} ${selected.baseOffset}`;
     case 'traceNode':
       return `trace ${selected.node}`;
     case 'archive':
@@ -88,8 +86,8 @@ export class SelectionStore {
   }
 
   /** Selects a record of a batch, by default the first. */
-  selectBatch({ topic, partition, opened }: PartitionRef, baseOffset: number, offset = baseOffset): void {
-    this.select({ kind: 'batch', topic, partition, opened, baseOffset, offset });
+  selectBatch({ topic, partition }: PartitionRef, baseOffset: number, offset = baseOffset): void {
+    this.select({ kind: 'batch', topic, partition, baseOffset, offset });
   }
 
   clear(): void {

@@ -11,10 +11,11 @@
 </script>
 
 <nav class="rail" aria-label={text.t('areas.label')} data-region>
-  {#each listAreas(features) as { id: area, icon: AreaIcon } (area)}
+  {#each listAreas(features) as { id: area, icon: AreaIcon, whyUnavailable } (area)}
     <button
       type="button"
       aria-current={labWindow.area === area ? 'page' : undefined}
+      title={whyUnavailable?.()}
       aria-keyshortcuts={getAreaKey(area)}
       onclick={() => labWindow.goTo(area)}
     >
@@ -52,6 +53,9 @@
   }
   button:last-child {
     margin-top: auto;
+  }
+  [title] :global(svg) {
+    opacity: 0.35;
   }
   button:hover {
     background: var(--bg-2);

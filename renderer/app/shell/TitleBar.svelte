@@ -2,19 +2,19 @@
   import Presentation from '@lucide/svelte/icons/presentation';
   import Search from '@lucide/svelte/icons/search';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
-  /** The title bar: broker status, command palette, transaction version, presenter mode and language. */
+  /** The title bar: the source and its state, command palette, transaction version, presenter mode and language. */
   import LanguageControl from '../../features/settings/LanguageControl.svelte';
   import TransactionVersionControl from '../../features/settings/TransactionVersionControl.svelte';
+  import SourceFacts from '../../features/sources/SourceFacts.svelte';
+  import SourceSelector from '../../features/sources/SourceSelector.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import { formatShortcut } from '../../ui/shortcuts.ts';
-  import Term from '../../ui/terms/Term.svelte';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
-  const { session, panels, layout } = useLabWindow();
+  const { session, source, panels, layout } = useLabWindow();
   const text = useText();
   const lab = $derived(session.lab);
-  const isUp = $derived(session.connectionState === 'connected' && lab?.broker.state === 'running');
 </script>
 
 <div class="bar">
@@ -22,23 +22,8 @@
     ><Glyph name="fenced" size={20} isInherited /><span>{text.t('app.wordmark')}</span></span
   >
   {#if lab}
-    <ul class="facts">
-      <li>
-        <i class={{ up: isUp }}></i>
-        <span class="mono">{lab.bootstrap}</span>
-        {#if session.connectionState === 'lost'}
-          <span>{text.t('bar.disconnected')}</span>
-        {:else if lab.broker.state !== 'running'}
-          <span>{text.t('broker.state', { state: lab.broker.state })}</span>
-        {/if}
-      </li>
-      <li class="rules">{text.t('bar.rules', { version: lab.kafkaVersion })}</li>
-      <li class="version">
-        <Term id="transactionVersion"
-          >{text.t('bar.transactionVersion', { version: lab.transactionVersion })}</Term
-        >
-      </li>
-    </ul>
+    <SourceSelector />
+    <SourceFacts {lab} />
   {/if}
   <span class="space"></span>
   <button type="button" class="search" onclick={() => panels.togglePalette()}>
@@ -46,7 +31,7 @@
     <span>{text.t('bar.search')}</span>
     <kbd>{formatShortcut('Ctrl K')}</kbd>
   </button>
-  {#if lab}
+  {#if lab && source.kind === 'lab'}
     <TransactionVersionControl />
   {/if}
   <Button
@@ -81,37 +66,12 @@
   .wordmark span {
     color: var(--text-1);
   }
-  .facts {
-    display: flex;
-    min-width: 0;
-    margin-left: 16px;
-    overflow: hidden;
-    color: var(--text-2);
-    font-size: var(--fs-dense);
-  }
-  li {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    height: 18px;
-    padding: 0 10px;
-    border-left: 1px solid var(--line);
-    white-space: nowrap;
-  }
-  i {
-    width: 7px;
-    height: 7px;
-    border-radius: 50%;
-    background: var(--status-aborted);
-  }
-  i.up {
-    background: var(--process-running);
-  }
   .search {
     display: flex;
     align-items: center;
     gap: 8px;
-    flex: 0 1 344px;
+    flex: 100 0 180px;
+    max-width: 344px;
     min-width: 180px;
     height: 26px;
     padding: 0 8px;
@@ -131,11 +91,5 @@
   .search:hover {
     border-color: var(--line-strong);
     color: var(--text-2);
-  }
-  @media (max-width: 1100px) {
-    .rules,
-    .version {
-      display: none;
-    }
   }
 </style>

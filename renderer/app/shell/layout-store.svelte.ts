@@ -26,10 +26,12 @@ export class LayoutStore {
   isTraceShown = $state(false);
 
   readonly #settings: SettingsStore;
+  readonly #lacksTimeline: () => boolean;
   readonly #isLessonShown: () => boolean;
 
   /** @param isLessonShown In a lesson the timeline starts folded, because it shows the steps ahead. */
-  constructor(settings: SettingsStore, isLessonShown: () => boolean) {
+  constructor(settings: SettingsStore, isLessonShown: () => boolean, lacksTimeline: () => boolean) {
+    this.#lacksTimeline = lacksTimeline;
     this.#isLessonShown = isLessonShown;
     this.#settings = settings;
   }
@@ -68,6 +70,7 @@ export class LayoutStore {
     return (
       this.isPresenting ||
       this.isTraceShown ||
+      this.#lacksTimeline() ||
       (this.#settings.isTimelineFolded ??
         (this.isNarrow || this.height < SHORT_HEIGHT || this.#isLessonShown()))
     );

@@ -5,11 +5,16 @@ import { ExperimentsStore, setExperiments } from './experiments-store.svelte.ts'
 import { KeyTesterStore, setKeyTester } from './key-tester-store.svelte.ts';
 
 /** Registers the Experiments area. */
-export const createExperimentsFeature: FeatureFactory = ({ session }) => {
+export const createExperimentsFeature: FeatureFactory = ({ session, source }, { t }) => {
   const experiments = setExperiments(new ExperimentsStore(session));
   setKeyTester(new KeyTesterStore(session));
   return {
-    area: { id: 'experiments', icon: FlaskConical, screen: { component: ExperimentsScreen } },
+    area: {
+      id: 'experiments',
+      icon: FlaskConical,
+      screen: { component: ExperimentsScreen },
+      whyUnavailable: () => (source.kind === 'lab' ? undefined : t('source.needsLab')),
+    },
     views: [{ view: experiments.live, invalidatedBy: ['experiment'] }],
   };
 };

@@ -51,11 +51,15 @@
 <ScreenHeader title={t('area.groups')} />
 {#if shown === undefined}
   <Panel title={t('groups.list')} isFilled isLoading={!store.live.isLoaded}>
-    <EmptyState
-      title={t('groups.empty')}
-      text={t('groups.empty.body', { bootstrap: labWindow.bootstrap })}
-      action={{ label: t('demo.sandbox'), onSelect: () => labWindow.openLab('sandbox') }}
-    />
+    {#if labWindow.source.kind === 'lab'}
+      <EmptyState
+        title={t('groups.empty')}
+        text={t('groups.empty.body', { bootstrap: labWindow.bootstrap })}
+        action={{ label: t('demo.sandbox'), onSelect: () => labWindow.openLab('sandbox') }}
+      />
+    {:else}
+      <EmptyState title={t('groups.empty')} text={t('source.noGroups', { kind: labWindow.source.kind })} />
+    {/if}
   </Panel>
 {:else}
   {@const groupId = shown.groupId}

@@ -4,11 +4,26 @@ import GroupsScreen from './GroupsScreen.svelte';
 import { GroupsStore } from './groups-store.svelte.ts';
 
 /** Registers the Groups area. */
-export const createGroupsFeature: FeatureFactory = ({ session }) => {
-  const store = new GroupsStore(session);
+export const createGroupsFeature: FeatureFactory = ({ session, source }, { t }) => {
+  const store = new GroupsStore(session, source);
   return {
-    area: { id: 'groups', icon: Users, screen: withProps(GroupsScreen, { store }) },
+    area: {
+      id: 'groups',
+      icon: Users,
+      screen: withProps(GroupsScreen, { store }),
+      whyUnavailable: () =>
+        store.live.value.isLogMissing
+          ? t('source.lacksTopic', { topic: '__consumer_offsets', kind: source.kind })
+          : undefined,
+    },
     // A heartbeat can change an assignment without changing the group's state.
-    views: [{ view: store.live, area: 'groups', invalidatedBy: ['group', 'log', 'topic', 'frame'] }],
+    views: [
+      {
+        view: store.live,
+        area: 'groups',
+        followsSource: true,
+        invalidatedBy: ['group', 'log', 'topic', 'frame'],
+      },
+    ],
   };
 };

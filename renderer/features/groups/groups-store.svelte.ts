@@ -1,6 +1,7 @@
 import type { GroupView, PartitionLagView } from '#core/lab-api/views/group-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 const REFRESH_MS = 500;
 
@@ -9,6 +10,8 @@ interface Groups {
   /** The chosen group or, if it does not exist, the first. */
   readonly shown?: GroupView | undefined;
   readonly lag: readonly PartitionLagView[];
+  /** True if the source has no `__consumer_offsets` partition. */
+  readonly isLogMissing?: boolean;
 }
 
 /** Holds the consumer groups and the lag of one of them. */
@@ -16,8 +19,8 @@ export class GroupsStore {
   readonly live: LiveView<Groups>;
   #groupId: string | undefined;
 
-  constructor(session: LabSession) {
-    this.live = new LiveView({ groups: [], lag: [] }, () => this.#load(session), REFRESH_MS);
+  constructor(session: LabSession, source: SourceStore) {
+    this.live = new LiveView({ groups: [], lag: [] }, () => this.#load(session, source), REFRESH_MS);
   }
 
   show(groupId: string): void {
@@ -25,10 +28,15 @@ export class GroupsStore {
     void this.live.reload();
   }
 
-  async #load(session: LabSession): Promise<Groups> {
-    const groups = (await session.call('groups.list', {})) ?? [];
+  async #load(session: LabSession, source: SourceStore): Promise<Groups> {
+    const groups = await session.call('groups.list', source.ref);
+    if (groups === null) return { groups: [], lag: [], isLogMissing: true };
     const shown = groups.find(({ groupId }) => groupId === this.#groupId) ?? groups[0];
     this.#groupId = shown?.groupId;
-    return { groups, shown, lag: shown ? await session.call('groups.lag', { groupId: shown.groupId }) : [] };
+    return {
+      groups,
+      shown,
+      lag: shown ? await session.call('groups.lag', { ...source.ref, groupId: shown.groupId }) : [],
+    };
   }
 }

@@ -13,7 +13,7 @@ const DOUBLE_PRESS_MS = 1000;
 
 /** Registers the Lab area, with its producer processes and partition lanes. */
 export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
-  const { labStore, selection } = labWindow;
+  const { labStore, selection, source } = labWindow;
   let killPressedAtMs = 0;
 
   function findSelected(): string | undefined {
@@ -43,7 +43,12 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
     }));
 
   return {
-    area: { id: 'lab', icon: Fence, screen: { component: LabScreen } },
+    area: {
+      id: 'lab',
+      icon: Fence,
+      screen: { component: LabScreen },
+      whyUnavailable: () => (source.isLive ? undefined : t('source.needsCluster')),
+    },
     views: [
       // An external write to the demo's topic transfers it to the sandbox.
       { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },
@@ -57,14 +62,17 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
       rejectedWrite: (selected) => withProps(RejectedWritePanel, { selected }),
     },
     paletteGroups: () => [
-      { title: t('palette.producers'), search: (query) => findMatches(query, listProducers()) },
+      {
+        title: t('palette.producers'),
+        search: (query) => (source.isLive ? findMatches(query, listProducers()) : []),
+      },
     ],
     shortcuts: [
       {
         description: 'keys.process',
         keys: { F: () => runOnSelected('pause'), T: () => runOnSelected('resume'), K: killOnDoublePress },
         labels: ['F', 'T', 'K K'],
-        when: () => labWindow.area === 'lab' && findSelected() !== undefined,
+        when: () => labWindow.area === 'lab' && source.isLive && findSelected() !== undefined,
       },
     ],
   };

@@ -8,31 +8,15 @@
   /** The open log's name and offsets, the jump field, and the Open button. */
   import Term from '../../ui/terms/Term.svelte';
   import JumpField from './JumpField.svelte';
-  import { assignDisplayNames } from './opened/opened-names.ts';
   import { formatPartitionLabel } from './partition-reader.ts';
 
-  const { snapshots, logs, opener, opened } = useLabWindow();
+  const { logs, opener, source } = useLabWindow();
   const text = useText();
   const partition = $derived(logs.partition);
-  const names = $derived(
-    assignDisplayNames({ archives: snapshots.archives.value, groups: opened.groups.value }).groups,
-  );
-  const source = $derived(opened.find(logs.open?.opened ?? logs.standaloneFile?.opened ?? ''));
-  /** The partition or file name, with its source if an external log is open, because sources can share a partition name. */
-  const subtitle = $derived.by(() => {
-    const name = partition ? formatPartitionLabel(partition) : logs.standaloneFile?.file;
-    if (name === undefined) return undefined;
-    if (source !== null) {
-      const sourceName = names.get(source.view.id) ?? source.view.name;
-      return sourceName === name
-        ? text.t('opened.alone', { name })
-        : text.t('opened.in', { name, source: sourceName });
-    }
-    return opened.groups.value.length > 0 ? text.t('opened.ofLab', { name }) : name;
-  });
+  const subtitle = $derived(partition ? formatPartitionLabel(partition) : (logs.standaloneFile ?? undefined));
   /** An opened log's offsets load in the background. */
-  const isEndKnown = $derived(logs.openedPartition?.isEndKnown ?? true);
-  const isLsoKnown = $derived(logs.openedPartition?.isSurveyed ?? true);
+  const isEndKnown = $derived(partition?.isEndKnown ?? true);
+  const isLsoKnown = $derived(partition?.isSurveyed ?? true);
 </script>
 
 {#snippet offsetValue(offset: number, isKnown: boolean)}
@@ -41,7 +25,7 @@
   </dd>
 {/snippet}
 
-<ScreenHeader title={text.t('area.logs')} {subtitle} hint={source?.view.path} isMono>
+<ScreenHeader title={text.t('area.logs')} {subtitle} hint={source.view?.path} isMono>
   {#if partition}
     <JumpField {partition} />
     <dl>

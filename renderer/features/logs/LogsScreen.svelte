@@ -16,17 +16,10 @@
   import RecordsPanel from './table/RecordsPanel.svelte';
 
   const labWindow = useLabWindow();
-  const { logs, opened, opener, selection } = labWindow;
+  const { logs, source, selection } = labWindow;
   const text = useText();
   const partition = $derived(logs.partition);
-  const corruptions = $derived(logs.openedPartition?.corruptions ?? []);
-
-  /** Deselects a source that another window has closed. */
-  $effect(() => {
-    const id = logs.open?.opened ?? logs.standaloneFile?.opened;
-    if (id === undefined || !opened.groups.isLoaded || opened.find(id) !== null) return;
-    untrack(() => opener.deselect(id));
-  });
+  const corruptions = $derived(partition?.corruptions ?? []);
 
   /** Opens the selected batch or, by default, the first non-internal partition. */
   $effect(() => {
@@ -35,7 +28,9 @@
       untrack(() => void labWindow.attempt(() => logs.follow(selected)));
     } else if (logs.open === null && logs.standaloneFile === null) {
       const first = logs.partitions.value.find((item) => !item.isInternal) ?? logs.partitions.value[0];
+      const file = logs.partitions.isLoaded ? source.view?.files[0] : undefined;
       if (first !== undefined) untrack(() => void labWindow.attempt(() => logs.openPartition(first)));
+      else if (file) untrack(() => void labWindow.attempt(() => logs.openStandaloneFile(file.name)));
     }
   });
 
@@ -58,24 +53,27 @@
   <PartitionTree />
   <div class="main fill-column">
     {#if partition}
-      {#if logs.openedPartition && corruptions.length > 0}
-        {#key `${partition.opened} ${partitionName(partition)}`}
-          <CorruptionBanner partition={logs.openedPartition} {corruptions} />
+      {#if corruptions.length > 0}
+        {#key partitionName(partition)}
+          <CorruptionBanner {partition} {corruptions} />
         {/key}
       {/if}
-      {#if logs.openedPartition}
-        <PartialCheckNotice partition={logs.openedPartition} />
-      {/if}
+      <PartialCheckNotice {partition} />
       {#if logs.mode !== 'summary' && partition.segments.length > 0}
         <SegmentsPanel {partition} {corruptions} />
       {/if}
       <RecordsPanel {partition} />
       <BytesPanel {partition} />
     {:else if logs.standaloneFile}
-      <StandaloneFilePanel loose={logs.standaloneFile} />
+      <StandaloneFilePanel name={logs.standaloneFile} />
     {:else}
       <Panel title={text.t('logs.records')} isFilled isLoading={!logs.partitions.isLoaded}>
-        <EmptyState title={text.t('logs.noPartition')} text={text.t('logs.noPartition.body')} />
+        <EmptyState
+          title={text.t('logs.noPartition')}
+          text={text.t(source.kind === 'lab' ? 'logs.noPartition.body' : 'source.noPartitions', {
+            kind: source.kind,
+          })}
+        />
       </Panel>
     {/if}
   </div>

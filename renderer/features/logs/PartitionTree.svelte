@@ -1,28 +1,44 @@
 <script lang="ts">
   /**
-   * Lists the lab's partitions by topic. Internal partitions come last and appear only if they have been written to.
+   * Lists the source's partitions by topic, and its other files. Internal partitions come last and appear only if they have been written to.
    */
   import Folder from '@lucide/svelte/icons/folder';
-  import { partitionName } from '#core/base/topic-partition.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
-  import OpenedTree from './opened/OpenedTree.svelte';
-  import { isSamePartition } from './partition-reader.ts';
+  import { formatPartitionLabel, isSamePartition, shortenFileName } from './partition-reader.ts';
 
   const labWindow = useLabWindow();
-  const { logs, selection } = labWindow;
+  const { logs, source, selection } = labWindow;
   const text = useText();
 
-  const shown = $derived(logs.partitions.value.filter((view) => !view.isInternal || view.logEndOffset > 0));
+  const shown = $derived(
+    logs.partitions.value.filter(
+      (view) =>
+        !view.isInternal || view.logEndOffset > 0 || view.sizeBytes > 0 || view.corruptions.length > 0,
+    ),
+  );
   const groups = $derived(
     [...new Set(shown.map((view) => view.topic))].map((topic) => ({
       topic,
       partitions: shown.filter((view) => view.topic === topic),
     })),
   );
+
+  /** A single opened segment is listed as a partition instead. */
+  const files = $derived(
+    source.view?.kind === 'file' && source.view.partitionCount > 0 ? [] : (source.view?.files ?? []),
+  );
+  const toLabel = (name: string, isCorrupt: boolean) =>
+    isCorrupt ? `${name}, ${text.t('opened.corrupt')}` : name;
+
+  function openFile(name: string): void {
+    if (selection.current?.kind === 'batch') selection.clear();
+    void labWindow.attempt(() => logs.openStandaloneFile(name));
+  }
 
   function open(partition: PartitionView): void {
     // A selected batch in another partition would make Logs switch back to that partition.
@@ -50,21 +66,48 @@
           <span class="truncate" title={topic}>{topic}</span>
         </h3>
         {#each partitions as partition (partition.partition)}
+          {@const name = formatPartitionLabel(partition)}
           <button
             type="button"
             class="tree-item mono"
             aria-current={isOpen(partition) ? 'true' : undefined}
-            aria-label={partitionName(partition)}
+            aria-label={toLabel(name, partition.corruptions.length > 0)}
             onclick={() => open(partition)}
           >
-            <span class="truncate" title={partitionName(partition)}
-              >{partition.isInternal ? `-${partition.partition}` : partitionName(partition)}</span
+            <span class="truncate split" title={name}
+              >{#if name === topic}
+                {shortenFileName(name)}
+              {:else}
+                <span class="truncate">{partition.isInternal ? '' : topic}</span>-{partition.partition}
+              {/if}</span
             >
-            <span class="faint">{partition.logEndOffset}</span>
+            {#if partition.corruptions.length > 0}
+              <Glyph name="fails" size={12} />
+            {:else if partition.isEndKnown}
+              <span class="faint">{partition.logEndOffset}</span>
+            {:else}
+              <span class="faint" title={text.t('opened.loadingEnd')}>…</span>
+            {/if}
           </button>
         {/each}
       {/each}
-      <OpenedTree {isOpen} onOpen={open} />
+      {#if files.length > 0}
+        <h3><Folder size={13} strokeWidth={1.5} aria-hidden="true" />{text.t('opened.otherFiles')}</h3>
+      {/if}
+      {#each files as { name, corruption } (name)}
+        <button
+          type="button"
+          class="tree-item mono"
+          aria-current={logs.standaloneFile === name ? 'true' : undefined}
+          aria-label={toLabel(name, corruption !== null)}
+          onclick={() => openFile(name)}
+        >
+          <span class="truncate" title={name}>{shortenFileName(name)}</span>
+          {#if corruption !== null}
+            <Glyph name="fails" size={12} />
+          {/if}
+        </button>
+      {/each}
     </div>
   </Panel>
 </div>
@@ -91,8 +134,10 @@
   h3 :global(svg) {
     flex: none;
   }
-  /* These rules also style the items of `OpenedTree`. */
-  .topics :global(.tree-item) {
+  .split {
+    display: flex;
+  }
+  .tree-item {
     display: flex;
     align-items: center;
     justify-content: space-between;
@@ -103,11 +148,11 @@
     font-size: var(--fs-dense);
     outline-offset: -2px;
   }
-  .topics :global([aria-current="true"]) {
+  [aria-current="true"] {
     background: var(--accent-tint);
     box-shadow: inset 2px 0 0 var(--accent);
   }
-  .topics :global(.tree-item:hover) {
+  .tree-item:hover {
     background: var(--bg-3);
   }
 </style>

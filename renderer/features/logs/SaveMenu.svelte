@@ -19,7 +19,7 @@
 
   const { partition }: Props = $props();
   const labWindow = useLabWindow();
-  const { snapshots, logs, opened, toasts } = labWindow;
+  const { snapshots, logs, toasts } = labWindow;
   const text = useText();
   let isOpen = $state(false);
   const segment = $derived.by(() => {
@@ -30,9 +30,7 @@
   });
 
   /** Whether a single file was opened, in which case the whole partition cannot be saved. */
-  const isSingleFile = $derived(
-    partition.opened !== undefined && opened.find(partition.opened)?.view.kind === 'file',
-  );
+  const isSingleFile = $derived(labWindow.source.view?.kind === 'file');
 
   const choices: readonly { readonly id: string; readonly label: string; readonly part: ExportScope }[] =
     $derived([
@@ -69,10 +67,10 @@
 
   async function save(part: ExportScope): Promise<void> {
     isOpen = false;
-    const { topic, partition: number, opened: id } = partition;
+    const { topic, partition: number } = partition;
     const name = getFileName(part);
     await labWindow.attempt(async () => {
-      showResult(await snapshots.save({ topic, partition: number, opened: id, part, name }), name);
+      showResult(await snapshots.save({ topic, partition: number, part, name }), name);
     });
   }
 

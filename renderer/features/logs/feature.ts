@@ -1,16 +1,13 @@
 import Binary from '@lucide/svelte/icons/binary';
-import FolderOpen from '@lucide/svelte/icons/folder-open';
 import Logs from '@lucide/svelte/icons/logs';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import BatchDetails from './inspector/BatchDetails.svelte';
 import LogsScreen from './LogsScreen.svelte';
-import DropTarget from './opened/DropTarget.svelte';
-import OpenDialog from './opened/OpenDialog.svelte';
 
-/** Registers the Logs area and the opening of log files. */
+/** Registers the Logs area. */
 export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
-  const { logs, opened, opener, selection, session, labStore } = labWindow;
+  const { logs, offsetSummary, inspected, source, selection, labStore } = labWindow;
 
   /** Returns entries for `orders-0:17`, or for the last offset with `orders-0`. */
   function searchOffsets(query: string) {
@@ -37,24 +34,11 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
 
   return {
     area: { id: 'logs', icon: Logs, screen: { component: LogsScreen } },
-    overlays: [DropTarget, OpenDialog],
-    views: [
-      { view: logs.partitions, invalidatedBy: ['log', 'topic'] },
-      { view: opened.groups, invalidatedBy: ['opened'] },
-    ],
-    onEvents: (batch) => opened.handleEvents(batch),
-    async onLoaded(isFirstLoad) {
-      const startupSource = session.lab?.given;
-      if (isFirstLoad && startupSource) {
-        await labWindow.attempt(() => opener.showStartupSource(startupSource));
-        labWindow.restoreView();
-      }
-      opener.start();
+    views: [{ view: logs.partitions, followsSource: true, invalidatedBy: ['log', 'topic'] }],
+    onSourceChanged() {
+      for (const store of [logs, offsetSummary, inspected]) store.clear();
     },
     inspector: { batch: (selected) => withProps(BatchDetails, { selected }) },
-    commands: () => [
-      { title: t('open.action'), hint: t('area.logs'), icon: FolderOpen, run: () => opener.showDialog() },
-    ],
     paletteGroups: () => [{ title: t('palette.goTo'), prefix: '@', search: searchOffsets }],
     shortcuts: [
       {
@@ -63,7 +47,7 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
         // B is also an option of a lesson's question.
         when: () => !labWindow.isQuestionShown,
       },
-      { description: 'keys.lane', keys: { L: openLane } },
+      { description: 'keys.lane', keys: { L: openLane }, when: () => source.isLive },
       {
         description: 'keys.order',
         keys: { O: () => logs.toggleOrder() },

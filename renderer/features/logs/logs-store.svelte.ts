@@ -1,21 +1,15 @@
 import { untrack } from 'svelte';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
-import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
+import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
-import type { OpenedLogsStore, OpenedPartition } from './opened/opened-logs-store.svelte.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { FilteredLog } from './paging/filtered-log.svelte.ts';
 import type { LogBounds, PageUnit } from './paging/log-pages.ts';
 import { createBatchRow, getRecordRows, getRowRecord } from './paging/log-rows.ts';
 import { LogScroll } from './paging/log-scroll.svelte.ts';
-import {
-  type BatchRangeQuery,
-  isSamePartition,
-  type PartitionRef,
-  readBatches,
-  toSourcePartition,
-} from './partition-reader.ts';
+import { type BatchRangeQuery, isSamePartition, type PartitionRef } from './partition-reader.ts';
 import { getSearchableKeys, parseRecordFilter } from './table/record-filter.ts';
 
 /**
@@ -27,25 +21,20 @@ export type HexViewTarget =
   | { readonly kind: 'position'; readonly segment: number; readonly position: number }
   | { readonly kind: 'file'; readonly segment: number; readonly name: string };
 
-/** A file of an opened folder that belongs to no partition. */
-export interface StandaloneFileRef {
-  readonly opened: string;
-  readonly file: string;
-}
-
 export type LogsMode = 'records' | 'batches' | 'summary';
 
 const REFRESH_INTERVAL_MS = 200;
 
 /** State of the log explorer: the open partition, its table rows, and the bytes in the hex view. */
 export class LogsStore {
-  readonly partitions: LiveView<readonly PartitionView[]>;
+  readonly partitions: LiveView<readonly SourcePartitionView[]>;
   /** The unfiltered table, which covers the whole log. */
   readonly scroll: LogScroll;
   /** The records searched while a filter is set. */
   readonly filtered: FilteredLog;
   open: PartitionRef | null = $state.raw(null);
-  standaloneFile: StandaloneFileRef | null = $state.raw(null);
+  /** The name of the open file, if it belongs to no partition. */
+  standaloneFile: string | null = $state.raw(null);
   isNewestFirst = $state(true);
   #filterText = $state('');
   #mode: LogsMode = $state('records');
@@ -61,12 +50,12 @@ export class LogsStore {
   lastBatchOffset: number | null = $state(null);
 
   readonly #session: LabSession;
-  readonly #opened: OpenedLogsStore;
+  readonly #source: SourceStore;
 
-  constructor(session: LabSession, opened: OpenedLogsStore) {
+  constructor(session: LabSession, source: SourceStore) {
     this.#session = session;
-    this.#opened = opened;
-    this.partitions = new LiveView<readonly PartitionView[]>(
+    this.#source = source;
+    this.partitions = new LiveView<readonly SourcePartitionView[]>(
       [],
       () => this.#readPartitions(),
       REFRESH_INTERVAL_MS,
@@ -88,17 +77,11 @@ export class LogsStore {
   }
 
   /** Metadata of the open partition, from the broker or from its files. */
-  readonly partition: (PartitionView & PartitionRef) | null = $derived.by(() => {
+  readonly partition: SourcePartitionView | null = $derived.by(() => {
     const { open } = this;
     if (open === null) return null;
-    if (open.opened !== undefined) return this.#opened.findPartition(open);
     return this.partitions.value.find((view) => isSamePartition(view, open)) ?? null;
   });
-
-  /** The open partition and its corruptions. Null for the lab's own partitions. */
-  readonly openedPartition: OpenedPartition | null = $derived.by(() =>
-    this.open === null ? null : this.#opened.findPartition(this.open),
-  );
 
   readonly filter = $derived(parseRecordFilter(this.filterText));
 
@@ -165,10 +148,10 @@ export class LogsStore {
   /** Opens a partition. Does nothing if it is already open. */
   async openPartition(ref: PartitionRef): Promise<void> {
     if (this.open !== null && isSamePartition(this.open, ref)) return;
-    const { topic, partition, opened } = ref;
-    const reading = this.#show({ topic, partition, opened });
+    const { topic, partition } = ref;
+    const reading = this.#show({ topic, partition });
     if (this.partition === null) {
-      await (opened === undefined ? this.partitions : this.#opened.groups).reload();
+      await this.partitions.reload();
       await this.#reload();
       return;
     }
@@ -176,23 +159,34 @@ export class LogsStore {
   }
 
   /** Shows the bytes of a file that belongs to no partition. */
-  async openStandaloneFile(standaloneFile: StandaloneFileRef): Promise<void> {
+  async openStandaloneFile(standaloneFile: string): Promise<void> {
     void this.#show(null);
     this.standaloneFile = standaloneFile;
     const target = {
-      source: standaloneFile.opened,
+      ...this.#source.ref,
       topic: null,
       partition: 0,
-      file: standaloneFile.file,
+      file: standaloneFile,
       position: 0,
     };
     const reading = this.#session.call('logs.fileBytes', target);
     await this.#storeBytes(reading, { source: null, isWanted: () => this.standaloneFile === standaloneFile });
   }
 
-  /** Clears the open partition or file if it belongs to a log source that was closed. */
-  handleSourceClosed(id: string): void {
-    if (this.open?.opened === id || this.standaloneFile?.opened === id) void this.#show(null);
+  /** Closes the open partition or file. */
+  clear(): void {
+    this.#filterText = '';
+    void this.#show(null);
+  }
+
+  /** Returns the arguments that identify a partition of the selected source in a call. */
+  toSourcePartition({ topic, partition }: PartitionRef) {
+    return { ...this.#source.ref, topic, partition };
+  }
+
+  /** Reads a page of any partition's batches. */
+  async readBatches(ref: PartitionRef, query: BatchRangeQuery): Promise<readonly BatchView[]> {
+    return (await this.#session.call('logs.batches', { ...this.toSourcePartition(ref), ...query })).value;
   }
 
   /** Switches to a partition and resolves when its log end has loaded. */
@@ -240,7 +234,7 @@ export class LogsStore {
   /** Like `jumpTo`, for the first record at or after a timestamp. */
   async jumpToTime(timestampMs: number): Promise<BatchView | null> {
     if (this.partition === null) return null;
-    const partition = toSourcePartition(this.partition);
+    const partition = this.toSourcePartition(this.partition);
     const { offset } = await this.#session.call('logs.offsetForTime', { ...partition, timestampMs });
     return offset === null ? null : this.jumpTo(offset);
   }
@@ -294,7 +288,7 @@ export class LogsStore {
   }
 
   #readBytes(ref: PartitionRef, target: HexViewTarget): Promise<ByteView> {
-    const partition = toSourcePartition(ref);
+    const partition = this.toSourcePartition(ref);
     if (target.kind === 'file')
       return this.#session.call('logs.fileBytes', { ...partition, file: target.name, position: 0 });
     const known =
@@ -304,12 +298,12 @@ export class LogsStore {
   }
 
   /** Loads the partitions, with internal topics last. */
-  async #readPartitions(): Promise<readonly PartitionView[]> {
-    const { value } = await this.#session.call('logs.partitions', {});
+  async #readPartitions(): Promise<readonly SourcePartitionView[]> {
+    const { value } = await this.#session.call('logs.partitions', this.#source.ref);
     return [...value.filter((view) => !view.isInternal), ...value.filter((view) => view.isInternal)];
   }
 
   async #readBatches(query: BatchRangeQuery): Promise<readonly BatchView[]> {
-    return this.partition === null ? [] : readBatches(this.#session, this.partition, query);
+    return this.partition === null ? [] : this.readBatches(this.partition, query);
   }
 }

@@ -1,12 +1,9 @@
 import { partitionName } from '#core/base/topic-partition.ts';
-import type { BatchView } from '#core/inspect/views/log-views.ts';
-import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 
-/** Identifies a partition. `opened` is the ID of an opened log source and is omitted for the lab's broker. */
+/** Identifies a partition of the selected source. */
 export interface PartitionRef {
   readonly topic: string;
   readonly partition: number;
-  readonly opened?: string | undefined;
 }
 
 /** The range parameters of a `logs.batches` call. */
@@ -31,21 +28,7 @@ export function shortenFileName(name: string): string {
   return name.replace(/^0+(?=[0-9]+\.)/, '');
 }
 
-/** Returns whether two references identify the same partition of the same log source. */
+/** Returns whether two references identify the same partition. */
 export function isSamePartition(a: PartitionRef, b: PartitionRef): boolean {
-  return a.topic === b.topic && a.partition === b.partition && a.opened === b.opened;
-}
-
-/** Returns the arguments that identify a partition in a `logs.*` call. */
-export function toSourcePartition({ opened, topic, partition }: PartitionRef) {
-  return { source: opened, topic, partition };
-}
-
-/** Reads a page of a partition's batches. */
-export async function readBatches(
-  session: LabSession,
-  ref: PartitionRef,
-  query: BatchRangeQuery,
-): Promise<readonly BatchView[]> {
-  return (await session.call('logs.batches', { ...toSourcePartition(ref), ...query })).value;
+  return a.topic === b.topic && a.partition === b.partition;
 }

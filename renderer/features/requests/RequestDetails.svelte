@@ -23,11 +23,11 @@
 
   const { selected }: { readonly selected: FrameView } = $props();
   const labWindow = useLabWindow();
-  const { session, timeline } = labWindow;
+  const { session, source, timeline } = labWindow;
   const text = useText();
   const { t } = text;
   const frame = $derived(selected.frame);
-  const query = new InputQuery(() => session.call('requests.read', { frame }));
+  const query = new InputQuery(() => session.call('requests.read', { ...source.ref, frame }));
   const details = $derived(query.result?.summary.frame === frame ? query.result : null);
   /** The selection's own summary stands in while the details load, and after the bytes have been evicted. */
   const request: RequestView = $derived(
@@ -106,7 +106,7 @@
     {#if format === 'hex'}
       <InspectorHexView
         target={{ frame, side }}
-        read={(target) => session.call('requests.frameBytes', target)}
+        read={(target) => session.call('requests.frameBytes', { ...source.ref, ...target })}
       />
     {:else}
       <FieldTree fields={details[side] ?? []} />

@@ -5,11 +5,25 @@ import RequestsScreen from './RequestsScreen.svelte';
 import { RequestsStore } from './requests-store.svelte.ts';
 
 /** Registers the Requests area, and the inspector panel for a request selected in any area. */
-export const createRequestsFeature: FeatureFactory = ({ session }) => {
-  const store = new RequestsStore(session);
+export const createRequestsFeature: FeatureFactory = ({ session, source }, { t }) => {
+  const store = new RequestsStore(session, source);
+
+  function whyUnavailable(): string | undefined {
+    const archive = source.view?.archive;
+    const hasRequests = archive
+      ? archive.frames.count > 0 && archive.timeline.events > 0
+      : source.kind === 'lab';
+    return hasRequests ? undefined : t('source.lacksRequests', { kind: source.kind });
+  }
+
   return {
-    area: { id: 'requests', icon: ArrowLeftRight, screen: withProps(RequestsScreen, { store }) },
-    views: [{ view: store, area: 'requests', invalidatedBy: ['frame', 'fault'] }],
+    area: {
+      id: 'requests',
+      icon: ArrowLeftRight,
+      screen: withProps(RequestsScreen, { store }),
+      whyUnavailable,
+    },
+    views: [{ view: store, area: 'requests', followsSource: true, invalidatedBy: ['frame', 'fault'] }],
     inspector: { frame: ({ frame }) => withProps(RequestDetails, { selected: frame }) },
   };
 };

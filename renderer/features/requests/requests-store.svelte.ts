@@ -2,6 +2,7 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import type { RequestListView } from '#core/lab-api/views/request-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 type Filter = InputOf<'requests.list'>;
 
@@ -21,7 +22,7 @@ export class RequestsStore {
   filter = $state.raw(DEFAULT_FILTER);
   readonly list: LiveView<RequestListView>;
 
-  constructor(session: LabSession) {
+  constructor(session: LabSession, source: SourceStore) {
     const empty = {
       requests: [],
       matchCount: 0,
@@ -30,13 +31,18 @@ export class RequestsStore {
     };
     this.list = new LiveView<RequestListView>(
       empty,
-      () => session.call('requests.list', this.filter),
+      () => session.call('requests.list', { ...source.ref, ...this.filter }),
       REFRESH_MS,
     );
   }
 
   get isPaused(): boolean {
     return this.filter.untilFrame !== null;
+  }
+
+  clear(): void {
+    this.filter = DEFAULT_FILTER;
+    this.list.clear();
   }
 
   reload(): Promise<void> {

@@ -10,7 +10,7 @@ import ScenariosScreen from './ScenariosScreen.svelte';
 
 /** Registers the Scenarios area. */
 export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
-  const { scenarios, selection } = labWindow;
+  const { scenarios, selection, source } = labWindow;
   const listClaims = () =>
     CLAIM_IDS.map((claim) => ({
       title: `${claim}  ${scenarios.findClaimText(text.language, claim)?.statement ?? ''}`,
@@ -45,7 +45,12 @@ export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
   };
 
   return {
-    area: { id: 'scenarios', icon: ListChecks, screen: { component: ScenariosScreen } },
+    area: {
+      id: 'scenarios',
+      icon: ListChecks,
+      screen: { component: ScenariosScreen },
+      whyUnavailable: () => (source.kind === 'lab' ? undefined : text.t('source.needsLab')),
+    },
     views: [{ view: scenarios.text }, { view: scenarios.list, invalidatedBy: ['scenario'] }],
     inspector: { claim: ({ claim }) => withProps(ClaimDetails, { claim }) },
     defaultInspector: () => (labWindow.area === 'scenarios' ? { component: CoursePanel } : undefined),

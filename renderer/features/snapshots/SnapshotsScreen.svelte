@@ -3,78 +3,73 @@
   import Download from '@lucide/svelte/icons/download';
   import Upload from '@lucide/svelte/icons/upload';
   import { untrack } from 'svelte';
-  import { desktop } from '../../app/connection/desktop.ts';
+  import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
   import ComparePanel from './compare/ComparePanel.svelte';
   import ExportPanel from './export/ExportPanel.svelte';
   import { isTimeRangeInvalid } from './export/time-range.ts';
-  import OpenedPanel from './OpenedPanel.svelte';
 
   const labWindow = useLabWindow();
-  const { snapshots, opener, layout, scenarios, session } = labWindow;
+  const { snapshots, opener, layout, scenarios, session, source } = labWindow;
   const text = useText();
-  let picker: HTMLInputElement | undefined = $state();
   const isDiskFull = $derived(
     snapshots.plan.value?.checks.some(({ check }) => check === 'roomMissing') ?? false,
   );
-  const isBrokerDown = $derived(session.lab?.broker.state !== 'running');
-
-  $effect(() => {
-    if (!isBrokerDown) untrack(() => void snapshots.plan.reload());
+  const whyUnavailable = $derived.by(() => {
+    if (source.isLive) return session.lab?.broker.state === 'running' ? null : 'snapshots.brokerDown';
+    return source.view?.kind === 'file' || source.view?.partitionCount === 0 ? 'source.cannotExport' : null;
   });
 
-  function openArchive(): void {
-    if (desktop === undefined) picker?.click();
-    else void opener.choose('file');
-  }
-
-  async function onFilesPicked(event: Event & { currentTarget: HTMLInputElement }): Promise<void> {
-    const files = [...(event.currentTarget.files ?? [])];
-    event.currentTarget.value = '';
-    await opener.drop(files);
-  }
+  $effect(() => {
+    if (whyUnavailable === null) untrack(() => void snapshots.plan.reload());
+  });
 </script>
 
 <ScreenHeader
   title={text.t('area.snapshots')}
   subtitle={layout.density === 'compact' ? undefined : text.t('snapshots.subtitle')}
 >
-  <input
-    bind:this={picker}
-    type="file"
-    accept=".fence"
-    hidden
-    onchange={(event) => void onFilesPicked(event)}
-  >
-  <Button icon={Upload} isBusy={snapshots.opening.isRunning} onclick={openArchive}>
+  <Button icon={Upload} isBusy={snapshots.opening.isRunning} onclick={() => opener.chooseSnapshot()}>
     {text.t('snapshots.openSnapshot')}
   </Button>
   <Button
     kind="primary"
     icon={Download}
     isBusy={snapshots.writing.isRunning}
-    disabled={isBrokerDown || isDiskFull || snapshots.parts.length === 0 || isTimeRangeInvalid(snapshots)}
+    disabled={whyUnavailable !== null ||
+      isDiskFull ||
+      snapshots.parts.length === 0 ||
+      isTimeRangeInvalid(snapshots)}
     onclick={() => void labWindow.attempt(() => snapshots.export('snapshot.fence', scenarios.exportableRun))}
   >
     {text.t('snapshots.export')}
   </Button>
 </ScreenHeader>
+<JobProgressBar job={snapshots.opening} label={text.t('snapshots.openSnapshot')} />
+{#if snapshots.opening.failure}
+  <ErrorBlock
+    isBar
+    {...formatFailure(snapshots.opening.failure, text)}
+    onClose={() => snapshots.opening.clearResult()}
+  />
+{/if}
 <div class="panels">
-  {#if isBrokerDown}
+  {#if whyUnavailable !== null}
     <Panel title={text.t('snapshots.contents')} isFilled>
-      <EmptyState title={text.t('snapshots.brokerDown')} />
+      <EmptyState title={text.t(whyUnavailable)} />
     </Panel>
   {:else}
     <ExportPanel />
   {/if}
   <ComparePanel />
 </div>
-<OpenedPanel />
 
 <style>
   .panels {

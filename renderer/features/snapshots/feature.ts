@@ -1,11 +1,23 @@
 import Package from '@lucide/svelte/icons/package';
-import { type FeatureFactory, withProps } from '../../app/feature.ts';
+import type { FeatureFactory } from '../../app/feature.ts';
 import ArchiveDetails from './inspector/ArchiveDetails.svelte';
 import SnapshotsScreen from './SnapshotsScreen.svelte';
 
 /** Registers the Snapshots area. */
-export const createSnapshotsFeature: FeatureFactory = ({ snapshots }) => ({
+export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => ({
   area: { id: 'snapshots', icon: Package, screen: { component: SnapshotsScreen } },
-  views: [{ view: snapshots.archives }],
-  inspector: { archive: ({ archiveId }) => withProps(ArchiveDetails, { archiveId }) },
+  onSourceChanged: () => labWindow.snapshots.clear(),
+  inspector: { archive: () => ({ component: ArchiveDetails }) },
+  defaultInspector: () =>
+    labWindow.area === 'snapshots' && labWindow.source.kind === 'snapshot'
+      ? { component: ArchiveDetails }
+      : undefined,
+  commands: () => [
+    {
+      title: t('source.export'),
+      hint: t('area.snapshots'),
+      icon: Package,
+      run: () => labWindow.goTo('snapshots'),
+    },
+  ],
 });

@@ -8,7 +8,6 @@ import {
   type SnapshotArchivePart,
   type SnapshotArchiveView,
   type SnapshotPlanView,
-  type SnapshotRef,
   type SnapshotScenario,
   type SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
@@ -16,6 +15,7 @@ import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { downloadFile, uploadFile } from './file-transfer.ts';
 
 const PLAN_INTERVAL_MS = 1000;
@@ -24,17 +24,18 @@ const PLAN_INTERVAL_MS = 1000;
 export interface SavePartRequest {
   readonly topic: string;
   readonly partition: number;
-  /** ID of the opened log source. Undefined for the lab's broker. */
-  readonly opened?: string | undefined;
   readonly part: ExportScope;
   /** File name. */
   readonly name: string;
 }
 
+/** The side of a comparison that stands for the cluster. Any other side is the ID of an opened source. */
+export const CLUSTER_SIDE = 'cluster';
+
 /** Two snapshots and the result of comparing them. */
 export interface ComparedSnapshots {
-  readonly a: SnapshotRef;
-  readonly b: SnapshotRef;
+  readonly a: string;
+  readonly b: string;
   readonly view: ComparisonView;
 }
 
@@ -53,7 +54,6 @@ export interface TimeRangeInputs {
 /** Plans, exports, opens and compares log snapshots. */
 export class SnapshotsStore {
   readonly plan: LiveView<SnapshotPlanView | null>;
-  readonly archives: LiveView<readonly SnapshotArchiveView[]>;
   readonly writing = new BackgroundJob();
   /** The job that saves a partition, a segment or records to a file. */
   readonly saving = new BackgroundJob();
@@ -72,19 +72,26 @@ export class SnapshotsStore {
   /** Name of the file being saved. */
   savingName = $state('');
   comparison: ComparedSnapshots | null = $state.raw(null);
-  sideA: SnapshotRef | null = $state.raw(null);
-  sideB: SnapshotRef | null = $state.raw({ kind: 'lab' });
+  sideA = $state('');
+  sideB = $state(CLUSTER_SIDE);
   readonly #session: LabSession;
-  readonly #nowMs: () => number;
+  readonly #source: SourceStore;
 
-  /** @param nowMs Reads the lab's clock, which may have been advanced. */
-  constructor(session: LabSession, nowMs: () => number) {
+  constructor(session: LabSession, source: SourceStore) {
     this.#session = session;
-    this.#nowMs = nowMs;
+    this.#source = source;
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
-    this.archives = new LiveView<readonly SnapshotArchiveView[]>([], () =>
-      session.call('snapshots.list', null),
-    );
+  }
+
+  /** Discards the export selection and result of the previous source. */
+  clear(): void {
+    this.topics = [];
+    this.transactionalIds = [];
+    this.span = { kind: 'all' };
+    this.parts = SNAPSHOT_ARCHIVE_PARTS;
+    this.written = null;
+    this.writing.clearResult();
+    this.plan.clear();
   }
 
   chooseTopics(topics: readonly string[]): void {
@@ -117,7 +124,9 @@ export class SnapshotsStore {
    */
   async export(name: string, run: ScenarioRunView | null): Promise<void> {
     const runResults =
-      run === null ? null : await this.#session.call('scenarios.snapshotInput', { run: run.run });
+      run === null || !this.#source.isLive
+        ? null
+        : await this.#session.call('scenarios.snapshotInput', { run: run.run });
     await this.#export(name, this.#buildSelection(), runResults?.scenario ?? null);
   }
 
@@ -137,7 +146,12 @@ export class SnapshotsStore {
     this.written = null;
     this.written = await this.#write(
       this.writing,
-      (control) => this.#session.call('snapshots.export', { ...selection, path, scenario }, control),
+      (control) =>
+        this.#session.call(
+          'snapshots.export',
+          { ...this.#source.ref, ...selection, path, scenario },
+          control,
+        ),
       name,
     );
   }
@@ -148,7 +162,7 @@ export class SnapshotsStore {
     if (path === undefined || this.saving.isRunning) return null;
     this.savingName = name;
     return this.#write(this.saving, (control) =>
-      this.#session.call('snapshots.save', { ...part, path }, control),
+      this.#session.call('snapshots.save', { ...this.#source.ref, ...part, path }, control),
     );
   }
 
@@ -191,29 +205,18 @@ export class SnapshotsStore {
     call: (control: TaskControl) => Promise<SnapshotArchiveView>,
   ): Promise<SnapshotArchiveView | null> {
     const archive = await this.opening.run(call);
-    await this.archives.reload();
-    if (archive === null) return null;
-    this.sideA = { kind: 'archive', archiveId: archive.archiveId };
+    if (archive !== null) this.sideA = archive.archiveId;
     return archive;
-  }
-
-  async close(archiveId: string): Promise<void> {
-    await this.#session.call('snapshots.close', { archiveId });
-    const isClosedArchive = (side: SnapshotRef | null) =>
-      side?.kind === 'archive' && side.archiveId === archiveId;
-    if (isClosedArchive(this.sideA)) this.sideA = null;
-    if (isClosedArchive(this.sideB)) this.sideB = { kind: 'lab' };
-    await this.archives.reload();
   }
 
   async compare(): Promise<void> {
     const { sideA: a, sideB: b } = this;
-    if (a === null || b === null) return;
+    const toRef = (side: string) => (side === CLUSTER_SIDE ? {} : { source: side });
     this.comparison = null;
     this.comparison = await this.comparing.run(async (control) => ({
       a,
       b,
-      view: await this.#session.call('snapshots.compare', { a, b }, control),
+      view: await this.#session.call('snapshots.compare', { a: toRef(a), b: toRef(b) }, control),
     }));
   }
 
@@ -223,13 +226,18 @@ export class SnapshotsStore {
     return {
       topics: [...this.topics],
       transactionalIds: [...this.transactionalIds],
-      fromMs: span.kind === 'last' ? this.#nowMs() - span.minutes * 60_000 : bounds.fromMs,
+      fromMs:
+        span.kind === 'last' ? (this.#source.nowMs ?? Date.now()) - span.minutes * 60_000 : bounds.fromMs,
       toMs: bounds.toMs,
       parts: [...this.parts],
     };
   }
 
   #readPlan(): Promise<SnapshotPlanView> {
-    return this.#session.call('snapshots.plan', { ...this.#buildSelection(), path: null });
+    return this.#session.call('snapshots.plan', {
+      ...this.#source.ref,
+      ...this.#buildSelection(),
+      path: null,
+    });
   }
 }

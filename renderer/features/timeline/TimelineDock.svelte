@@ -13,18 +13,23 @@
   import { findSelectedItem, toSelection } from './timeline-selection.ts';
 
   const labWindow = useLabWindow();
-  const { demo, labStore, timeline, ticker, layout, panels, selection } = labWindow;
+  const { demo, labStore, timeline, ticker, source, layout, panels, selection } = labWindow;
   const text = useText();
   const SPAN_MIN_MS = 12_000;
+  const RECORDED_SPAN_MIN_MS = 1000;
   const EVERYTHING: TimelineFilter = { kind: 'everything' };
 
-  const isDemo = $derived(labWindow.area === 'lab' && labStore.mode === 'demo');
+  const isDemo = $derived(labWindow.workspace === 'demo');
   const { workspace } = $derived(labWindow);
   const owned = $derived(
-    labStore.processes.value.filter((candidate) => workspace === null || candidate.workspace === workspace),
+    labStore.processes.value.filter(
+      (candidate) => source.isLive && (workspace === null || candidate.workspace === workspace),
+    ),
   );
   const scoped = $derived(
-    scopeTimeline(timeline.items, { ...labStore.ownership.value, processes: owned }, workspace),
+    source.isLive
+      ? scopeTimeline(timeline.items, { ...labStore.ownership.value, processes: owned }, workspace)
+      : timeline.items,
   );
   /** In the demo A and B have their rows before they start. */
   const processes = $derived(isDemo ? [getDemoProcess('A'), getDemoProcess('B')] : owned);
@@ -70,8 +75,11 @@
 
   const shown = $derived(filterItems(items, filter));
   const rows = $derived(buildTimelineRows(shown, processes, expectedIds));
-  const momentMs = $derived(lookingAtMs ?? ticker.nowMs);
-  const view = $derived(zoomedView ?? fitView(ticker.nowMs - startedAtMs, SPAN_MIN_MS));
+  const endMs = $derived(source.isLive ? ticker.nowMs : (timeline.items.at(-1)?.atMs ?? startedAtMs));
+  const momentMs = $derived(lookingAtMs ?? endMs);
+  const view = $derived(
+    zoomedView ?? fitView(endMs - startedAtMs, source.isLive ? SPAN_MIN_MS : RECORDED_SPAN_MIN_MS),
+  );
   const selected = $derived(shown.find((item) => item.id === selectedId));
 
   let previousStartMs: number | undefined;

@@ -15,6 +15,7 @@ export const createTimelineFeature: FeatureFactory = (
   }
 
   return {
+    onSourceChanged: () => void timeline.reload(),
     onEvents: () => timeline.invalidate(),
     commands: () => [{ title: t('palette.foldTimeline'), hint: '`', icon: PanelBottom, run: toggleFolded }],
     shortcuts: [

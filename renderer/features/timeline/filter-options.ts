@@ -19,9 +19,6 @@ function listSelectionFilters(labWindow: LabWindow): readonly TimelineFilter[] {
     case 'frame':
       return [{ kind: 'connection', connection: selected.frame.connection }];
     case 'batch':
-      // Opened files have no timeline events.
-      if (selected.opened !== undefined) return [];
-      return [{ kind: 'partition', partition: partitionName(selected) }];
     case 'rejectedWrite':
       return [{ kind: 'partition', partition: partitionName(selected) }];
     default:
@@ -30,11 +27,10 @@ function listSelectionFilters(labWindow: LabWindow): readonly TimelineFilter[] {
 }
 
 function listTransactionFilters(labWindow: LabWindow): readonly TimelineFilter[] {
-  const { demo, transactions, labStore } = labWindow;
-  const isDemo = labWindow.area === 'lab' && labStore.mode === 'demo';
-  if (!isDemo) {
-    const { workspace } = labWindow;
-    const first = labWindow.labStore.ownership.value.transactionalIds.find(
+  const { demo, transactions, labStore, source, workspace } = labWindow;
+  if (!source.isLive) return [];
+  if (workspace !== 'demo') {
+    const first = labStore.ownership.value.transactionalIds.find(
       (id) => workspace === null || id.workspace === workspace,
     );
     return first === undefined ? [] : [{ kind: 'transactionalId', transactionalId: first.name }];

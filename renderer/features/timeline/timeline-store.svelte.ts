@@ -1,6 +1,7 @@
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { refreshFailures } from '../../app/connection/refresh-failures.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 /** Maximum items per response. After a full page, another is requested. */
 const PAGE_SIZE = 5000;
@@ -15,11 +16,13 @@ export class TimelineStore {
   seq = 0;
 
   readonly #session: LabSession;
+  readonly #source: SourceStore;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isReading = false;
   #isStale = false;
 
-  constructor(session: LabSession) {
+  constructor(session: LabSession, source: SourceStore) {
+    this.#source = source;
     this.#session = session;
   }
 
@@ -44,6 +47,7 @@ export class TimelineStore {
   }
 
   invalidate(): void {
+    if (!this.#source.isLive) return;
     this.#isStale = true;
     if (this.#timer !== undefined || this.#isReading) return;
     this.#timer = setTimeout(() => {
@@ -54,6 +58,8 @@ export class TimelineStore {
 
   /** Reloads all items and returns the newest event's sequence number. */
   async reload(): Promise<number> {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
     this.seq = 0;
     this.items = [];
     await this.#loadNewItems();
@@ -67,7 +73,13 @@ export class TimelineStore {
     try {
       let hasMore = true;
       while (hasMore) {
-        const response = await this.#session.call('timeline.read', { sinceSeq: this.seq });
+        const { items } = this;
+        const response = await this.#session.call('timeline.read', {
+          ...this.#source.ref,
+          sinceSeq: this.seq,
+        });
+        // `reload` was called in the meantime.
+        if (items !== this.items) continue;
         hasMore = response.value.length >= PAGE_SIZE;
         // After a full page, continue from its last item.
         this.seq = hasMore ? (response.value.at(-1)?.seq ?? response.seq) : response.seq;

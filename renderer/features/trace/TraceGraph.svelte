@@ -7,7 +7,7 @@
   import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
-  import { formatDateTime, formatRelativeTime } from '../../i18n/format-units.ts';
+  import { formatRelativeTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { formatTraceNode, getNodeGlyph } from './trace-labels.ts';
   import { findRelatedNodes, layoutTrace } from './trace-layout.ts';
@@ -18,7 +18,7 @@
 
   const { view }: Props = $props();
   const labWindow = useLabWindow();
-  const { selection, trace } = labWindow;
+  const { selection } = labWindow;
   const text = useText();
   /** Total horizontal padding in pixels. */
   const PADDING = 24;
@@ -60,8 +60,7 @@
   /** Formats a node's time relative to the run, or as a date for other sources and earlier events. */
   function formatTime({ atMs }: TraceNode): string {
     if (atMs === null) return '';
-    const isLive = trace.query?.source.kind === 'lab';
-    const formatted = isLive ? formatRelativeTime(atMs, labWindow.runStartMs) : formatDateTime(atMs);
+    const formatted = formatRelativeTime(atMs, labWindow.runStartMs);
     return formatted.replace(' ', '\n');
   }
 

@@ -8,7 +8,7 @@
   import InspectorSection from '../../app/inspector/InspectorSection.svelte';
   import MissingDetails from '../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatDateTime, formatRelativeTime } from '../../i18n/format-units.ts';
+  import { formatRelativeTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
@@ -33,11 +33,7 @@
   const causes = $derived((node?.causes ?? []).flatMap((cause) => trace.find(cause) ?? []));
 
   const formatTime = (ms: number | null) =>
-    ms === null
-      ? null
-      : trace.query?.source.kind === 'lab'
-        ? formatRelativeTime(ms, labWindow.runStartMs)
-        : formatDateTime(ms);
+    ms === null ? null : formatRelativeTime(ms, labWindow.runStartMs);
 
   function formatBytesLabel(item: TraceBytesRef): string {
     if (item.kind === 'frame') return text.t('traceView.bytes.frame', { frame: item.frame, side: item.side });

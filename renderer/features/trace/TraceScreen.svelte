@@ -66,7 +66,7 @@
       <Chip glyph={view.outcome} />
     {/if}
   {/snippet}
-  {#if trace.query?.source.kind === 'lab' && !trace.job.isRunning}
+  {#if labWindow.source.isLive && !trace.job.isRunning}
     <IconButton icon={RotateCcw} label={text.t('traceView.again')} onclick={() => void trace.reload()} />
     <Button icon={Package} onclick={prepareExport}>{text.t('traceView.export')}</Button>
   {/if}

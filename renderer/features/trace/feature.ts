@@ -5,6 +5,7 @@ import TraceScreen from './TraceScreen.svelte';
 /** Registers the transaction trace, which opens over any area. */
 export const createTraceFeature: FeatureFactory = (labWindow) => ({
   screenOverride: () => (labWindow.trace.isOpen ? { component: TraceScreen } : undefined),
+  onSourceChanged: () => labWindow.trace.close(),
   inspector: { traceNode: ({ node }) => withProps(TraceNodeDetails, { id: node }) },
   shortcuts: [
     { description: 'traceView.keys', keys: { X: () => labWindow.openTrace() } },

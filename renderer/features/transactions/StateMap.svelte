@@ -3,11 +3,10 @@
   import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { getStateStyle } from '../../drawings/glyphs/state-style.ts';
-  import { toWholeSeconds } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import { layoutStateMap } from './state-map-layout.ts';
-  import { isOpen } from './transaction-note.ts';
+  import { formatOpenSeconds, isOpen } from './transaction-note.ts';
 
   interface Props {
     readonly list: readonly TransactionView[];
@@ -15,7 +14,7 @@
 
   const { list }: Props = $props();
   const labWindow = useLabWindow();
-  const { selection, ticker } = labWindow;
+  const { selection, source } = labWindow;
   const text = useText();
   const IDS_SHOWN_MAX = 4;
   let width = $state(900);
@@ -66,7 +65,7 @@
             {#if isOpen(transaction)}
               <span class="age mono">
                 {text.t('transactions.ageOf', {
-                  age: toWholeSeconds(ticker.nowMs - transaction.startedAtMs),
+                  age: formatOpenSeconds(transaction, source.nowMs),
                 })}
               </span>
             {/if}

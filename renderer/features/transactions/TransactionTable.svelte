@@ -10,7 +10,7 @@
   import Table from '../../ui/table/Table.svelte';
   import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import AgeMeter from './AgeMeter.svelte';
-  import { formatTransactionNote, isOpen } from './transaction-note.ts';
+  import { formatOpenSeconds, formatTransactionNote, isOpen } from './transaction-note.ts';
 
   interface Props {
     readonly list: readonly TransactionView[];
@@ -18,7 +18,7 @@
 
   const { list }: Props = $props();
   const labWindow = useLabWindow();
-  const { labStore, logs, selection, ticker } = labWindow;
+  const { labStore, logs, selection, source } = labWindow;
   const text = useText();
 
   const rows = $derived([
@@ -29,7 +29,7 @@
   function formatAge(transaction: TransactionView): string {
     if (!isOpen(transaction)) return '–';
     return text.t('transactions.openFor', {
-      age: toWholeSeconds(ticker.nowMs - transaction.startedAtMs),
+      age: formatOpenSeconds(transaction, source.nowMs),
       timeout: toWholeSeconds(transaction.timeoutMs),
     });
   }
@@ -65,7 +65,7 @@
       text.t('inspector.partitions'),
       (transaction) => transaction.partitions.join(', ') || '–',
     ),
-    createMonoColumn(text.t('inspector.producer'), formatProducers),
+    ...(source.isLive ? [createMonoColumn(text.t('inspector.producer'), formatProducers)] : []),
     {
       title: text.t('transactions.col.note'),
       text: (transaction) =>
@@ -85,7 +85,7 @@
   {#if isOpen(transaction)}
     <div class="age">
       <span class="mono">{formatAge(transaction)}</span>
-      <AgeMeter share={(ticker.nowMs - transaction.startedAtMs) / transaction.timeoutMs} />
+      <AgeMeter share={((source.nowMs ?? 0) - transaction.startedAtMs) / transaction.timeoutMs} />
     </div>
   {:else}
     <span class="faint">–</span>

@@ -9,6 +9,7 @@
   import StateMap from './StateMap.svelte';
   import StateRecordTable from './StateRecordTable.svelte';
   import TransactionTable from './TransactionTable.svelte';
+  import { isOpen } from './transaction-note.ts';
 
   const labWindow = useLabWindow();
   const { transactions, selection } = labWindow;
@@ -18,14 +19,16 @@
 
   let hasChosen = false;
 
-  /** Loads the selected ID's records. Initially selects the most recently updated ID. */
+  /** Loads the selected ID's records. Initially selects the most recently updated ID, preferring an open one. */
   $effect(() => {
     const selected = selection.current;
     if (selected?.kind === 'transaction') {
       const { transactionalId } = selected;
       untrack(() => void labWindow.attempt(() => transactions.show(transactionalId)));
     } else if (!hasChosen && list.length > 0) {
-      const newest = [...list].sort((a, b) => b.lastUpdateMs - a.lastUpdateMs)[0];
+      const newest = [...list].sort(
+        (a, b) => Number(isOpen(b)) - Number(isOpen(a)) || b.lastUpdateMs - a.lastUpdateMs,
+      )[0];
       if (newest === undefined) return;
       hasChosen = true;
       untrack(() => selection.select({ kind: 'transaction', transactionalId: newest.transactionalId }));

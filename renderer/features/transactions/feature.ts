@@ -18,11 +18,23 @@ export const createTransactionsFeature: FeatureFactory = (labWindow, { t }) => {
     }));
 
   return {
-    area: { id: 'transactions', icon: Merge, screen: { component: TransactionsScreen } },
+    area: {
+      id: 'transactions',
+      icon: Merge,
+      screen: { component: TransactionsScreen },
+      whyUnavailable: () =>
+        transactions.isLogMissing
+          ? t('source.lacksTopic', { topic: '__transaction_state', kind: labWindow.source.kind })
+          : undefined,
+    },
     views: [
-      { view: transactions.list, invalidatedBy: ['log', 'txn', 'process'] },
-      { view: transactions.records, invalidatedBy: ['log', 'txn', 'process'] },
+      { view: transactions.list, followsSource: true, invalidatedBy: ['log', 'txn', 'process'] },
+      { view: transactions.records, followsSource: true, invalidatedBy: ['log', 'txn', 'process'] },
     ],
+    onSourceChanged() {
+      transactions.shownId = null;
+      transactions.isLogMissing = false;
+    },
     inspector: {
       transaction: ({ transactionalId }) => withProps(TransactionDetails, { transactionalId }),
       epochEntry: (selected) => withProps(EpochDetails, { selected }),

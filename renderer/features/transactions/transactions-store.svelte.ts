@@ -3,6 +3,7 @@ import type { FencingView } from '#core/lab-api/views/client-views.ts';
 import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 /** Holds the coordinator's state for every transactional ID, and the state records of the selected one. */
 export class TransactionsStore {
@@ -10,16 +11,19 @@ export class TransactionsStore {
   /** The `__transaction_state` records for `shownId`, oldest first. */
   readonly records: LiveView<readonly TransactionRecordView[]>;
   shownId: string | null = $state(null);
+  /** True if the source has no `__transaction_state` partition. */
+  isLogMissing = $state(false);
 
-  constructor(session: LabSession) {
-    this.list = new LiveView<readonly TransactionView[]>(
-      [],
-      async () => (await session.call('transactions.list', {})).value ?? [],
-    );
+  constructor(session: LabSession, source: SourceStore) {
+    this.list = new LiveView<readonly TransactionView[]>([], async () => {
+      const { value } = await session.call('transactions.list', source.ref);
+      this.isLogMissing = value === null;
+      return value ?? [];
+    });
     this.records = new LiveView<readonly TransactionRecordView[]>([], async () => {
       const transactionalId = this.shownId;
       if (transactionalId === null) return [];
-      return (await session.call('transactions.records', { transactionalId })).value;
+      return (await session.call('transactions.records', { ...source.ref, transactionalId })).value;
     });
   }
 

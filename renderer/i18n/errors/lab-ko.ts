@@ -17,7 +17,6 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.commandUnavailable':
     '프로듀서 {process}의 현재 상태({state})에서는 {command} 명령을 실행할 수 없습니다.',
   'lab.snapshotsUnavailable': '작업 디렉터리가 없어 로그 스냅샷을 사용할 수 없습니다.',
-  'lab.snapshotNotOpen': '로그 스냅샷({id})이 열려 있지 않습니다.',
   'lab.frameEvicted': '{frame}번 프레임이 캡처 버퍼에 없습니다.',
   'lab.noResponse': '{frame}번 프레임에는 응답이 없습니다.',
   'lab.experimentRunning': '이미 실행 중인 실험이 있습니다.',
@@ -49,8 +48,9 @@ export const labMessagesKo: Translation<typeof labMessage> = {
     '업로드({upload})의 청크가 올바르지 않습니다. {size}바이트 중 {position}번 바이트부터 보내야 합니다.',
   'lab.uploadIncomplete': '업로드가 완료되지 않았습니다. {size}바이트 중 {received}바이트를 받았습니다.',
   'lab.noUpload': '업로드({upload})를 찾을 수 없습니다.',
-  'lab.frameNotCaptured': '로그 스냅샷에 {frame}번 프레임의 데이터({side})가 없습니다.',
-  'lab.incompletePacket': '캡처의 {packet}번 패킷은 완전한 프레임이 아닙니다.',
+  'lab.frameNotCaptured': '로그 스냅샷에 {frame}번 프레임의 데이터가 없습니다.',
+  'lab.outputInSource':
+    '읽기 전용으로 연 디렉터리({directory}) 안에는 저장할 수 없습니다. 다른 폴더를 선택하세요.',
   'lab.tooManySnapshots': '로그 스냅샷 {count}개가 이미 열려 있어 더 열 수 없습니다.',
   'lab.corruptRecord': '{partition}의 오프셋 {offset} 위치가 손상되었습니다.',
   'lab.noTransaction': '프로듀서 ID {producerId}, 에포크 {epoch}의 레코드가 있는 파티션이 없습니다.',

@@ -8,9 +8,15 @@
   }
 
   const { id, isOn, onTurn }: Props = $props();
+
+  function turn({ currentTarget }: { currentTarget: HTMLInputElement }): void {
+    onTurn();
+    // The caller may defer or decline the change.
+    currentTarget.checked = isOn;
+  }
 </script>
 
-<input type="checkbox" role="switch" {id} aria-checked={isOn} checked={isOn} onchange={onTurn}>
+<input type="checkbox" role="switch" {id} aria-checked={isOn} checked={isOn} onchange={turn}>
 
 <style>
   input {

@@ -8,19 +8,16 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Panel from '../../../ui/Panel.svelte';
-  import type { StandaloneFileRef } from '../logs-store.svelte.ts';
 
   interface Props {
-    readonly loose: StandaloneFileRef;
+    readonly name: string;
   }
 
-  const { loose }: Props = $props();
-  const { logs, opened } = useLabWindow();
+  const { name }: Props = $props();
+  const { logs, source } = useLabWindow();
   const text = useText();
   const bytes = $derived(logs.bytes);
-  const file = $derived(
-    opened.find(loose.opened)?.view.files.find((item) => item.name === loose.file) ?? null,
-  );
+  const file = $derived(source.view?.files.find((item) => item.name === name) ?? null);
 </script>
 
 {#if file?.corruption}
@@ -31,7 +28,7 @@
   />
 {/if}
 <Panel
-  title={loose.file}
+  title={name}
   subtitle="{formatBytes(file?.sizeBytes ?? 0)}, {text.t('opened.file')}"
   isFilled
   isLoading={bytes === null && !logs.hasReadFailed}

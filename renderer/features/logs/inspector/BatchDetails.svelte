@@ -14,7 +14,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import type { SelectedItem } from '../../../app/selection/selection-store.svelte.ts';
   import { formatRecordPart } from '../../../i18n/format-record.ts';
-  import { formatDateTime, formatOffsets, formatRelativeTime } from '../../../i18n/format-units.ts';
+  import { formatOffsets, formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import CommandBlock from '../../../ui/CommandBlock.svelte';
@@ -37,18 +37,15 @@
 
   const batch = $derived(inspected.batch?.batch ?? null);
   const partition = $derived(formatPartitionLabel(selected));
-  /** The lab's coordinator has no state for opened files. */
-  const isLabPartition = $derived(selected.opened === undefined);
   const transaction = $derived(
-    isLabPartition && batch?.transactionalId != null ? transactions.find(batch.transactionalId) : null,
+    batch?.transactionalId != null ? transactions.find(batch.transactionalId) : null,
   );
   const isOpen = $derived(batch?.verdict === 'open');
   /** Offset of the marker that ends the transaction, which is this batch if it is a marker. */
   const markerOffset = $derived(batch?.marker ? batch.baseOffset : (batch?.markerOffset ?? null));
   const writer = $derived(batch?.process == null ? null : labStore.findProcess(batch.process));
   /** Formats a time relative to the run, or as a date for opened files and earlier records. */
-  const formatTime = (ms: number) =>
-    selected.opened === undefined ? formatRelativeTime(ms, labWindow.runStartMs) : formatDateTime(ms);
+  const formatTime = (ms: number) => formatRelativeTime(ms, labWindow.runStartMs);
   /** Maximum number of records listed around the selected one. */
   const LISTED_MAX = 60;
   const listed = $derived.by(() => {
@@ -194,7 +191,7 @@
       {/if}
     </InspectorSection>
   {/if}
-  {#if isLabPartition && isOpen && batch.transactionFirstOffset !== null}
+  {#if isOpen && batch.transactionFirstOffset !== null}
     <InspectorSection title={text.t('inspector.abortCommand')}>
       <CommandBlock
         command={formatAbortCommand({

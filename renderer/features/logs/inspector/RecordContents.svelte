@@ -9,7 +9,7 @@
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import { type PartitionRef, toSourcePartition } from '../partition-reader.ts';
+  import type { PartitionRef } from '../partition-reader.ts';
   import { formatContent } from './format-content.ts';
 
   interface Props {
@@ -33,7 +33,7 @@
     isReading = true;
     await labWindow.attempt(async () => {
       const found = await labWindow.session.call('logs.record', {
-        ...toSourcePartition(partition),
+        ...labWindow.logs.toSourcePartition(partition),
         segment: batch.segment,
         position: batch.position,
         offset: requestedOffset,

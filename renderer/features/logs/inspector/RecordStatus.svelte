@@ -14,26 +14,20 @@
   }
 
   const { source, batch, offset }: Props = $props();
-  const { logs, opened, labStore, transactions } = useLabWindow();
+  const { logs, source: selectedSource, labStore, transactions } = useLabWindow();
   const text = useText();
 
-  const isLive = $derived(source.opened === undefined);
-  const openedPartition = $derived(isLive ? null : opened.findPartition(source));
-  const partition = $derived.by(() => {
-    if (!isLive) return openedPartition?.isSurveyed ? openedPartition : null;
-    return (
-      [...labStore.lanes.value, ...logs.partitions.value].find((item) => isSamePartition(item, source)) ??
-      null
-    );
-  });
+  const listed = $derived(logs.partitions.value.find((item) => isSamePartition(item, source)));
+  const lanes = $derived(selectedSource.isLive ? labStore.lanes.value : []);
+  const partition = $derived(
+    lanes.find((item) => isSamePartition(item, source)) ?? (listed?.isSurveyed ? listed : null),
+  );
   const lsoHolder = $derived.by(() => {
     const open = partition?.openTransactions.find(
       ({ firstOffset }) => firstOffset <= partition.lastStableOffset,
     );
     if (open === undefined) return text.t('ui.notKnown');
-    const known = isLive
-      ? transactions.list.value.find(({ producerId }) => producerId === open.producerId)
-      : undefined;
+    const known = transactions.list.value.find(({ producerId }) => producerId === open.producerId);
     return known?.transactionalId ?? text.t('lane.writer', { pid: open.producerId });
   });
 </script>
@@ -55,6 +49,6 @@
     }),
   })}
 />
-{#if openedPartition !== null && openedPartition.corruptions.length > 0}
+{#if listed !== undefined && listed.corruptions.length > 0}
   {text.t('inspector.visibility.corruption')}
 {/if}

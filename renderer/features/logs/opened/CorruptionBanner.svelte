@@ -9,6 +9,7 @@
   import Search from '@lucide/svelte/icons/search';
   import { isMissingFile } from '#core/format/corruption-messages.ts';
   import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+  import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { formatCorruptionKind, formatDecodeError } from '../../../i18n/format-errors.ts';
@@ -16,10 +17,9 @@
   import Button from '../../../ui/controls/Button.svelte';
   import IconButton from '../../../ui/controls/IconButton.svelte';
   import { Copier } from '../../../ui/copier.svelte.ts';
-  import type { OpenedPartition } from './opened-logs-store.svelte.ts';
 
   interface Props {
-    readonly partition: OpenedPartition;
+    readonly partition: SourcePartitionView;
     readonly corruptions: readonly CorruptionView[];
   }
 
@@ -31,7 +31,7 @@
 
   const { partition, corruptions }: Props = $props();
   const labWindow = useLabWindow();
-  const { logs, opened, selection } = labWindow;
+  const { logs, session, selection } = labWindow;
   const text = useText();
   const copier = new Copier();
   let index = $state(0);
@@ -86,7 +86,11 @@
 
   function goToNextBatch({ segment, position }: CorruptionView): void {
     void labWindow.attempt(async () => {
-      const next = await opened.findNextBatch(partition, { segment, position });
+      const next = await session.call('logs.nextBatch', {
+        ...logs.toSourcePartition(partition),
+        segment,
+        position,
+      });
       hasNoNextBatch = next === null;
       if (next === null) return;
       await logs.jumpTo(next.baseOffset);

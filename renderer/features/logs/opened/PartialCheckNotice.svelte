@@ -1,19 +1,19 @@
 <script lang="ts">
+  import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
   /** Shown if an opened partition was too large to check automatically. Offers a full scan. */
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import type { OpenedPartition } from './opened-logs-store.svelte.ts';
 
   interface Props {
-    readonly partition: OpenedPartition;
+    readonly partition: SourcePartitionView;
   }
 
   const { partition }: Props = $props();
-  const { logs, opened, offsetSummary } = useLabWindow();
+  const { logs, source, offsetSummary } = useLabWindow();
   const text = useText();
-  const check = $derived(opened.getCheck(partition.opened));
+  const check = $derived(source.check);
   const isShown = $derived(
     check?.state === 'too-large' && !partition.isChecked && !offsetSummary.isRunning(partition),
   );

@@ -6,6 +6,7 @@ import type {
 } from '#core/inspect/views/summary-views.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { type LabSession, toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
+import type { SourceStore } from '../../sources/source-store.svelte.ts';
 import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
 
 interface OffsetSummaryResult {
@@ -26,9 +27,11 @@ export class OffsetSummaryStore {
   #knownGaps: { readonly of: PartitionRef; readonly gaps: readonly OffsetGap[] } | null = $state.raw(null);
   #highlighted: { readonly of: PartitionRef; readonly offset: number } | null = $state.raw(null);
   readonly #session: LabSession;
+  readonly #source: SourceStore;
   #abort = new AbortController();
 
-  constructor(session: LabSession) {
+  constructor(session: LabSession, source: SourceStore) {
+    this.#source = source;
     this.#session = session;
   }
 
@@ -52,11 +55,12 @@ export class OffsetSummaryStore {
 
   /** Loads the gaps found by the background check, without scanning. Does nothing for the lab's own partitions. */
   async loadKnownGaps(ref: PartitionRef): Promise<void> {
-    const { topic, partition, opened } = ref;
-    if (opened === undefined) return;
-    const target = { topic, partition, opened };
-    const { value } = await this.#session.call('opened.offsetGaps', { id: opened, topic, partition });
-    this.#knownGaps = value === null ? null : { of: target, gaps: value };
+    const { topic, partition } = ref;
+    const { id } = this.#source;
+    if (id === undefined) return;
+    const target = { topic, partition };
+    const { value } = await this.#session.call('opened.offsetGaps', { id, topic, partition });
+    if (id === this.#source.id) this.#knownGaps = value === null ? null : { of: target, gaps: value };
   }
 
   /** Returns the offset passed to `explainOffset` for this partition, or null. */
@@ -67,8 +71,8 @@ export class OffsetSummaryStore {
 
   /** Highlights the reason an offset is not delivered, scanning the partition if necessary. */
   async explainOffset(ref: PartitionRef, offset: number): Promise<void> {
-    const { topic, partition, opened } = ref;
-    this.#highlighted = { of: { topic, partition, opened }, offset };
+    const { topic, partition } = ref;
+    this.#highlighted = { of: { topic, partition }, offset };
     if (this.of(ref) === null && !this.isRunning(ref)) await this.scan(ref);
   }
 
@@ -78,8 +82,8 @@ export class OffsetSummaryStore {
 
   /** Scans a partition, superseding any scan in progress. */
   async scan(ref: PartitionRef): Promise<void> {
-    const { topic, partition, opened } = ref;
-    const target = { topic, partition, opened };
+    const { topic, partition } = ref;
+    const target = { topic, partition };
     this.running = target;
     this.doneBytes = 0;
     this.totalBytes = 0;
@@ -98,7 +102,7 @@ export class OffsetSummaryStore {
     try {
       const { value } = await this.#session.call(
         'logs.summary',
-        { source: opened, topic, partition },
+        { ...this.#source.ref, topic, partition },
         control,
       );
       if (this.running === target) this.#result = { of: target, view: value };
@@ -110,6 +114,13 @@ export class OffsetSummaryStore {
     } finally {
       if (this.running === target) this.running = null;
     }
+  }
+
+  /** Cancels the scan and discards all results. */
+  clear(): void {
+    this.cancel();
+    this.wasCancelled = false;
+    this.running = this.failure = this.#result = this.#knownGaps = this.#highlighted = null;
   }
 
   cancel(): void {

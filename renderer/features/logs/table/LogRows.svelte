@@ -50,10 +50,8 @@
 
   const gaps = $derived(offsetSummary.getGaps(partition));
   /** Changes when the background check finishes or the opened log's end moves, which reloads the gaps. */
-  const checkedEndOffset = $derived(logs.openedPartition?.isChecked === true ? partition.logEndOffset : null);
-  const checkedPartitionKey = $derived(
-    checkedEndOffset === null ? '' : `${partition.opened} ${partitionName(partition)}`,
-  );
+  const checkedEndOffset = $derived(logs.partition?.isChecked === true ? partition.logEndOffset : null);
+  const checkedPartitionKey = $derived(checkedEndOffset === null ? '' : partitionName(partition));
   $effect(() => {
     if (checkedEndOffset === null || checkedPartitionKey === '') return;
     untrack(() => void labWindow.attempt(() => offsetSummary.loadKnownGaps(partition)));

@@ -23,12 +23,12 @@
   }
 
   const { partition }: Props = $props();
-  const { snapshots, logs } = useLabWindow();
+  const { snapshots, logs, source } = useLabWindow();
   const text = useText();
 
   /** A corrupt log must not be reported as empty. */
   const hasCorruptLog = $derived(
-    logs.openedPartition?.corruptions.some(({ kind }) => kind !== 'side-file') ?? false,
+    logs.partition?.corruptions.some(({ kind }) => kind !== 'side-file') ?? false,
   );
   function formatFilterError(term: string): string {
     if (!term.startsWith('status:')) return text.t('logs.filterBad', { term });
@@ -57,9 +57,9 @@
       code={logs.filterText}
       action={{ label: text.t('logs.clearFilter'), onSelect: () => (logs.filterText = '') }}
     />
-  {:else if partition.opened !== undefined && (partition.segments.length === 0 || hasCorruptLog)}
+  {:else if !source.isLive && (partition.segments.length === 0 || hasCorruptLog)}
     <EmptyState title={text.t('opened.nothing')} />
-  {:else if partition.opened !== undefined}
+  {:else if source.kind !== 'lab'}
     <EmptyState
       title={text.t('opened.empty')}
       text={text.t('opened.empty.body', { offset: partition.logEndOffset })}

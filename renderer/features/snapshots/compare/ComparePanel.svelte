@@ -1,6 +1,5 @@
 <script lang="ts">
   /** Compares two log snapshots. Equal rows are hidden by default. */
-  import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
@@ -10,19 +9,25 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Panel from '../../../ui/Panel.svelte';
+  import { CLUSTER_SIDE } from '../snapshots-store.svelte.ts';
   import { buildCompareRows } from './compare-rows.ts';
-  import { listSnapshotOptions, parseSnapshotKey, toSnapshotKey } from './snapshot-options.ts';
 
-  const { snapshots, opened } = useLabWindow();
+  const { snapshots, source, session } = useLabWindow();
   const text = useText();
   let showsEqual = $state(false);
-  const options = $derived(
-    listSnapshotOptions({ archives: snapshots.archives.value, groups: opened.groups.value }, text),
-  );
+  const options = $derived([
+    { value: '', label: text.t('snapshots.choose'), disabled: true },
+    ...(session.isRemote ? [] : [{ value: CLUSTER_SIDE, label: text.t('snapshots.lab') }]),
+    ...source.opened.value
+      .filter(({ kind }) => kind === 'log-directory')
+      .map(({ id, name }) => ({ value: id, label: source.names.get(id) ?? name })),
+  ]);
+  /** A side is unset once its source is closed. */
+  const toValue = (side: string) => (options.some(({ value }) => value === side) ? side : '');
   const comparison = $derived(snapshots.comparison);
   const view = $derived(comparison?.view ?? null);
-  const getLabel = (side: SnapshotRef, label: string): string =>
-    options.find(({ value }) => value === toSnapshotKey(side))?.label ?? label;
+  const getLabel = (side: string, label: string): string =>
+    options.find(({ value }) => value === side)?.label ?? label;
   /** The dropdown label of each side, or the lab's label if that source has been closed. */
   const labels = $derived(
     comparison === null
@@ -38,9 +43,8 @@
   const equalCount = $derived(lines.filter((line) => line.isSame).length);
   const shown = $derived(showsEqual ? lines : lines.filter((line) => !line.isSame));
   const canCompare = $derived(
-    snapshots.sideA !== null &&
-      snapshots.sideB !== null &&
-      toSnapshotKey(snapshots.sideA) !== toSnapshotKey(snapshots.sideB),
+    snapshots.sideA !== snapshots.sideB &&
+      [snapshots.sideA, snapshots.sideB].every((side) => toValue(side) !== ''),
   );
 </script>
 
@@ -53,14 +57,14 @@
     <Select
       label={text.t('snapshots.sideA')}
       {options}
-      value={toSnapshotKey(snapshots.sideA)}
-      onChange={(key) => (snapshots.sideA = parseSnapshotKey(key))}
+      value={toValue(snapshots.sideA)}
+      onChange={(key) => (snapshots.sideA = key)}
     />
     <Select
       label={text.t('snapshots.sideB')}
       {options}
-      value={toSnapshotKey(snapshots.sideB)}
-      onChange={(key) => (snapshots.sideB = parseSnapshotKey(key))}
+      value={toValue(snapshots.sideB)}
+      onChange={(key) => (snapshots.sideB = key)}
     />
     <Button
       disabled={!canCompare}

@@ -14,7 +14,7 @@
   import TimeRangePicker from './TimeRangePicker.svelte';
   import { isTimeRangeInvalid } from './time-range.ts';
 
-  const { snapshots, scenarios, logs, transactions, layout } = useLabWindow();
+  const { snapshots, scenarios, logs, transactions, layout, source } = useLabWindow();
   const text = useText();
   const id = $props.id();
   const plan = $derived(snapshots.plan.value);
@@ -47,11 +47,20 @@
       : { detail: text.t('snapshots.part.timelineWhat', { count: plan.timelineEvents }) };
   }
 
-  const PARTS = ['logs', 'frames', 'timeline', 'scenario'] as const;
-  const parts = $derived(plan === null ? [] : PARTS.map((id) => ({ id, ...describePart(id, plan) })));
+  const hasHistory = $derived(source.kind === 'lab' || (source.view?.archive?.timeline.events ?? 0) > 0);
+  const partIds = $derived.by((): readonly SnapshotArchivePart[] => {
+    if (source.kind === 'lab') return ['logs', 'frames', 'timeline', 'scenario'];
+    return hasHistory ? ['logs', 'frames', 'timeline'] : ['logs'];
+  });
+  const parts = $derived(plan === null ? [] : partIds.map((id) => ({ id, ...describePart(id, plan) })));
 </script>
 
-<Panel title={text.t('snapshots.contents')} isFilled isLoading={!snapshots.plan.isLoaded}>
+<Panel
+  title={text.t('snapshots.contents')}
+  subtitle={source.name ?? text.t('source.kind.lab')}
+  isFilled
+  isLoading={!snapshots.plan.isLoaded}
+>
   <div class={['form', { compact: layout.density === 'compact' }]}>
     <div class="choices">
       <MultiSelect
@@ -70,7 +79,9 @@
         chosen={snapshots.transactionalIds}
         onChoose={(names) => snapshots.chooseTransactionalIds(names)}
       />
-      <TimeRangePicker />
+      {#if hasHistory}
+        <TimeRangePicker />
+      {/if}
     </div>
     <ul class="parts">
       {#each parts as part (part.id)}

@@ -5,7 +5,6 @@
   import { partitionName } from '#core/base/topic-partition.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
-  import MissingDetails from '../../../app/inspector/MissingDetails.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -16,15 +15,10 @@
   import CheckList from '../CheckList.svelte';
   import ArchivedRun from './ArchivedRun.svelte';
 
-  interface Props {
-    readonly archiveId: string;
-  }
-
-  const { archiveId: id }: Props = $props();
   const labWindow = useLabWindow();
-  const { snapshots, opener, selection } = labWindow;
+  const { source } = labWindow;
   const text = useText();
-  const archive = $derived(snapshots.archives.value.find(({ archiveId }) => archiveId === id) ?? null);
+  const archive = $derived(source.view?.archive);
   const hasLogs = $derived(archive?.selection.parts?.includes('logs') ?? true);
   /** The partition for the example command, preferably a non-internal one that starts at offset 0. */
   const examplePartition = $derived.by(() => {
@@ -35,16 +29,10 @@
       archive?.partitions[0]
     );
   });
-
-  async function close(): Promise<void> {
-    selection.clear();
-    await snapshots.close(id);
-  }
 </script>
 
-{#if archive === null}
-  <MissingDetails title={id} />
-{:else}
+{#if archive}
+  {@const id = archive.archiveId}
   <InspectorHeader
     glyph={archive.checks.some(({ outcome }) => outcome === 'bad') ? 'fails' : 'holds'}
     title={archive.name}
@@ -68,14 +56,10 @@
       ]}
     />
     <div class="button-row">
-      <Button
-        size="small"
-        icon={Logs}
-        onclick={() => void labWindow.attempt(() => opener.openArchiveLogs(id))}
-      >
+      <Button size="small" icon={Logs} onclick={() => labWindow.goTo('logs')}>
         {text.t('snapshots.showLogs')}
       </Button>
-      <Button size="small" icon={X} onclick={() => void labWindow.attempt(close)}>
+      <Button size="small" icon={X} onclick={() => void labWindow.attempt(() => source.close(id))}>
         {text.t('ui.close')}
       </Button>
     </div>

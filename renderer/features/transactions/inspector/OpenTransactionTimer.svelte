@@ -2,12 +2,13 @@
   import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import StateGlyph from '../../../drawings/glyphs/StateGlyph.svelte';
-  import { toWholeSeconds } from '../../../i18n/format-units.ts';
+  import { formatDateTime, toWholeSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   /** The age of an open transaction and the time until the coordinator aborts it. */
   import TermText from '../../../ui/terms/TermText.svelte';
   import AgeMeter from '../AgeMeter.svelte';
   import TimeoutCountdown from '../TimeoutCountdown.svelte';
+  import { formatOpenSeconds } from '../transaction-note.ts';
 
   interface Props {
     readonly transaction: TransactionView;
@@ -15,27 +16,31 @@
 
   const { transaction }: Props = $props();
   const labWindow = useLabWindow();
-  const { ticker, labStore } = labWindow;
+  const { ticker, source, labStore } = labWindow;
   const text = useText();
-  const ageMs = $derived(Math.max(0, ticker.nowMs - transaction.startedAtMs));
+  const ageMs = $derived((source.nowMs ?? 0) - transaction.startedAtMs);
 </script>
 
 <div class="line">
   <StateGlyph state={transaction.state} />
   <span class="faint">
     {text.t('inspector.transaction.openFor', {
-      age: toWholeSeconds(ageMs),
+      age: formatOpenSeconds(transaction, source.nowMs),
       timeout: toWholeSeconds(transaction.timeoutMs),
     })}
   </span>
 </div>
 <AgeMeter share={ageMs / transaction.timeoutMs} />
-<TimeoutCountdown
-  {transaction}
-  nowMs={ticker.nowMs}
-  onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(transaction.transactionalId))}
-/>
-<p class="prose"><TermText text={text.t('inspector.transaction.countdown')} /></p>
+{#if source.isLive}
+  <TimeoutCountdown
+    {transaction}
+    nowMs={ticker.nowMs}
+    onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(transaction.transactionalId))}
+  />
+  <p class="prose"><TermText text={text.t('inspector.transaction.countdown')} /></p>
+{:else if source.nowMs !== null}
+  <p class="prose">{text.t('source.openAt', { time: formatDateTime(source.nowMs) })}</p>
+{/if}
 
 <style>
   .line {

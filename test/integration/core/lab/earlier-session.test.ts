@@ -61,7 +61,6 @@ describe('a lab restarted on an existing data directory', () => {
 
   it("reports the earlier session's processes and requests as unavailable in a trace", async () => {
     const view = await client.call('trace.read', {
-      source: { kind: 'lab' },
       target: { kind: 'record', topic: 'orders', partition: 0, offset: 0 },
     });
     const reasons = view.columns.map(({ column, reason }) => [column, reason?.key ?? null]);

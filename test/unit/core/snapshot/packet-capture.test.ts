@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type CapturedFrame, extractFrame, PacketCapture } from '#core/snapshot/capture/packet-capture.ts';
+import { type CapturedFrame, extractFrames, PacketCapture } from '#core/snapshot/capture/packet-capture.ts';
 
 function frame(number: number, connection: number, bytes: number): CapturedFrame {
   const fill = (value: number): Buffer => Buffer.alloc(bytes, value);
@@ -30,8 +30,8 @@ describe('packet capture', () => {
     expect([...ports]).toEqual([40_000, 40_001, 9093]);
     for (const { frame: number, request, response } of frames) {
       const packets = capture.packets.get(number);
-      expect(extractFrame(bytes, packets?.request ?? 0)).toEqual(request);
-      expect(extractFrame(bytes, packets?.response ?? 0)).toEqual(response);
+      expect(extractFrames(bytes).get(packets?.request ?? 0)).toEqual(request);
+      expect(extractFrames(bytes).get(packets?.response ?? 0)).toEqual(response);
     }
   });
 
@@ -40,6 +40,10 @@ describe('packet capture', () => {
     const { capture, bytes } = buildCapture([large], () => undefined);
     const packets = capture.packets.get(7);
     expect(packets).toEqual({ request: 3 + 16, response: 3 + 32 });
-    expect(extractFrame(bytes, packets?.response ?? 0)?.equals(large.response ?? Buffer.alloc(0))).toBe(true);
+    expect(
+      extractFrames(bytes)
+        .get(packets?.response ?? 0)
+        ?.equals(large.response ?? Buffer.alloc(0)),
+    ).toBe(true);
   });
 });

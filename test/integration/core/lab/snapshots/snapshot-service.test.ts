@@ -14,7 +14,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TaskControl, TaskProgress } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/start-lab.ts';
-import { toTimelineItems } from '#core/lab/views/timeline-items.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type {
   ExportedFileView,
@@ -31,13 +30,8 @@ describe('the snapshot service', () => {
   let running: RunningLab;
   let client: LabClient;
 
-  function readTimeline(archiveId: string) {
-    const archive = running.lab.snapshots?.getArchive(archiveId);
-    return (
-      archive?.lines.flatMap((line) =>
-        toTimelineItems(line, (id) => archive.getTraceEvents()?.findProcessId(id) ?? null),
-      ) ?? []
-    );
+  async function readTimeline(source: string) {
+    return (await client.call('timeline.read', { source, sinceSeq: 0 })).value;
   }
 
   beforeAll(async () => {
@@ -66,7 +60,7 @@ describe('the snapshot service', () => {
     try {
       return await use(archive);
     } finally {
-      await client.call('snapshots.close', { archiveId: archive.archiveId });
+      await client.call('opened.close', { id: archive.archiveId });
     }
   }
 
@@ -169,7 +163,7 @@ describe('the snapshot service', () => {
         logEndOffset: 3,
         verdicts: { plain: 3 },
       });
-      const items = readTimeline(archive.archiveId);
+      const items = await readTimeline(archive.archiveId);
       const { value: live } = await client.call('timeline.read', { sinceSeq: 0 });
       expect(live.slice(0, items.length)).toEqual(items);
       const [frame] = items.flatMap((item) =>
@@ -177,13 +171,13 @@ describe('the snapshot service', () => {
       );
       for (const side of ['request', 'response'] as const) {
         const request = { frame: frame ?? 0, side };
-        expect(
-          await client.call('snapshots.frameBytes', { archiveId: archive.archiveId, ...request }),
-        ).toEqual(await client.call('requests.frameBytes', request));
+        expect(await client.call('requests.frameBytes', { source: archive.archiveId, ...request })).toEqual(
+          await client.call('requests.frameBytes', request),
+        );
       }
       expect(existsSync(archive.directory)).toBe(true);
     });
-    expect(await client.call('snapshots.list', null)).toEqual([]);
+    expect((await client.call('opened.list', null)).value).toEqual([]);
   });
 
   it('omits frames and events of unselected topics', async () => {
@@ -191,7 +185,7 @@ describe('the snapshot service', () => {
     await exportTo(path, ['orders']);
     await withArchive(path, async ({ archiveId: archive, partitions }) => {
       expect(partitions.some(({ topic }) => topic === 'other')).toBe(false);
-      const items = readTimeline(archive);
+      const items = await readTimeline(archive);
       expect(JSON.stringify(items)).not.toContain('"other');
       expect(JSON.stringify(items)).toContain('"orders');
     });
@@ -228,7 +222,7 @@ describe('the snapshot service', () => {
     }
     const archive = await client.call('snapshots.open', { path: null, upload });
     expect(archive.partitions.some(({ topic }) => topic === 'orders')).toBe(true);
-    await client.call('snapshots.close', { archiveId: archive.archiveId });
+    await client.call('opened.close', { id: archive.archiveId });
     expect(existsSync(archive.directory)).toBe(false);
   });
 
@@ -258,7 +252,7 @@ describe('the snapshot service', () => {
     const path = join(folder, 'phases.fence');
     await exportTo(path, [], control);
     const { archiveId } = await client.call('snapshots.open', { path, upload: null }, control);
-    await client.call('snapshots.close', { archiveId });
+    await client.call('opened.close', { id: archiveId });
     expect(phases).toEqual(new Set(['logs', 'timeline', 'frames', 'verify', 'read']));
   });
 
@@ -298,7 +292,7 @@ describe('the snapshot service', () => {
       client.call('snapshots.save', {
         topic: 'rolled',
         partition: 0,
-        opened: id,
+        source: id,
         part,
         path: join(folder, name),
       });

@@ -1,16 +1,15 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/start-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { DemoView } from '#core/lab-api/views/demo-views.ts';
-import type { SnapshotRef } from '#core/lab-api/views/snapshot-views.ts';
 import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { playDemo } from '../../../../support/lab/demo-driver.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
 
-const LIVE_LAB: SnapshotRef = { kind: 'lab' };
+const LIVE_LAB = undefined;
 
 describe('tracing in a running lab', () => {
   const folder = mkdtempSync(join(tmpdir(), 'fencepost-xray-'));
@@ -50,7 +49,7 @@ describe('tracing in a running lab', () => {
   }
 
   function traceRecord(
-    source: SnapshotRef,
+    source: string | undefined,
     position: { readonly partition: number; readonly offset: number },
   ): Promise<TransactionTraceView> {
     const target = { kind: 'record', topic: demo.values.topic, ...position } as const;
@@ -129,11 +128,13 @@ describe('tracing in a running lab', () => {
     const archive = await client.call('snapshots.open', { path, upload: null });
     const { record } = zombie;
     const position = { partition: record?.partition ?? 0, offset: record?.offset ?? 0 };
-    const fromArchive = await traceRecord({ kind: 'archive', archiveId: archive.archiveId }, position);
+    const fromArchive = await traceRecord(archive.archiveId, position);
     expect(fromArchive.nodes.map(({ id }) => id).filter((id) => !id.startsWith('snapshot'))).toEqual(
       zombie.nodes.map(({ id }) => id).filter((id) => !id.startsWith('snapshot')),
     );
-    const fromFiles = await traceRecord({ kind: 'path', path: archive.directory }, position);
+    cpSync(archive.directory, join(folder, 'logs'), { recursive: true });
+    const copy = await client.call('opened.open', { path: join(folder, 'logs') });
+    const fromFiles = await traceRecord(copy.id, position);
     expect(fromFiles.outcome).toBe('aborted');
     expect(fromFiles.columns.filter(({ known }) => known === 'nothing').map(({ column }) => column)).toEqual([
       'process',

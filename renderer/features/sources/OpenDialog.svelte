@@ -2,21 +2,27 @@
   /** Prompts for a path to open. The desktop application also offers native file dialogs. */
   import FileIcon from '@lucide/svelte/icons/file';
   import FolderOpen from '@lucide/svelte/icons/folder-open';
-  import { desktop } from '../../../app/connection/desktop.ts';
-  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatFailure } from '../../../i18n/format-errors.ts';
-  import { useText } from '../../../i18n/use-text.svelte.ts';
-  import Button from '../../../ui/controls/Button.svelte';
-  import TextField from '../../../ui/controls/TextField.svelte';
-  import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import { desktop } from '../../app/connection/desktop.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatFailure } from '../../i18n/format-errors.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import TextField from '../../ui/controls/TextField.svelte';
+  import Dialog from '../../ui/overlays/Dialog.svelte';
 
   const { opener } = useLabWindow();
   const EXAMPLE = '/var/lib/kafka/orders-0';
   const text = useText();
   const failure = $derived(opener.failure && formatFailure(opener.failure, text));
   const problem = $derived(failure ? `${failure.title} ${failure.text ?? ''}`.trim() : undefined);
+
+  function onFilesPicked({ currentTarget }: { currentTarget: HTMLInputElement }): void {
+    void opener.drop([...(currentTarget.files ?? [])]);
+    currentTarget.value = '';
+  }
 </script>
 
+<input bind:this={opener.picker} type="file" accept=".fence" hidden onchange={onFilesPicked}>
 <Dialog
   bind:isOpen={opener.isDialogOpen}
   title={text.t('open.title')}

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { getDistinctNames } from '../../../../../renderer/features/logs/opened/opened-names.ts';
+import { getDistinctNames } from '../../../../../renderer/features/sources/source-names.ts';
 
 const listNames = (...paths: readonly string[]) => [...getDistinctNames(paths).values()];
 

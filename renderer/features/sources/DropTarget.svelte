@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Accepts files dropped anywhere in the window and shows a hint during the drag. */
-  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
 
   const { opener } = useLabWindow();
   const text = useText();

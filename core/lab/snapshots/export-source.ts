@@ -1,0 +1,19 @@
+import type { Task } from '#core/base/task.ts';
+import type { SnapshotCheck, SnapshotPlanView } from '#core/lab-api/views/snapshot-views.ts';
+import type { SnapshotHistory } from '#core/snapshot/archive/write-archive.ts';
+import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
+import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
+
+/** The data that a log snapshot is exported from. */
+export interface ExportSource extends KnownTopics {
+  /** Returns the recorded events and requests, or null if there are only logs. */
+  getHistory(): SnapshotHistory | null;
+  /** Notes on what the history lacks. */
+  readonly checks: readonly SnapshotCheck[];
+  /** Describes the selected logs without reading their batches. */
+  estimate(
+    selects: PartitionFilter,
+  ): Promise<Pick<SnapshotPlanView, 'partitions' | 'fileCount' | 'logBytes' | 'checks'>>;
+  /** Returns the files to write. The caller must release them. */
+  snapshot(selects: PartitionFilter, task: Task): Promise<LogSnapshot>;
+}

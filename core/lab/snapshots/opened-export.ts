@@ -1,0 +1,53 @@
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Platform } from '#core/base/platform.ts';
+import { Task } from '#core/base/task.ts';
+import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
+import { isMetadataTopic, snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
+import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
+import type { ExportSource } from './export-source.ts';
+
+/** A timeline does not store the broker's port, so a capture that is written again uses Kafka's default. */
+const BROKER_PORT = 9092;
+
+/** Prepares the export of an opened directory, or of a part of an opened log snapshot. */
+export async function createOpenedExport(
+  { disk, clock }: Platform,
+  packing: ArchiveCodecs,
+  source: DirectoryLogSource,
+): Promise<ExportSource> {
+  const { partitionFiles, path: directory, signal } = source;
+  const history = await source.readHistory();
+  const note: SnapshotCheck = {
+    check: history ? 'timelineForgotten' : 'onlyLogs',
+    outcome: 'note',
+    params: {},
+  };
+  return {
+    topics: new Set(partitionFiles.map(({ topic }) => topic)),
+    findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
+    getHistory: () =>
+      history && {
+        events: history.journal.since(0),
+        frameOf: (frame) => history.frames.get(frame),
+        processOf: (clientId) => history.findProcessId(clientId),
+        brokerPort: BROKER_PORT,
+      },
+    checks: history?.journal.hasAllSince(0) ? [] : [note],
+    async estimate(selects) {
+      const partitions = (await source.listPartitions()).filter(
+        (view) => selects(view) && !isMetadataTopic(view.topic) && (!view.isInternal || view.sizeBytes > 0),
+      );
+      const countFiles = ({ segments }: (typeof partitions)[number]) =>
+        new Set(segments.flatMap(({ files }) => files.map(({ name }) => name))).size;
+      return {
+        partitions,
+        fileCount: partitions.reduce((sum, view) => sum + countFiles(view), 0),
+        logBytes: partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+        checks: [],
+      };
+    },
+    snapshot: (selects, task) =>
+      snapshotDirectory({ disk, packing, directory, selects, nowMs: clock.nowMs(), task }),
+  };
+}

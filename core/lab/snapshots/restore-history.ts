@@ -1,0 +1,69 @@
+import type { YieldingTask } from '#core/base/task.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import { findApiByKey } from '#core/protocol/api-registry.ts';
+import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
+import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
+import { FrameStore } from '../frames/frame-store.ts';
+import { EpochHistory } from '../history/epoch-history.ts';
+import type { SourceHistory } from '../history/source-history.ts';
+
+/** The history as a log snapshot stores it. */
+interface StoredHistory {
+  readonly lines: readonly TimelineLine[];
+  /** The frames of the packet capture, by their last packet. */
+  readonly captured: ReadonlyMap<number, Buffer>;
+  readonly isComplete: boolean;
+}
+
+/** Replays a stored history into the stores that the running lab uses. Requests that cannot be decoded are left out. */
+export async function restoreHistory(
+  { lines, captured, isComplete }: StoredHistory,
+  task: YieldingTask,
+): Promise<SourceHistory> {
+  const frames = new FrameStore();
+  const processes = new Map<string | null, string | null | undefined>();
+  const topics = new Map<string, string>();
+  for (const line of lines) {
+    if (line.type === 'topic.created') topics.set(line.data.topicId, line.data.topic);
+    if (line.type !== 'frame.exchanged') continue;
+    processes.set(line.data.clientId, line.process);
+    const exchange = tryDecodeExchange(line, captured);
+    if (exchange !== undefined) frames.add(exchange, { findName: (id) => topics.get(id) });
+    await task.yieldIfDue();
+  }
+  for (const line of lines) frames.record(line);
+  const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
+  const subscribe = (listener: (event: AnyEvent) => void) => {
+    for (const line of lines) listener(line);
+    return () => undefined;
+  };
+  return {
+    journal: { since: (seq) => lines.filter((line) => line.seq > seq), hasAllSince: () => isComplete },
+    frames,
+    epochHistory: new EpochHistory({ subscribe }, findProcessId),
+    findProcessId,
+  };
+}
+
+function tryDecodeExchange(
+  { data, packets }: TimelineLine & { type: 'frame.exchanged' },
+  captured: StoredHistory['captured'],
+) {
+  const api = findApiByKey(data.apiKey);
+  const requestFrame = captured.get(packets?.request ?? 0);
+  const response = captured.get(packets?.response ?? 0) ?? null;
+  if (api === undefined || requestFrame === undefined) return undefined;
+  try {
+    return {
+      ...data,
+      api,
+      requestFrame,
+      responseFrame: response && [response],
+      request: decodeRequestFrame(api, data.version, requestFrame),
+      response: response && decodeResponseFrame(api, data.version, response),
+    };
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}

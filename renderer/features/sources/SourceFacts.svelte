@@ -1,0 +1,118 @@
+<script lang="ts">
+  import type { LabView } from '#core/lab-api/views/lab-views.ts';
+  /** The state of the selected source in the title bar, with the write switch of a remote cluster. */
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { formatByteProgress, formatDateTime } from '../../i18n/format-units.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Chip from '../../ui/Chip.svelte';
+  import Switch from '../../ui/controls/Switch.svelte';
+  import Term from '../../ui/terms/Term.svelte';
+
+  /** Smaller sources are checked too quickly for progress to be useful. */
+  const PROGRESS_MIN_BYTES = 16 * 1024 ** 2;
+
+  const { lab }: { readonly lab: LabView } = $props();
+  const labWindow = useLabWindow();
+  const { session, source, panels } = labWindow;
+  const text = useText();
+  const id = $props.id();
+  const isUp = $derived(session.connectionState === 'connected' && lab.broker.state === 'running');
+
+  const checkStatus = $derived.by(() => {
+    const { check, view } = source;
+    if (view?.exists === false) return text.t('opened.gone');
+    if (check?.state === 'too-large') return text.t('opened.onlyEnds');
+    if (check?.state === 'failed') return text.t('opened.notChecked');
+    if (check?.state !== 'running' || check.totalBytes < PROGRESS_MIN_BYTES) return null;
+    return text.t('opened.checking', formatByteProgress(check.doneBytes, check.totalBytes));
+  });
+
+  function toggleWriting(): void {
+    if (session.isReadOnly) panels.isEnablingWrites = true;
+    else void labWindow.attempt(() => session.call('remote.setWritable', { isWritable: false }));
+  }
+</script>
+
+<ul class="facts">
+  {#if !source.isLive}
+    <li><Chip label={text.t('source.readOnly')} /></li>
+    {#if checkStatus !== null}
+      <li>{checkStatus}</li>
+    {/if}
+    {#if source.kind === 'directory' && source.view?.isCleanlyStopped === false}
+      <li>{text.t('opened.uncleanShutdown')}</li>
+    {/if}
+    {#if source.nowMs !== null}
+      <li title={text.t('source.asOf.hint')}>
+        {text.t('source.asOf', { time: formatDateTime(source.nowMs) })}
+      </li>
+    {/if}
+  {:else if lab.remote?.isSelected}
+    {@const { isWritable, failure, securityProtocol } = lab.remote}
+    <li>
+      <Chip
+        glyph={isWritable ? 'depends' : null}
+        label={text.t(isWritable ? 'source.writable' : 'source.readOnly')}
+      />
+      <Switch {id} isOn={isWritable} onTurn={toggleWriting} />
+      <label for={id}>{text.t('source.allowWriting')}</label>
+    </li>
+    <li>
+      <i class={{ up: isUp && !failure }}></i>
+      <span class="mono">{securityProtocol}</span>
+      {#if failure}
+        <span>{text.t('source.stale')}</span>
+      {/if}
+    </li>
+  {:else}
+    <li>
+      <i class={{ up: isUp }}></i>
+      <span class="mono">{lab.bootstrap}</span>
+      {#if session.connectionState === 'lost'}
+        <span>{text.t('bar.disconnected')}</span>
+      {:else if lab.broker.state !== 'running'}
+        <span>{text.t('broker.state', { state: lab.broker.state })}</span>
+      {/if}
+    </li>
+    <li>{text.t('bar.rules', { version: lab.kafkaVersion })}</li>
+  {/if}
+  {#if source.isLive}
+    <li>
+      <Term id="transactionVersion"
+        >{text.t('bar.transactionVersion', { version: lab.transactionVersion })}</Term
+      >
+    </li>
+  {/if}
+</ul>
+
+<style>
+  .facts {
+    display: flex;
+    min-width: 0;
+    height: 26px;
+    /* Items that do not fit wrap out of view. */
+    flex-wrap: wrap;
+    overflow: hidden;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    height: 18px;
+    margin: 4px 0;
+    padding: 0 10px;
+    border-left: 1px solid var(--line);
+    white-space: nowrap;
+  }
+  i {
+    width: 7px;
+    height: 7px;
+    border-radius: 50%;
+    background: var(--status-aborted);
+  }
+  i.up {
+    background: var(--process-running);
+  }
+</style>

@@ -1,0 +1,30 @@
+import type { FeatureFactory } from '../../app/feature.ts';
+import DropTarget from './DropTarget.svelte';
+import OpenDialog from './OpenDialog.svelte';
+import { listOpenActions, listSources } from './source-choices.ts';
+
+/** Registers the selection and opening of sources. */
+export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
+  const { source, opener, session, panels } = labWindow;
+  return {
+    overlays: [DropTarget, OpenDialog],
+    views: [
+      { view: source.opened, invalidatedBy: ['opened'] },
+      { view: source.time, followsSource: true },
+    ],
+    onEvents: (batch) => source.handleEvents(batch),
+    async onLoaded(isFirstLoad) {
+      const given = session.lab?.given;
+      if (isFirstLoad && given && labWindow.savedView === null) await opener.show(given);
+      opener.start();
+    },
+    commands: () => [
+      ...listOpenActions(labWindow, t),
+      ...listSources(labWindow, t).flatMap(({ isSelected, close, ...entry }) => [
+        ...(isSelected ? [] : [{ ...entry, title: t('source.switchTo', { name: entry.title }) }]),
+        ...(close ? [{ title: close.label, icon: entry.icon, run: close.run }] : []),
+      ]),
+    ],
+    shortcuts: [{ description: 'source.choose', keys: { S: () => (panels.isSourceMenuOpen = true) } }],
+  };
+};

@@ -1,0 +1,80 @@
+import Fence from '@lucide/svelte/icons/fence';
+import Folder from '@lucide/svelte/icons/folder';
+import FolderOpen from '@lucide/svelte/icons/folder-open';
+import Package from '@lucide/svelte/icons/package';
+import PackageOpen from '@lucide/svelte/icons/package-open';
+import Server from '@lucide/svelte/icons/server';
+import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import type { Translator } from '../../i18n/use-text.svelte.ts';
+import type { Icon } from '../../ui/icon.ts';
+
+/** An entry of the source selector and of the command palette. */
+export interface SourceChoice {
+  readonly id: string;
+  readonly title: string;
+  readonly hint: string;
+  readonly icon: Icon;
+  readonly run: () => void;
+  readonly isSelected?: boolean;
+  readonly close?: { readonly label: string; readonly run: () => void };
+}
+
+/** Returns the lab, the remote cluster if one is connected, and the opened directories and snapshots. */
+export function listSources(labWindow: LabWindow, t: Translator['t']): readonly SourceChoice[] {
+  const { source, session } = labWindow;
+  const attempt = (action: () => Promise<unknown>) => () => void labWindow.attempt(action);
+  const toCluster = (id: 'lab' | 'remote') => ({
+    id,
+    isSelected: source.kind === id,
+    run: attempt(() => source.selectCluster(id)),
+  });
+  const choices: SourceChoice[] = [
+    { ...toCluster('lab'), title: t('source.kind.lab'), hint: t('source.lab.hint'), icon: Fence },
+  ];
+  const remote = session.lab?.remote;
+  if (remote) {
+    choices.push({
+      ...toCluster('remote'),
+      title: remote.bootstrap,
+      hint: `${t('source.kind.remote')}, ${t(remote.isWritable ? 'source.writable' : 'source.readOnly')}`,
+      icon: Server,
+      close: {
+        label: t('source.disconnect', { name: remote.bootstrap }),
+        run: attempt(() => session.switchCluster(() => session.call('remote.disconnect', null))),
+      },
+    });
+  }
+  for (const { id, name, path, archive } of source.opened.value) {
+    const title = source.names.get(id) ?? name;
+    choices.push({
+      id,
+      title,
+      hint: archive ? t('source.kind.snapshot') : path,
+      icon: archive ? Package : Folder,
+      isSelected: source.id === id,
+      run: () => source.select(id),
+      close: { label: t('open.close', { name: title }), run: attempt(() => source.close(id)) },
+    });
+  }
+  return choices;
+}
+
+/** Returns the ways to add a source. */
+export function listOpenActions({ opener }: LabWindow, t: Translator['t']): readonly SourceChoice[] {
+  return [
+    {
+      id: 'directory',
+      title: t('open.action'),
+      hint: t('source.directory.hint'),
+      icon: FolderOpen,
+      run: () => opener.showDialog(),
+    },
+    {
+      id: 'snapshot',
+      title: t('source.openSnapshot'),
+      hint: t('source.snapshot.hint'),
+      icon: PackageOpen,
+      run: () => opener.chooseSnapshot(),
+    },
+  ];
+}

@@ -1,0 +1,153 @@
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
+import type { Area } from '../../app/areas.ts';
+import { desktop } from '../../app/connection/desktop.ts';
+import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
+import type { SelectionStore } from '../../app/selection/selection-store.svelte.ts';
+import type { SnapshotsStore } from '../snapshots/snapshots-store.svelte.ts';
+import type { SourceStore } from './source-store.svelte.ts';
+
+/** The parts of `LabWindow` that the opener uses. */
+interface OpenerContext {
+  readonly session: LabSession;
+  readonly source: SourceStore;
+  readonly snapshots: SnapshotsStore;
+  readonly selection: SelectionStore;
+  readonly area: Area;
+  goTo(area: Area): void;
+}
+
+/** The areas that stay on screen when a directory is opened. */
+const DIRECTORY_AREAS: readonly Area[] = ['transactions', 'groups', 'doctor'];
+const ARCHIVE_EXTENSION = /\.fence$/i;
+
+/**
+ * Opens a typed, chosen or dropped path. Browsers do not expose a dropped file's path, so there a snapshot archive is
+ * uploaded and any other file prompts for its path.
+ */
+export class SourceOpener {
+  isDialogOpen = $state(false);
+  path = $state('');
+  isBusy = $state(false);
+  failure: LabFailure | null = $state.raw(null);
+  /** Name of a dropped file whose path is unavailable. */
+  droppedName: string | null = $state(null);
+  /** The file input with which a browser chooses a snapshot. */
+  picker: HTMLInputElement | undefined = $state();
+
+  /** Tail of the queue that serialises open operations. */
+  #queue: Promise<void> = Promise.resolve();
+  #startQueue: () => void = () => undefined;
+  readonly #window: OpenerContext;
+
+  constructor(labWindow: OpenerContext) {
+    this.#window = labWindow;
+    this.#queue = new Promise((resolve) => {
+      this.#startQueue = resolve;
+    });
+    desktop?.onOpen((path) => void this.open(path));
+  }
+
+  /** Starts the queued open operations once the lab is connected. */
+  start(): void {
+    this.#startQueue();
+  }
+
+  /** Selects a newly opened source and shows it, unless it has been closed. */
+  async show(id: string): Promise<void> {
+    const { source, selection, area } = this.#window;
+    await source.opened.reload();
+    if (!source.names.has(id)) return;
+    source.select(id);
+    if (source.kind === 'snapshot') {
+      this.#window.goTo('snapshots');
+      selection.select({ kind: 'archive', archiveId: id });
+    } else if (!DIRECTORY_AREAS.includes(area)) this.#window.goTo('logs');
+  }
+
+  /** Prompts for a `.fence` file. */
+  chooseSnapshot(): void {
+    if (desktop === undefined) this.picker?.click();
+    else void this.choose('file');
+  }
+
+  /** Shows the dialog that prompts for a path. */
+  showDialog(droppedName: string | null = null): void {
+    this.isDialogOpen = true;
+    this.failure = null;
+    this.droppedName = droppedName;
+    if (droppedName !== null) this.path = '';
+  }
+
+  /** Opens a path chosen in the native file dialog. Desktop only. */
+  async choose(kind: 'file' | 'directory'): Promise<void> {
+    const path = await desktop?.choosePath(kind);
+    if (path == null) return;
+    this.failure = null;
+    await this.open(path);
+  }
+
+  /** Opens the path that was typed. */
+  async submit(): Promise<void> {
+    const path = this.path.trim();
+    if (path === '' || this.isBusy) return;
+    this.failure = null;
+    await this.open(path);
+  }
+
+  /** Queues a path to be opened and shown. A failure is displayed in the dialog. */
+  open(path: string): Promise<void> {
+    return this.#enqueue(path, async () => {
+      if (ARCHIVE_EXTENSION.test(path)) await this.#showArchive(() => this.#window.snapshots.openPath(path));
+      else {
+        await this.show((await this.#window.session.call('opened.open', { path })).id);
+        // Clear any earlier failure to open an archive.
+        this.#window.snapshots.opening.clearResult();
+      }
+    });
+  }
+
+  /** Opens the files dropped on the window. */
+  async drop(files: readonly File[]): Promise<void> {
+    for (const file of files) {
+      const path = desktop?.pathOf(file) ?? '';
+      if (path !== '') await this.open(path);
+      else if (ARCHIVE_EXTENSION.test(file.name)) {
+        await this.#enqueue('', () => this.#showArchive(() => this.#window.snapshots.openUpload(file)));
+      } else {
+        this.showDialog(file.name);
+        return;
+      }
+    }
+  }
+
+  async #showArchive(open: () => Promise<SnapshotArchiveView | null>): Promise<void> {
+    // That area shows the progress and any failure.
+    this.#window.goTo('snapshots');
+    const archive = await open();
+    if (archive !== null) await this.show(archive.archiveId);
+  }
+
+  #enqueue(path: string, open: () => Promise<void>): Promise<void> {
+    this.#queue = this.#queue.then(() => this.#runOpen(path, open));
+    return this.#queue;
+  }
+
+  async #runOpen(path: string, open: () => Promise<void>): Promise<void> {
+    this.isBusy = true;
+    try {
+      await open();
+      // When several paths are opened together, keep an earlier failure visible.
+      if (this.isDialogOpen && this.failure !== null) return;
+      this.failure = null;
+      this.isDialogOpen = false;
+      this.path = '';
+    } catch (error) {
+      this.path = path;
+      this.failure = toLabFailure(error);
+      this.isDialogOpen = true;
+    } finally {
+      this.isBusy = false;
+    }
+  }
+}

@@ -1,0 +1,110 @@
+import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
+import type { LabEventBatch, LabSession, Ticker } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { assignDisplayNames } from './source-names.ts';
+
+/** A `directory` can also be one partition directory or a single file. */
+export type SourceKind = 'lab' | 'directory' | 'snapshot' | 'remote';
+
+const REFRESH_INTERVAL_MS = 200;
+
+/** The source that every area reads, and the opened directories and log snapshots to choose from. */
+export class SourceStore {
+  readonly opened: LiveView<readonly LogSourceView[]>;
+  /** The time that an opened source's state refers to. Null for a cluster, and while it is unknown. */
+  readonly time: LiveView<number | null>;
+  /** Called when another source is selected. Switching between clusters reloads the page instead. */
+  onChange: () => void = () => undefined;
+  #id: string | undefined = $state();
+  #checkProgress: Pick<IntegrityCheckView, 'doneBytes' | 'totalBytes'> | null = $state.raw(null);
+  readonly #session: LabSession;
+  readonly #ticker: Ticker;
+
+  constructor(session: LabSession, ticker: Ticker, id: string | undefined) {
+    this.#session = session;
+    this.#ticker = ticker;
+    this.#id = id;
+    this.opened = new LiveView<readonly LogSourceView[]>([], () => this.#list(), REFRESH_INTERVAL_MS);
+    this.time = new LiveView<number | null>(null, async () =>
+      this.#id === undefined ? null : session.call('opened.time', { id: this.#id }),
+    );
+  }
+
+  /** The selected directory or snapshot. Undefined for a cluster. */
+  readonly view = $derived.by(() => this.opened.value.find(({ id }) => id === this.#id));
+
+  /** The display names of the opened sources, by ID. */
+  readonly names = $derived.by(() => assignDisplayNames(this.opened.value));
+
+  /** The ID of the selected directory or snapshot. Undefined for a cluster. */
+  get id(): string | undefined {
+    return this.#id;
+  }
+
+  /** The arguments that select this source in a call. */
+  get ref(): { readonly source: string | undefined } {
+    return { source: this.#id };
+  }
+
+  /** Whether the source is a running cluster rather than files. */
+  get isLive(): boolean {
+    return this.#id === undefined;
+  }
+
+  get kind(): SourceKind {
+    if (this.isLive) return this.#session.isRemote ? 'remote' : 'lab';
+    return this.view?.archive ? 'snapshot' : 'directory';
+  }
+
+  /** The path suffix, file name or address. Undefined for the lab, whose name is translated. */
+  get name(): string | undefined {
+    if (this.#id !== undefined) return this.names.get(this.#id) ?? '';
+    return this.#session.isRemote ? this.#session.lab?.remote?.bootstrap : undefined;
+  }
+
+  /** The time from which ages are measured. It stands still for files, and is null until they have been read. */
+  get nowMs(): number | null {
+    return this.isLive ? this.#ticker.nowMs : this.time.value;
+  }
+
+  /** The state of an opened source's background integrity check. */
+  get check(): IntegrityCheckView | undefined {
+    const check = this.view?.check;
+    return check?.state === 'running' ? { ...check, ...this.#checkProgress } : check;
+  }
+
+  /** Selects an opened source, or the cluster that was last selected if `id` is undefined. */
+  select(id: string | undefined): void {
+    if (id === this.#id) return;
+    this.#id = id;
+    this.#checkProgress = null;
+    this.onChange();
+  }
+
+  /** Selects the lab's broker or the connected remote cluster. */
+  async selectCluster(kind: 'lab' | 'remote'): Promise<void> {
+    this.select(undefined);
+    if (kind === this.kind) return;
+    await this.#session.switchCluster(() =>
+      this.#session.call('remote.select', { isSelected: kind === 'remote' }),
+    );
+  }
+
+  async close(id: string): Promise<void> {
+    if (id === this.#id) this.select(undefined);
+    await this.#session.call('opened.close', { id });
+    await this.opened.reload();
+  }
+
+  handleEvents({ events }: LabEventBatch): void {
+    for (const { type, data } of events)
+      if (type === 'inspect.progress' && data.opened === this.#id) this.#checkProgress = data;
+  }
+
+  async #list(): Promise<readonly LogSourceView[]> {
+    const { value } = await this.#session.call('opened.list', null);
+    // Another window may have closed the selected source.
+    if (!value.some(({ id }) => id === this.#id)) this.select(undefined);
+    return value;
+  }
+}
