@@ -32,7 +32,7 @@ export interface Network {
    * Listens on `port` (0 picks a free one) of `host`, which defaults to 127.0.0.1.
    * @throws {Error} with `code` 'EADDRINUSE' when the port is taken.
    */
-  listen(port: number, onConnection: (socket: NetworkSocket) => void): Promise<Listener>;
+  listen(port: number, onConnection: (socket: NetworkSocket) => void, host?: string): Promise<Listener>;
   /** Opens a connection. Rejects with a system error that has a `code` such as 'ECONNREFUSED', or a `TlsError`. */
   connect(host: string, port: number, options?: ConnectOptions): Promise<NetworkSocket>;
 }

@@ -7,6 +7,7 @@ const EXAMPLES = [
   'fencepost inspect ./kafka-logs/orders-0',
   'fencepost dump ./kafka-logs/orders-0/00000000000000000000.log',
   'fencepost doctor --data ./kafka-logs',
+  'fencepost doctor --config application.yml',
   'fencepost doctor --bootstrap kafka:9093 --command-config client.properties --json',
   'fencepost export ./kafka-logs --out incident.fence',
   'fencepost export ./kafka-logs --partition orders-0 --format csv --out orders.csv',

@@ -8,13 +8,16 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { describeDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { CLIENT_PROFILES } from '#core/config/client/client-profile.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { type ExperimentName, EXPERIMENTS } from '#core/lab-api/views/experiment-views.ts';
+import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/views/experiment-views.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
+import packageJson from '../../package.json' with { type: 'json' };
 import type { BrokerArguments } from './broker-command.ts';
 import { CommandError, EXIT_FAILED, EXIT_OK, EXIT_USAGE, printError } from './command.ts';
 import type { DemoArguments } from './demo-command.ts';
 import type { DoctorArguments } from './doctor-command.ts';
+import type { ConfigDoctorArguments } from './doctor-config-command.ts';
 import type { DumpArguments } from './dump-command.ts';
 import type { ExportArguments } from './export-command.ts';
 import { addExamples, stripHelpForUnknownCommand } from './help.ts';
@@ -23,7 +26,6 @@ import type { OpenArguments } from './open-command.ts';
 import type { ScenarioRunArguments } from './scenario-command.ts';
 import { addClusterOptions } from './source-options.ts';
 import { addTransactions } from './transactions-options.ts';
-import packageJson from '../../package.json' with { type: 'json' };
 
 /** Collects the values of a repeatable option. */
 function collectValues(value: string, previous: readonly string[]): readonly string[] {
@@ -154,11 +156,37 @@ function addDoctor(fencepost: Command): void {
     .description('Diagnose blocked LSOs, hanging transactions, fencing and other problems, read-only')
     .argument('[path]', 'same as --data')
     .option('--data <dir>', 'Kafka log directory, partition directory or log snapshot')
+    .addOption(
+      new Option(
+        '--config <file>',
+        'check client settings: properties, Spring, Java code or a start-up log',
+      ).conflicts(['data', 'bootstrap', 'commandConfig']),
+    )
+    .addOption(
+      new Option('--client <type>', 'with --config: the client to check (default: detected)').choices([
+        'producer',
+        'consumer',
+      ]),
+    )
+    .addOption(
+      new Option('--profile <release>', 'with --config: the Java client version')
+        .choices(CLIENT_PROFILES)
+        .default('4.x'),
+    )
     .option('--json', 'print one JSON document instead of text', false)
-    .action(async (path: string | undefined, options: DoctorArguments) => {
-      const { runDoctor } = await import('./doctor-command.ts');
-      flushAndExit(await runDoctor(path, options));
-    });
+    .action(
+      async (
+        path: string | undefined,
+        options: DoctorArguments & ConfigDoctorArguments & { config?: string },
+      ) => {
+        if (options.config !== undefined) {
+          const { runConfigDoctor } = await import('./doctor-config-command.ts');
+          return flushAndExit(runConfigDoctor(options.config, options));
+        }
+        const { runDoctor } = await import('./doctor-command.ts');
+        flushAndExit(await runDoctor(path, options));
+      },
+    );
 }
 
 /** Registers `dump` with the option names of `kafka-dump-log`, so that existing scripts keep working. */

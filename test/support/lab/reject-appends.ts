@@ -6,15 +6,13 @@ import { getPartitionLog } from './embedded-broker.ts';
 
 /** Makes a partition reject all batches, including markers, until the returned function is called. */
 export function rejectAppends(lab: Lab, { topic, partition }: TopicPartition, error: ErrorName): () => void {
-  const spy = vi
-    .spyOn(getPartitionLog(lab, topic, partition), 'append')
-    .mockReturnValue({
-      error,
-      baseOffset: -1,
-      lastOffset: -1,
-      logAppendTimeMs: -1,
-      logStartOffset: -1,
-      isDuplicate: false,
-    });
+  const spy = vi.spyOn(getPartitionLog(lab, topic, partition), 'append').mockReturnValue({
+    error,
+    baseOffset: -1,
+    lastOffset: -1,
+    logAppendTimeMs: -1,
+    logStartOffset: -1,
+    isDuplicate: false,
+  });
   return () => spy.mockRestore();
 }

@@ -1,0 +1,95 @@
+/** `fencepost doctor --config FILE`: checks a Java client's configuration without connecting. */
+import { readFileSync, statSync } from 'node:fs';
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { describeError, translateMessage } from '#core/base/message.ts';
+import { analysisMessage } from '#core/config/analysis/analysis-messages.ts';
+import { analyzeConfig, type ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
+import type { AnalyzedClientType } from '#core/config/analysis/formats/pasted-config.ts';
+import type { ClientProfile } from '#core/config/client/client-profile.ts';
+import { CommandError, EXIT_OK, printLine } from './command.ts';
+
+const FILE_BYTES_MAX = 1024 * 1024;
+
+/** The options of `doctor --config`. */
+export interface ConfigDoctorArguments {
+  readonly profile: ClientProfile;
+  readonly client?: AnalyzedClientType | undefined;
+  readonly json: boolean;
+}
+
+interface Finding {
+  readonly code: string;
+  readonly severity: 'error' | 'warning' | 'notice';
+  readonly message: string;
+  readonly keys: readonly string[];
+  readonly line: number | null;
+}
+
+/** Prints the analysis. The exit status is 0 whenever it ran, even if the client would not start. */
+export function runConfigDoctor(file: string, args: ConfigDoctorArguments): number {
+  const analysis = analyzeConfig(readText(file), args.profile, args.client);
+  const { format, client, release, starts } = analysis;
+  const idempotent = analysis.idempotence?.isOn ?? null;
+  const findings = listFindings(analysis);
+  if (args.json) {
+    printLine(JSON.stringify({ format, client, release, starts, idempotent, findings }));
+    return EXIT_OK;
+  }
+  const headline =
+    starts === null
+      ? analysisMessage('doctor.undetermined')
+      : analysisMessage(starts ? 'doctor.starts' : 'doctor.rejected', { release });
+  printLine(`${headline.text} (format: ${format}, client: ${client}).`);
+  if (idempotent !== null)
+    printLine(analysisMessage(idempotent ? 'doctor.idempotent' : 'doctor.notIdempotent').text);
+  for (const { severity, keys, line, message } of findings)
+    printLine(
+      escapeUnprintable(
+        [severity, line && `line ${line}`, keys.join(', '), message].filter(Boolean).join(': '),
+      ),
+    );
+  return EXIT_OK;
+}
+
+function readText(file: string): string {
+  try {
+    if (statSync(file).size > FILE_BYTES_MAX)
+      throw new Error('the file is larger than 1 MiB; pass only the part with the settings');
+    return readFileSync(file, 'utf8');
+  } catch (error) {
+    throw new CommandError(`--config ${file}: ${describeError(error).text}`);
+  }
+}
+
+function listFindings({ startupError, findings, unknown }: ConfigAnalysis): readonly Finding[] {
+  const errors = startupError === null ? [] : [startupError];
+  return [
+    ...errors.map(
+      ({ root, cause, sentence, key, line }): Finding => ({
+        code: 'startup-error',
+        severity: 'error',
+        message: (root ?? cause)?.sentence ?? sentence,
+        keys: key === null ? [] : [key],
+        line,
+      }),
+    ),
+    ...findings.map(({ params, ...finding }) => ({
+      ...finding,
+      message: translateMessage(
+        { key: `doctor.finding.${finding.code}`, params, text: finding.code },
+        analysisMessage.templates,
+      ),
+    })),
+    ...unknown.map(({ key, line, reason, nearest }): Finding => {
+      const suggestion =
+        nearest === null ? '' : ` ${analysisMessage('doctor.nearest', { key: nearest }).text}`;
+      return {
+        code: 'unknown-setting',
+        severity: 'warning',
+        message: analysisMessage(`doctor.unknown.${reason}`).text + suggestion,
+        keys: [key],
+        line,
+      };
+    }),
+  ];
+}
