@@ -1,18 +1,20 @@
-/** `fencepost demo`: runs the fencing demo on a temporary broker and prints its narration and the producers' output. */
+/** `fencepost demo`: runs the fencing demo on a temporary broker or a remote cluster, and prints its narration and the producers' output. */
 
 import { IntlMessageFormat } from 'intl-messageformat';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
 import { chooseAction, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
 import { CommandError, EXIT_FAILED, EXIT_OK, printLine } from './command.ts';
+import { type ClusterArguments, loadClusterSettings, selectsCluster } from './source-options.ts';
 import { withTemporaryLab } from './temporary-lab.ts';
 
 /** Bounds a run whose producers keep exiting. An undisturbed run takes at most six actions. */
 const ACTIONS_MAX = 12;
 
 /** Options of `fencepost demo`. */
-export interface DemoArguments {
-  readonly transactionVersion: '1' | '2';
+export interface DemoArguments extends ClusterArguments {
+  /** Defaults to 2. On a remote cluster it is only checked. */
+  readonly transactionVersion?: '1' | '2';
   /** Kill the producer instead of pausing it. */
   readonly kill: boolean;
   readonly json: boolean;
@@ -21,15 +23,28 @@ export interface DemoArguments {
 /** Runs the demo. Returns exit status 0 if it reached the end of the chosen path, otherwise 1. */
 export function runDemo(args: DemoArguments): Promise<number> {
   return withTemporaryLab(
-    ({ lab, stop }, signal) => {
+    async ({ lab, stop }, signal) => {
       signal.addEventListener('abort', () => void stop().then(() => process.exit(EXIT_FAILED)));
-      return play(lab, args);
+      return play(selectsCluster(args) ? await connect(lab, args) : lab, args);
     },
     args.transactionVersion === '1' ? 1 : 2,
   );
 }
 
-async function play(lab: Lab, { transactionVersion, kill, json }: DemoArguments): Promise<number> {
+/** Returns a writable lab on the selected cluster. Stopping the local lab deletes the demo's topic there. */
+async function connect({ remote, platform }: Lab, args: DemoArguments): Promise<Lab> {
+  const lab = await remote.connect(await loadClusterSettings(platform.disk, args));
+  const version = String(lab.cluster.metadata.transactionVersion());
+  if ((args.transactionVersion ?? version) !== version)
+    throw new CommandError(
+      `the cluster has transaction.version ${version}. Omit --transaction-version, or change it with kafka-features.sh.`,
+    );
+  await remote.setWritable(true);
+  return lab;
+}
+
+async function play(lab: Lab, { kill, json }: DemoArguments): Promise<number> {
+  const transactionVersion = lab.cluster.metadata.transactionVersion();
   const path = kill ? 'kill' : 'pause';
   const printed = new Map<string, number>();
   const facts = {};

@@ -4,6 +4,7 @@ const EXAMPLES = [
   'fencepost broker --port 9092 --data ./kafka-logs --set num.partitions=1',
   'fencepost lab ./kafka-logs',
   'fencepost demo --transaction-version 1',
+  'fencepost demo --kill --bootstrap kafka:9093 --command-config client.properties',
   'fencepost inspect ./kafka-logs/orders-0',
   'fencepost dump ./kafka-logs/orders-0/00000000000000000000.log',
   'fencepost doctor --data ./kafka-logs',

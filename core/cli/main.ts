@@ -121,11 +121,10 @@ function addLab(fencepost: Command): void {
 }
 
 function addDemo(fencepost: Command): void {
-  fencepost
-    .command('demo')
+  addClusterOptions(fencepost.command('demo'))
     .description('Run the fencing demo in the terminal, with real producer processes')
     .option('--kill', 'kill the producer mid-transaction and restart it, instead of pausing it', false)
-    .addOption(createTransactionVersionOption(['1', '2']).default('2'))
+    .addOption(createTransactionVersionOption(['1', '2']))
     .option('--json', 'print one JSON object per step instead of text', false)
     .action(async (options: DemoArguments) => {
       const { runDemo } = await import('./demo-command.ts');

@@ -117,7 +117,7 @@ export const EVENTS = {
   }>('The broker completed a request.', 'high'),
 
   'produce.rejected': event<{
-    /** Number of the request, as in `frame.exchanged`. */
+    /** Number of the request, as in `frame.exchanged`. −1 on a remote cluster, where `checks` is empty too. */
     readonly frame: number;
     readonly version: number;
     readonly acks: number;
@@ -498,6 +498,28 @@ export const EVENTS = {
     }
   >('send() of a producer had to wait for buffer memory.', 'high'),
 
+  'process.responseReceived': event<
+    ProducerOrigin & {
+      readonly api: string;
+      readonly version: number;
+      /** The first error in the response, or 0. */
+      readonly errorCode: number;
+      /** The epoch that the producer held; −1 if none. */
+      readonly producerEpoch: number;
+    }
+  >('A producer on a remote cluster received an error, or a response to InitProducerId or EndTxn.', 'high'),
+  'process.epochAssigned': event<
+    ProducerOrigin & {
+      readonly transactionalId: string;
+      readonly producerId: number;
+      readonly producerEpoch: number;
+      readonly cause: 'initTransactions' | 'endTxnCommit' | 'endTxnAbort';
+      /** True for the first epoch of an OS process. */
+      readonly isNewInstance: boolean;
+      /** True if InitProducerId first returned CONCURRENT_TRANSACTIONS. */
+      readonly hasWaited: boolean;
+    }
+  >('A transactional producer on a remote cluster received a new epoch.', 'high'),
   'process.belief': event<{
     readonly process: string;
     readonly producerId: number;

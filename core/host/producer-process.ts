@@ -3,8 +3,6 @@
  * IPC. Exits when the lab does.
  */
 import { readSync } from 'node:fs';
-import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
-import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { ProducerCommand, ProducerReport } from '#core/lab/producers/producer-messages.ts';
 import { ProducerWorker } from '#core/lab/producers/producer-worker.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
@@ -22,15 +20,8 @@ const report = (reported: ProducerReport, onSent?: () => void): void => {
   process.send?.(reported, undefined, undefined, onSent);
 };
 const worker = new ProducerWorker({
-  clock: platform.clock,
-  random: platform.random,
+  ...platform,
   cpu: new NodeCpuMeter(),
-  connect: (config, observer, clientVersion) => {
-    const producer = new KafkaProducer({ platform, config, observer, clientVersion });
-    for (const note of producer.configNotes) report({ kind: 'configNote', note });
-    return producer;
-  },
-  createConsumer: (config) => new KafkaConsumer({ platform, config }),
   report,
   // Delay the exit so that pending output and reports are flushed.
   exit: (code) => setTimeout(() => process.exit(code), TICK_MS),

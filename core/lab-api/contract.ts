@@ -100,6 +100,7 @@ const producerSettings = object({
   transactionTimeoutMs: integerBetween(1, 900_000),
   config: record(string(), string()),
   profile: optional(picklist(['2.x', '3.x', '4.x'])),
+  acceptsWarnings: optional(boolean()),
   release: optional(pipe(string(), maxLength(20))),
 });
 
@@ -153,7 +154,7 @@ export const labContract = {
   ...snapshotContract,
   'lab.describe': query(noInput).returns<LabView>(),
   'lab.ownership': query(noInput).returns<OwnershipView>(),
-  /** Deletes all of the lab's data, including the user's. The caller must have obtained confirmation. */
+  /** Deletes all of the lab's data, including the user's; on a remote cluster, only what the lab created. The caller must have obtained confirmation. */
   'lab.reset': command(object({ includeProgress: boolean() })).returns<null>(),
   /** Stores the given settings and leaves the others unchanged. */
   'lab.updateWindowSettings': command(WINDOW_SETTINGS).returns<null>(),
@@ -286,7 +287,7 @@ export const labContract = {
 
   /**
    * Returns the latest `recordsMax` records and the consumers of each partition. Empty `topics` selects all
-   * non-internal topics.
+   * non-internal topics or, on a remote cluster, those that the lab created or its processes use.
    */
   'lanes.list': query(
     object({ topics: pipe(array(topic), readonly()), recordsMax: integerBetween(1, 5000) }),

@@ -4,6 +4,7 @@ export const DEMO_TEXT = {
   'demo.headline.starting': '{producer} is starting…',
   'demo.headline.working': '{producer} is sending requests…',
   'demo.headline.completing': 'The coordinator is writing markers…',
+  'demo.headline.polling': 'Waiting for the cluster to report its state…',
   'demo.headline.idle': '{producer} is running. No transaction is open.',
   'demo.headline.open': '{producer} has an open transaction. Kill it or pause it.',
   'demo.headline.killed': '{producer} is dead. Its transaction stays open.',

@@ -59,6 +59,14 @@ export const labMessage = defineMessages({
     'Topic {topic} belongs to the demo, a scenario or an experiment, and will be deleted with it.',
   'lab.reservedTransactionalId':
     'The transactional.id {transactionalId} belongs to the demo or a scenario, whose producer it would fence.',
+  'lab.readOnly': 'The connection to {bootstrap} is read-only.',
+  'lab.notConnected': 'No remote cluster is connected.',
+  'lab.foreign.topicId':
+    'Topic {name} was not created by this lab. Changing it or writing to it affects the applications that use it.',
+  'lab.foreign.transactionalId':
+    'The transactional.id {name} was not created by this lab. Using it fences its current producer and aborts its open transaction.',
+  'lab.foreign.groupId':
+    'Group {name} was not created by this lab. Joining it would take partitions from its consumers and overwrite its offsets.',
   'lab.noTopic': 'Topic {topic} does not exist.',
   'lab.noTransactionalId': 'The transactional.id {transactionalId} was not found.',
   'lab.internalError': 'Internal error: {reason}',
@@ -100,6 +108,7 @@ export const labMessage = defineMessages({
   'hint.closeSnapshot': 'Close one first.',
   'hint.inspectCorruption': 'Inspect the batch in the hex view, or trace another record of the transaction.',
   'hint.compacted': 'Retention or compaction may have removed them.',
+  'hint.enableWriting': 'Enable writing in the Lab area, or select the built-in broker.',
   'hint.differentName': 'Enter a different name.',
   'hint.invalidSnapshot': 'Nothing was imported. If the file is corrupt, export it again from its source.',
   'hint.otherLocation': 'Choose another location.',

@@ -26,8 +26,9 @@ const windowMessage = variant('kind', [
 
 export interface ServeOptions {
   readonly transport: LabTransport;
-  readonly handlers: LabHandlers;
-  /** Creates the window's event feed, which starts when the window subscribes. */
+  /** Returns the handlers for the next call. */
+  readonly getHandlers: () => LabHandlers;
+  /** Creates an event feed each time the window subscribes. */
   readonly openFeed: (send: (batch: EventBatch) => void) => EventFeed;
   /** Converts an error thrown by a handler to a user-facing failure. */
   readonly describeFailure: (error: unknown) => LabFailure;
@@ -35,16 +36,16 @@ export interface ServeOptions {
 
 /** Serves one window's calls until it disconnects or the returned function is called. */
 export function serveLab(options: ServeOptions): Cancel {
-  const { transport, handlers } = options;
+  const { transport, getHandlers } = options;
   const send = (message: ServerMessage): void => transport.send(message as Json);
-  const feed = options.openFeed((batch) => send({ kind: 'events', batch }));
+  let feed: EventFeed | undefined;
   const running = new Map<number, AbortController>();
 
   const handleCall = async (id: number, name: string, input: unknown): Promise<void> => {
     const abort = new AbortController();
     running.set(id, abort);
     try {
-      const value = await dispatch(handlers, name, input, {
+      const value = await dispatch(getHandlers(), name, input, {
         signal: abort.signal,
         onProgress: (progress) => send({ kind: 'progress', id, progress }),
       });
@@ -57,6 +58,12 @@ export function serveLab(options: ServeOptions): Cancel {
     }
   };
 
+  const subscribe = (sinceSeq: number): void => {
+    feed?.stop();
+    feed = options.openFeed((batch) => send({ kind: 'events', batch }));
+    feed.start(sinceSeq);
+  };
+
   transport.onMessage((received) => {
     const parsed = safeParse(windowMessage, received);
     // Disconnect clients that violate the protocol.
@@ -64,13 +71,13 @@ export function serveLab(options: ServeOptions): Cancel {
     const message = parsed.output;
     if (message.kind === 'call') void handleCall(message.id, message.name, message.input);
     else if (message.kind === 'cancel') running.get(message.id)?.abort();
-    else if (message.kind === 'subscribe') feed.start(message.sinceSeq);
-    else if (message.kind === 'unsubscribe') feed.stop();
-    else feed.acknowledge();
+    else if (message.kind === 'subscribe') subscribe(message.sinceSeq);
+    else if (message.kind === 'unsubscribe') feed?.stop();
+    else feed?.acknowledge();
   });
-  transport.onClose(() => feed.stop());
+  transport.onClose(() => feed?.stop());
   return () => {
-    feed.stop();
+    feed?.stop();
     transport.close();
   };
 }

@@ -4,7 +4,7 @@ import type { LabContext } from './runs/lab-context.ts';
 
 /**
  * Creates a fault injector for the lab's cluster. The sandbox and each scenario run have their own.
- * @throws {LabError} MISSING_CAPABILITY
+ * Adding a rule requires the `faults` capability.
  */
 export function createFaultInjector(
   { cluster, bus, frames }: Pick<LabContext, 'cluster' | 'bus' | 'frames'>,
@@ -12,7 +12,10 @@ export function createFaultInjector(
 ): FaultInjector {
   const topics = createTopicResolver(cluster);
   return new FaultInjector({
-    interceptor: requireCapability(cluster, 'faults'),
+    interceptor: {
+      onRequest: (...hook) => requireCapability(cluster, 'faults').onRequest(...hook),
+      onResponse: (...hook) => requireCapability(cluster, 'faults').onResponse(...hook),
+    },
     bus,
     topics,
     isExempt,

@@ -1,7 +1,6 @@
-/** Operations that the lab performs on its own broker as an ordinary Kafka client. */
+/** Operations that the lab performs on its cluster as an ordinary Kafka client. */
 
 import { KafkaAdmin, type NewTopic } from '#core/client/admin/kafka-admin.ts';
-import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { type Cluster, requireRunningBroker } from './cluster/cluster.ts';
 
@@ -18,11 +17,10 @@ export interface PartitionedRecord {
 }
 
 export interface LabClientOptions {
-  readonly platform: ClientPlatform;
   readonly cluster: Cluster;
 }
 
-/** Creates a topic with replication factor 1 through the admin client, so that the request is validated and recorded. */
+/** Creates a topic with the cluster's default replication factor through the admin client, so that the request is validated and recorded. */
 export function createTopic(
   options: LabClientOptions,
   name: string,
@@ -30,7 +28,7 @@ export function createTopic(
   configs?: NewTopic['configs'],
 ): Promise<void> {
   return withAdmin(options, (admin) =>
-    admin.createTopics([{ name, partitions, replicationFactor: 1, configs }]),
+    admin.createTopics([{ name, partitions, replicationFactor: -1, configs }]),
   );
 }
 
@@ -40,16 +38,17 @@ export function growTopic(options: LabClientOptions, name: string, partitions: n
 }
 
 async function withAdmin(
-  { platform, cluster }: LabClientOptions,
+  { cluster }: LabClientOptions,
   run: (admin: KafkaAdmin) => Promise<void>,
 ): Promise<void> {
   requireRunningBroker(cluster);
   const admin = new KafkaAdmin({
-    platform,
+    platform: cluster.clientPlatform,
     config: { 'bootstrap.servers': cluster.bootstrap, 'client.id': ADMIN_CLIENT_ID },
   });
   try {
     await run(admin);
+    await cluster.refresh?.();
   } finally {
     await admin.close();
   }
@@ -57,13 +56,13 @@ async function withAdmin(
 
 /** Writes records with a non-idempotent, non-transactional producer and waits for their acknowledgement. */
 export async function writePlain(
-  { platform, cluster }: LabClientOptions,
+  { cluster }: LabClientOptions,
   topic: string,
   records: readonly PartitionedRecord[],
 ): Promise<void> {
   requireRunningBroker(cluster);
   const producer = new KafkaProducer({
-    platform,
+    platform: cluster.clientPlatform,
     config: {
       'bootstrap.servers': cluster.bootstrap,
       'client.id': SEED_CLIENT_ID,

@@ -6,6 +6,8 @@ import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
@@ -30,6 +32,8 @@ import { RejectedWrites } from './logs/rejected-writes.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
 import { ProcessManager } from './producers/process-manager.ts';
+import { followPolls } from './remote/follow-polls.ts';
+import { RemoteConnection } from './remote/remote-connection.ts';
 import type { LabContext } from './runs/lab-context.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
 import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
@@ -62,6 +66,8 @@ export interface LabOptions {
 /**
  * The composition root of the lab: a cluster, its producer processes and consumers, and their recorded history.
  * Windows use it through the lab API (see `serveWindow`); the CLI and tests also call it directly.
+ *
+ * A remote cluster gets a second lab, which shares the stored state, the opened logs and the open snapshots with the local one.
  */
 export class Lab implements LabContext {
   readonly platform: Platform;
@@ -96,6 +102,9 @@ export class Lab implements LabContext {
   readonly demo: Demo;
   readonly scenarios: ScenarioRunner;
   readonly experiments: ExperimentRunner;
+  readonly remote: RemoteConnection<Lab>;
+  /** The lab of the embedded broker, if this one runs on a remote cluster. */
+  readonly #local: Lab | undefined;
   /** Time of the start or of the last reset. */
   startedAtMs: number;
   /** The item to show first, if one was specified at launch. */
@@ -145,14 +154,20 @@ export class Lab implements LabContext {
   private constructor(
     options: LabOptions,
     { bus, journal, frames, cluster }: Pick<Lab, 'bus' | 'journal' | 'frames' | 'cluster'>,
+    local?: Lab,
   ) {
-    const { platform, launcher, directory } = options;
+    const { platform, launcher, directory, snapshotPlatform } = options;
     const { clock, disk } = platform;
+    const { bootstrap, clientPlatform } = cluster;
     const findProcessId = (clientId: string | null): string | null => this.findProcessId(clientId);
     this.platform = platform;
     this.clock = clock;
     this.directory = directory;
-    this.state = new StateStore(disk, directory);
+    this.state = local?.state ?? new StateStore(disk, directory);
+    this.#local = local;
+    this.remote =
+      local?.remote ??
+      new RemoteConnection<Lab>(this, (...remote) => this.#createRemoteLab(options, ...remote));
     this.cluster = cluster;
     this.brokers = options.brokers;
     this.bus = bus;
@@ -168,10 +183,7 @@ export class Lab implements LabContext {
       this,
       (clientId) => isLabConsumer(clientId) || this.workspaces.isTemporaryClient(clientId),
     );
-    this.snapshots =
-      options.snapshotPlatform === undefined
-        ? undefined
-        : new SnapshotService(this, options.snapshotPlatform);
+    this.snapshots = snapshotPlatform && new SnapshotService(this, snapshotPlatform);
     this.history = new ProducerHistory(bus, findProcessId, (id) => cluster.metadata.findTransactionalId(id));
     this.epochHistory = new EpochHistory(bus, findProcessId);
     this.rejectedWrites = new RejectedWrites(bus, findProcessId, this.epochHistory);
@@ -179,13 +191,17 @@ export class Lab implements LabContext {
       clock,
       bus,
       launcher,
-      bootstrap: cluster.bootstrap,
+      connection: { bootstrap, security: clientPlatform.security, reportsResponses: !cluster.brokerEvents },
       findFrame: (clientId, api, errorCode) => this.history.findLastFrame(clientId, api, errorCode),
-      admit: (workspace, settings) => this.workspaces.admit(workspace, settings),
+      admit: (workspace, settings) => {
+        this.requireWritable();
+        this.workspaces.admit(workspace, settings);
+      },
     });
-    this.workspaces = new Workspaces({ cluster, processes: this.processes, state: this.state });
+    const namePrefix = local && `fencepost-${platform.random.nextBytes(3).toString('hex')}-`;
+    this.workspaces = new Workspaces({ cluster, processes: this.processes, state: this.state, namePrefix });
     this.externalClients = new ExternalClients(bus, cluster, (id) => this.workspaces.isLabClient(id));
-    this.consumers = new ConsumerPool({ platform, bus, cluster });
+    this.consumers = new ConsumerPool({ platform: clientPlatform, bus, cluster });
     this.logs = withHistory(cluster.logs, this.history);
     this.lanes = new LaneViews({
       bus,
@@ -195,6 +211,27 @@ export class Lab implements LabContext {
       consumers: this.consumers,
       logs: this.logs,
     });
+    this.scans = options.scans ?? new InlineScanWorker(platform);
+    this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scans: this.scans });
+    this.demo = new Demo(this);
+    this.scenarios = new ScenarioRunner(this);
+    this.experiments = new ExperimentRunner(this, options.machine);
+    this.#subscribe();
+  }
+
+  #createRemoteLab(options: LabOptions, cluster: Cluster, bus: EventBus): Lab {
+    const lab = new Lab(options, { bus, cluster, journal: new Journal(bus), frames: new FrameStore() }, this);
+    lab.scope.add(followPolls(lab));
+    lab.scope.add(
+      this.bus.subscribe(({ type, data }) => {
+        if (type === 'opened.changed' || type === 'inspect.progress') bus.publish(type, data);
+      }),
+    );
+    return lab;
+  }
+
+  #subscribe(): void {
+    const { cluster, bus, frames } = this;
     cluster.brokerEvents?.observe((exchange) => frames.add(exchange, createTopicResolver(cluster)));
     this.scope.add(bus.subscribe((event) => frames.record(event)));
     this.scope.add(
@@ -202,11 +239,6 @@ export class Lab implements LabContext {
         if (type === 'broker.stateChanged' && data.state !== 'running') this.faults.dropHeld();
       }),
     );
-    this.scans = options.scans ?? new InlineScanWorker(platform);
-    this.opened = new LogSourceRegistry({ disk, clock, bus, scans: this.scans });
-    this.demo = new Demo(this);
-    this.scenarios = new ScenarioRunner(this);
-    this.experiments = new ExperimentRunner(this, options.machine);
     for (const listener of [
       this.journal,
       this.#idleJournal,
@@ -232,18 +264,31 @@ export class Lab implements LabContext {
 
   async #stop(): Promise<void> {
     await this.snapshots?.close();
-    await this.experiments.cancel();
-    // Deleting the scenarios' data needs the broker. Otherwise the next launch deletes it.
-    if (isBrokerRunning(this.cluster)) await this.scenarios.close();
-    await this.#launcher.close();
+    if (this.#local === undefined) {
+      await this.remote.close();
+      await this.experiments.cancel();
+      // Deleting the scenarios' data needs the broker. Otherwise the next launch deletes it.
+      if (isBrokerRunning(this.cluster)) await this.scenarios.close();
+      await this.#launcher.close();
+      await this.opened.closeAll();
+    }
     await this.consumers.close();
-    await this.opened.closeAll();
     await this.cluster.close();
     this.scope.close();
   }
 
-  /** Cancels all runs and deletes every process, topic, transactional ID and group, and the recorded history. */
+  requireWritable(): void {
+    if (this.#local !== undefined && (this.isStopped || !this.remote.view()?.isWritable))
+      throw labError(
+        'READ_ONLY',
+        labMessage('lab.readOnly', { bootstrap: this.cluster.bootstrap }),
+        'hint.enableWriting',
+      );
+  }
+
+  /** Cancels all runs and deletes the lab's processes, topics, transactional IDs and groups, and the recorded history. */
   async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+    this.requireWritable();
     await this.cluster.control?.start();
     await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
     this.faults.clear();
@@ -289,11 +334,10 @@ export class Lab implements LabContext {
     return this.processes.findProcessId(clientId) ?? this.externalClients.findProcessId(clientId);
   }
 
-  /** Returns the sorted names of all non-internal topics. */
+  /** Returns the sorted names of the topics that the Lab area shows. */
   topicNames(): readonly string[] {
-    return this.cluster.metadata
-      .topics()
-      .filter((topic) => !topic.isInternal)
+    return this.workspaces
+      .listTopics()
       .map((topic) => topic.name)
       .sort();
   }

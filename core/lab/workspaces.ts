@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { Message } from '#core/base/message.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
@@ -7,7 +8,7 @@ import type { Exchange } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';
-import type { Cluster, TopicSpec } from './cluster/cluster.ts';
+import type { Cluster, ClusterTopic, TopicSpec } from './cluster/cluster.ts';
 import { isLabConsumer } from './consumers/consumer-client-id.ts';
 import { findFreeName } from './free-name.ts';
 import { ADMIN_CLIENT_ID, SEED_CLIENT_ID } from './lab-clients.ts';
@@ -15,10 +16,11 @@ import type { ProcessManager } from './producers/process-manager.ts';
 import type { StateStore } from './state-store.ts';
 
 const TEMPORARY_WORKSPACES = ['demo', 'scenario', 'experiment'] as const;
+const WORKSPACES = [...TEMPORARY_WORKSPACES, 'sandbox'] as const;
 const STATE_KEY = 'workspaces';
 
 const OWNERSHIP_CLAIM = v.object({
-  workspace: v.picklist(TEMPORARY_WORKSPACES),
+  workspace: v.picklist(WORKSPACES),
   kind: v.picklist(['topicId', 'transactionalId', 'groupId']),
   id: v.string(),
   /** Set on a topic once another client has sent records to it. */
@@ -26,13 +28,15 @@ const OWNERSHIP_CLAIM = v.object({
 });
 
 type OwnershipClaim = v.InferOutput<typeof OWNERSHIP_CLAIM>;
-type TemporaryWorkspace = OwnershipClaim['workspace'];
-type ProducerResources = Pick<ProducerSettings, 'topic' | 'transactionalId'>;
+type TemporaryWorkspace = (typeof TEMPORARY_WORKSPACES)[number];
+type ProducerResources = Pick<ProducerSettings, 'topic' | 'transactionalId' | 'consumer' | 'acceptsWarnings'>;
 
 interface WorkspacesOptions {
   readonly cluster: Cluster;
   readonly processes: ProcessManager;
   readonly state: StateStore;
+  /** Set on a cluster that the lab shares with other applications: the start of every name that the lab chooses. */
+  readonly namePrefix?: string | undefined;
 }
 
 /**
@@ -41,30 +45,65 @@ interface WorkspacesOptions {
  * Only the claims of temporary workspaces are stored. Everything else belongs to the sandbox, so a lost claim can leave data behind
  * but never delete the user's. Topics are claimed by topic ID: a topic recreated under the same name does not inherit the claim.
  * A topic that another client has written to is never deleted; it moves to the sandbox when its workspace is cleared.
+ *
+ * On a shared cluster the sandbox stores claims too. Everything unclaimed is foreign: it is never changed or deleted, and is read
+ * or written only by a process that the user points at it.
  */
 export class Workspaces {
+  /** Whether other applications own the unclaimed resources. */
+  readonly isShared: boolean;
+  readonly namePrefix: string;
+  readonly #stateKey: string;
+  /** Topic names that are not reused, because other brokers and clients may still cache the deleted topic. */
+  readonly #retiredNames = new Set<string>();
   readonly #options: WorkspacesOptions;
   readonly #clientIds = new Set([SEED_CLIENT_ID, ADMIN_CLIENT_ID]);
   #claims: readonly OwnershipClaim[];
 
   constructor(options: WorkspacesOptions) {
     this.#options = options;
-    this.#claims = options.state.read(STATE_KEY, v.array(OWNERSHIP_CLAIM)) ?? [];
+    this.isShared = options.namePrefix !== undefined;
+    this.namePrefix = options.namePrefix ?? '';
+    this.#stateKey = this.isShared ? `${STATE_KEY}:${options.cluster.metadata.clusterId()}` : STATE_KEY;
+    this.#claims = options.state.read(this.#stateKey, v.array(OWNERSHIP_CLAIM)) ?? [];
     options.cluster.brokerEvents?.observeArrival((exchange) => this.#recordExternalUse(exchange));
   }
 
   /** Creates an empty topic and returns its name, which has a numeric suffix if the requested name is taken. */
   async createTopic(workspace: TemporaryWorkspace, topic: TopicSpec): Promise<string> {
-    const { metadata, admin } = this.#options.cluster;
-    const name = findFreeName(topic.name, (candidate) => metadata.isTopicNameTaken(candidate));
-    const { id } = await admin.createTopic({ ...topic, name });
-    this.#claim({ workspace, kind: 'topicId', id });
+    const { metadata } = this.#options.cluster;
+    const name = findFreeName(
+      this.namePrefix + topic.name,
+      (candidate) => metadata.isTopicNameTaken(candidate) || this.#retiredNames.has(candidate),
+    );
+    if (this.isShared) this.#retiredNames.add(name);
+    await this.createClaimedTopic(workspace, { ...topic, name });
     return name;
+  }
+
+  /** Creates a topic under exactly the given name, and claims it. */
+  async createClaimedTopic(workspace: Workspace, topic: TopicSpec): Promise<void> {
+    const { id } = await this.#options.cluster.admin.createTopic(topic);
+    this.#claim({ workspace, kind: 'topicId', id });
+  }
+
+  /** Returns the non-internal topics, without the foreign ones that no lab process uses. */
+  listTopics(): readonly ClusterTopic[] {
+    const { cluster, processes } = this.#options;
+    const used = processes.all().flatMap(({ settings }) => [settings.topic, settings.consumer?.topic]);
+    return cluster.metadata
+      .topics()
+      .filter(
+        ({ id, name, isInternal }) => !isInternal && (!this.isForeign('topicId', id) || used.includes(name)),
+      );
   }
 
   /** Reserves and returns an unused transactional ID: `wanted`, with a numeric suffix if that is taken. */
   reserveTransactionalId(workspace: TemporaryWorkspace, wanted: string): string {
-    const id = findFreeName(wanted, (candidate) => this.findTransactionalIdOwner(candidate) !== undefined);
+    const id = findFreeName(
+      this.namePrefix + wanted,
+      (candidate) => this.findTransactionalIdOwner(candidate) !== undefined,
+    );
     this.#claim({ workspace, kind: 'transactionalId', id });
     return id;
   }
@@ -105,28 +144,29 @@ export class Workspaces {
     return isUsed ? 'sandbox' : undefined;
   }
 
-  /** Returns the owner of every topic and transactional ID. */
+  /** Returns the owner of every topic and transactional ID, without the foreign ones that no lab process uses. */
   describe(): OwnershipView {
     const { metadata } = this.#options.cluster;
+    const used = this.#options.processes.all().map(({ settings }) => settings.transactionalId);
     return {
-      topics: metadata
-        .topics()
-        .filter(({ isInternal }) => !isInternal)
-        .map(({ name }) => ({ name, workspace: this.findOwner(name) })),
-      transactionalIds: metadata.transactions().map(({ transactionalId: name }) => ({
-        name,
-        workspace: this.findTransactionalIdOwner(name) ?? 'sandbox',
-      })),
+      topics: this.listTopics().map(({ name }) => ({ name, workspace: this.findOwner(name) })),
+      transactionalIds: metadata
+        .transactions()
+        .filter(({ transactionalId: id }) => !this.isForeign('transactionalId', id) || used.includes(id))
+        .map(({ transactionalId: name }) => ({
+          name,
+          workspace: this.findTransactionalIdOwner(name) ?? 'sandbox',
+        })),
     };
   }
 
   /** @throws {LabError} OTHER_WORKSPACE if the topic or transactional ID is claimed by a different workspace. */
   checkAccess(workspace: Workspace, { topic, transactionalId }: ProducerResources): void {
-    const isForeign = (owner: Workspace = 'sandbox'): boolean => owner !== 'sandbox' && owner !== workspace;
-    if (isForeign(this.findOwner(topic))) {
+    const isReserved = (owner: Workspace = 'sandbox'): boolean => owner !== 'sandbox' && owner !== workspace;
+    if (isReserved(this.findOwner(topic))) {
       throw labError('OTHER_WORKSPACE', labMessage('lab.reservedTopic', { topic }), 'hint.differentName');
     }
-    if (transactionalId !== null && isForeign(this.findTransactionalIdOwner(transactionalId))) {
+    if (transactionalId !== null && isReserved(this.findTransactionalIdOwner(transactionalId))) {
       throw labError(
         'OTHER_WORKSPACE',
         labMessage('lab.reservedTransactionalId', { transactionalId }),
@@ -135,20 +175,47 @@ export class Workspaces {
     }
   }
 
-  /** Checks a producer with `checkAccess` and claims its transactional ID if that is unused. */
-  admit(workspace: Workspace, resources: ProducerResources): void {
+  /** Describes each foreign resource that a process would change, according to the last known metadata. */
+  listWarnings({ topic, transactionalId, consumer }: ProducerResources): readonly Message[] {
+    const { metadata } = this.#options.cluster;
+    const written = consumer?.role === 'consumer' ? undefined : metadata.topic(topic);
+    const check = (kind: OwnershipClaim['kind'], id: string | undefined, name = id ?? ''): Message[] =>
+      id !== undefined && this.isForeign(kind, id) ? [labMessage(`lab.foreign.${kind}`, { name })] : [];
+    return [
+      ...(transactionalId !== null && this.#mayExist('transactions', transactionalId)
+        ? check('transactionalId', transactionalId)
+        : []),
+      ...check('topicId', written?.id, topic),
+      ...(consumer && this.#mayExist('groups', consumer.groupId) ? check('groupId', consumer.groupId) : []),
+    ];
+  }
+
+  /** @throws {LabError} The error of `checkAccess`, or NOT_OWNED for a warning that the user has not accepted. */
+  checkProcess(workspace: Workspace, resources: ProducerResources): void {
     this.checkAccess(workspace, resources);
-    const id = resources.transactionalId;
-    if (workspace !== 'sandbox' && id !== null && this.findTransactionalIdOwner(id) === undefined) {
-      this.#claim({ workspace, kind: 'transactionalId', id });
+    const [warning] = resources.acceptsWarnings ? [] : this.listWarnings(resources);
+    if (warning !== undefined) throw labError('NOT_OWNED', warning, 'hint.differentName');
+  }
+
+  /** Checks a process with `checkProcess`, and claims its transactional ID and group if they are unused. */
+  admit(workspace: Workspace, resources: ProducerResources): void {
+    this.checkProcess(workspace, resources);
+    const { transactionalId: id, consumer } = resources;
+    if (id !== null) {
+      const isUnused = this.isShared
+        ? this.isForeign('transactionalId', id) && !this.#mayExist('transactions', id)
+        : workspace !== 'sandbox' && this.findTransactionalIdOwner(id) === undefined;
+      if (isUnused) this.#claim({ workspace, kind: 'transactionalId', id });
     }
+    if (consumer !== undefined && this.isForeign('groupId', consumer.groupId))
+      this.#claim({ workspace, kind: 'groupId', id: consumer.groupId });
   }
 
   /**
    * Removes a workspace's processes, aborts its open transactions, and deletes its topics, transactional IDs and groups.
    * A resource that cannot be deleted yet, such as a group with members, stays claimed until the next call.
    */
-  async clear(workspace: TemporaryWorkspace): Promise<void> {
+  async clear(workspace: Workspace): Promise<void> {
     const { cluster, processes } = this.#options;
     await processes.clear(workspace);
     this.#release(
@@ -159,6 +226,7 @@ export class Workspaces {
     const listIds = (kind: OwnershipClaim['kind']): string[] =>
       claims.filter((claim) => claim.kind === kind).map(({ id }) => id);
     const { metadata, admin } = cluster;
+    await cluster.refresh?.();
     const topics = metadata.topics().filter(({ id }) => listIds('topicId').includes(id));
     await admin.deleteTopics(topics.map(({ name }) => name));
     await Promise.all(listIds('transactionalId').map((id) => admin.releaseTransactionalId(id)));
@@ -166,7 +234,11 @@ export class Workspaces {
     const remaining = {
       groupId: await admin.listGroups(),
       topicId: metadata.topics().map(({ id }) => id),
-      transactionalId: metadata.transactions().map(({ transactionalId }) => transactionalId),
+      // Kafka keeps an ID until it expires. The sandbox keeps its claim for that long, so that the user can reuse the ID.
+      transactionalId:
+        this.isShared && workspace !== 'sandbox'
+          ? []
+          : metadata.transactions().map(({ transactionalId }) => transactionalId),
     };
     this.#release(claims.filter(({ kind, id }) => !remaining[kind].includes(id)));
   }
@@ -176,15 +248,27 @@ export class Workspaces {
     for (const workspace of TEMPORARY_WORKSPACES) await this.clear(workspace);
   }
 
+  /** Clears the temporary workspaces and aborts the open transactions of the sandbox's claimed IDs. Its topics and groups remain. */
+  async leave(): Promise<void> {
+    const { cluster } = this.#options;
+    await this.clearTemporary();
+    await cluster.refresh?.();
+    const ids = this.#claims.filter(({ kind }) => kind === 'transactionalId');
+    await Promise.all(ids.map(({ id }) => cluster.admin.releaseTransactionalId(id)));
+  }
+
   /**
    * Clears every workspace, including the sandbox. Deleting the internal topics unloads both coordinators, which removes all
    * transactional IDs and groups, even those in use by external clients. The broker recreates these topics on demand.
+   * On a shared cluster, only claimed resources are deleted.
    */
   async clearAll(): Promise<void> {
     const { cluster, processes } = this.#options;
-    await Promise.all(
-      [...TEMPORARY_WORKSPACES, 'sandbox' as const].map((workspace) => processes.clear(workspace)),
-    );
+    if (this.isShared) {
+      for (const workspace of WORKSPACES) await this.clear(workspace);
+      return;
+    }
+    await Promise.all(WORKSPACES.map((workspace) => processes.clear(workspace)));
     const claims = this.#claims;
     await cluster.admin.deleteTopics(cluster.metadata.topics().map(({ name }) => name));
     this.#release(claims);
@@ -239,6 +323,20 @@ export class Workspaces {
     );
   }
 
+  /** Returns true on a shared cluster for a resource that the lab has not claimed. */
+  isForeign(kind: OwnershipClaim['kind'], id: string): boolean {
+    return this.isShared && this.#findClaim(kind, id) === undefined;
+  }
+
+  /** Without a complete listing, only an ID with the lab's prefix is known to be unused. */
+  #mayExist(part: 'transactions' | 'groups', id: string): boolean {
+    const { metadata } = this.#options.cluster;
+    if (metadata.isIncomplete?.(part) && !id.startsWith(this.namePrefix)) return true;
+    return part === 'groups'
+      ? metadata.groups().some(({ groupId }) => groupId === id)
+      : metadata.transaction(id) !== undefined;
+  }
+
   #findClaim(kind: OwnershipClaim['kind'], id: string | undefined): OwnershipClaim | undefined {
     return this.#claims.find((claim) => claim.kind === kind && claim.id === id);
   }
@@ -252,7 +350,7 @@ export class Workspaces {
   }
 
   #store(claims: readonly OwnershipClaim[]): void {
-    this.#options.state.write(STATE_KEY, claims);
+    this.#options.state.write(this.#stateKey, claims);
     this.#claims = claims;
   }
 }

@@ -139,7 +139,7 @@ export class LabWindow {
   }
 
   get isDemoShown(): boolean {
-    return this.workspace === 'demo' && !this.trace.isOpen;
+    return this.workspace === 'demo' && !this.trace.isOpen && !this.session.isReadOnly;
   }
 
   get isLessonShown(): boolean {

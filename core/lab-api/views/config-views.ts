@@ -1,4 +1,5 @@
 /** View types for the key tester and producer validation. The config doctor returns `ConfigAnalysis`. */
+import type { Message } from '#core/base/message.ts';
 
 /** A record key. `hex` takes two digits per byte and allows spaces. */
 export type KeyInput =
@@ -80,4 +81,6 @@ export type ProducerValidationView = {
   readonly errors: readonly string[];
   /** The settings that the client would change without an error, such as disabling idempotence. */
   readonly notes: readonly string[];
+  /** Translatable effects on a remote cluster's other clients. The producer starts only with `acceptsWarnings`. */
+  readonly warnings: readonly Message[];
 };

@@ -111,8 +111,10 @@ export type DemoCheckpoint = {
 };
 
 /** Returns true for the situations that end without any action by the user. */
-export function isInProgress(situation: DemoSituation): situation is 'starting' | 'working' | 'completing' {
-  return situation === 'starting' || situation === 'working' || situation === 'completing';
+export function isInProgress(
+  situation: DemoSituation,
+): situation is 'starting' | 'working' | 'completing' | 'polling' {
+  return ['starting', 'working', 'completing', 'polling'].includes(situation);
 }
 
 /** Returns the action that continues along `path`, or undefined if none is offered. */

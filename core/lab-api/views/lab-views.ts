@@ -44,6 +44,8 @@ export const CAPABILITIES = ['files', 'faults', 'brokerEvents', 'control'] as co
 
 export type LabView = {
   readonly remote: RemoteView | null;
+  /** Starts every name that the lab chooses on a remote cluster, to make it unique. Empty on the embedded broker. */
+  readonly namePrefix: string;
   readonly capabilities: readonly (typeof CAPABILITIES)[number][];
   readonly startedAtMs: number;
   readonly nowMs: number;
@@ -108,6 +110,8 @@ export type ProducerSettings = {
   readonly profile?: '2.x' | '3.x' | '4.x' | undefined;
   /** An exact Java client release, such as `2.3`, instead of the profile's latest. */
   readonly release?: string | undefined;
+  /** Set once the user has agreed to use a topic or transactional ID of a remote cluster that the lab did not create. */
+  readonly acceptsWarnings?: boolean | undefined;
   /** Whether the process reports its records and batches. Defaults to true; measurements turn it off. */
   readonly tellsOfBatches?: boolean | undefined;
 };
@@ -177,6 +181,8 @@ export type SandboxTopicView = {
   readonly partitionCount: number;
   /** The topic's own `retention.bytes`, which applies per partition; null if it sets no limit. */
   readonly retentionBytes: number | null;
+  /** Set for a topic of a remote cluster that the lab did not create, and so cannot change. */
+  readonly isForeign?: true | undefined;
 };
 
 /** A batch that the broker rejected, drawn to the right of the log end. */

@@ -3,7 +3,6 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
-import { ensureTopic } from '../sandbox/sandbox-topics.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 
@@ -34,7 +33,6 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
           labMessage('lab.processorLoop', { topic: output.topic }),
           'hint.differentName',
         );
-      await ensureTopic(lab, input.topic);
       const settings: ProducerSettings = {
         ...PROCESSOR_SETTINGS,
         ...(output ?? { ...source, config: {} }),

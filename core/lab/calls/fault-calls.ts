@@ -1,13 +1,14 @@
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES } from '#core/protocol/fault-rule.ts';
+import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
 const RULES_MAX = 100;
 
 /** Returns the handlers of the `faults.*` calls. */
-export function createFaultCalls({ faults, bus }: Lab): NamespaceHandlers<'faults'> {
+export function createFaultCalls({ faults, bus, cluster }: Lab): NamespaceHandlers<'faults'> {
   return {
     'faults.list': () =>
       withSequence(bus, {
@@ -25,6 +26,7 @@ export function createFaultCalls({ faults, bus }: Lab): NamespaceHandlers<'fault
       ranges: FAULT_RANGES,
     }),
     'faults.add': (rule) => {
+      requireCapability(cluster, 'faults');
       if (faults.rules.length >= RULES_MAX) {
         throw labError('TOO_MANY_FAULTS', labMessage('lab.tooManyFaults', { max: RULES_MAX }));
       }

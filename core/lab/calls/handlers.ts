@@ -22,7 +22,7 @@ import { createTransactionCalls } from './transaction-calls.ts';
 export function createLabHandlers(lab: Lab): LabHandlers {
   return {
     ...createLabCalls(lab),
-    ...createRemoteCalls(),
+    ...createRemoteCalls(lab),
     ...createFaultCalls(lab),
     ...createRunCalls(lab),
     ...createProducerCalls(lab),

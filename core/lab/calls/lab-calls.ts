@@ -39,7 +39,8 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
 function toLabView(lab: Lab): LabView {
   const { bootstrap, port, metadata, files, control } = lab.cluster;
   return {
-    remote: null,
+    remote: lab.remote.view(),
+    namePrefix: lab.workspaces.namePrefix,
     capabilities: CAPABILITIES.filter((name) => lab.cluster[name] !== undefined),
     startedAtMs: lab.startedAtMs,
     nowMs: lab.clock.nowMs(),

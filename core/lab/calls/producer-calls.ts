@@ -24,9 +24,9 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
   };
   return {
     'producers.list': () => withSequence(bus, processes.all().map(toView)),
-    'producers.validate': (settings) => {
+    'producers.validate': async (settings) => {
       lab.workspaces.checkAccess('sandbox', settings);
-      return validateProducer(lab, settings);
+      return { ...(await validateProducer(lab, settings)), warnings: lab.workspaces.listWarnings(settings) };
     },
     'producers.start': (settings) => startProcess(lab, settings, 'sandbox'),
     'producers.startSecondInstance': ({ process }) => {
@@ -80,8 +80,11 @@ export async function startProcess(
 }
 
 async function prepareLaunch(lab: Lab, settings: ProducerSettings, workspace: Workspace): Promise<void> {
-  // Checked first, so that no topic is created for a rejected producer.
-  lab.workspaces.checkAccess(workspace, settings);
+  lab.requireWritable();
+  await lab.cluster.refresh?.();
+  // Checked first, so that no topic is created for a rejected process.
+  lab.workspaces.checkProcess(workspace, settings);
+  if (settings.consumer !== undefined) await ensureTopic(lab, settings.consumer.topic);
   await ensureTopic(lab, settings.topic);
 }
 

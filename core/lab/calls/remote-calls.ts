@@ -1,14 +1,20 @@
+import { normalizeSeparators } from '#core/base/normalize-separators.ts';
+import { readClientProperties } from '#core/client/security/client-properties.ts';
+import { loadConnectionSettings } from '#core/client/security/load-connection-settings.ts';
+import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the `remote.*` calls. */
-export function createRemoteCalls(): NamespaceHandlers<'remote'> {
-  const reject = (): never => {
-    throw new Error('Remote clusters are not available.');
-  };
+export function createRemoteCalls({ remote, platform: { disk } }: Lab): NamespaceHandlers<'remote'> {
   return {
-    'remote.connect': reject,
-    'remote.select': reject,
-    'remote.setWritable': reject,
-    'remote.disconnect': reject,
+    'remote.connect': async (input, control) => {
+      const path = 'path' in input ? normalizeSeparators(input.path) : '';
+      const properties = 'path' in input ? readClientProperties(disk, path) : input.properties;
+      const directory = path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.';
+      await remote.connect(await loadConnectionSettings(disk, properties, directory), control?.signal);
+    },
+    'remote.select': ({ isSelected }) => remote.select(isSelected),
+    'remote.setWritable': ({ isWritable }) => remote.setWritable(isWritable),
+    'remote.disconnect': () => remote.disconnect(),
   };
 }

@@ -1,4 +1,4 @@
-import { requireRunningBroker } from '../cluster/cluster.ts';
+import { requireCapability, requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { COURSE_TEXT } from '../scenarios/catalogue.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
@@ -11,6 +11,10 @@ export function createRunCalls({
   bus,
   cluster,
 }: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'experiments'> {
+  const requireEmbeddedBroker = (): void => {
+    requireCapability(cluster, 'control');
+    requireRunningBroker(cluster);
+  };
   return {
     'demo.describe': () => readWithSequence(bus, () => demo.describe()),
     'demo.checkpoint': ({ step }) => demo.findCheckpoint(step),
@@ -26,7 +30,7 @@ export function createRunCalls({
     'scenarios.list': () => withSequence(bus, scenarios.list()),
     'scenarios.text': () => COURSE_TEXT,
     'scenarios.run': ({ scenario, variant, settings }) => {
-      requireRunningBroker(cluster);
+      requireEmbeddedBroker();
       experiments.assertIdle();
       const { scenarioRun } = scenarios.start({
         scenario,
@@ -36,7 +40,7 @@ export function createRunCalls({
       return scenarioRun.view();
     },
     'scenarios.runAll': () => {
-      requireRunningBroker(cluster);
+      requireEmbeddedBroker();
       experiments.assertIdle();
       scenarios.startAll();
     },
@@ -46,7 +50,7 @@ export function createRunCalls({
 
     'experiments.describe': () => withSequence(bus, experiments.describe()),
     'experiments.run': ({ experiment }) => {
-      requireRunningBroker(cluster);
+      requireEmbeddedBroker();
       // Scenarios also run loads in the experiment workspace, and each would distort the other's timings.
       scenarios.assertIdle();
       experiments.start(experiment);

@@ -18,7 +18,7 @@ export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'top
     'topics.list': () => listSandboxTopics(lab),
     'topics.create': ({ topic, partitions }) => createSandboxTopic(lab, topic, partitions),
     'topics.grow': async ({ topic, partitions }) => {
-      checkSandboxTopic(lab, topic);
+      await checkSandboxTopic(lab, topic);
       await growTopic(lab, topic, partitions);
     },
     'topics.delete': ({ topic }) => deleteSandboxTopic(lab, topic),

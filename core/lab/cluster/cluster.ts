@@ -23,6 +23,8 @@ export interface Cluster extends Partial<ClusterCapabilities> {
   readonly metadata: ClusterMetadata;
   readonly admin: ClusterAdmin;
   readonly logs: ClusterLogs;
+  /** Updates `metadata` now, as far as the brokers respond. Absent if it is always current. */
+  refresh?(): Promise<void>;
   /** Releases the cluster. An embedded broker shuts down cleanly. */
   close(): Promise<void>;
 }

@@ -65,6 +65,8 @@ export class LabConsumer {
     this.#options = options;
     this.#unsubscribe = options.bus.subscribe(({ type, data }) => {
       if (type === 'topic.deleted') this.#forget(data.topic);
+      if (type === 'cluster.refreshed')
+        for (const watched of this.#partitions.values()) if (!watched.hasFailed) this.#enqueue(watched);
       if (type !== 'log.appended' && type !== 'log.startRaised') return;
       const progress = this.#partitions.get(partitionName(data));
       if (progress?.hasFailed === false) this.#enqueue(progress);
@@ -77,8 +79,8 @@ export class LabConsumer {
     if (this.#isClosed || known?.topicId === log.topicId) return;
     if (known !== undefined) this.#forget(log.topicPartition.topic);
     const tailOffset = log.logEndOffset - OFFSETS_MAX;
-    const countedFrom =
-      log.sizeBytes > BACKLOG_BYTES_MAX && tailOffset > log.logStartOffset ? tailOffset : null;
+    const mayBeLarge = log.sizeBytes < 0 || log.sizeBytes > BACKLOG_BYTES_MAX;
+    const countedFrom = mayBeLarge && tailOffset > log.logStartOffset ? tailOffset : null;
     const progress: Progress = {
       topicPartition: log.topicPartition,
       topicId: log.topicId,

@@ -7,6 +7,11 @@ import type { ObservedRejection, ObservedTransaction } from './observation.ts';
 
 const EPOCH_ERRORS: readonly number[] = [ERRORS.INVALID_PRODUCER_EPOCH.code, ERRORS.PRODUCER_FENCED.code];
 
+type Response = Pick<
+  EventPayload<'frame.exchanged'>,
+  'clientId' | 'api' | 'version' | 'errorCode' | 'partitionErrors' | 'producerEpoch'
+>;
+
 /** The responses that one producer has received. */
 export interface ClientRecord {
   readonly role: DemoRole;
@@ -53,7 +58,16 @@ export class DemoRecorder {
     if (type === 'txn.stateChanged' && data.transactionalId === this.#transactionalId)
       this.#recordState(data);
     if (type === 'frame.exchanged' && data.transactionalId === this.#transactionalId)
-      this.#recordRequest(data);
+      this.#recordRequest(data, this.#coordinator?.producerEpoch);
+  }
+
+  /** Records a response that a producer on a remote cluster has reported, given the coordinator's last known epoch. */
+  recordResponse(
+    response: EventPayload<'process.responseReceived'>,
+    coordinatorEpoch: number | undefined,
+  ): void {
+    if (this.#findClient(response.clientId) !== undefined)
+      this.#recordRequest({ ...response, partitionErrors: [] }, coordinatorEpoch);
   }
 
   #recordState(change: EventPayload<'txn.stateChanged'>): void {
@@ -79,12 +93,12 @@ export class DemoRecorder {
     }
   }
 
-  #recordRequest(request: EventPayload<'frame.exchanged'>): void {
+  #recordRequest(request: Response, requiredEpoch: number | undefined): void {
     const { api, errorCode } = request;
     const client = this.#findClient(request.clientId);
     if (api === 'InitProducerId') this.#recordInit(client, errorCode);
     else if (client === undefined) return;
-    else if (api !== 'EndTxn') this.#recordWrite(client, request);
+    else if (api !== 'EndTxn') this.#recordWrite(client, request, requiredEpoch);
     else if (this.rejection?.producer === client.role)
       this.rejection = { ...this.rejection, endTxnCode: errorCode };
     else if (errorCode === 0) this.#updateLast({ endTxnVersion: request.version });
@@ -104,18 +118,18 @@ export class DemoRecorder {
     }
   }
 
-  #recordWrite(client: ClientRecord, request: EventPayload<'frame.exchanged'>): void {
+  #recordWrite(client: ClientRecord, request: Response, requiredEpoch: number | undefined): void {
     const error = [request, ...request.partitionErrors].find(({ errorCode }) =>
       EPOCH_ERRORS.includes(errorCode),
     );
-    if (error === undefined || this.#coordinator === undefined) return;
+    if (error === undefined || requiredEpoch === undefined) return;
     client.wasRejected = true;
     this.rejection = {
       producer: client.role,
       api: request.api,
       errorCode: error.errorCode,
       epoch: request.producerEpoch,
-      requiredEpoch: this.#coordinator.producerEpoch,
+      requiredEpoch,
     };
   }
 

@@ -7,6 +7,7 @@ import type { PartitionedRecord } from '../lab-clients.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import { runTransaction, sendOrAbort } from '../runs/producer-actions.ts';
 import type { Run } from '../runs/runner.ts';
+import { DemoPoller } from './demo-poller.ts';
 import { type ClientRecord, DemoRecorder } from './demo-recorder.ts';
 import type { DemoObservation, ObservedProducer } from './observation.ts';
 
@@ -58,6 +59,7 @@ export class DemoRun {
   readonly topic: string;
   readonly transactionalId: string;
   readonly #recorder: DemoRecorder;
+  readonly #poller: DemoPoller | undefined;
   readonly #producers: DemoProducer[] = [];
   #isTopicDeleted = false;
 
@@ -71,6 +73,13 @@ export class DemoRun {
       this.#producers.find(({ process }) => process.clientId === clientId),
     );
     run.onStop(run.lab.bus.subscribe((event) => this.#onEvent(event)));
+    if (run.lab.cluster.brokerEvents === undefined)
+      this.#poller = new DemoPoller({
+        run,
+        topic,
+        transactionalId: this.transactionalId,
+        producers: this.#producers,
+      });
   }
 
   /** Returns the process in a role, or undefined if it has not been started. */
@@ -92,6 +101,8 @@ export class DemoRun {
       transactions,
       rejection,
       isIdTaken,
+      mustAwaitTimeout: this.run.lab.cluster.control === undefined,
+      ...this.#poller?.observe(),
     };
   }
 
@@ -156,7 +167,7 @@ export class DemoRun {
   }
 
   #hasCommitted(): boolean {
-    return this.#recorder.transactions.some(({ status }) => status === 'committed');
+    return this.observe().transactions.some(({ status }) => status === 'committed');
   }
 
   /** Marks a producer as busy until `step` settles. A failure becomes part of the observed state. */
@@ -180,6 +191,8 @@ export class DemoRun {
   #onEvent(event: AnyEvent): void {
     const { type, data } = event;
     this.#recorder.record(event);
+    if (type === 'process.responseReceived')
+      this.#recorder.recordResponse(data, this.observe().coordinator?.producerEpoch);
     if (type === 'topic.deleted' && data.topic === this.topic) this.#isTopicDeleted = true;
     if (type === 'process.started') {
       const restarted = this.#producers.find(({ process }) => process.id === data.process);

@@ -27,7 +27,7 @@ export class Demo {
     this.#runner = new Runner(lab, 'demo');
   }
 
-  /** Returns the current state. The first call creates the demo topic. */
+  /** Returns the current state. The first call creates the demo topic. @throws {LabError} READ_ONLY */
   describe(): Promise<DemoView> {
     return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));
   }
@@ -40,6 +40,12 @@ export class Demo {
   /** Removes the current run, even in the middle of a step, and starts a new one. */
   reset(): Promise<DemoView> {
     return this.#runner.enqueue(async () => this.#capture(await this.#startRun()));
+  }
+
+  /** Ends the current run without starting another. Its data remains until the workspace is cleared. */
+  async stop(): Promise<void> {
+    await this.#runner.cancel();
+    this.#demoRun = undefined;
   }
 
   /**
@@ -67,6 +73,7 @@ export class Demo {
 
   async #startRun(): Promise<DemoRun> {
     const lab = this.#lab;
+    lab.requireWritable();
     const run = this.#runner.begin();
     this.#demoRun = undefined;
     this.#checkpoints = [];

@@ -29,6 +29,7 @@ const SENTENCES: { readonly [Situation in DemoSituation]: readonly DemoSentence[
   starting: ['initializing'],
   working: [],
   completing: [],
+  polling: [],
   idle: ['holdsEpoch'],
   open: ['earlierCommit', 'noMarker', 'consumerWaits'],
   killed: ['killAbortsNothing', 'consumerWaits'],
@@ -61,16 +62,23 @@ export function narrate(observed: DemoObservation): DemoNarration {
     situation === 'restarted' ? findProducer(observed, role) : undefined,
   );
   const sentences = SENTENCES[situation].filter((sentence) => supported[sentence] ?? true);
-  return { situation, sentences, values: collectValues(observed, role), actions };
+  return {
+    situation,
+    sentences,
+    values: collectValues(observed, role),
+    actions: actions.filter(({ kind }) => kind !== 'skipToTimeout' || !observed.mustAwaitTimeout),
+  };
 }
 
 function classifyLostResource({
   log,
   isIdTaken,
+  isStale,
   coordinator,
   producers,
 }: DemoObservation): Classification | undefined {
   if (log === undefined) return offer('topicDeleted', 'A');
+  if (isStale) return undefined;
   if (isIdTaken) return offer('idTaken', 'A');
   const wasInitialized = producers.some(({ epoch }) => epoch !== undefined);
   return wasInitialized && coordinator === undefined ? offer('idExpired', 'A') : undefined;
@@ -81,6 +89,7 @@ function classifyUnfinishedStep(observed: DemoObservation): Classification | und
   const busy = live.filter(({ isBusy, epoch }) => isBusy || epoch === undefined);
   const active = busy.find(({ state }) => state !== 'frozen');
   if (active !== undefined) return offer(active.epoch === undefined ? 'starting' : 'working', active.role);
+  if (observed.isStale) return offer('polling', 'A');
   const completing = findLatest(observed, 'completing');
   if (completing !== undefined) return offer('completing', completing.writer);
   if (busy[0] !== undefined) return offer('suspended', busy[0].role, 'resume', 'kill');
@@ -100,7 +109,7 @@ function classifyOpenTransaction(observed: DemoObservation): Classification | un
 function classifyZombie(observed: DemoObservation): Classification | undefined {
   if (observed.rejection !== undefined) return offer('rejected', observed.rejection.producer);
   const zombie = observed.producers.find(
-    (candidate) => candidate.state === 'running' && isStale(observed, candidate),
+    (candidate) => candidate.state === 'running' && hasOldEpoch(observed, candidate),
   );
   return zombie && offer('zombie', zombie.role, 'send');
 }
@@ -111,7 +120,7 @@ function classifyRecovery(observed: DemoObservation): Classification {
   const newest = producers.at(-1);
   if (newest === undefined) return offer('ready', 'A', 'start');
   const last = transactions.at(-1);
-  const stale = producers.find((candidate) => isStale(observed, candidate));
+  const stale = producers.find((candidate) => hasOldEpoch(observed, candidate));
   if (last?.status === 'committed' && findLatest(observed, 'aborted') !== undefined) {
     if (stale === undefined) return offer('recovered', last.writer);
     return { situation: 'committed', role: last.writer, actions: [{ kind: 'resume', producer: stale.role }] };
@@ -159,7 +168,10 @@ function offerTakeover(observed: DemoObservation, base: Classification): Classif
 }
 
 /** Returns true for a live producer that holds an old epoch and has not yet received an error for it. */
-function isStale({ coordinator }: DemoObservation, { state, epoch, wasRejected }: ObservedProducer): boolean {
+function hasOldEpoch(
+  { coordinator }: DemoObservation,
+  { state, epoch, wasRejected }: ObservedProducer,
+): boolean {
   return state !== 'dead' && !wasRejected && epoch !== coordinator?.producerEpoch;
 }
 
@@ -232,7 +244,7 @@ function collectValues(observed: DemoObservation, role: DemoRole): DemoValues {
     commitOffset: committed?.marker?.offset,
     commitEpoch: committed?.marker?.epoch,
     endTxnVersion: committed?.endTxnVersion,
-    staleProducer: observed.producers.find((candidate) => isStale(observed, candidate))?.role,
+    staleProducer: observed.producers.find((candidate) => hasOldEpoch(observed, candidate))?.role,
     rejectedApi: rejection?.api,
     rejectedEpoch: rejection?.epoch,
     requiredEpoch: rejection?.requiredEpoch,

@@ -27,11 +27,11 @@ export interface ObservedTransaction {
   readonly epoch: number;
   readonly status: 'open' | 'completing' | 'committed' | 'aborted';
   /** The cause that the coordinator reported for ending it, as in the `txn.stateChanged` event. */
-  readonly endCause?: string;
+  readonly endCause?: string | undefined;
   readonly firstOffset?: number;
   readonly lastOffset?: number;
   readonly marker?: { readonly offset: number; readonly epoch: number };
-  readonly endTxnVersion?: number;
+  readonly endTxnVersion?: number | undefined;
 }
 
 /** A write that the broker rejected because of its epoch. */
@@ -58,6 +58,10 @@ export interface DemoObservation {
   readonly coordinator: { readonly producerId: number; readonly producerEpoch: number } | undefined;
   /** True if a client outside the demo initialized the transactional ID. */
   readonly isIdTaken: boolean;
+  /** True while the polled state of a remote cluster is older than the producers' reports. */
+  readonly isStale?: boolean;
+  /** True if the cluster's timers cannot be advanced. */
+  readonly mustAwaitTimeout?: boolean;
   /** In order of starting. */
   readonly producers: readonly ObservedProducer[];
   /** Oldest first. */

@@ -2,6 +2,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
 import type { FencingView } from '#core/lab-api/views/client-views.ts';
 import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterTransaction } from '../cluster/cluster.ts';
 
 /** Entries retained per transactional ID; the oldest are evicted. */
 const ENTRIES_MAX = 200;
@@ -22,7 +23,8 @@ const API_BY_CAUSE: { readonly [cause in EpochHistoryEntry['cause']]?: string } 
 
 /**
  * Records the epochs of each transactional ID and the cause of each bump. An entry is added when the coordinator
- * changes the epoch, and attributed to a process when the request that caused it completes.
+ * changes the epoch, and attributed to a process when the request that caused it completes. Without broker events,
+ * entries come from the lab's producers and from polling, and cover only the IDs of those producers.
  */
 export class EpochHistory {
   readonly #entriesById = new Map<string, RecordedEpoch[]>();
@@ -74,6 +76,50 @@ export class EpochHistory {
   #onEvent(event: AnyEvent): void {
     if (event.type === 'txn.stateChanged') this.#recordEpoch(event);
     else if (event.type === 'frame.exchanged') this.#attribute(event.data);
+    else if (event.type === 'process.epochAssigned') this.#recordAssigned(event);
+  }
+
+  /** Adds a polled epoch that no producer has reported. An abort after the transaction's deadline counts as its timeout. */
+  recordPolled(transaction: ClusterTransaction, atMs: number): void {
+    const { transactionalId, producerId, producerEpoch: epoch, state, startedAtMs, timeoutMs } = transaction;
+    const latest = this.#entriesById.get(transactionalId)?.at(-1);
+    if (latest?.producerId !== producerId || latest.epoch >= epoch) return;
+    const isOverdue = startedAtMs >= 0 && atMs >= startedAtMs + timeoutMs;
+    const isTimeout = isOverdue && state.endsWith('Abort') && epoch === latest.epoch + 1;
+    if (isTimeout) this.#recordFencing(latest, 'timeout', null);
+    this.#put(transactionalId, {
+      producerId,
+      epoch,
+      atMs,
+      cause: isTimeout ? 'timeout' : 'unknown',
+      process: null,
+    });
+  }
+
+  #recordAssigned({ atMs, data }: LabEvent<'process.epochAssigned'>): void {
+    const { transactionalId, producerId, producerEpoch: epoch, process, cause } = data;
+    const find = (wanted: number) =>
+      this.#entriesById
+        .get(transactionalId)
+        ?.find((entry) => entry.producerId === producerId && entry.epoch === wanted);
+    // InitProducerId aborts an open transaction with an epoch that no producer receives, and must then be retried.
+    const hasAborted = data.hasWaited && epoch > 1 && (find(epoch - 1)?.cause ?? 'unknown') === 'unknown';
+    if (hasAborted)
+      this.#put(transactionalId, { producerId, epoch: epoch - 1, atMs, cause: 'fence', process });
+    if (data.isNewInstance) this.#recordFencing(find(epoch - (hasAborted ? 2 : 1)), 'newInstance', process);
+    if (find(epoch)?.cause !== 'timeout')
+      this.#put(transactionalId, { producerId, epoch, atMs, cause, process });
+  }
+
+  /** Inserts or replaces an entry. A poll can return an epoch before the producer reports it. */
+  #put(transactionalId: string, entry: RecordedEpoch): void {
+    const entries = this.#entriesById.get(transactionalId) ?? [];
+    const index = entries.findIndex(
+      ({ producerId, epoch }) => producerId === entry.producerId && epoch >= entry.epoch,
+    );
+    if (index < 0) entries.push(entry);
+    else entries.splice(index, entries[index]?.epoch === entry.epoch ? 1 : 0, entry);
+    this.#entriesById.set(transactionalId, entries.slice(-ENTRIES_MAX));
   }
 
   #recordEpoch({ atMs, data }: LabEvent<'txn.stateChanged'>): void {

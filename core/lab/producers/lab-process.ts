@@ -26,6 +26,7 @@ import type {
   AcknowledgedRecord,
   AutoSettings,
   OutputDetails,
+  ProcessConnection,
   ProducerCommand,
   ProducerReport,
 } from './producer-messages.ts';
@@ -48,7 +49,7 @@ export interface LabProcessOptions {
   readonly id: string;
   readonly workspace: Workspace;
   readonly clientId: string;
-  readonly bootstrap: string;
+  readonly connection: ProcessConnection;
   readonly settings: ProducerSettings;
   readonly clock: Clock;
   readonly bus: EventBus;
@@ -157,13 +158,15 @@ export class LabProcess implements ProcessListener {
       name: this.settings.name,
       transactionalId: this.settings.transactionalId,
     });
-    const { bootstrap, clientId } = this.#options;
+    const { connection, clientId } = this.#options;
     const { settings } = this;
     const generatedCount = this.#generatedCount;
-    const ready = this.command({ kind: 'start', bootstrap, clientId, settings, generatedCount }).then(() => {
-      if (this.#state === 'starting') this.#transitionTo('running');
-      this.#stateBeforePause = 'running';
-    });
+    const ready = this.command({ kind: 'start', ...connection, clientId, settings, generatedCount }).then(
+      () => {
+        if (this.#state === 'starting') this.#transitionTo('running');
+        this.#stateBeforePause = 'running';
+      },
+    );
     // Callers need not await `ready`: a failure also appears in the process output.
     ready.catch(() => undefined);
     if (this.#isKillRequested) this.#launched.kill();
@@ -305,6 +308,11 @@ export class LabProcess implements ProcessListener {
           this.#options.bus.publish(type, { process: this.id, clientId: this.clientId, ...data });
         }
         return;
+      case 'response': {
+        const { type, data } = report.event;
+        this.#options.bus.publish(type, { process: this.id, clientId: this.clientId, ...data });
+        return;
+      }
       case 'polled':
         this.consumption.status = report.status;
         this.consumption.add(report.records);

@@ -18,7 +18,7 @@ export interface ProcessManagerOptions {
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly launcher: ProcessLauncher;
-  readonly bootstrap: string;
+  readonly connection: LabProcessOptions['connection'];
   readonly findFrame: LabProcessOptions['findFrame'];
   /** Called before a process is launched. Throws to prevent the launch. */
   readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
@@ -102,8 +102,9 @@ export class ProcessManager {
     if (externalBootstrap === undefined) admit(workspace, settings);
     const id = this.#nextId(workspace);
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
-    const bootstrap = externalBootstrap ?? this.#options.bootstrap;
-    const process = new LabProcess({ id, workspace, clientId, bootstrap, settings, clock, bus, findFrame });
+    const connection =
+      externalBootstrap === undefined ? this.#options.connection : { bootstrap: externalBootstrap };
+    const process = new LabProcess({ id, workspace, clientId, connection, settings, clock, bus, findFrame });
     this.#processes.set(id, process);
     this.#idByClientId.set(clientId, id);
     try {

@@ -1,5 +1,6 @@
 /** The IPC messages between the lab and a producer process. */
 
+import type { ClientPlatform } from '#core/client/client-platform.ts';
 import type { Json } from '#core/events/events.ts';
 import type {
   ConsumerSettings,
@@ -15,6 +16,7 @@ import type {
 import type { BatchNotice } from './batch-reporter.ts';
 import type { LoadPlan } from './load-plan.ts';
 import type { PipelinePlan } from './pipeline.ts';
+import type { ResponseEvent } from './response-reporter.ts';
 
 /** A record to send. If `partition` is null, the partitioner chooses one. */
 export type PlannedRecord = {
@@ -30,16 +32,22 @@ export type AutoSettings = Pick<
   'transactionsPerSecond' | 'recordsPerTransaction' | 'template'
 >;
 
+/** The cluster that a process connects to. `security` contains secrets, so it travels only in the `start` command. */
+export type ProcessConnection = Pick<ClientPlatform, 'security'> & {
+  readonly bootstrap: string;
+  /** Set if the cluster has no broker events. */
+  readonly reportsResponses?: boolean;
+};
+
 export type ProducerCommand =
-  | {
+  | (ProcessConnection & {
       readonly kind: 'start';
       readonly id: number;
-      readonly bootstrap: string;
       readonly clientId: string;
       readonly settings: ProducerSettings;
       /** Records generated before a restart, so that their numbers are not reused. */
       readonly generatedCount: number;
-    }
+    })
   | { readonly kind: 'begin' | 'commit' | 'abort' | 'close'; readonly id: number }
   /** Bypasses the command queue, so that it can flush the records of a pending `send`. */
   | { readonly kind: 'flush'; readonly id: number }
@@ -112,6 +120,7 @@ export type ProducerReport =
   | { readonly kind: 'recordCounts'; readonly generated: number; readonly pending: number }
   /** Accumulator events, in order. */
   | { readonly kind: 'batches'; readonly notices: readonly BatchNotice[] }
+  | { readonly kind: 'response'; readonly event: ResponseEvent }
   /** The process is about to block on its pipe, to pause without signals. */
   | { readonly kind: 'paused' }
   /** The process has resumed. */

@@ -1,11 +1,11 @@
-import { type Cancel, type Clock, repeat } from '#core/base/clock.ts';
+import { type Cancel, repeat } from '#core/base/clock.ts';
 import type { CpuMeter } from '#core/base/cpu-meter.ts';
 import { describeError } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
-import type { Random } from '#core/base/random.ts';
 import type { ClientObserver, ProducerStateNotice, ResponseNotice } from '#core/client/client-observer.ts';
-import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
-import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { ClientPlatform } from '#core/client/client-platform.ts';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RecordMetadata } from '#core/client/producer/producer.ts';
 import type { Json } from '#core/events/events.ts';
 import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
@@ -26,19 +26,10 @@ import type {
   ProducerReport,
 } from './producer-messages.ts';
 import { buildProducerConfig, createSampleOrder, expandTemplate } from './producer-plan.ts';
+import { ResponseReporter } from './response-reporter.ts';
 
-export interface ProducerWorkerContext {
-  readonly clock: Clock;
-  readonly random: Random;
+export interface ProducerWorkerContext extends ClientPlatform {
   readonly cpu: CpuMeter;
-  /** Creates a producer that behaves like the given release or generation of the Java client. */
-  readonly connect: (
-    config: { readonly [key: string]: string },
-    observer: ClientObserver,
-    clientVersion: string | undefined,
-  ) => KafkaProducer;
-  /** Creates a consumer. */
-  readonly createConsumer: (config: { readonly [key: string]: string }) => KafkaConsumer;
   readonly report: (report: ProducerReport) => void;
   /** Exits the process. */
   readonly exit: (code: number) => void;
@@ -200,8 +191,16 @@ export class ProducerWorker {
       onResponse: (notice) => this.#onResponse(notice),
       onStateChange: (notice) => this.#onStateChange(notice),
     };
-    const clientVersion = settings.release ?? settings.profile;
-    this.#producer = this.#context.connect(buildProducerConfig(command), observer, clientVersion);
+    const { report } = this.#context;
+    this.#producer = new KafkaProducer({
+      platform: this.#platform,
+      config: buildProducerConfig(command),
+      observer: command.reportsResponses
+        ? new ResponseReporter(settings, (event) => report({ kind: 'response', event })).wrap(observer)
+        : observer,
+      clientVersion: settings.release ?? settings.profile,
+    });
+    for (const note of this.#producer.configNotes) report({ kind: 'configNote', note });
     this.#batchReporter.config = this.#producer.config;
     if (transactionalId !== null) {
       await this.#producer.initTransactions();
@@ -218,8 +217,11 @@ export class ProducerWorker {
   #startMember(command: StartCommand): void {
     const settings = command.settings.consumer;
     if (settings === undefined) return;
-    const { clock, report, createConsumer } = this.#context;
-    const consumer = createConsumer(createMemberConfig(settings, command));
+    const { clock, report } = this.#context;
+    const consumer = new KafkaConsumer({
+      platform: this.#platform,
+      config: createMemberConfig(settings, command),
+    });
     this.#print(`joining group ${settings.groupId}`);
     this.#member = new GroupMember({
       clock,
@@ -306,7 +308,7 @@ export class ProducerWorker {
     if (start === undefined) throw new IllegalStateError('The process was not started.');
     this.#pipeline ??= this.#createPipeline(
       start,
-      this.#context.createConsumer(createPipelineConsumerConfig(plan, start)),
+      new KafkaConsumer({ platform: this.#platform, config: createPipelineConsumerConfig(plan, start) }),
     );
     return this.#pipeline.runRound(plan);
   }
@@ -333,6 +335,10 @@ export class ProducerWorker {
       { tone: action === 'commit' ? 'good' : 'normal', response: { api: 'EndTxn', errorCode: 0 } },
     );
     this.#sentInTransaction = 0;
+  }
+
+  get #platform(): ClientPlatform {
+    return { ...this.#context, security: this.#startCommand?.security };
   }
 
   get #settings(): ProducerSettings | undefined {

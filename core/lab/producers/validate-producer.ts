@@ -9,14 +9,18 @@ import { buildProducerConfig } from './producer-plan.ts';
 
 /** Validates settings with the constructor that the producer process calls. The producer is closed before it can connect. */
 export async function validateProducer(
-  { platform, cluster }: LabClientOptions,
+  { cluster }: LabClientOptions,
   settings: ProducerSettings,
-): Promise<ProducerValidationView> {
+): Promise<Omit<ProducerValidationView, 'warnings'>> {
   const topicError = await findTopicError(cluster, settings.topic);
   const errors = topicError === undefined ? [] : [topicError];
   try {
     const config = buildProducerConfig({ bootstrap: cluster.bootstrap, clientId: settings.name, settings });
-    const producer = new KafkaProducer({ platform, config, clientVersion: settings.profile });
+    const producer = new KafkaProducer({
+      platform: cluster.clientPlatform,
+      config,
+      clientVersion: settings.profile,
+    });
     await producer.close(0);
     return { errors, notes: producer.configNotes };
   } catch (error) {

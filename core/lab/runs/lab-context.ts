@@ -30,6 +30,8 @@ export interface LabContext {
   readonly history: ProducerHistory;
   readonly epochHistory: EpochHistory;
   readonly lanes: LaneViews;
+  /** @throws {LabError} READ_ONLY on a remote cluster, unless the user has enabled writing. */
+  requireWritable(): void;
   /** Writes records with a non-idempotent, non-transactional producer. */
   writePlain(topic: string, records: readonly PartitionedRecord[]): Promise<void>;
   /** Starts reading a topic with the lab's consumers. */

@@ -11,18 +11,25 @@ const MIB = 1024 * 1024;
 const RETENTION = { 'retention.bytes': String(16 * MIB), 'segment.bytes': String(4 * MIB) };
 const DEFAULT_PARTITIONS = 2;
 
-/** @throws {LabError} BAD_INPUT for an internal topic, OTHER_WORKSPACE for a topic of a temporary workspace. */
-export function checkSandboxTopic(lab: Lab, topic: string): void {
+/**
+ * Checks that the sandbox may create, change or delete a topic.
+ * @throws {LabError} READ_ONLY, NOT_OWNED, BAD_INPUT for an internal topic, or OTHER_WORKSPACE for a temporary workspace's.
+ */
+export async function checkSandboxTopic(lab: Lab, topic: string): Promise<void> {
+  lab.requireWritable();
   if (isInternalTopic(topic)) {
     throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
   }
-  lab.workspaces.checkAccess('sandbox', { topic, transactionalId: null });
+  await lab.cluster.refresh?.();
+  lab.workspaces.checkProcess('sandbox', { topic, transactionalId: null });
 }
 
 /** Creates a topic with size-based retention. */
 export async function createSandboxTopic(lab: Lab, topic: string, partitions: number): Promise<void> {
-  checkSandboxTopic(lab, topic);
-  await createTopic(lab, topic, partitions, RETENTION);
+  await checkSandboxTopic(lab, topic);
+  if (lab.workspaces.isShared)
+    await lab.workspaces.createClaimedTopic('sandbox', { name: topic, partitions, overrides: RETENTION });
+  else await createTopic(lab, topic, partitions, RETENTION);
 }
 
 /** Creates a sandbox topic for a new client, unless the topic exists. */
@@ -33,7 +40,7 @@ export async function ensureTopic(lab: Lab, topic: string): Promise<void> {
 
 /** Deletes a topic after removing the lab processes that write to it, whose next Metadata request would create it again. */
 export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void> {
-  checkSandboxTopic(lab, topic);
+  await checkSandboxTopic(lab, topic);
   requireRunningBroker(lab.cluster);
   const writers = lab.processes
     .all()
@@ -42,17 +49,18 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
         workspace === 'sandbox' && settings.topic === topic && settings.consumer?.role !== 'consumer',
     );
   await Promise.all(writers.map((process) => lab.processes.remove(process)));
-  await lab.cluster.admin.deleteTopics([topic]);
+  if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);
 }
 
 /** Returns the sandbox's topics, sorted by name. */
-export function listSandboxTopics({ cluster, workspaces }: Lab): readonly SandboxTopicView[] {
-  return cluster.metadata
-    .topics()
-    .filter(({ name, isInternal }) => !isInternal && workspaces.findOwner(name) === 'sandbox')
-    .map(({ name, partitionCount, overrides }) => {
+export function listSandboxTopics({ workspaces }: Lab): readonly SandboxTopicView[] {
+  return workspaces
+    .listTopics()
+    .filter(({ name }) => workspaces.findOwner(name) === 'sandbox')
+    .map(({ id, name, partitionCount, overrides }) => {
       const limit = Number(overrides?.['retention.bytes'] ?? -1);
-      return { name, partitionCount, retentionBytes: limit < 0 ? null : limit };
+      const isForeign = workspaces.isForeign('topicId', id) || undefined;
+      return { name, partitionCount, retentionBytes: limit < 0 ? null : limit, isForeign };
     })
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }

@@ -15,6 +15,15 @@
 
 {#if session.connectionState === 'lost' && session.lab !== null}
   <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('connection.lost')} /></div>
+{:else if session.isRemote && session.lab?.remote?.failure}
+  <div role="status">
+    <ErrorBlock
+      isBar
+      glyph="waiting"
+      title={text.t('remoteLab.stale')}
+      text={text.format(session.lab.remote.failure.localizable.message)}
+    />
+  </div>
 {:else if failed !== undefined}
   <div>
     <ErrorBlock

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -17,6 +18,8 @@
   const { demo, panels } = useLabWindow();
   const text = useText();
   const view = $derived(demo.view);
+
+  onMount(() => demo.live.invalidate());
 </script>
 
 {#if view}

@@ -21,7 +21,7 @@
   }
 
   const { view }: { readonly view: DemoView } = $props();
-  const { demo } = useLabWindow();
+  const { demo, session } = useLabWindow();
   const text = useText();
   const ICONS: { readonly [Kind in DemoAction['kind']]: Icon } = {
     start: Play,
@@ -73,6 +73,11 @@
       {label}
     </Button>
   {/each}
+  {#if session.lacks('control') && next.kind === 'act' && ['paused', 'killed'].includes(view.situation)}
+    <Button icon={FastForward} disabled title={text.t('remoteLab.noSkip')}
+      >{text.t('demo.action.skipToTimeout')}</Button
+    >
+  {/if}
 </fieldset>
 
 <style>

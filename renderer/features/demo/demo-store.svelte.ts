@@ -25,6 +25,7 @@ export type DemoPrimaryAction =
   | { readonly kind: 'forward' | 'wait' | 'startOver' };
 
 interface DemoDependencies {
+  readonly isDemoShown: boolean;
   readonly session: LabSession;
   readonly selection: SelectionStore;
   readonly labStore: LabStore;
@@ -48,6 +49,9 @@ export class DemoStore {
   constructor(dependencies: DemoDependencies) {
     this.#dependencies = dependencies;
     this.live = new LiveView<DemoView | null>(null, async () => {
+      const { isRemote, isReadOnly } = dependencies.session;
+      // Describing the demo creates its topic, so on a remote cluster this waits until the demo is shown.
+      if (isReadOnly || (isRemote && !dependencies.isDemoShown)) return null;
       const { value } = await dependencies.session.call('demo.describe', null);
       // Another window can start a new run too.
       if (value.startedAtMs !== this.live.value?.startedAtMs) {

@@ -31,7 +31,7 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
           demo.play();
         },
       },
-      ...([1, 2] as const).map((version) => ({
+      ...(labWindow.session.lacks('control') ? [] : ([1, 2] as const)).map((version) => ({
         title: t('palette.resetDemo', { version }),
         hint: t('area.lab'),
         icon: RotateCcw,

@@ -6,6 +6,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.starting': '{producer}를 시작하는 중입니다…',
   'demo.headline.working': '{producer}가 요청을 보내는 중입니다…',
   'demo.headline.completing': '코디네이터가 마커를 쓰는 중입니다…',
+  'demo.headline.polling': '클러스터의 상태를 조회하는 중입니다…',
   'demo.headline.idle': '{producer}가 실행 중이고, 열린 트랜잭션은 없습니다.',
   'demo.headline.open': '{producer}의 트랜잭션이 열려 있습니다. 장애를 골라 보세요.',
   'demo.headline.killed': '{producer}는 죽었지만 트랜잭션은 열려 있습니다.',

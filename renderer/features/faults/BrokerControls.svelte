@@ -12,8 +12,8 @@
 {#each ['broker.stop', 'broker.crash'] as const as call (call)}
   <Button
     size="small"
-    title={t(`${call}.hint`)}
-    disabled={session.lab?.broker.state !== 'running'}
+    title={t(session.lacks('control') ? 'remoteLab.noControl' : `${call}.hint`)}
+    disabled={session.lacks('control') || session.lab?.broker.state !== 'running'}
     onclick={() => labWindow.attempt(() => session.call(call, null))}
   >
     {t(call)}

@@ -44,8 +44,8 @@
   }
 </script>
 
-<fieldset aria-label={t('fault.title')}>
-  <span>{t('fault.title')}</span>
+<fieldset aria-label={t('fault.title')} disabled={session.lacks('faults')}>
+  <span>{t(session.lacks('faults') ? 'remoteLab.noFaults' : 'fault.title')}</span>
   <div>
     {#each isProducer ? PRESETS : [] as preset (preset.kind)}
       {@const active = faults.value.rules.find(

@@ -111,4 +111,31 @@ export const labEn = {
   'processStatus.begunLocally':
     '{process} has called beginTransaction, which sends no request. The coordinator opens the transaction with the first record.',
   'processStatus.idle': '{process} is running and has no open transaction.',
+
+  'writes.readOnly': 'This connection is read-only',
+  'writes.readOnly.body':
+    'The demo and the sandbox create topics and run producers on the cluster. Logs, Transactions, Groups and Doctor work without writing.',
+  'writes.enable': 'Enable writing…',
+  'writes.title': 'Enable writing to this cluster?',
+  'writes.creates':
+    'The demo and the sandbox create topics, groups and transactional IDs, by default with the prefix “{prefix}”. Topics get the cluster’s default replication factor.',
+  'writes.deletes':
+    'The lab deletes only what it created: the demo’s topic when you disconnect, and sandbox topics when you delete them or reset the lab.',
+  'writes.warns':
+    'Writing to another application’s topic, fencing its producer or aborting its transaction needs a separate confirmation.',
+  'writes.confirm': 'Enable writing',
+  'writes.accept': 'I understand the effect on other applications',
+  'writes.reset.topics':
+    'The topics that this lab created on {bootstrap}. Other topics and the built-in broker are unaffected',
+  'writes.reset.clients': 'The lab’s processes on that cluster, and the groups that they created',
+  'remoteLab.stale': 'The cluster could not be refreshed. Its last known state is shown.',
+  'remoteLab.noControl': 'The lab cannot stop the brokers of a remote cluster.',
+  'remoteLab.foreignTopic': 'The lab changes only the topics that it created.',
+  'remoteLab.noFaults': 'Fault injection needs the built-in broker.',
+  'remoteLab.noSkip': 'The lab cannot advance the timers of a remote cluster.',
+  'remoteLab.noSwitch': 'On a remote cluster, change transaction.version with kafka-features.sh.',
+  'remoteLab.noSequence': 'No sequence diagram on a remote cluster',
+  'remoteLab.noEvents': 'Only the built-in broker records its requests and the checks that it runs.',
+  'remoteLab.status.empty': 'It writes to the remote cluster. Topics of other applications are in Logs.',
+  'remoteLab.status.ready': 'Press Send. The acknowledged offsets appear in the producer’s output.',
 };

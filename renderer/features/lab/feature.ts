@@ -7,6 +7,7 @@ import ProcessDetails from './inspector/ProcessDetails.svelte';
 import RejectedWritePanel from './inspector/RejectedWritePanel.svelte';
 import LabScreen from './LabScreen.svelte';
 import { describeProcessState } from './process/producer-state-labels.ts';
+import EnableWritesDialog from './remote/EnableWritesDialog.svelte';
 
 /** K must be pressed twice within this time to kill a process. */
 const DOUBLE_PRESS_MS = 1000;
@@ -49,6 +50,7 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
       screen: { component: LabScreen },
       whyUnavailable: () => (source.isLive ? undefined : t('source.needsCluster')),
     },
+    overlays: [EnableWritesDialog],
     views: [
       // An external write to the demo's topic transfers it to the sandbox.
       { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },

@@ -110,4 +110,31 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'processStatus.begunLocally':
     '{process:이/가} beginTransaction을 호출했습니다. 이 호출은 요청을 보내지 않으며, 첫 레코드를 보낼 때 코디네이터가 트랜잭션을 엽니다.',
   'processStatus.idle': '{process:은/는} 실행 중이며 열린 트랜잭션이 없습니다.',
+
+  'writes.readOnly': '읽기 전용 연결입니다',
+  'writes.readOnly.body':
+    '데모와 자유 실습은 클러스터에 토픽을 만들고 프로듀서를 실행합니다. 로그, 트랜잭션, 그룹 조회와 진단은 쓰기를 허용하지 않아도 됩니다.',
+  'writes.enable': '쓰기 허용…',
+  'writes.title': '이 클러스터에 쓰기를 허용할까요?',
+  'writes.creates':
+    '데모와 자유 실습은 토픽, 그룹, transactional.id를 만들며, 이름에는 기본적으로 “{prefix}” 접두사가 붙습니다. 토픽에는 클러스터의 기본 복제 계수를 적용합니다.',
+  'writes.deletes':
+    '직접 만든 것만 삭제합니다. 데모 토픽은 연결을 끊을 때 삭제하고, 자유 실습 토픽은 직접 삭제하거나 실습을 초기화할 때까지 남습니다.',
+  'writes.warns':
+    '다른 애플리케이션의 토픽에 쓰거나, 프로듀서를 펜싱하거나, 트랜잭션을 중단하기 전에는 다시 확인합니다.',
+  'writes.confirm': '쓰기 허용',
+  'writes.accept': '다른 애플리케이션에 미치는 영향을 확인했습니다',
+  'writes.reset.topics': '이 실습이 {bootstrap}에 만든 토픽(다른 토픽과 내장 브로커는 그대로 유지)',
+  'writes.reset.clients': '해당 클러스터에 연결한 실습 프로세스와 이들이 만든 그룹',
+  'remoteLab.stale': '클러스터 상태를 갱신하지 못해 마지막으로 확인한 상태를 표시합니다.',
+  'remoteLab.noControl': '원격 클러스터의 브로커는 중지할 수 없습니다.',
+  'remoteLab.foreignTopic': '이 실습에서 만든 토픽만 변경할 수 있습니다.',
+  'remoteLab.noFaults': '장애 주입은 내장 브로커에서만 쓸 수 있습니다.',
+  'remoteLab.noSkip': '원격 클러스터의 타이머는 앞당길 수 없습니다.',
+  'remoteLab.noSwitch': '원격 클러스터의 transaction.version은 kafka-features.sh로 변경하세요.',
+  'remoteLab.noSequence': '원격 클러스터에서는 시퀀스 다이어그램을 그릴 수 없습니다',
+  'remoteLab.noEvents': '요청과 검사 과정은 내장 브로커만 기록합니다.',
+  'remoteLab.status.empty':
+    '레코드는 원격 클러스터에 기록됩니다. 다른 애플리케이션의 토픽은 로그 화면에서 볼 수 있습니다.',
+  'remoteLab.status.ready': '전송을 누르세요. ACK를 받은 오프셋은 프로듀서 출력에 표시됩니다.',
 };

@@ -62,8 +62,15 @@ export class LabStore {
     return this.processes.value.find((view) => view.id === process) ?? null;
   }
 
+  /** Returns a name to suggest for a topic, group or transactional ID. On a remote cluster it gets the lab's prefix. */
+  suggestName(name: string): string {
+    const prefix = this.#session.lab?.namePrefix ?? '';
+    return name.startsWith(prefix) ? name : prefix + name;
+  }
+
   /** Returns the first unused ID among `name-1`, `name-2`, …, so that a new producer fences no other by accident. */
-  suggestTransactionalId(name: string): string {
+  suggestTransactionalId(service: string): string {
+    const name = this.suggestName(service);
     const used = new Set([
       ...this.ownership.value.transactionalIds.map((id) => id.name),
       ...this.processes.value.map(({ settings }) => settings.transactionalId),

@@ -43,6 +43,8 @@
         <h2>{text.t('sandbox.suggestions')}</h2>
         <Suggestions />
       </div>
+    {:else if tab === 'sequence' && labWindow.session.lacks('brokerEvents')}
+      <EmptyState title={text.t('remoteLab.noSequence')} text={text.t('remoteLab.noEvents')} />
     {:else if tab === 'sequence'}
       <SequenceDiagram {...scopedTo([clientId])} highlightAfterSeq={null} />
     {:else if process && process.role !== 'consumer'}

@@ -1,26 +1,30 @@
 <script lang="ts">
   /** Experiments to try. Each opens the producer dialog with suitable settings. */
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { PRESETS } from './producer/presets.ts';
   import { useSandbox } from './sandbox-store.svelte.ts';
 
   const { onChosen }: { readonly onChosen?: () => void } = $props();
   const sandbox = useSandbox();
+  const { session } = useLabWindow();
   const text = useText();
 </script>
 
 <ul aria-label={text.t('sandbox.suggestions')}>
   {#each PRESETS as preset (preset.id)}
+    {@const disabled = preset.needsFaults && session.lacks('faults')}
     <li>
       <button
         type="button"
+        {disabled}
         onclick={() => {
           onChosen?.();
           sandbox.addProducer(preset);
         }}
       >
         <b>{text.t(`preset.${preset.id}`)}</b>
-        <span>{text.t(`preset.${preset.id}.steps`)}</span>
+        <span>{text.t(disabled ? 'remoteLab.noFaults' : `preset.${preset.id}.steps`)}</span>
       </button>
     </li>
   {/each}
@@ -51,5 +55,9 @@
   }
   span {
     color: var(--text-2);
+  }
+  button:disabled {
+    opacity: 0.6;
+    pointer-events: none;
   }
 </style>

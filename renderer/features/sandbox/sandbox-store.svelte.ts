@@ -91,7 +91,8 @@ export class SandboxStore {
   /** Opens the dialog for a new producer. */
   addProducer(preset?: Preset): void {
     const { topic, config } = DEFAULT_SETTINGS;
-    const usedNames = this.#labWindow.labStore.sandboxProcesses.map((process) => process.name);
+    const { labStore } = this.#labWindow;
+    const usedNames = labStore.sandboxProcesses.map((process) => process.name);
     const name =
       [DEFAULT_SETTINGS.name, ...OTHER_NAMES].find((free) => !usedNames.includes(free)) ??
       DEFAULT_SETTINGS.name;
@@ -99,8 +100,9 @@ export class SandboxStore {
       ...DEFAULT_SETTINGS,
       name,
       // A suggestion gets its own topic, where earlier records cannot be mistaken for its result.
-      topic: this.topic === undefined ? topic : (preset?.id ?? this.topic.name),
-      transactionalId: preset?.isTransactional ? this.#labWindow.labStore.suggestTransactionalId(name) : null,
+      topic:
+        this.topic && !preset ? this.topic.name : labStore.suggestName((this.topic && preset?.id) ?? topic),
+      transactionalId: preset?.isTransactional ? labStore.suggestTransactionalId(name) : null,
       template: preset?.template,
       config: { ...config, ...preset?.config },
     };

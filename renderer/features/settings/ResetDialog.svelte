@@ -8,6 +8,7 @@
   const labWindow = useLabWindow();
   const { panels, session, labStore } = labWindow;
   const text = useText();
+  const topics = $derived(labStore.sandboxTopics.value.filter(({ isForeign }) => !isForeign));
   let includeProgress = $state(false);
   let isResetting = $state(false);
 
@@ -22,17 +23,21 @@
   <div class="content">
     <ul>
       <li>
-        {text.t('reset.topics')}
-        {#if labStore.sandboxTopics.value.length > 0}
-          <p class="mono">{labStore.sandboxTopics.value.map(({ name }) => name).join(', ')}</p>
+        {session.isRemote
+          ? text.t('writes.reset.topics', { bootstrap: labWindow.bootstrap })
+          : text.t('reset.topics')}
+        {#if topics.length > 0}
+          <p class="mono">{topics.map(({ name }) => name).join(', ')}</p>
         {/if}
       </li>
-      <li>{text.t('reset.clients')}</li>
+      <li>{text.t(session.isRemote ? 'writes.reset.clients' : 'reset.clients')}</li>
       <li>{text.t('reset.history')}</li>
     </ul>
-    <label><input type="checkbox" bind:checked={includeProgress}>{text.t('reset.progress')}</label>
+    {#if !session.isRemote}
+      <label><input type="checkbox" bind:checked={includeProgress}>{text.t('reset.progress')}</label>
+    {/if}
     <p>{text.t('reset.kept')}</p>
-    {#if session.lab !== null}
+    {#if session.lab !== null && !session.isRemote}
       <p>{text.t('settings.dataFolder')}: {session.lab.dataDirectory}</p>
     {/if}
   </div>

@@ -2,6 +2,7 @@
   /** The time left until an open transaction times out, with a button to skip the wait. */
   import FastForward from '@lucide/svelte/icons/fast-forward';
   import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
 
@@ -13,6 +14,7 @@
   }
 
   const { transaction, nowMs, onSkip }: Props = $props();
+  const { session } = useLabWindow();
   const text = useText();
   const ageMs = $derived(Math.max(0, nowMs - transaction.startedAtMs));
   const seconds = $derived(Math.ceil((transaction.timeoutMs - ageMs) / 1000));
@@ -23,7 +25,13 @@
     {seconds > 0 ? text.t('timeout.remaining', { seconds }) : text.t('timeout.overdue')}
   </span>
   {#if onSkip}
-    <Button size="small" icon={FastForward} title={text.t('timeout.skipHint')} onclick={onSkip}>
+    <Button
+      size="small"
+      icon={FastForward}
+      disabled={session.lacks('control')}
+      title={text.t(session.lacks('control') ? 'remoteLab.noSkip' : 'timeout.skipHint')}
+      onclick={onSkip}
+    >
       {text.t('timeout.skip')}
     </Button>
   {/if}

@@ -59,6 +59,14 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.reservedTopic': '{topic} 토픽은 데모, 시나리오 또는 실험에서 사용 중이며 그와 함께 삭제됩니다.',
   'lab.reservedTransactionalId':
     '데모나 시나리오에서 사용 중인 transactional.id({transactionalId})입니다. 사용하면 해당 프로듀서가 펜싱됩니다.',
+  'lab.readOnly': '{bootstrap} 연결은 읽기 전용입니다.',
+  'lab.notConnected': '연결된 원격 클러스터가 없습니다.',
+  'lab.foreign.topicId':
+    '{name} 토픽은 이 실습에서 만든 것이 아닙니다. 변경하거나 레코드를 쓰면 이 토픽을 사용하는 애플리케이션에 영향을 줍니다.',
+  'lab.foreign.transactionalId':
+    '이 실습에서 만들지 않은 transactional.id입니다({name}). 사용하면 기존 프로듀서가 펜싱되고 열린 트랜잭션이 중단됩니다.',
+  'lab.foreign.groupId':
+    '{name} 그룹은 이 실습에서 만든 것이 아닙니다. 참여하면 기존 컨슈머의 파티션을 가져오고 오프셋을 덮어씁니다.',
   'lab.noTopic': '{topic} 토픽이 없습니다.',
   'lab.noTransactionalId': 'transactional.id({transactionalId})를 찾을 수 없습니다.',
   'lab.internalError': '내부 오류: {reason}',
@@ -99,6 +107,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.closeSnapshot': '먼저 하나를 닫으세요.',
   'hint.inspectCorruption': '헥스 뷰에서 배치를 확인하거나 같은 트랜잭션의 다른 레코드를 추적하세요.',
   'hint.compacted': '보존 정책이나 컴팩션으로 삭제되었을 수 있습니다.',
+  'hint.enableWriting': '실습 화면에서 쓰기를 허용하거나 내장 브로커를 선택하세요.',
   'hint.differentName': '다른 이름을 입력하세요.',
   'hint.invalidSnapshot': '가져온 데이터는 없습니다. 파일이 손상되었다면 원본에서 다시 내보내세요.',
   'hint.otherLocation': '다른 위치를 선택하세요.',

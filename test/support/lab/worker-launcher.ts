@@ -5,8 +5,6 @@
 
 import type { NetworkSocket } from '#core/base/network.ts';
 import type { Platform } from '#core/base/platform.ts';
-import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
-import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { Json } from '#core/events/events.ts';
 import type { LaunchedProcess, ProcessLauncher, ProcessListener } from '#core/lab/producers/launcher.ts';
 import type { ProducerCommand, ProducerReport } from '#core/lab/producers/producer-messages.ts';
@@ -49,15 +47,8 @@ class LaunchedWorker implements LaunchedProcess {
       network: { ...platform.network, connect: this.#createTrackedConnect(platform) },
     };
     this.#worker = new ProducerWorker({
-      clock: platform.clock,
-      random: platform.random,
+      ...workerPlatform,
       cpu: new NodeCpuMeter(),
-      connect: (config, observer, clientVersion) => {
-        const producer = new KafkaProducer({ platform: workerPlatform, config, observer, clientVersion });
-        for (const note of producer.configNotes) this.#report({ kind: 'configNote', note });
-        return producer;
-      },
-      createConsumer: (config) => new KafkaConsumer({ platform: workerPlatform, config }),
       report: (report) => this.#report(report),
       exit: (code) => this.#end(code, null),
     });

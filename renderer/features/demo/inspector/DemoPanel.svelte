@@ -55,7 +55,8 @@
 
   $effect(() => {
     const id = transactionalId;
-    if (!isReady) untrack(() => void labWindow.attempt(() => transactions.show(id)));
+    // A production cluster's __transaction_state is large and often not readable.
+    if (!isReady && !session.isRemote) untrack(() => void labWindow.attempt(() => transactions.show(id)));
   });
 </script>
 

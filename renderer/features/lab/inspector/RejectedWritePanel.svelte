@@ -53,7 +53,7 @@
     return [
       {
         ...createRow('Produce', `v${version}, ${partition}, acks=${acks}`),
-        onOpen: () => labWindow.selectFrame(write.frame),
+        ...(write.frame < 0 ? {} : { onOpen: () => labWindow.selectFrame(write.frame) }),
       },
       createRow('client.id', write.clientId),
       createRow('transactional.id', write.transactionalId),
@@ -114,6 +114,9 @@
       <KeyValueList rows={describeRequest(write)} />
     </InspectorSection>
     <InspectorSection title={text.t('rejection.checks')}>
+      {#if session.lacks('brokerEvents')}
+        <p>{text.t('remoteLab.noEvents')}</p>
+      {/if}
       <ol aria-label={text.t('rejection.checks')}>
         {#each write.checks as check (check.check)}
           <li class={check.outcome}>

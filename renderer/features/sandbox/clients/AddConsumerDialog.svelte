@@ -45,11 +45,11 @@
   });
 
   function suggestValues(): void {
-    input = topic ?? 'events';
-    output = `${input}-out`;
+    input = topic ?? labStore.suggestName('events');
+    output = labStore.suggestName(`${input}-out`);
     commitMode = isProcessor ? 'manual' : 'auto';
     const used = new Set(labStore.processes.value.map(({ settings }) => settings.consumer?.groupId));
-    const name = isProcessor ? 'enricher' : 'billing';
+    const name = labStore.suggestName(isProcessor ? 'enricher' : 'billing');
     groupId = name;
     for (let number = 2; used.has(groupId); number++) groupId = `${name}-${number}`;
   }
@@ -59,7 +59,7 @@
   }
 
   function findTopicHint(name: string): string | undefined {
-    return labStore.sandboxTopics.value.some((known) => known.name === name)
+    return session.isRemote || labStore.sandboxTopics.value.some((known) => known.name === name)
       ? undefined
       : text.t('member.newTopic');
   }

@@ -44,6 +44,13 @@
     const message = formatFailure(validation.failure, text);
     return [`${message.title} ${message.text ?? ''}`];
   });
+  const warnings = $derived(
+    validation.result?.warnings.map((warning) => text.format(warning)).join(' ') ?? '',
+  );
+  /** The warnings that the user has accepted. Different ones must be accepted again. */
+  let accepted = $state<string | null>(null);
+  const acceptsWarnings = $derived(accepted === warnings);
+  const canStart = $derived(errors.length === 0 && (warnings === '' || acceptsWarnings));
   const toOptions = (...values: string[]) => values.map((value) => ({ value, label: value }));
   const close = () => (sandbox.producerDialog = null);
 
@@ -62,10 +69,11 @@
     isStarting = true;
     await labWindow.attempt(async () => {
       await validation.run();
-      if (errors.length > 0) return;
+      if (!canStart) return;
+      const input = { ...settings, acceptsWarnings };
       const process = await (processId === undefined
-        ? session.call('producers.start', settings)
-        : session.call('producers.configure', { process: processId, settings }));
+        ? session.call('producers.start', input)
+        : session.call('producers.configure', { process: processId, settings: input }));
       await labStore.processes.reload();
       sandbox.selectClient(process);
       sandbox.presetIds[process.id] = presetId;
@@ -173,11 +181,20 @@
         onChange={(value) => (form.config['compression.type'] = value)}
       />
     </div>
-    <div class={['result wide', { bad: errors.length > 0 }]} aria-live="polite">
+    <div class={['result wide', { bad: errors.length > 0 || warnings !== '' }]} aria-live="polite">
       {#each errors as error (error)}
         <p><Glyph name="fails" /> {error}</p>
       {:else}
-        {#if validation.result !== null}
+        {#if warnings !== ''}
+          <p><Glyph name="fails" /> {warnings}</p>
+          <label>
+            <input
+              type="checkbox"
+              bind:checked={() => acceptsWarnings, (isOn) => (accepted = isOn ? warnings : null)}
+            >
+            {text.t('writes.accept')}
+          </label>
+        {:else if validation.result !== null}
           <p><Glyph name="holds" /> {text.t('producer.ok')}</p>
           {#each validation.result.notes as note (note)}
             <p><Glyph name="depends" /> <code>{note}</code></p>
@@ -188,14 +205,7 @@
   </form>
   {#snippet actions()}
     <Button onclick={close}>{text.t('action.cancel')}</Button>
-    <Button
-      kind="primary"
-      icon={Play}
-      isBusy={isStarting}
-      disabled={errors.length > 0}
-      type="submit"
-      form={formId}
-    >
+    <Button kind="primary" icon={Play} isBusy={isStarting} disabled={!canStart} type="submit" form={formId}>
       {text.t(processId === undefined ? 'producer.start' : 'producer.apply')}
     </Button>
   {/snippet}

@@ -34,13 +34,14 @@ export const DEFAULT_SETTINGS: ProducerSettings = {
 export interface Preset extends Partial<Pick<ProducerSettings, 'config' | 'template'>> {
   readonly id: 'duplicate' | 'idempotence' | 'loss' | 'batch' | 'lso' | 'zombie';
   readonly isTransactional?: boolean;
+  readonly needsFaults?: boolean;
 }
 
 /** The suggestions, in the order shown. */
 export const PRESETS: readonly Preset[] = [
-  { id: 'duplicate', config: GUARANTEES.atLeastOnce },
-  { id: 'idempotence', config: GUARANTEES.idempotent },
-  { id: 'loss', config: GUARANTEES.atMostOnce },
+  { id: 'duplicate', config: GUARANTEES.atLeastOnce, needsFaults: true },
+  { id: 'idempotence', config: GUARANTEES.idempotent, needsFaults: true },
+  { id: 'loss', config: GUARANTEES.atMostOnce, needsFaults: true },
   {
     id: 'batch',
     config: { 'batch.size': '120', 'linger.ms': '60000' },

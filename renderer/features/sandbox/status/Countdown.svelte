@@ -14,7 +14,7 @@
 
   const { transaction, otherCount }: Props = $props();
   const labWindow = useLabWindow();
-  const { ticker, labStore } = labWindow;
+  const { ticker, labStore, session } = labWindow;
   const text = useText();
   const { transactionalId, timeoutMs, startedAtMs } = $derived(transaction);
   const seconds = $derived(
@@ -34,7 +34,8 @@
 </div>
 <Button
   icon={FastForward}
-  title={text.t('timeout.skipHint')}
+  disabled={session.lacks('control')}
+  title={text.t(session.lacks('control') ? 'remoteLab.noSkip' : 'timeout.skipHint')}
   onclick={() => void labWindow.attempt(() => labStore.skipToTimeout(transactionalId))}
   >{text.t('timeout.skip')}</Button
 >

@@ -48,7 +48,11 @@
   });
   const params = $derived({ ...status.params, subject, bootstrap: labWindow.bootstrap });
   const headline = $derived(text.t(`status.${status.name}`, params));
-  const detail = $derived(text.t(`status.${status.name}.detail`, params));
+  const detail = $derived(
+    session.isRemote && (status.name === 'empty' || status.name === 'ready')
+      ? text.t(`remoteLab.status.${status.name}`)
+      : text.t(`status.${status.name}.detail`, params),
+  );
 
   $effect(() => {
     if (sandbox.clientId !== undefined) untrack(() => void sandbox.lastWrite.reload());

@@ -28,7 +28,7 @@
   const existing = untrack(() => topic);
   const min = (existing?.partitionCount ?? 0) + 1;
   let action: 'create' | 'grow' | 'delete' = $state(existing ? 'grow' : 'create');
-  let name = $state(existing?.name ?? '');
+  let name = $state(existing?.name ?? labStore.suggestName(''));
   let count = $state(String(Math.max(2, min)));
   let isBusy = $state(false);
   const partitions = $derived(parseInteger(count, min, PARTITIONS_MAX));

@@ -15,7 +15,7 @@
   const LANES_MAX = 4;
 
   const { topic }: { readonly topic: SandboxTopicView } = $props();
-  const { labStore } = useLabWindow();
+  const { labStore, session } = useLabWindow();
   const sandbox = useSandbox();
   const text = useText();
   let chosen = $state<number>();
@@ -61,7 +61,8 @@
 {/if}
 <div class="notes">
   <LegendList items={['plain', 'open', 'committed', 'aborted', 'rejected']} />
-  <span title={text.t('topic.create.about')}
+  <!-- The topic configs of a remote cluster are not polled. -->
+  <span title={text.t('topic.create.about')} hidden={session.isRemote}
     >{topic.retentionBytes === null
       ? text.t('topic.noRetention')
       : text.t('topic.retention', { size: formatBytes(topic.retentionBytes) })}</span

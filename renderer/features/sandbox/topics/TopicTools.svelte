@@ -24,7 +24,13 @@
     value={sandbox.topic.name}
     onChange={(name) => (sandbox.chosenTopic = name)}
   />
-  <Button kind="quiet" size="small" icon={Sliders} onclick={() => (dialog = 'edit')}
+  <Button
+    kind="quiet"
+    size="small"
+    icon={Sliders}
+    disabled={sandbox.topic.isForeign ?? false}
+    title={sandbox.topic.isForeign && text.t('remoteLab.foreignTopic')}
+    onclick={() => (dialog = 'edit')}
     >{text.t('topic.edit')}</Button
   >
 {/if}

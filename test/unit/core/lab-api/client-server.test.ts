@@ -19,7 +19,7 @@ function setUp(handlers: Partial<LabHandlers>) {
   const [windowEnd, labEnd] = createTransportPair();
   const stop = serveLab({
     transport: labEnd,
-    handlers: handlers as LabHandlers,
+    getHandlers: () => handlers as LabHandlers,
     openFeed: (send) => new EventFeed({ clock, bus, journal, send }),
     describeFailure: (error) =>
       createLabFailure({ code: 'FAILED', exception: null, message: verbatim(String(error)), hint: null }),

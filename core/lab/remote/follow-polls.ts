@@ -1,0 +1,23 @@
+import type { Cancel } from '#core/base/clock.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+
+/** Leaves the coordinator time to write its markers, and combines the output lines of one command. */
+const REFRESH_DELAY_MS = 150;
+
+/** Records the epochs that each poll returns, and requests an early poll when a manually controlled producer has done something. */
+export function followPolls({ bus, clock, cluster, epochHistory, processes }: LabContext): Cancel {
+  let cancelRefresh: Cancel | undefined;
+  const unsubscribe = bus.subscribe(({ type, data, atMs }) => {
+    if (type === 'cluster.refreshed')
+      for (const polled of cluster.metadata.transactions()) epochHistory.recordPolled(polled, atMs);
+    if (type !== 'process.output') return;
+    const settings = processes.all().find(({ id }) => id === data.process)?.settings;
+    if (settings?.transactionsPerSecond !== 0 || settings.consumer !== undefined) return;
+    cancelRefresh?.();
+    cancelRefresh = clock.schedule(REFRESH_DELAY_MS, () => void cluster.refresh?.());
+  });
+  return () => {
+    unsubscribe();
+    cancelRefresh?.();
+  };
+}

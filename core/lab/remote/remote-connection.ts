@@ -1,0 +1,138 @@
+import { type ConnectionSettings, getSecurityProtocol } from '#core/client/security/connection-settings.ts';
+import { EventBus } from '#core/events/event-bus.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { RemoteView } from '#core/lab-api/views/lab-views.ts';
+import { RemoteCluster } from '../cluster/remote/remote-cluster.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+
+/** An unreachable cluster must not delay disconnecting for longer. The next run of the demo deletes what is left. */
+const CLEANUP_TIMEOUT_MS = 15_000;
+
+/** The parts of `Lab` that `RemoteConnection` uses. */
+interface ConnectedLab extends Pick<LabContext, 'platform' | 'bus' | 'processes' | 'workspaces'> {
+  readonly demo: { stop(): Promise<void> };
+  stop(): Promise<void>;
+}
+
+/** Owns the second lab, which runs on a remote cluster, and selects the lab that windows show. */
+export class RemoteConnection<Lab extends ConnectedLab> {
+  readonly #local: Lab;
+  readonly #createLab: (cluster: RemoteCluster, bus: EventBus) => Lab;
+  readonly #closed = new AbortController();
+  #current: { readonly lab: Lab; readonly cluster: RemoteCluster } | undefined;
+  #isSelected = false;
+  #isWritable = false;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(local: Lab, createLab: (cluster: RemoteCluster, bus: EventBus) => Lab) {
+    this.#local = local;
+    this.#createLab = createLab;
+  }
+
+  /** The lab that handles the windows' calls. */
+  get selected(): Lab {
+    return this.#isSelected && this.#current !== undefined ? this.#current.lab : this.#local;
+  }
+
+  /** Returns the state of the connection, or null if there is none. */
+  view(): RemoteView | null {
+    if (this.#current === undefined) return null;
+    const { bootstrap, failure, clientPlatform } = this.#current.cluster;
+    return {
+      bootstrap,
+      securityProtocol: getSecurityProtocol(clientPlatform.security ?? {}),
+      isSelected: this.#isSelected,
+      isWritable: this.#isWritable,
+      failure,
+    };
+  }
+
+  /**
+   * Connects read-only, selects the cluster and returns its lab.
+   * @throws {LabError} The error of `RemoteCluster.connect`. An earlier connection then stays open.
+   */
+  async connect(settings: ConnectionSettings, cancelled?: AbortSignal): Promise<Lab> {
+    const { platform } = this.#local;
+    const bus = new EventBus(platform.clock);
+    const signal = AbortSignal.any([this.#closed.signal, ...(cancelled === undefined ? [] : [cancelled])]);
+    const cluster = await RemoteCluster.connect({ platform, bus, settings, signal });
+    return this.#enqueue(async () => {
+      if (signal.aborted) {
+        await cluster.close();
+        throw labError('CANCELLED', labMessage('lab.cancelled'));
+      }
+      const lab = this.#createLab(cluster, bus);
+      await this.#replace({ lab, cluster });
+      return lab;
+    });
+  }
+
+  /** @throws {LabError} NOT_CONNECTED if there is no cluster to select. */
+  select(isSelected: boolean): void {
+    if (isSelected) this.#requireCurrent();
+    const shown = this.selected;
+    this.#isSelected = isSelected;
+    shown.bus.publish('remote.changed', {});
+  }
+
+  /** Enables writing, or ends the lab's clients and disables it. @throws {LabError} NOT_CONNECTED */
+  setWritable(isWritable: boolean): Promise<void> {
+    return this.#enqueue(async () => {
+      const { cluster } = this.#requireCurrent();
+      if (!isWritable) await this.#stopWriting();
+      this.#isWritable = isWritable;
+      cluster.setWritable(isWritable);
+      this.selected.bus.publish('remote.changed', {});
+    });
+  }
+
+  /** Closes the connection, if there is one, and selects the local lab. */
+  disconnect(): Promise<void> {
+    return this.#enqueue(() => this.#replace(undefined));
+  }
+
+  /** Disconnects and cancels any attempt to connect. */
+  close(): Promise<void> {
+    this.#closed.abort();
+    return this.disconnect();
+  }
+
+  async #replace(next: { readonly lab: Lab; readonly cluster: RemoteCluster } | undefined): Promise<void> {
+    const previous = this.#current;
+    if (previous === next) return;
+    await this.#stopWriting();
+    const shown = this.selected;
+    this.#current = next;
+    this.#isSelected = next !== undefined;
+    shown.bus.publish('remote.changed', {});
+    await previous?.lab.stop();
+  }
+
+  async #stopWriting(): Promise<void> {
+    if (!this.#isWritable) return;
+    const { demo, processes, workspaces, platform } = this.#requireCurrent().lab;
+    // Rejects new commands while the cluster is still writable for the cleanup.
+    this.#isWritable = false;
+    await Promise.all([processes.clear('sandbox'), processes.clear('demo')]);
+    await new Promise<void>((resolve) => {
+      const cancel = platform.clock.schedule(CLEANUP_TIMEOUT_MS, resolve);
+      void demo
+        .stop()
+        .then(() => workspaces.leave())
+        .then(resolve, resolve)
+        .finally(cancel);
+    });
+  }
+
+  #requireCurrent() {
+    if (this.#current === undefined) throw labError('NOT_CONNECTED', labMessage('lab.notConnected'));
+    return this.#current;
+  }
+
+  #enqueue<T>(operation: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(operation);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+}

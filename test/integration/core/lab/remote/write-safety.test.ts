@@ -1,0 +1,100 @@
+import { expect, test, vi } from 'vitest';
+import { serveWindow } from '#core/lab/serve-window.ts';
+import { LabClient } from '#core/lab-api/client.ts';
+import { startRemoteLab } from '../../../../support/lab/remote-lab.ts';
+import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
+import { createTransportPair } from '../../../../support/lab/transport-pair.ts';
+
+const CONSUMER = {
+  topic: 'theirs',
+  isolation: 'read_uncommitted',
+  commitMode: 'auto',
+  output: null,
+} as const;
+
+const expectFailure = (call: unknown, code: string) =>
+  expect(call).rejects.toMatchObject({ failure: { code } });
+
+test('routes calls and events to the selected cluster, and shares the settings', async () => {
+  const { server, local } = await startRemoteLab();
+  const [windowEnd, labEnd] = createTransportPair();
+  serveWindow(local.lab, labEnd);
+  const client = new LabClient(windowEnd);
+  const { seq: sinceSeq, value } = await client.call('transactions.list', {});
+  expect(value).toMatchObject([{ transactionalId: 'theirs-1' }]);
+  const types: string[] = [];
+  client.subscribe({ sinceSeq, onBatch: ({ events }) => void types.push(...events.map(({ type }) => type)) });
+  await client.call('lab.updateWindowSettings', { language: 'ko' });
+
+  await client.call('remote.select', { isSelected: false });
+
+  await vi.waitUntil(() => types.includes('remote.changed'), 30_000);
+  expect(await client.call('lab.describe', null)).toMatchObject({
+    bootstrap: local.lab.cluster.bootstrap,
+    windowSettings: { language: 'ko' },
+    remote: { bootstrap: server.lab.cluster.bootstrap, isSelected: false, isWritable: false },
+  });
+  await client.call('remote.disconnect', null);
+  await expectFailure(client.call('remote.select', { isSelected: true }), 'NOT_CONNECTED');
+});
+
+test('rejects commands until writing is enabled', async () => {
+  const { calls } = await startRemoteLab();
+  await expectFailure(calls['producers.start'](createProducerSettings()), 'READ_ONLY');
+  await expectFailure(calls['consumers.start']({ ...CONSUMER, groupId: 'mine' }), 'READ_ONLY');
+  await expectFailure(calls['topics.create']({ topic: 'mine', partitions: 1 }), 'READ_ONLY');
+  await expectFailure(calls['demo.act']({ kind: 'start', producer: 'A' }), 'READ_ONLY');
+  await expectFailure(calls['lab.reset']({ includeProgress: false }), 'READ_ONLY');
+});
+
+test('reads, changes and deletes only the topics that it created', async () => {
+  const { server, lab, calls } = await startRemoteLab();
+  await lab.remote.setWritable(true);
+  for (const topic of ['mine', 'recreated']) await calls['topics.create']({ topic, partitions: 1 });
+  await server.calls['topics.delete']({ topic: 'recreated' });
+  await server.lab.createTopic('recreated', 1);
+
+  for (const topic of ['recreated', 'theirs']) {
+    await expectFailure(calls['topics.delete']({ topic }), 'NOT_OWNED');
+    await expectFailure(calls['topics.grow']({ topic, partitions: 5 }), 'NOT_OWNED');
+  }
+  expect((await calls['lanes.list']({ topics: [], recordsMax: 10 })).value).toMatchObject([
+    { topic: 'mine' },
+  ]);
+  await calls['lab.reset']({ includeProgress: false });
+  await lab.remote.disconnect();
+
+  expect(server.lab.topicNames()).toEqual(['recreated', 'theirs']);
+  expect(server.lab.cluster.metadata.transaction('theirs-1')?.state).toBe('Ongoing');
+});
+
+test('fences a foreign ID only after the warning is accepted, and never joins a foreign group', async () => {
+  const { server, lab, calls } = await startRemoteLab();
+  await lab.remote.setWritable(true);
+  await server.calls['consumers.start']({ ...CONSUMER, groupId: 'billing' });
+  await vi.waitUntil(() => server.lab.cluster.metadata.groups().length > 0, 30_000);
+  const settings = createProducerSettings({ transactionalId: 'theirs-1' });
+
+  await expectFailure(calls['consumers.start']({ ...CONSUMER, groupId: 'billing' }), 'NOT_OWNED');
+  await expectFailure(calls['producers.start'](settings), 'NOT_OWNED');
+  await expectFailure(calls['producers.start'](createProducerSettings({ topic: 'theirs' })), 'NOT_OWNED');
+  expect(server.lab.topicNames()).toEqual(['theirs']);
+
+  await calls['producers.start']({ ...settings, acceptsWarnings: true });
+  await vi.waitUntil(() => server.lab.cluster.metadata.transaction('theirs-1')?.state === 'Empty', 30_000);
+  expect((await calls['producers.validate'](settings)).warnings).toHaveLength(1);
+});
+
+test('aborts its transactions on disconnecting, and still owns its topics after a restart', async () => {
+  const { server, local, lab, calls } = await startRemoteLab();
+  const { metadata, bootstrap } = server.lab.cluster;
+  await lab.remote.setWritable(true);
+  const { id } = await calls['producers.start'](createProducerSettings());
+  await server.beginAndSend(lab.processes.get(id));
+
+  const reconnected = await (await local.restart()).lab.remote.connect({ bootstrap });
+
+  expect(metadata.transaction('service-1')?.state).not.toBe('Ongoing');
+  expect(reconnected.topicNames()).toEqual(['orders']);
+  expect(reconnected.remote.view()?.isWritable).toBe(false);
+});
