@@ -42,9 +42,9 @@ export class ClientHarness {
   /** All producer state changes, in order. */
   readonly states: ProducerStateNotice[] = [];
 
-  constructor(options: ScriptedBrokerOptions = { topics: { t: 3 } }) {
+  constructor(options: ScriptedBrokerOptions = { topics: { t: 3 } }, platform: Partial<ClientPlatform> = {}) {
     this.broker = new ScriptedBroker(options);
-    this.platform = { clock: this.clock, network: this.broker, random: new SeededRandom(7) };
+    this.platform = { clock: this.clock, network: this.broker, random: new SeededRandom(7), ...platform };
   }
 
   producer(config: Config = {}, options: Partial<HarnessProducerOptions> = {}): KafkaProducer {

@@ -3,23 +3,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
-
-function fencepost(
-  ...args: readonly string[]
-): Promise<{ readonly status: number | null; readonly out: string; readonly err: string }> {
-  const child = spawn(process.execPath, [...CLI_ARGS, ...args]);
-  let out = '';
-  let err = '';
-  child.stdout.on('data', (chunk) => {
-    out += chunk;
-  });
-  child.stderr.on('data', (chunk) => {
-    err += chunk;
-  });
-  return new Promise((resolve) => child.once('close', (status) => resolve({ status, out, err })));
-}
 
 describe('usage errors', () => {
   it.each([
@@ -39,7 +24,7 @@ describe('usage errors', () => {
     ['an unknown experiment', ['bench', 'lab', '--only', 'luck'], 'partitioner'],
     ['too many rounds', ['bench', 'start', '--rounds', '101'], '1 to 100'],
   ])('prints a one-line error and exits with status 2 for %s', async (_, args, expectedText) => {
-    const { status, out, err } = await fencepost(...args);
+    const { status, out, err } = await runCli(...args);
     expect(err).toContain(expectedText);
     expect(err.trimEnd().split('\n')).toHaveLength(1);
     expect(out).toBe('');
@@ -49,7 +34,7 @@ describe('usage errors', () => {
 
 describe('--help', () => {
   it('lists the commands and exits with status 0', async () => {
-    const { status, out } = await fencepost('--help');
+    const { status, out } = await runCli('--help');
     expect(status).toBe(0);
     for (const command of ['broker', 'lab', 'demo', 'inspect']) expect(out).toContain(command);
   });
@@ -110,7 +95,7 @@ describe('invocation through npm', { timeout: 60_000 }, () => {
 describe('--version', () => {
   it('prints the version from package.json', async () => {
     const { version } = JSON.parse(fs.readFileSync('package.json', 'utf8')) as { version: string };
-    expect(await fencepost('--version')).toEqual({ status: 0, out: `${version}\n`, err: '' });
+    expect(await runCli('--version')).toEqual({ status: 0, out: `${version}\n`, err: '' });
   });
 });
 
@@ -118,7 +103,7 @@ describe('fencepost inspect on a single file', () => {
   const partition = 'test/fixtures/log-dirs/txn-basic/data/orders-0';
 
   it('prints one line per entry', async () => {
-    const { status, out } = await fencepost('inspect', `${partition}/00000000000000000000.txnindex`);
+    const { status, out } = await runCli('inspect', `${partition}/00000000000000000000.txnindex`);
     expect(status).toBe(0);
     expect(out.split('\n').slice(0, 2)).toEqual([
       '00000000000000000000.txnindex: txnindex',
@@ -127,7 +112,7 @@ describe('fencepost inspect on a single file', () => {
   });
 
   it('prints one JSON object with --json', async () => {
-    const { out } = await fencepost('inspect', `${partition}/leader-epoch-checkpoint`, '--json');
+    const { out } = await runCli('inspect', `${partition}/leader-epoch-checkpoint`, '--json');
     expect(JSON.parse(out)).toEqual({
       file: 'leader-epoch-checkpoint',
       kind: 'leader-epoch-checkpoint',

@@ -1,0 +1,87 @@
+import { once } from 'node:events';
+import net from 'node:net';
+import tls from 'node:tls';
+import { expect, it, onTestFinished } from 'vitest';
+import { TaskCancelledError } from '#core/base/task.ts';
+import { checkConnection } from '#core/client/check-connection.ts';
+import type { ClientProperties } from '#core/client/security/client-properties.ts';
+import { loadConnectionSettings } from '#core/client/security/load-connection-settings.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { ScriptedBroker } from '../../../support/client/scripted-broker.ts';
+import { MUTUAL_TLS, readPem, TLS, useStore } from '../../../support/client/security-properties.ts';
+
+const platform = createNodePlatform();
+const VALID = MUTUAL_TLS['PEM files'];
+const NO_HOST_CHECK = { ...VALID, 'ssl.endpoint.identification.algorithm': '' };
+
+async function listen(server: net.Server): Promise<number> {
+  server.on('connection', (socket) => socket.on('error', () => undefined));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  return (server.address() as net.AddressInfo).port;
+}
+
+/** Serves a scripted broker over mutual TLS and returns its port. */
+async function startTlsBroker(identity = 'broker.pem', advertisedPort?: number): Promise<number> {
+  const broker = new ScriptedBroker();
+  const options = { key: readPem(identity), cert: readPem(identity), ca: readPem('ca.crt'), requestCert: true };
+  const port = await listen(tls.createServer(options, async (socket) => {
+    const peer = await broker.connect();
+    peer.onBytes((chunk) => socket.write(chunk));
+    socket.on('data', (chunk: Buffer) => peer.write([chunk])).on('error', () => undefined);
+  }));
+  broker.on('Metadata', () => ({ brokers: [{ nodeId: 1, host: '127.0.0.1', port: advertisedPort ?? port }], topics: [] }));
+  return port;
+}
+
+async function check(port: number, properties: ClientProperties, signal?: AbortSignal): Promise<void> {
+  const security = await loadConnectionSettings(platform.disk, { 'bootstrap.servers': `127.0.0.1:${port}`, ...properties }, '.');
+  await checkConnection({ ...platform, security }, security.bootstrap, signal);
+}
+
+it.each(Object.entries(MUTUAL_TLS))('connects with %s', async (_, properties) => {
+  await check(await startTlsBroker(), properties);
+});
+
+it('verifies the host name unless that is turned off', async () => {
+  const port = await startTlsBroker();
+  const address = { 'bootstrap.servers': `localhost:${port}` };
+  await expect(check(port, { ...VALID, ...address })).rejects.toThrow('host name does not match');
+  await check(port, { ...NO_HOST_CHECK, ...address });
+});
+
+it('verifies the certificate even without host name verification', async () => {
+  const otherCa = { ...NO_HOST_CHECK, ...useStore('truststore', 'untrusted.pem') };
+  await expect(check(await startTlsBroker(), otherCa)).rejects.toThrow('not trusted');
+  await expect(check(await startTlsBroker('expired.pem'), NO_HOST_CHECK)).rejects.toThrow('has expired');
+});
+
+it('reports a missing client certificate', async () => {
+  await expect(check(await startTlsBroker(), TLS)).rejects.toThrow('client certificate');
+});
+
+it('distinguishes an unreachable advertised address from an unreachable bootstrap address', async () => {
+  await expect(check(1, VALID)).rejects.toThrow('Cannot connect to 127.0.0.1:1: connection refused');
+  await expect(check(await startTlsBroker('broker.pem', 1), VALID)).rejects.toThrow('advertised.listeners');
+});
+
+it.each([
+  ['requires TLS', {}, '\x15\x03\x03\x00\x02\x02\x50'],
+  ['not respond with the Kafka protocol', {}, 'HTTP/1.1 400 Bad Request\r\n\r\n'],
+  ['not a TLS listener', TLS, ''],
+])('reports "%s" after one attempt', async (reason, properties, response) => {
+  let attempts = 0;
+  const server = net.createServer((socket) => {
+    attempts++;
+    socket.once('data', () => socket.end(response));
+  });
+  await expect(check(await listen(server), properties)).rejects.toThrow(reason);
+  expect(attempts).toBe(1);
+});
+
+it('closes the socket when a stalled handshake is cancelled', async () => {
+  const abort = new AbortController();
+  const server = net.createServer((socket) => socket.once('data', () => abort.abort()));
+  await expect(check(await listen(server), TLS, abort.signal)).rejects.toThrow(TaskCancelledError);
+  await once(server.close(), 'close');
+});
