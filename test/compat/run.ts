@@ -28,13 +28,8 @@ const CHECKS = new Map<string, () => Promise<Result>>([
     'tshark',
     () => (isInstalled('tshark', '--version') ? runScript('frames-in-tshark') : skip('install tshark')),
   ],
-  [
-    'snapshots',
-    () =>
-      process.env['KAFKA_BOOTS'] === undefined
-        ? skip('set KAFKA_BOOTS (see test/compat/snapshots-on-kafka.ts)')
-        : runScript('snapshots-on-kafka'),
-  ],
+  ['snapshots', () => runScript('snapshots-on-kafka')],
+  ['security', () => runScript('security-on-kafka')],
 ]);
 
 function print(line: string): void {

@@ -5,31 +5,28 @@
  * Snapshots are taken while idle, while five producers write, with an open transaction, after compaction, after
  * SIGKILL, and with prepared transactions whose markers Kafka must write.
  *
- *   KAFKA_BOOTS=COMMAND npx tsx test/compat/snapshots-on-kafka.ts [--only NAME] [--port 22500] [--seed 1]
+ *   npx tsx test/compat/snapshots-on-kafka.ts [--only NAME] [--port 22500] [--seed 1]
  *
- * The seed varies the number and size of records. `COMMAND DIR --expected FILE --port PORT [--unclean]` must start
- * Apache Kafka on a copy of DIR, consume every partition, and exit with 0 if the result matches FILE (in the format of
- * `inspect --json`). Skipped without KAFKA_BOOTS.
+ * The seed varies the number and size of records.
  */
 
-import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseArgs, promisify } from 'node:util';
+import { parseArgs } from 'node:util';
 import { Task } from '#core/base/task.ts';
 import { type RunningLab, startLab } from '#core/host/start-lab.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import type { SnapshotManifest } from '#core/snapshot/archive/manifest.ts';
 import { extractArchive } from '#core/snapshot/archive/read-archive.ts';
 import { writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import { CLIENT_VERSIONS, WireProducer } from '../support/protocol/wire-producer.ts';
 import { prepareOpenTransactions } from './snapshots/prepare-transactions.ts';
+import { verifyOnKafka } from './snapshots/verify-on-kafka.ts';
 import {
   attachToBroker,
   createCompactedTopic,
@@ -167,77 +164,7 @@ async function exportDirectory(data: string, path: string): Promise<void> {
   );
 }
 
-/**
- * Logged when Kafka loads a prepared transaction before its partitions' leaders are known. It then treats the
- * partitions as deleted and completes the transaction without markers.
- *
- * @see Kafka's `TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue`
- */
-const MARKERS_SKIPPED_MESSAGE = 'these partitions are likely deleted already and hence can be skipped';
-/** Maximum number of Kafka starts. More consecutive failures are not attributed to the race. */
-const STARTS_MAX = 4;
-
-/** Checks that Kafka completes the prepared transactions, retrying if its log shows the start-up race above. */
-async function verifyCompletion(
-  line: string,
-  metadata: SnapshotManifest,
-  before: readonly PartitionReport[],
-): Promise<void> {
-  const kept = join(folder, 'kept');
-  for (let start = 1; ; start++) {
-    rmSync(kept, { recursive: true, force: true });
-    const mismatches = await findCompletionErrors(`${line} --keep ${kept}`, metadata, before);
-    if (mismatches.length === 0) return;
-    const hitStartupRace = readFileSync(join(kept, 'server.log'), 'utf8').includes(MARKERS_SKIPPED_MESSAGE);
-    if (!hitStartupRace || start === STARTS_MAX) throw new Error(mismatches.slice(0, 10).join('; '));
-    print('      Kafka treated partitions as deleted; restarting it');
-  }
-}
-
-/** Starts Kafka and lists the records whose status differs from the outcome stored in the snapshot. */
-async function findCompletionErrors(
-  line: string,
-  { decided }: SnapshotManifest,
-  before: readonly PartitionReport[],
-): Promise<readonly string[]> {
-  // The command fails because the new markers changed the logs. Only its recorded output matters.
-  await promisify(execFile)('sh', ['-c', line], { maxBuffer: 1 << 26 }).catch(() => undefined);
-  const { partitions } = JSON.parse(readFileSync(join(folder, 'seen.json'), 'utf8')) as {
-    readonly partitions: readonly (PartitionReport & {
-      readonly read_committed?: { readonly offsets: readonly number[] };
-    })[];
-  };
-  const mismatches: string[] = [];
-  let completed = 0;
-  for (const report of before) {
-    const { topic, partition } = report;
-    if (topic.startsWith('__')) continue;
-    const seen = partitions.find(
-      (candidate) => candidate.topic === topic && candidate.partition === partition,
-    );
-    const received = new Set(seen?.read_committed?.offsets);
-    for (const record of report.records) {
-      const { producerId, offset } = record;
-      const ended = decided.find(
-        (candidate) =>
-          candidate.producerId === producerId && candidate.partitions.includes(`${topic}-${partition}`),
-      );
-      const isDecided = record.verdict === 'open' && ended !== undefined;
-      const wanted = isDecided ? ended.outcome : record.verdict;
-      const actual = seen?.records.find((candidate) => candidate.offset === offset)?.verdict;
-      if (isDecided) completed++;
-      if (actual !== wanted) mismatches.push(`${topic}-${partition} ${offset}: ${actual}, not ${wanted}`);
-      if (isDecided && received.has(offset) !== (wanted === 'committed'))
-        mismatches.push(`${offset}: received ${received.has(offset)}`);
-    }
-  }
-  if (completed === 0) mismatches.push('no record was completed');
-  if (mismatches.length === 0)
-    print(`      ${completed} records of ${decided.length} transactions were completed`);
-  return mismatches;
-}
-
-async function runCase(name: string, createSnapshot: SnapshotCase, kafkaCommand: string): Promise<number> {
+async function runCase(name: string, createSnapshot: SnapshotCase): Promise<number> {
   const archivePath = join(folder, `${name}.fence`);
   const out = join(folder, `${name}-out`);
   await createSnapshot(archivePath);
@@ -245,8 +172,6 @@ async function runCase(name: string, createSnapshot: SnapshotCase, kafkaCommand:
   const reports: PartitionReport[] = [];
   for await (const report of inspect(disk, `${out}/logs`)) reports.push(report);
   const records = reports.reduce((sum, report) => sum + report.records.length, 0);
-  const expected = join(folder, `${name}.json`);
-  writeFileSync(expected, JSON.stringify({ set: name, partitions: reports }));
   let failures = 0;
   const mismatches = metadata.partitions.filter((partition) => {
     const report = reports.find(
@@ -262,32 +187,23 @@ async function runCase(name: string, createSnapshot: SnapshotCase, kafkaCommand:
     print(`FAIL  ${name}: the manifest and the logs differ: ${JSON.stringify(mismatches)}`);
   }
   // A snapshot taken after an unclean shutdown always needs recovery.
-  for (const startFlag of metadata.point === 'crashed' ? ['--unclean'] : ['', '--unclean']) {
-    const line = `${kafkaCommand} ${out}/logs --expected ${expected} --port ${port} --out ${folder}/seen.json ${startFlag}`;
+  const logs = { directory: `${out}/logs`, reports, decided: metadata.decided };
+  for (const start of metadata.point === 'crashed' ? ['unclean'] : ['clean', 'unclean']) {
     try {
-      if (metadata.decided.length > 0) await verifyCompletion(line, metadata, reports);
-      else await promisify(execFile)('sh', ['-c', line], { maxBuffer: 1 << 26 });
-      print(
-        `pass  ${name} ${startFlag || '--clean'}: ${metadata.partitions.length} partitions, ${records} records`,
-      );
+      await verifyOnKafka(logs, port, start === 'clean');
+      print(`pass  ${name}, ${start} start: ${metadata.partitions.length} partitions, ${records} records`);
     } catch (error) {
       failures++;
-      const { stderr } = error as { readonly stderr?: string };
-      print(`FAIL  ${name} ${startFlag || '--clean'}: ${stderr || String(error)}`);
+      print(`FAIL  ${name}, ${start} start: ${error}`);
     }
   }
   return failures;
 }
 
-const kafkaCommand = process.env['KAFKA_BOOTS'];
-if (kafkaCommand === undefined) {
-  print('skipped: set KAFKA_BOOTS to a command that starts Apache Kafka on a log directory');
-} else {
-  let failures = 0;
-  for (const [name, createSnapshot] of Object.entries(CASES)) {
-    if (name.includes(args.only)) failures += await runCase(name, createSnapshot, kafkaCommand);
-  }
-  print(failures === 0 ? 'all passed' : `${failures} failed`);
-  process.exitCode = failures === 0 ? 0 : 1;
+let failures = 0;
+for (const [name, createSnapshot] of Object.entries(CASES)) {
+  if (name.includes(args.only)) failures += await runCase(name, createSnapshot);
 }
+print(failures === 0 ? 'all passed' : `${failures} failed`);
+process.exitCode = failures === 0 ? 0 : 1;
 rmSync(folder, { recursive: true, force: true });

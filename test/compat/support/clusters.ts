@@ -28,8 +28,20 @@ export interface Cluster {
   stop(): Promise<void>;
 }
 
+interface KafkaOptions {
+  /** Additional arguments of `kafka-storage format`. */
+  readonly formatArguments?: readonly string[];
+  /** Called after the log directory is formatted and before Kafka starts. */
+  readonly prepare?: (logDirectory: string) => Promise<void>;
+  readonly onOutput?: (text: string) => void;
+}
+
 /** Starts Apache Kafka in KRaft mode, with its controller on `port + 1`. `settings` are `key=value` pairs. */
-export async function startKafka(port: number, settings: readonly string[] = []): Promise<Cluster> {
+export async function startKafka(
+  port: number,
+  settings: readonly string[] = [],
+  { formatArguments = [], prepare, onOutput }: KafkaOptions = {},
+): Promise<Cluster> {
   const javaOptions = ['-Xmx512m', '-Dlog4j2.level=INFO', '-cp', `${fetchKafka()}/*`];
   const directory = mkdtempSync(join(tmpdir(), 'compat-kafka-'));
   const logDirectory = join(directory, 'data');
@@ -54,11 +66,14 @@ export async function startKafka(port: number, settings: readonly string[] = [])
     CLUSTER_ID,
     '-c',
     configFile,
+    ...formatArguments,
   ]);
+  await prepare?.(logDirectory);
   const stop = await launch(
     ['java', ...javaOptions, 'kafka.Kafka', configFile],
     'Kafka Server started',
     directory,
+    onOutput,
   );
   return { name: 'kafka', bootstrap, logDirectory, stop };
 }
@@ -82,6 +97,7 @@ async function launch(
   [program = '', ...args]: readonly string[],
   readyText: string,
   directory: string,
+  onOutput?: KafkaOptions['onOutput'],
 ): Promise<Cluster['stop']> {
   const server = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   const closed = new Promise<false>((resolve) => server.once('close', () => resolve(false)));
@@ -93,6 +109,7 @@ async function launch(
   let output = '';
   const ready = new Promise<true>((resolve) => {
     server.stdout.on('data', (chunk: Buffer) => {
+      onOutput?.(chunk.toString());
       output = output.slice(-OUTPUT_TAIL_LENGTH) + chunk.toString();
       if (output.includes(readyText)) resolve(true);
     });

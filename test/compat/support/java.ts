@@ -1,9 +1,10 @@
 /** Downloads Apache Kafka jars into the user's cache and runs Java programs with them. */
-import { execSync, spawnSync } from 'node:child_process';
+import { execFile, execSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 
 const CACHE = process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache');
 const JAVA = fileURLToPath(new URL('../java/', import.meta.url));
@@ -95,4 +96,12 @@ export function runJava(release: string, source: string, args: readonly string[]
   });
   if (status !== 0) throw new Error(`java ${source} with kafka-clients ${release}: ${stderr.slice(-2000)}`);
   return stdout;
+}
+
+/** Like `runJava`, but with the broker's jars, and asynchronous so that a running broker's output is still read. */
+export async function runWithKafka(source: string, args: readonly string[], input = ''): Promise<string> {
+  const command = ['-cp', `${fetchKafka()}/*`, join(JAVA, source), ...args];
+  const running = promisify(execFile)('java', command, { maxBuffer: 2 ** 28 });
+  running.child.stdin?.end(input);
+  return (await running).stdout;
 }

@@ -236,11 +236,13 @@ const DEFAULT_HANDLERS: {
 } = {
   ApiVersions: ({ options }) => ({
     errorCode: 0,
-    apiKeys: [0, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 17, 18, 19, 20, 22, 23, 24, 25, 26, 28, 36, 68].map((key) => {
-      const api = findApiByKey(key) as ApiDefinition;
-      const max = options.maxVersions[api.name] ?? api.versions[1];
-      return { apiKey: key, minVersion: api.versions[0], maxVersion: max };
-    }),
+    apiKeys: [0, 1, 2, 3, 8, 9, 10, 11, 12, 13, 14, 17, 18, 19, 20, 22, 23, 24, 25, 26, 28, 36, 68].map(
+      (key) => {
+        const api = findApiByKey(key) as ApiDefinition;
+        const max = options.maxVersions[api.name] ?? api.versions[1];
+        return { apiKey: key, minVersion: api.versions[0], maxVersion: max };
+      },
+    ),
     finalizedFeaturesEpoch: 1,
     finalizedFeatures: [
       {

@@ -4,7 +4,10 @@ import { fileURLToPath } from 'node:url';
 import type { ClientProperties } from '#core/client/security/client-properties.ts';
 
 /** The fixture directory, with forward slashes and a trailing one. */
-export const TLS_FIXTURES = fileURLToPath(new URL('../../fixtures/tls/', import.meta.url)).replaceAll('\\', '/');
+export const TLS_FIXTURES = fileURLToPath(new URL('../../fixtures/tls/', import.meta.url)).replaceAll(
+  '\\',
+  '/',
+);
 
 /** Returns the text of a PEM fixture. */
 export function readPem(name: string): string {
@@ -20,7 +23,11 @@ export function useStore(kind: 'keystore' | 'truststore', name: string): ClientP
 export const TLS: ClientProperties = { 'security.protocol': 'SSL', ...useStore('truststore', 'ca.crt') };
 
 /** Returns the properties for SASL over TLS. */
-export function useSasl(mechanism: string, username = 'admin', password = `${username}-secret`): ClientProperties {
+export function useSasl(
+  mechanism: string,
+  username = 'admin',
+  password = `${username}-secret`,
+): ClientProperties {
   const module = mechanism === 'PLAIN' ? 'plain.PlainLoginModule' : 'scram.ScramLoginModule';
   return {
     ...TLS,
@@ -35,14 +42,25 @@ const readInline = (name: string): string => readPem(name).replaceAll('\n', ' ')
 /** A working mutual TLS configuration for each store format. */
 export const MUTUAL_TLS = {
   'PEM files': { ...TLS, ...useStore('keystore', 'client.pem') },
-  'an encrypted PEM key': { ...TLS, ...useStore('keystore', 'client-encrypted.pem'), 'ssl.key.password': 'key-secret' },
+  'an encrypted PEM key': {
+    ...TLS,
+    ...useStore('keystore', 'client-encrypted.pem'),
+    'ssl.key.password': 'key-secret',
+  },
   'inline PEM': {
     'security.protocol': 'ssl',
     'ssl.truststore.certificates': readInline('untrusted.pem') + readInline('ca.crt'),
     'ssl.keystore.key': readInline('client.pem'),
     'ssl.keystore.certificate.chain': readInline('ca.crt'),
   },
-  'PKCS12 stores': { ...TLS, ...useStore('truststore', 'truststore.p12'), ...useStore('keystore', 'client.p12') },
+  'PKCS12 stores': {
+    ...TLS,
+    ...useStore('truststore', 'truststore.p12'),
+    ...useStore('keystore', 'client.p12'),
+  },
   'a PKCS12 store encrypted with RC2': { ...TLS, ...useStore('keystore', 'client-rc2.p12') },
-  'a keytool store with an EC key and an intermediate CA': { ...TLS, ...useStore('keystore', 'client-ec-keytool.p12') },
+  'a keytool store with an EC key and an intermediate CA': {
+    ...TLS,
+    ...useStore('keystore', 'client-ec-keytool.p12'),
+  },
 };

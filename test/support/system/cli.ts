@@ -21,4 +21,3 @@ export function runCli(
   });
   return new Promise((resolve) => child.once('close', (status) => resolve({ status, out, err })));
 }
-

@@ -20,9 +20,19 @@ const query = async (args: string) => JSON.parse((await run(`${args} --json`)).o
 
 // Offset 0 belongs to a live transaction, and offset 1 to one that has been hanging for an hour.
 beforeEach(async () => {
-  harness = await BrokerHarness.start({ transactionVersion: 1, config: { 'transaction.partition.verification.enable': 'false' } });
+  harness = await BrokerHarness.start({
+    transactionVersion: 1,
+    config: { 'transaction.partition.verification.enable': 'false' },
+  });
   bootstrap = `127.0.0.1:${harness.broker.port}`;
-  producer = new KafkaProducer({ platform, config: { 'bootstrap.servers': bootstrap, 'transactional.id': 'live', 'transaction.timeout.ms': '900000' } });
+  producer = new KafkaProducer({
+    platform,
+    config: {
+      'bootstrap.servers': bootstrap,
+      'transactional.id': 'live',
+      'transaction.timeout.ms': '900000',
+    },
+  });
   await producer.initTransactions();
   producer.beginTransaction();
   await producer.send({ ...PARTITION, value: 'live' });
@@ -43,14 +53,26 @@ afterEach(async () => {
 describe('transactions', { timeout: 120_000 }, () => {
   it('lists and describes transactions and producers', async () => {
     expect((await run('list')).out).toMatch(/^TransactionalId\t.+\nlive +\t.+Ongoing\n$/);
-    expect(await query('describe --transactional-id live')).toMatchObject({ state: 'Ongoing', partitions: [PARTITION] });
-    expect((await query(`describe-producers ${IN_PARTITION}`)).producers).toMatchObject([{ currentTransactionStartOffset: 0 }, { currentTransactionStartOffset: 1 }]);
+    expect(await query('describe --transactional-id live')).toMatchObject({
+      state: 'Ongoing',
+      partitions: [PARTITION],
+    });
+    expect((await query(`describe-producers ${IN_PARTITION}`)).producers).toMatchObject([
+      { currentTransactionStartOffset: 0 },
+      { currentTransactionStartOffset: 1 },
+    ]);
   });
 
   it('finds only the hanging transaction, and aborts it only with --yes', async () => {
     const abort = `abort ${IN_PARTITION} --start-offset 1`;
-    expect(await run(abort)).toEqual({ status: 1, out: expect.stringContaining('LSO stays at offset 0'), err: expect.stringContaining('--yes') });
-    expect((await query('find-hanging --max-transaction-timeout 0')).transactions).toMatchObject([{ producerId: 4242 }]);
+    expect(await run(abort)).toEqual({
+      status: 1,
+      out: expect.stringContaining('LSO stays at offset 0'),
+      err: expect.stringContaining('--yes'),
+    });
+    expect((await query('find-hanging --max-transaction-timeout 0')).transactions).toMatchObject([
+      { producerId: 4242 },
+    ]);
     expect((await query('find-hanging --max-transaction-timeout 600')).transactions).toEqual([]);
     expect(await query(`${abort} --yes`)).toMatchObject({ aborted: true, isHanging: true });
     expect((await query('find-hanging')).transactions).toEqual([]);
@@ -59,7 +81,9 @@ describe('transactions', { timeout: 120_000 }, () => {
   it('warns about a marker for a live transaction, and can abort it through the coordinator', async () => {
     expect((await run(`abort ${IN_PARTITION} --start-offset 0`)).out).toContain('breaks atomicity');
     expect((await run('abort --transactional-id live --yes')).status).toBe(0);
-    await expect(producer.commitTransaction()).rejects.toMatchObject({ exception: 'ProducerFencedException' });
+    await expect(producer.commitTransaction()).rejects.toMatchObject({
+      exception: 'ProducerFencedException',
+    });
   });
 
   it('does not abort a transaction that began after the preview', async () => {

@@ -24,18 +24,32 @@ async function listen(server: net.Server): Promise<number> {
 /** Serves a scripted broker over mutual TLS and returns its port. */
 async function startTlsBroker(identity = 'broker.pem', advertisedPort?: number): Promise<number> {
   const broker = new ScriptedBroker();
-  const options = { key: readPem(identity), cert: readPem(identity), ca: readPem('ca.crt'), requestCert: true };
-  const port = await listen(tls.createServer(options, async (socket) => {
-    const peer = await broker.connect();
-    peer.onBytes((chunk) => socket.write(chunk));
-    socket.on('data', (chunk: Buffer) => peer.write([chunk])).on('error', () => undefined);
+  const options = {
+    key: readPem(identity),
+    cert: readPem(identity),
+    ca: readPem('ca.crt'),
+    requestCert: true,
+  };
+  const port = await listen(
+    tls.createServer(options, async (socket) => {
+      const peer = await broker.connect();
+      peer.onBytes((chunk) => socket.write(chunk));
+      socket.on('data', (chunk: Buffer) => peer.write([chunk])).on('error', () => undefined);
+    }),
+  );
+  broker.on('Metadata', () => ({
+    brokers: [{ nodeId: 1, host: '127.0.0.1', port: advertisedPort ?? port }],
+    topics: [],
   }));
-  broker.on('Metadata', () => ({ brokers: [{ nodeId: 1, host: '127.0.0.1', port: advertisedPort ?? port }], topics: [] }));
   return port;
 }
 
 async function check(port: number, properties: ClientProperties, signal?: AbortSignal): Promise<void> {
-  const security = await loadConnectionSettings(platform.disk, { 'bootstrap.servers': `127.0.0.1:${port}`, ...properties }, '.');
+  const security = await loadConnectionSettings(
+    platform.disk,
+    { 'bootstrap.servers': `127.0.0.1:${port}`, ...properties },
+    '.',
+  );
   await checkConnection({ ...platform, security }, security.bootstrap, signal);
 }
 

@@ -11,10 +11,15 @@ it.each<[string, (harness: ClientHarness) => Promise<unknown>]>([
   ['a plain send', (harness) => harness.producer({ acks: '0' }).send(RECORD)],
   ['an idempotent send', (harness) => harness.producer().send(RECORD)],
   ['initTransactions', (harness) => harness.producer({ 'transactional.id': 'id' }).initTransactions()],
-  ['an offset commit', (harness) => harness.consumer({ 'group.id': 'g' }).commitSync([{ ...RECORD, offset: 1 }])],
+  [
+    'an offset commit',
+    (harness) => harness.consumer({ 'group.id': 'g' }).commitSync([{ ...RECORD, offset: 1 }]),
+  ],
 ])('rejects %s before it reaches the broker', async (_, call) => {
   const harness = new ClientHarness(undefined, { isReadOnly: () => true });
-  await expect(harness.settle(call(harness))).rejects.toSatisfy((error) => (error.cause ?? error).message.includes('read-only'));
+  await expect(harness.settle(call(harness))).rejects.toSatisfy((error) =>
+    (error.cause ?? error).message.includes('read-only'),
+  );
   expect(harness.broker.calls).toEqual([]);
   expect(harness.broker.requests.filter(({ body }) => body.allowAutoTopicCreation)).toEqual([]);
 });

@@ -2,10 +2,20 @@ import { expect, it } from 'vitest';
 import type { ClientProperties } from '#core/client/security/client-properties.ts';
 import { loadConnectionSettings } from '#core/client/security/load-connection-settings.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { readPem, TLS, TLS_FIXTURES, useSasl, useStore } from '../../../../support/client/security-properties.ts';
+import {
+  readPem,
+  TLS,
+  TLS_FIXTURES,
+  useSasl,
+  useStore,
+} from '../../../../support/client/security-properties.ts';
 
 function load(properties: ClientProperties) {
-  return loadConnectionSettings(new NodeDisk(), { 'bootstrap.servers': 'kafka:9093', ...properties }, TLS_FIXTURES);
+  return loadConnectionSettings(
+    new NodeDisk(),
+    { 'bootstrap.servers': 'kafka:9093', ...properties },
+    TLS_FIXTURES,
+  );
 }
 
 it('resolves addresses, relative paths and escaped credentials', async () => {
@@ -38,7 +48,10 @@ it.each<[string, ClientProperties]>([
   ['malformed certificate', { ...TLS, 'ssl.truststore.certificates': 'text' }],
   ['no private key', { ...TLS, ...useStore('keystore', 'ca.crt') }],
   ['Check ssl.key.password', { ...TLS, ...useStore('keystore', 'client-encrypted.pem') }],
-  ['Check ssl.keystore.password', { ...TLS, ...useStore('keystore', 'client.p12'), 'ssl.keystore.password': 'a-secret' }],
+  [
+    'Check ssl.keystore.password',
+    { ...TLS, ...useStore('keystore', 'client.p12'), 'ssl.keystore.password': 'a-secret' },
+  ],
 ])('reports "%s" without quoting a secret', async (reason, properties) => {
   const error = await load(properties).catch((thrown) => thrown);
   expect(error).toMatchObject({ kind: 'settings', message: expect.stringContaining(reason) });

@@ -10,9 +10,16 @@ const RECORD = { topic: 't', partition: 0, value: 'v' };
 const CREDENTIALS = { username: 'user', password: 'pencil' };
 
 function createHarness(response: object = {}): ClientHarness {
-  const harness = new ClientHarness(undefined, { security: { sasl: { mechanism: 'PLAIN', ...CREDENTIALS } } });
+  const harness = new ClientHarness(undefined, {
+    security: { sasl: { mechanism: 'PLAIN', ...CREDENTIALS } },
+  });
   harness.broker.on('SaslHandshake', () => ({ errorCode: 0, mechanisms: ['PLAIN'] }));
-  harness.broker.on('SaslAuthenticate', () => ({ errorCode: 0, errorMessage: null, authBytes: Buffer.alloc(0), ...response }));
+  harness.broker.on('SaslAuthenticate', () => ({
+    errorCode: 0,
+    errorMessage: null,
+    authBytes: Buffer.alloc(0),
+    ...response,
+  }));
   return harness;
 }
 
@@ -24,25 +31,39 @@ describe('SCRAM with the example of RFC 7677', () => {
 
   async function run(...responses: string[]) {
     const sent: string[] = [];
-    const isVerified = await authenticateWithScram({ mechanism: 'SCRAM-SHA-256', ...CREDENTIALS }, CLIENT_NONCE, async (message) => {
-      sent.push(message);
-      return responses.shift() ?? '';
-    });
+    const isVerified = await authenticateWithScram(
+      { mechanism: 'SCRAM-SHA-256', ...CREDENTIALS },
+      CLIENT_NONCE,
+      async (message) => {
+        sent.push(message);
+        return responses.shift() ?? '';
+      },
+    );
     return { isVerified, sent };
   }
 
   it('sends the proof and accepts the signature', async () => {
     expect(await run(CHALLENGE, SIGNATURE)).toEqual({
       isVerified: true,
-      sent: [`n,,n=user,r=${CLIENT_NONCE}`, `c=biws,r=${NONCE},p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=`],
+      sent: [
+        `n,,n=user,r=${CLIENT_NONCE}`,
+        `c=biws,r=${NONCE},p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=`,
+      ],
     });
   });
 
-  it.each([SIGNATURE.replace('6', '7'), '', 'e=other-error'])('rejects the signature "%s"', async (signature) => {
-    expect((await run(CHALLENGE, signature)).isVerified).toBe(false);
-  });
+  it.each([SIGNATURE.replace('6', '7'), '', 'e=other-error'])(
+    'rejects the signature "%s"',
+    async (signature) => {
+      expect((await run(CHALLENGE, signature)).isVerified).toBe(false);
+    },
+  );
 
-  it.each([['rOpr', 'other'], ['4096', '1'], ['4096', '2000000000']])('sends no proof if the challenge replaces %s with %s', async (from, to) => {
+  it.each([
+    ['rOpr', 'other'],
+    ['4096', '1'],
+    ['4096', '2000000000'],
+  ])('sends no proof if the challenge replaces %s with %s', async (from, to) => {
     expect(await run(CHALLENGE.replace(from, to))).toMatchObject({ isVerified: false, sent: { length: 1 } });
   });
 });
@@ -61,23 +82,36 @@ it('renews an expiring session on the same connection before the next request', 
 });
 
 describe('invalid credentials', () => {
-  const REJECTION = { errorCode: errorCode('SASL_AUTHENTICATION_FAILED'), errorMessage: null, authBytes: Buffer.alloc(0) };
+  const REJECTION = {
+    errorCode: errorCode('SASL_AUTHENTICATION_FAILED'),
+    errorMessage: null,
+    authBytes: Buffer.alloc(0),
+  };
 
   it.each<[string, (harness: ClientHarness) => Promise<unknown>]>([
     ['an idempotent send', (harness) => harness.producer().send(RECORD)],
     ['a plain send', (harness) => harness.producer({ acks: '1' }).send(RECORD)],
     ['initTransactions', (harness) => harness.producer({ 'transactional.id': 'id' }).initTransactions()],
-    ['an admin call', ({ platform }) => new KafkaAdmin({ platform, config: { 'bootstrap.servers': BOOTSTRAP } }).listTopics()],
-    ['a poll of assigned partitions', (harness) => {
-      const consumer = harness.consumer();
-      consumer.assign([RECORD]);
-      return consumer.poll(60_000);
-    }],
-    ['a poll in a group', (harness) => {
-      const consumer = harness.consumer({ 'group.id': 'g' });
-      consumer.subscribe(['t']);
-      return consumer.poll(60_000);
-    }],
+    [
+      'an admin call',
+      ({ platform }) => new KafkaAdmin({ platform, config: { 'bootstrap.servers': BOOTSTRAP } }).listTopics(),
+    ],
+    [
+      'a poll of assigned partitions',
+      (harness) => {
+        const consumer = harness.consumer();
+        consumer.assign([RECORD]);
+        return consumer.poll(60_000);
+      },
+    ],
+    [
+      'a poll in a group',
+      (harness) => {
+        const consumer = harness.consumer({ 'group.id': 'g' });
+        consumer.subscribe(['t']);
+        return consumer.poll(60_000);
+      },
+    ],
   ])('fail %s at once, without a retry', async (_, call) => {
     const harness = createHarness(REJECTION);
     const outcome = trackPromise(call(harness));
