@@ -1,9 +1,12 @@
 /** `fencepost doctor SOURCE`: diagnoses a log directory, a log snapshot or a cluster without changing it. */
 import { Task, type TaskControl } from '#core/base/task.ts';
+import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { LogSourceRegistry } from '#core/lab/opened/log-source-registry.ts';
 import type { DiagnosisView } from '#core/lab-api/views/diagnosis-views.ts';
 import { NodePacking } from '#core/platform/node/node-packing.ts';
@@ -44,7 +47,7 @@ export async function runDoctor(path: string | undefined, args: DoctorArguments)
   const diagnosis = await runInterruptibly(async (signal) => {
     const control = { signal, onProgress: progress.show };
     try {
-      if (source.kind === 'remote') throw new UsageError('specify a log directory');
+      if (source.kind === 'remote') return await diagnoseCluster(source.settings, control);
       const isSnapshot = /\.fence$/i.test(source.path) && tryStat(disk, source.path)?.isFile;
       return await (isSnapshot ? diagnoseSnapshot : diagnoseDirectory)(source.path, control);
     } catch (error) {
@@ -55,6 +58,13 @@ export async function runDoctor(path: string | undefined, args: DoctorArguments)
   });
   printLine(args.json ? formatDiagnosisJson(diagnosis) : formatDiagnosisText(diagnosis));
   return EXIT_OK;
+}
+
+async function diagnoseCluster(settings: ConnectionSettings, control: TaskControl): Promise<DiagnosisView> {
+  const cluster = await RemoteCluster.connect({ platform, settings, signal: control.signal });
+  return diagnose({ ...control, source: toLogSource(cluster), cluster, clock }).finally(() =>
+    cluster.close(),
+  );
 }
 
 async function diagnoseDirectory(path: string, control: TaskControl): Promise<DiagnosisView> {
@@ -76,7 +86,13 @@ async function diagnoseSnapshot(path: string, control: TaskControl): Promise<Dia
       { disk, packing: new NodePacking(), path, task: new Task({ ...control, clock }) },
       folder,
     );
-    return await diagnoseDirectory(`${folder}/${ARCHIVE_FILES.logs}`, control);
+    const diagnosis = await diagnoseDirectory(`${folder}/${ARCHIVE_FILES.logs}`, control);
+    // The folder is temporary, so commands name files relative to the extracted snapshot.
+    const findings = diagnosis.findings.map((finding) => ({
+      ...finding,
+      command: finding.command?.replace(folder, '.') ?? null,
+    }));
+    return { ...diagnosis, findings };
   } catch (error) {
     if (error instanceof InvalidSnapshotError)
       throw new CommandError(`${path} cannot be opened: ${error.message}`);

@@ -48,7 +48,7 @@ import { snapshotContract } from './snapshot-contract.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
-import type { DiagnosisView } from './views/diagnosis-views.ts';
+import type { AbortPlanView, DiagnosisView } from './views/diagnosis-views.ts';
 import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
 import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
 import type { GroupView, PartitionLagView } from './views/group-views.ts';
@@ -362,6 +362,18 @@ export const labContract = {
   /** Null if the source lacks `__transaction_state`. */
   /** Runs the Doctor's checks. With `verifiesFiles`, it also reads every batch that is not yet verified. Cancellable. */
   'doctor.diagnose': query(object({ ...sourceRef, verifiesFiles: boolean() })).returns<DiagnosisView>(),
+  /** Previews the abort of an open transaction in the cluster. */
+  'doctor.planAbort': query(
+    object({ ...partition, startOffset: integerBetween(0, Number.MAX_SAFE_INTEGER) }),
+  ).returns<AbortPlanView>(),
+  /** Aborts it, provided that the confirmed method still applies. */
+  'doctor.abort': command(
+    object({
+      ...partition,
+      startOffset: integerBetween(0, Number.MAX_SAFE_INTEGER),
+      method: picklist(['coordinator', 'marker']),
+    }),
+  ).returns<null>(),
 
   'transactions.list': query(object(sourceRef)).returns<Sequenced<readonly TransactionView[] | null>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */

@@ -40,11 +40,11 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.prepare.advice':
     'The outcome is decided but the coordinator has not completed it, so check that the coordinator is running and that these partitions have a leader and enough in-sync replicas: {partitions}.',
   'diagnosis.fenced':
-    'Another instance of {transactionalId} called initTransactions(), which aborted the open transaction and fenced epoch {epoch}.',
+    'Another instance or an admin client took over {transactionalId}, which aborted the open transaction and fenced epoch {epoch}.',
   'diagnosis.fenced.inferred':
     'The transaction of {transactionalId} at epoch {epoch} was aborted just before an initTransactions() call, so another instance probably fenced it.',
   'diagnosis.fenced.advice':
-    'This is expected after a crash and restart; if both instances should run, give each its own transactional.id.',
+    'This is expected after a crash and restart or a manual abort; if both instances should run, give each its own transactional.id.',
   'diagnosis.timeout':
     'The transaction of {transactionalId} timed out after {age} (transaction.timeout.ms={timeoutMs}), which aborted it and fenced epoch {epoch}.',
   'diagnosis.timeout.advice':
@@ -79,6 +79,8 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.corrupt.auxiliary':
     'This file holds no records, but Kafka can rely on it at startup, so copy the directory and rebuild or restore the file first.',
 
+  'diagnosis.abortChanged':
+    'The transaction was not aborted because its state changed after the preview. Check it again.',
   'diagnosis.link.firstRecord': 'First record',
   'diagnosis.link.committedOffset': 'Committed offset',
   'diagnosis.link.example': 'Example',

@@ -37,18 +37,20 @@ export function growTopic(options: LabClientOptions, name: string, partitions: n
   return withAdmin(options, (admin) => admin.createPartitions(name, partitions));
 }
 
-async function withAdmin(
+/** Runs requests on a temporary admin client. @throws {LabError} BROKER_DOWN */
+export async function withAdmin<T>(
   { cluster }: LabClientOptions,
-  run: (admin: KafkaAdmin) => Promise<void>,
-): Promise<void> {
+  run: (admin: KafkaAdmin) => Promise<T>,
+): Promise<T> {
   requireRunningBroker(cluster);
   const admin = new KafkaAdmin({
     platform: cluster.clientPlatform,
     config: { 'bootstrap.servers': cluster.bootstrap, 'client.id': ADMIN_CLIENT_ID },
   });
   try {
-    await run(admin);
+    const result = await run(admin);
     await cluster.refresh?.();
+    return result;
   } finally {
     await admin.close();
   }

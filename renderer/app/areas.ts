@@ -15,7 +15,7 @@ export const AREAS = [
 export type Area = (typeof AREAS)[number];
 
 /** The areas that show the inspector only while something is selected. */
-export const WIDE_AREAS: readonly Area[] = ['groups', 'requests', 'settings'];
+export const WIDE_AREAS: readonly Area[] = ['groups', 'requests', 'doctor', 'settings'];
 
 /** Returns the digit key that opens an area. The tenth area has 0, as on the keyboard. */
 export function getAreaKey(area: Area): string {

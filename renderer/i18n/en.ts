@@ -6,6 +6,7 @@ import { diagramsEn } from '../features/diagrams/en.ts';
 import { producerDiagramEn } from '../features/diagrams/producer/en.ts';
 import { sequenceEn } from '../features/diagrams/sequence/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
+import { findingsEn } from '../features/doctor/state/en.ts';
 import { experimentsEn } from '../features/experiments/en.ts';
 import { faultsEn } from '../features/faults/en.ts';
 import { groupsEn } from '../features/groups/en.ts';
@@ -34,6 +35,7 @@ export const en = {
   ...diagramsEn,
   ...sequenceEn,
   ...doctorEn,
+  ...findingsEn,
   ...experimentsEn,
   ...faultsEn,
   ...termsEn,

@@ -6,6 +6,7 @@ import { diagramsKo } from '../features/diagrams/ko.ts';
 import { producerDiagramKo } from '../features/diagrams/producer/ko.ts';
 import { sequenceKo } from '../features/diagrams/sequence/ko.ts';
 import { doctorKo } from '../features/doctor/ko.ts';
+import { findingsKo } from '../features/doctor/state/ko.ts';
 import { experimentsKo } from '../features/experiments/ko.ts';
 import { faultsKo } from '../features/faults/ko.ts';
 import { groupsKo } from '../features/groups/ko.ts';
@@ -35,6 +36,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...diagramsKo,
   ...sequenceKo,
   ...doctorKo,
+  ...findingsKo,
   ...experimentsKo,
   ...faultsKo,
   ...termsKo,

@@ -9,6 +9,7 @@ test('the config doctor reports disabled idempotence, misspelled keys and an inv
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.area('Doctor').click();
+  await page.getByRole('tab', { name: 'Configuration' }).click();
 
   const properties = page.getByRole('textbox', { name: 'producer.properties' });
   await properties.fill('bootstrap.servers=localhost:9092\nacks=1\nlinger=5\n');
@@ -28,6 +29,7 @@ test('the config doctor checks a consumer config and keeps both inputs when swit
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.area('Doctor').click();
+  await page.getByRole('tab', { name: 'Configuration' }).click();
 
   await page.getByRole('radio', { name: 'Consumer' }).click();
   const properties = page.getByRole('textbox', { name: 'consumer.properties' });

@@ -29,6 +29,19 @@ export type EvidenceLink = {
   readonly offset: number | null;
 };
 
+/** An open transaction, as `kafka-transactions abort` identifies it. */
+export type OpenTransactionRef = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly startOffset: number;
+};
+
+/** The way in which a transaction would be aborted, and the consequences for the user to confirm. */
+export type AbortPlanView = {
+  readonly method: 'coordinator' | 'marker';
+  readonly effects: readonly Message[];
+};
+
 /** A problem or notable state of a log source. */
 export type FindingView = {
   readonly code: FindingCode;
@@ -46,10 +59,7 @@ export type FindingView = {
   readonly groupId?: string | undefined;
   readonly producerId?: number | undefined;
   readonly cause?: 'new-instance' | 'timeout' | undefined;
-  /** The transaction that is still open, as `kafka-transactions abort` identifies it. */
-  readonly openTransaction?:
-    | { readonly topic: string; readonly partition: number; readonly startOffset: number }
-    | undefined;
+  readonly openTransaction?: OpenTransactionRef | undefined;
   /** When the state began or the event occurred, in ms since the Unix epoch. */
   readonly sinceMs?: number | undefined;
 };

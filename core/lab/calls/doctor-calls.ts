@@ -1,5 +1,9 @@
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
 import { diagnose } from '../doctor/diagnose.ts';
+import { planAbort } from '../doctor/plan-abort.ts';
 import type { Lab } from '../lab.ts';
+import { withAdmin } from '../lab-clients.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
@@ -9,9 +13,17 @@ export function createDoctorCalls(lab: Lab): NamespaceHandlers<'doctor'> {
   return {
     'doctor.diagnose': (input, control) => {
       const source = lab.getSource(input.source);
-      const live = input.source === undefined ? { bootstrap: cluster.bootstrap, epochHistory } : {};
+      const live = input.source === undefined ? { cluster, epochHistory } : {};
       const scans = input.verifiesFiles ? lab.scans : undefined;
       return withUserErrors(source.path, () => diagnose({ ...control, ...live, source, clock, scans }));
     },
+    'doctor.planAbort': (target) => withAdmin(lab, async (admin) => (await planAbort(admin, target)).view),
+    'doctor.abort': ({ method, ...target }) =>
+      withAdmin(lab, async (admin) => {
+        const plan = await planAbort(admin, target);
+        if (plan.view.method !== method)
+          throw labError('NOT_ABORTED', diagnosisMessage('diagnosis.abortChanged'));
+        await plan.execute();
+      }),
   };
 }

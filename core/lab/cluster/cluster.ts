@@ -3,7 +3,7 @@ import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
-import type { BrokerState, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerState, LabFailure, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
@@ -21,6 +21,8 @@ export interface Cluster extends Partial<ClusterCapabilities> {
   /** The platform for every client of this cluster. It carries the credentials and enforces a read-only connection. */
   readonly clientPlatform: ClientPlatform;
   readonly metadata: ClusterMetadata;
+  /** The reason why some of `metadata` is out of date, if it is. */
+  readonly failure?: LabFailure | null;
   readonly admin: ClusterAdmin;
   readonly logs: ClusterLogs;
   /** Updates `metadata` now, as far as the brokers respond. Absent if it is always current. */

@@ -6,6 +6,7 @@ import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import { countLag } from '../groups/count-lag.ts';
 import type { EpochHistory } from '../history/epoch-history.ts';
 import type { LoadedDirectory, LogSource } from '../logs/log-source.ts';
@@ -36,10 +37,8 @@ const LAG_MAX = 10_000;
 export interface DiagnosisOptions extends TaskControl {
   readonly source: LogSource;
   readonly clock: Clock;
-  /** The cluster's address. Omitted for files. */
-  readonly bootstrap?: string | undefined;
-  /** Updates the coordinator state of a source that caches it. */
-  readonly refresh?: (() => Promise<void>) | undefined;
+  /** The cluster that the source reads. Omitted for files. */
+  readonly cluster?: Pick<Cluster, 'bootstrap' | 'refresh' | 'failure'> | undefined;
   /** The epoch bumps that the lab observed on this source. */
   readonly epochHistory?: EpochHistory | undefined;
   /** If given, verifies every batch. Otherwise only the corruption that the source has already found is reported. */
@@ -58,17 +57,16 @@ type Partitions = readonly SourcePartitionView[];
  * @throws {TaskCancelledError}
  */
 export async function collectEvidence(context: Context): Promise<Evidence> {
-  const { source, clock, task, bootstrap = 'localhost:9092' } = context;
+  const { source, clock, task, cluster } = context;
   const directory = source.loadDirectory && (await task.race(source.loadDirectory()));
   const partitions = await listPartitions(context);
   // Taken before the state is read, so that a slow diagnosis does not make transactions appear older.
   const nowMs = clock.nowMs();
-  const { openTransactions, transactions } = await readTransactions(context, partitions);
+  const state = await readTransactions(context, partitions);
   const evidence = {
-    bootstrap,
-    openTransactions,
-    transactions,
-    histories: await readHistories(context, partitions, transactions?.length !== 0),
+    ...state,
+    bootstrap: cluster?.bootstrap ?? 'localhost:9092',
+    histories: await readHistories(context, partitions, state.transactions?.length !== 0),
     lags: await readLags(context),
     samples: await readSamples(context, partitions),
     corruptFiles: await readCorruptFiles(context, partitions, directory),
@@ -112,17 +110,20 @@ async function listOpenTransactions(
  * transaction that begins or ends meanwhile does not appear to hang.
  */
 async function readTransactions(context: Context, partitions: Partitions) {
-  const { source, task, coverage, refresh } = context;
+  const { source, task, coverage, cluster } = context;
   const countBlocked = (log: PartitionView) => log.logEndOffset - log.lastStableOffset;
   const blocked = partitions
     .filter((log) => log.isSurveyed && (countBlocked(log) > 0 || log.openTransactions.length > 0))
     .sort((a, b) => countBlocked(b) - countBlocked(a));
   const transactions = await coverage.read(COORDINATOR_CHECKS, async () => {
-    if (blocked.length > 0) await refresh?.();
+    if (blocked.length > 0) await cluster?.refresh?.();
     return source.listTransactions(task);
   });
   if (transactions === null)
     coverage.skip(COORDINATOR_CHECKS, diagnosisMessage('diagnosis.skip.noTransactions'));
+  const failure = cluster?.failure;
+  if (failure)
+    coverage.skip([...OPEN_CHECKS, 'stuck-in-prepare', ...LAG_CHECKS], failure.localizable.message);
   const open = await listOpenTransactions(context, blocked);
   const owned = new Set(transactions?.map(({ producerId }) => producerId));
   if (transactions && open.some(({ producerId }) => !owned.has(producerId)))
@@ -136,6 +137,7 @@ async function readTransactions(context: Context, partitions: Partitions) {
   );
   return {
     transactions: transactions ?? null,
+    isStale: Boolean(failure),
     openTransactions: open.map((each) => ({ ...each, ...samples.get(each) })),
   };
 }

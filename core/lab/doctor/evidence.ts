@@ -17,6 +17,8 @@ export interface Evidence {
   readonly openTransactions: readonly OpenTransactionEvidence[];
   /** Null if the source has no coordinator state. */
   readonly transactions: readonly ClusterTransaction[] | null;
+  /** True if part of the cluster was unreachable, so that `transactions` may be out of date. */
+  readonly isStale: boolean;
   /** The recent state records of each transactional ID, oldest first. */
   readonly histories: ReadonlyMap<string, readonly StateRecord[]>;
   readonly lags: readonly LagEvidence[];

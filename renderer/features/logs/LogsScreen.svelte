@@ -6,6 +6,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
+  import FindingBanner from '../doctor/state/FindingBanner.svelte';
   import BytesPanel from './bytes/BytesPanel.svelte';
   import StandaloneFilePanel from './bytes/StandaloneFilePanel.svelte';
   import LogsHeader from './LogsHeader.svelte';
@@ -52,6 +53,7 @@
 <div class="columns">
   <PartitionTree />
   <div class="main fill-column">
+    <FindingBanner {partition} />
     {#if partition}
       {#if corruptions.length > 0}
         {#key partitionName(partition)}

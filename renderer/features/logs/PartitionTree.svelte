@@ -9,6 +9,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
+  import FindingBadge from '../doctor/state/FindingBadge.svelte';
   import { formatPartitionLabel, isSamePartition, shortenFileName } from './partition-reader.ts';
 
   const labWindow = useLabWindow();
@@ -72,6 +73,7 @@
             class="tree-item mono"
             aria-current={isOpen(partition) ? 'true' : undefined}
             aria-label={toLabel(name, partition.corruptions.length > 0)}
+            aria-describedby="findings-{name}"
             onclick={() => open(partition)}
           >
             <span class="truncate split" title={name}
@@ -81,6 +83,7 @@
                 <span class="truncate">{partition.isInternal ? '' : topic}</span>-{partition.partition}
               {/if}</span
             >
+            <FindingBadge {partition} id="findings-{name}" />
             {#if partition.corruptions.length > 0}
               <Glyph name="fails" size={12} />
             {:else if partition.isEndKnown}

@@ -204,10 +204,6 @@ export const logsEn = {
   'offsetSummary.kind.damaged': 'corrupt',
   'offsetSummary.kind.missing': 'missing',
   'offsetSummary.pinned': 'Transactions blocking the LSO',
-  'offsetSummary.pins':
-    'The LSO stays at {lso}: {who} has an open transaction since offset {first}. {held, plural, one {# offset is} other {# offsets are}} blocked for read_committed.',
-  'offsetSummary.pinnedId': '{id} (PID {pid}, epoch {epoch})',
-  'offsetSummary.pinnedPid': 'PID {pid}, epoch {epoch},',
   'offsetSummary.notPinned': 'None. The LSO equals the log end offset, {lso}.',
   'offsetSummary.notPinnedButBehind': 'No open transaction. The LSO is limited by the high watermark, {hw}.',
   'offsetSummary.gaps': 'Offset gaps',

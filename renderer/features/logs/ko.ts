@@ -205,10 +205,6 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'offsetSummary.kind.damaged': '손상됨',
   'offsetSummary.kind.missing': '누락',
   'offsetSummary.pinned': 'LSO를 막고 있는 트랜잭션',
-  'offsetSummary.pins':
-    'LSO가 {lso}에 멈춰 있습니다. {who}의 트랜잭션이 오프셋 {first}부터 열려 있어 read_committed는 오프셋 {held, number}개를 읽지 못합니다.',
-  'offsetSummary.pinnedId': '{id} (PID {pid}, 에포크 {epoch})',
-  'offsetSummary.pinnedPid': 'PID {pid}, 에포크 {epoch}',
   'offsetSummary.notPinned': '없습니다. LSO는 로그 끝인 {lso}에 있습니다.',
   'offsetSummary.notPinnedButBehind':
     '열린 트랜잭션이 없습니다. LSO는 하이 워터마크 {hw:을/를} 넘을 수 없습니다.',

@@ -41,11 +41,11 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.prepare.advice':
     '결과는 결정되었지만 완료되지 않았으므로, 코디네이터가 실행 중인지와 다음 파티션에 리더와 충분한 ISR이 있는지 확인하세요: {partitions}.',
   'diagnosis.fenced':
-    '{transactionalId}의 다른 인스턴스가 initTransactions()를 호출해 열린 트랜잭션이 중단되고 에포크 {epoch}의 프로듀서가 펜싱되었습니다.',
+    '다른 인스턴스나 관리 클라이언트가 {transactionalId} ID를 넘겨받아 열린 트랜잭션이 중단되고 에포크 {epoch}의 프로듀서가 펜싱되었습니다.',
   'diagnosis.fenced.inferred':
     '{transactionalId}의 에포크 {epoch} 트랜잭션이 initTransactions() 호출 직전에 중단되었으므로, 다른 인스턴스에 펜싱되었을 가능성이 높습니다.',
   'diagnosis.fenced.advice':
-    '장애 후 재시작했다면 정상이지만, 두 인스턴스를 함께 실행해야 한다면 transactional.id를 서로 다르게 지정하세요.',
+    '장애 후 재시작했거나 직접 중단했다면 정상이지만, 두 인스턴스를 함께 실행해야 한다면 transactional.id를 서로 다르게 지정하세요.',
   'diagnosis.timeout':
     '{transactionalId}의 트랜잭션이 {age} 만에 타임아웃(transaction.timeout.ms={timeoutMs})으로 중단되고 에포크 {epoch}의 프로듀서가 펜싱되었습니다.',
   'diagnosis.timeout.advice':
@@ -81,6 +81,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.corrupt.auxiliary':
     '이 파일에는 레코드가 없지만 Kafka가 시작할 때 사용할 수 있으므로, 디렉터리를 복사해 두고 파일을 먼저 재생성하거나 복원하세요.',
 
+  'diagnosis.abortChanged': '미리 보기 이후 상태가 바뀌어 트랜잭션을 중단하지 않았습니다. 다시 진단하세요.',
   'diagnosis.link.firstRecord': '첫 레코드',
   'diagnosis.link.committedOffset': '커밋된 오프셋',
   'diagnosis.link.example': '예시',

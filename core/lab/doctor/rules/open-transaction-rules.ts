@@ -13,8 +13,11 @@ const LONG_OPEN_MS = 30_000;
 const TIMEOUT_MAX_MS = 900_000;
 
 /** Joins each open transaction with its coordinator's state, and derives the values that the rules share. */
-function assess({ openTransactions, transactions, histories, origin, observedAtMs, bootstrap }: Evidence) {
+function assess(evidence: Evidence) {
+  const { openTransactions, transactions, isStale, histories, origin, observedAtMs, bootstrap } = evidence;
   const owners = new Map(transactions?.map((owner) => [owner.producerId, owner]));
+  // ACLs filter ListTransactions silently, so a missing owner counts only if the state log is readable too.
+  const seesCoordinators = transactions !== null && histories.size > 0;
   return openTransactions.map((open) => {
     const { topic, partition, producerId, epoch, firstOffset, firstTimestampMs = -1 } = open;
     const owner = owners.get(producerId);
@@ -26,8 +29,8 @@ function assess({ openTransactions, transactions, histories, origin, observedAtM
     // The files of a running broker are not read at one instant, so they can briefly disagree.
     const isCertain = owner
       ? origin !== 'changing-files' || isOlderThan(LONG_OPEN_MS)
-      : transactions !== null && isOlderThan(TIMEOUT_MAX_MS);
-    const hangs = isUntracked && isCertain;
+      : seesCoordinators && isOlderThan(TIMEOUT_MAX_MS);
+    const hangs = isUntracked && isCertain && !isStale;
     const isStalled = hangs || isOlderThan(LONG_OPEN_MS) || (origin === 'final-files' && open.blocksOthers);
     const transactionalId = owner?.transactionalId;
     const history = (owner && histories.get(owner.transactionalId)) ?? [];

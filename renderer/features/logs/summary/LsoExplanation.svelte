@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { partitionName } from '#core/base/topic-partition.ts';
   import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
+  import { describeProducer, diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   /** Explains which open transaction, if any, holds back the last stable offset. */
@@ -19,12 +21,10 @@
   const explanation = $derived.by(() => {
     const { lastStableOffset: lso, highWatermark: hw, logEndOffset } = summary;
     if (blocker !== null) {
-      const { producerId: pid, producerEpoch: epoch, transactionalId: id, firstOffset: first } = blocker;
-      const who =
-        id === null
-          ? text.t('offsetSummary.pinnedPid', { pid, epoch })
-          : text.t('offsetSummary.pinnedId', { id, pid, epoch });
-      return text.t('offsetSummary.pins', { lso, who, first, held: logEndOffset - lso });
+      const { producerId, producerEpoch, transactionalId, firstOffset } = blocker;
+      const producer = describeProducer(producerId, producerEpoch, transactionalId);
+      const params = { partition: partitionName(summary), lso, end: logEndOffset, producer, firstOffset };
+      return text.format(diagnosisMessage('diagnosis.lso', params));
     }
     return lso < logEndOffset
       ? text.t('offsetSummary.notPinnedButBehind', { hw })

@@ -3,9 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { createDoctorCalls } from '#core/lab/calls/doctor-calls.ts';
+import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import type { DiagnosisOptions } from '#core/lab/doctor/collect-evidence.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { rejectAppends } from '../../../support/lab/reject-appends.ts';
@@ -13,6 +16,7 @@ import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const PARTITION = { topic: 'payments', partition: 0 };
 const RECORD = { ...PARTITION, key: 'card', value: 'paid' };
+const TARGET = { ...PARTITION, startOffset: 0 };
 const GROUP = { groupId: 'billing', generationId: -1, memberId: '', groupInstanceId: null };
 
 function createDriver(lab: Lab) {
@@ -81,11 +85,35 @@ simulate(
   },
 );
 
-simulate('finds a transaction that completed without its marker', async ({ lab, begin, list }) => {
+simulate('finds and aborts a transaction that completed without its marker', async ({ lab, begin, list }) => {
   const producer = await begin();
-  rejectAppends(lab, PARTITION, 'UNSUPPORTED_FOR_MESSAGE_FORMAT');
+  const restore = rejectAppends(lab, PARTITION, 'UNSUPPORTED_FOR_MESSAGE_FORMAT');
   await producer.commitTransaction();
   expect(await list()).toEqual(['error hanging-transaction', 'warning lso-blocked']);
+  restore();
+
+  const { bootstrap } = lab.cluster;
+  const cluster = await RemoteCluster.connect({ platform: lab.platform, settings: { bootstrap } });
+  expect(await list({ cluster, source: toLogSource(cluster) })).toEqual(await list());
+  await cluster.close();
+  const { failure } = labError('BROKER_DOWN', labMessage('lab.brokerDown'));
+  expect(await list({ cluster: { bootstrap, failure } })).toEqual(['warning lso-blocked']);
+
+  const calls = createDoctorCalls(lab);
+  expect(await calls['doctor.planAbort'](TARGET)).toMatchObject({ method: 'marker' });
+  await calls['doctor.abort']({ ...TARGET, method: 'marker' });
+  expect(await list()).toEqual([]);
+});
+
+simulate('aborts a tracked transaction only through its coordinator', async ({ lab, begin, list }) => {
+  const producer = await begin();
+  const abort = createDoctorCalls(lab)['doctor.abort'];
+  await expect(abort({ ...TARGET, method: 'marker' })).rejects.toMatchObject({
+    failure: { code: 'NOT_ABORTED' },
+  });
+  await abort({ ...TARGET, method: 'coordinator' });
+  expect(await list()).toEqual(['warning producer-fenced new-instance']);
+  await expect(producer.commitTransaction()).rejects.toThrow();
 });
 
 simulate(

@@ -1,0 +1,91 @@
+<script lang="ts">
+  /** The findings for the selected source, followed by the checks that passed or could not run. */
+  import RefreshCw from '@lucide/svelte/icons/refresh-cw';
+  import { FINDING_CODES, type FindingView } from '#core/lab-api/views/diagnosis-views.ts';
+  import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
+  import { formatFailure } from '../../../i18n/format-errors.ts';
+  import { formatDateTime } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import ScreenHeader from '../../../ui/ScreenHeader.svelte';
+  import AbortDialog from './AbortDialog.svelte';
+  import { useDiagnosis } from './diagnosis-store.svelte.ts';
+  import FindingCard from './FindingCard.svelte';
+  import { formatTitles } from './finding-labels.ts';
+
+  const diagnosis = useDiagnosis();
+  const text = useText();
+  const { result, job } = $derived(diagnosis);
+  let toAbort: FindingView['openTransaction'] = $state.raw();
+  const passed = $derived(
+    FINDING_CODES.filter(
+      (code) =>
+        !result?.findings.some((each) => each.code === code) &&
+        !result?.skipped.some(({ codes }) => codes.includes(code)),
+    ),
+  );
+  const subtitle = $derived(
+    result?.observedAtMs == null
+      ? undefined
+      : text.t(result.isLive ? 'findings.checkedAt' : 'findings.lastWrite', {
+          time: formatDateTime(result.observedAtMs),
+        }),
+  );
+
+  diagnosis.watch();
+</script>
+
+<ScreenHeader title={text.t('findings.title')} {subtitle}>
+  {#if result?.hasUnverifiedFiles}
+    <Button onclick={() => void diagnosis.run({ verifiesFiles: true })}>{text.t('findings.verify')}</Button>
+  {/if}
+  <Button icon={RefreshCw} onclick={() => void diagnosis.run()}>{text.t('findings.run')}</Button>
+</ScreenHeader>
+{#if !diagnosis.isQuiet}
+  <JobProgressBar {job} label={text.t('findings.title')} />
+{/if}
+{#if job.failure}
+  <ErrorBlock isBar {...formatFailure(job.failure, text)} />
+{:else if result}
+  <Panel title={text.t('findings.list')} count={result.findings.length} isFilled>
+    {#each result.findings as finding, i (i)}
+      <FindingCard {finding} onAbort={() => (toAbort = finding.openTransaction)} />
+    {:else}
+      <EmptyState title={text.t('findings.none')} text={text.t('findings.none.body')} />
+    {/each}
+    <dl>
+      {#if passed.length > 0}
+        <dt><Chip glyph="holds" label={text.t('findings.passed')} isFlat /></dt>
+        <dd>{formatTitles(passed, text)}</dd>
+      {/if}
+      {#each result.skipped as { codes, reason }, i (i)}
+        <dt><Chip glyph="notRun" label={text.t('findings.skipped')} isFlat /></dt>
+        <dd>{formatTitles(codes, text)}: {text.format(reason)}</dd>
+      {/each}
+    </dl>
+  </Panel>
+{:else if job.wasCancelled}
+  <EmptyState title={text.t('findings.cancelled')} />
+{/if}
+{#if toAbort}
+  <AbortDialog
+    target={toAbort}
+    onClose={() => (toAbort = undefined)}
+    onAborted={() => void diagnosis.run()}
+  />
+{/if}
+
+<style>
+  dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: 6px 12px;
+    align-items: center;
+    padding: 12px;
+    color: var(--text-2);
+  }
+</style>

@@ -1,0 +1,89 @@
+<script lang="ts">
+  /** A finding with its explanation, links to its evidence and the equivalent Apache command. */
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import type { EvidenceLink, FindingView } from '#core/lab-api/views/diagnosis-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatDateTime } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import CommandBlock from '../../../ui/CommandBlock.svelte';
+  import Button from '../../../ui/controls/Button.svelte';
+  import TermText from '../../../ui/terms/TermText.svelte';
+  import { formatTitles } from './finding-labels.ts';
+  import SeverityIcon from './SeverityIcon.svelte';
+
+  interface Props {
+    readonly finding: FindingView;
+    readonly onAbort: () => void;
+  }
+
+  const { finding, onAbort }: Props = $props();
+  const labWindow = useLabWindow();
+  const text = useText();
+  const { severity, sinceMs, transactionalId, command } = $derived(finding);
+  const title = $derived(formatTitles([finding.code], text));
+
+  function open({ topic, partition, offset }: EvidenceLink): Promise<void> {
+    return offset === null
+      ? labWindow.openTable({ topic, partition })
+      : labWindow.openOffset({ topic, partition }, offset);
+  }
+</script>
+
+<article aria-label={title}>
+  <div class="row">
+    <h3><SeverityIcon {severity} />{text.t(`findings.severity.${severity}`)}: {title}</h3>
+    {#if sinceMs !== undefined}
+      <span class="faint">{text.t('findings.since', { time: formatDateTime(sinceMs) })}</span>
+    {/if}
+    {#if finding.openTransaction && labWindow.source.isLive}
+      <Button size="small" onclick={onAbort}>{text.t('findings.abort')}</Button>
+    {/if}
+  </div>
+  <p><TermText text="{text.format(finding.observation)} {text.format(finding.advice)}" /></p>
+  <div class="row">
+    {#each finding.evidence as link, i (i)}
+      <button type="button" class="link" onclick={() => void open(link)}>
+        {text.format(link.label)}: {partitionName(link)}{link.offset === null ? '' : ` @${link.offset}`}
+      </button>
+    {/each}
+    {#if transactionalId !== undefined}
+      <button type="button" class="link" onclick={() => void labWindow.openTransaction(transactionalId)}>
+        {text.t('findings.openTransaction', { transactionalId })}
+      </button>
+    {/if}
+  </div>
+  {#if command !== null}
+    <CommandBlock {command} />
+  {/if}
+</article>
+
+<style>
+  article {
+    display: grid;
+    gap: 6px;
+    padding: 12px;
+    border-bottom: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 14px;
+    align-items: center;
+  }
+  h3 {
+    display: flex;
+    flex: 1;
+    gap: 7px;
+    align-items: center;
+    font-size: var(--fs-read);
+    font-weight: var(--fw-strong);
+  }
+  p {
+    line-height: var(--lh-base);
+    user-select: text;
+  }
+  .link {
+    min-height: 24px;
+  }
+</style>

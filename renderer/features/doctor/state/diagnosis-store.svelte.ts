@@ -1,0 +1,90 @@
+import { createContext, untrack } from 'svelte';
+import { comparePartitions, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { DiagnosisView, FindingView } from '#core/lab-api/views/diagnosis-views.ts';
+import { BackgroundJob } from '../../../app/connection/background-job.svelte.ts';
+import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+
+const LOCAL_INTERVAL_MS = 2_000;
+const REMOTE_INTERVAL_MS = 15_000;
+/** Limits repeated diagnoses to about 1/20 of the elapsed time. */
+const IDLE_FACTOR = 20;
+
+/** The diagnosis of the selected source. Unlike a `LiveView`, it is polled, because findings also arise as time passes. */
+export class DiagnosisStore {
+  tab: 'state' | 'config' = $state('state');
+  result: DiagnosisView | null = $state.raw(null);
+  job = $state.raw(new BackgroundJob());
+  /** True if the latest run only updates the result on screen, and so shows no progress. */
+  isQuiet = $state(false);
+  readonly #window: Pick<LabWindow, 'session' | 'source'>;
+  #sourceId: string | undefined;
+  /** The job whose result is still wanted. */
+  #active: BackgroundJob | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(labWindow: Pick<LabWindow, 'session' | 'source'>) {
+    this.#window = labWindow;
+  }
+
+  /** Keeps the result up to date while the calling component is mounted. */
+  watch(): void {
+    $effect(() => {
+      const sourceId = this.#window.source.id;
+      if (!this.#window.session.isOpen) return;
+      untrack(() => {
+        if (sourceId !== this.#sourceId) this.result = null;
+        this.#sourceId = sourceId;
+        void this.run({ isQuiet: this.result !== null });
+      });
+      return () => this.#stop();
+    });
+  }
+
+  /** Diagnoses the source, superseding a run in progress. Updates then continue unless the user cancels. */
+  async run({ verifiesFiles = false, isQuiet = false } = {}): Promise<void> {
+    const { session, source } = this.#window;
+    this.#stop();
+    const job = new BackgroundJob();
+    this.job = job;
+    this.#active = job;
+    this.isQuiet = isQuiet;
+    const version = this.#filesVersion;
+    const startMs = performance.now();
+    const result = await job.run((control) =>
+      session.call('doctor.diagnose', { ...source.ref, verifiesFiles }, control),
+    );
+    if (this.#active !== job || job.wasCancelled) return;
+    this.result = result;
+    // A running broker does not retain the outcome of a verification, so an update would discard it.
+    if (verifiesFiles && source.isLive) return;
+    const intervalMs = source.kind === 'remote' ? REMOTE_INTERVAL_MS : LOCAL_INTERVAL_MS;
+    const update = (): void => {
+      if (source.isLive || version !== this.#filesVersion) void this.run({ isQuiet: result !== null });
+      else this.#timer = setTimeout(update, intervalMs);
+    };
+    this.#timer = setTimeout(update, Math.max(intervalMs, (performance.now() - startMs) * IDLE_FACTOR));
+  }
+
+  /** Returns the findings to show for a partition in Logs, most severe first. Logs displays corruption itself. */
+  findByPartition(location: TopicPartition): readonly FindingView[] {
+    return (this.result?.findings ?? []).filter(({ code, severity, openTransaction, evidence: [first] }) => {
+      // A busy cluster's young transactions would make the badges flicker.
+      const isTransient = this.result?.isLive && severity === 'info' && openTransaction !== undefined;
+      return code !== 'corrupt-file' && !isTransient && first && comparePartitions(first, location) === 0;
+    });
+  }
+
+  get #filesVersion(): string {
+    const { view } = this.#window.source;
+    return `${view?.revision} ${view?.check.state}`;
+  }
+
+  #stop(): void {
+    clearTimeout(this.#timer);
+    this.#active?.cancel();
+    this.#active = undefined;
+  }
+}
+
+/** Gets and sets the `DiagnosisStore` in the Svelte context. */
+export const [useDiagnosis, setDiagnosis] = createContext<DiagnosisStore>();

@@ -1,0 +1,53 @@
+import path from 'node:path';
+import { expect } from '@playwright/test';
+import { createLaggingGroup } from '../support/lab/lagging-group.ts';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test.describe('an opened directory', () => {
+  test.use({ paths: [path.resolve('test/fixtures/log-dirs/txn-basic/data')] });
+
+  test('marks the blocked partition, names its transaction and links to the record', {
+    tag: '@long',
+  }, async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    await page.goto(lab.url);
+    await expect(ui.button('orders-2')).toHaveAccessibleDescription('Blocked LSO');
+    await ui.button('orders-2').click();
+    await expect(page.getByRole('note', { name: 'Blocked LSO' })).toContainText('tx-open (PID 6, epoch 0)');
+    await expectNoViolations(page, 'Logs');
+
+    await ui.button('Show diagnosis').click();
+    await expect(page.getByRole('article', { name: 'Fenced producer' })).toHaveCount(2);
+    await expect(ui.button('Abort…')).toHaveCount(0);
+    await expectNoViolations(page, 'Doctor');
+    await ui.button('First record: orders-2 @4').click();
+    await expect(ui.inspector).toContainText('tx-open');
+  });
+});
+
+test('aborts an open transaction after a preview and confirmation', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.area('Doctor').click();
+  await expect(page.getByText('No problems found')).toBeVisible();
+  await ui.button('Verify all files').click();
+  await expect(ui.button('Verify all files')).toBeHidden();
+  await expect(page.getByText('No problems found')).toBeVisible();
+
+  await createLaggingGroup(String(await page.getByRole('banner').getByText(/:\d+$/).textContent()));
+  await ui.button('Check again').click();
+  const blocked = page.getByRole('article', { name: 'Blocked LSO' });
+  await blocked.getByRole('button', { name: 'Abort…' }).click();
+  await expect(page.getByRole('dialog')).toContainText(
+    'The coordinator aborts the open transaction of pay-tx',
+  );
+  await expectNoViolations(page, 'Abort');
+  await ui.button('Abort transaction').click();
+  await expect(page.getByRole('article', { name: 'Fenced producer' })).toBeVisible();
+  await expect(blocked).toBeHidden();
+});
