@@ -19,7 +19,7 @@ export interface ConfigDoctorArguments {
 
 interface Finding {
   readonly code: string;
-  readonly severity: 'error' | 'warning' | 'notice';
+  readonly severity: 'error' | 'warning' | 'info';
   readonly message: string;
   readonly keys: readonly string[];
   readonly line: number | null;
@@ -73,13 +73,16 @@ function listFindings({ startupError, findings, unknown }: ConfigAnalysis): read
         line,
       }),
     ),
-    ...findings.map(({ params, ...finding }) => ({
-      ...finding,
-      message: translateMessage(
-        { key: `doctor.finding.${finding.code}`, params, text: finding.code },
-        analysisMessage.templates,
-      ),
-    })),
+    ...findings.map(
+      ({ params, ...finding }): Finding => ({
+        ...finding,
+        severity: finding.severity === 'notice' ? 'info' : 'warning',
+        message: translateMessage(
+          { key: `doctor.finding.${finding.code}`, params, text: finding.code },
+          analysisMessage.templates,
+        ),
+      }),
+    ),
     ...unknown.map(({ key, line, reason, nearest }): Finding => {
       const suggestion =
         nearest === null ? '' : ` ${analysisMessage('doctor.nearest', { key: nearest }).text}`;

@@ -1,13 +1,14 @@
 /**
- * `fencepost inspect PATH [--json] [--summary]`: prints each record of a log directory, partition or `.log` file with
+ * `fencepost inspect PATH`: prints each record of a log directory, log snapshot, partition or `.log` file with
  * its transaction status, or the entries of an index, producer snapshot or checkpoint file. `--summary` prints offset
  * counts and the cause of each gap instead.
  */
 
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { groupBy } from '#core/base/group-by.ts';
 import { Task } from '#core/base/task.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AuxiliaryEntries } from '#core/inspect/auxiliary/auxiliary-entries.ts';
 import {
   type AuxiliaryFile,
@@ -17,28 +18,44 @@ import {
   readAuxiliaryEntries,
   toReportedCorruption,
 } from '#core/inspect/auxiliary/auxiliary-file.ts';
-import { inspect } from '#core/inspect/inspect.ts';
+import { inspect, type SelectPartitions, searchFiles } from '#core/inspect/inspect.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { baseName, NotALogError, statUserPath, UnreadableError } from '#core/inspect/read/partition-files.ts';
-import { renderPartitionSummary, renderSummaryTotals } from '#core/inspect/render-offset-summary.ts';
-import { renderAuxiliaryFileCorruption, renderEntry, renderPartition } from '#core/inspect/render-text.ts';
+import {
+  renderPartitionSummary,
+  renderSummaryTotals,
+  renderTopicOverview,
+} from '#core/inspect/render-offset-summary.ts';
+import {
+  renderAuxiliaryFileCorruption,
+  renderEntry,
+  renderPartition,
+  renderSearch,
+} from '#core/inspect/render-text.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { EXIT_FAILED, EXIT_OK, resolvePath, UsageError } from './command.ts';
+import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
+import { CommandError, EXIT_FAILED, EXIT_OK, resolvePath, UsageError } from './command.ts';
 import { ReadProgress } from './progress-line.ts';
-import { rejectSnapshotFile } from './reject-snapshot-file.ts';
 import { StandardOutput } from './standard-output.ts';
+import { withLogDirectory } from './with-log-directory.ts';
 
 const { disk, clock } = createNodePlatform();
 
 /** A long time slice is fine: the CLI yields only to update its progress line. */
 const SLICE_MS = 50;
+const MATCHES_MAX = 10_000;
 
 export interface InspectOptions {
   /** Print one JSON document instead of text. */
   readonly json: boolean;
   /** Count every offset instead of printing every record. */
   readonly summary: boolean;
+  readonly topic?: string | undefined;
+  /** Print only the records that contain this text. */
+  readonly search?: string | undefined;
+  /** Fail if the record listing finds corruption. */
+  readonly strict: boolean;
 }
 
 interface PrintContext extends InspectOptions {
@@ -49,7 +66,7 @@ interface PrintContext extends InspectOptions {
 
 /**
  * Prints the report and returns the exit status, which is 1 if there is nothing to read. Corruption is reported but
- * does not fail the command.
+ * fails the command only if `strict` is set.
  */
 export async function runInspect(target: string, options: InspectOptions): Promise<number> {
   const output = new StandardOutput();
@@ -60,14 +77,17 @@ export async function runInspect(target: string, options: InspectOptions): Promi
     throw new UsageError(
       'the path is empty; specify a log directory, a partition directory or a file in one',
     );
-  const resolved = resolvePath(target);
+  if (options.search === '') throw new UsageError('--search needs the text to find');
+  let isCorrupt = false;
   try {
-    rejectSnapshotFile(disk, target);
-    const auxiliaryFile = options.summary ? undefined : identifyAuxiliaryFile(resolved);
-    if (options.summary) await printOffsetSummary(resolved, context);
-    else if (auxiliaryFile !== undefined && statUserPath(disk, resolved).isFile)
-      await printAuxiliaryFile(auxiliaryFile, context);
-    else await printPartitions(resolved, context);
+    await withLogDirectory(disk, resolvePath(target), task, async (path) => {
+      const auxiliaryFile = identifyAuxiliaryFile(path);
+      if (options.search !== undefined) await printSearch(path, options.search, context);
+      else if (options.summary) await printOffsetSummary(path, context);
+      else if (auxiliaryFile !== undefined && statUserPath(disk, path).isFile)
+        isCorrupt = await printAuxiliaryFile(auxiliaryFile, context);
+      else isCorrupt = await printPartitions(path, context);
+    });
     progress.clear();
     await output.drain();
   } catch (error) {
@@ -76,21 +96,64 @@ export async function runInspect(target: string, options: InspectOptions): Promi
     output.printError(`inspect: ${escapeUnprintable(error.message)}`);
     return EXIT_FAILED;
   }
-  return EXIT_OK;
+  return options.strict && isCorrupt ? EXIT_FAILED : EXIT_OK;
 }
 
-async function printPartitions(
-  target: string,
-  { json, output, progress, task }: PrintContext,
+/** Returns the partitions of the requested topic, or all. @throws {CommandError} If there are none. */
+function selectTopic<T extends TopicPartition>(all: readonly T[], topic: string | undefined): readonly T[] {
+  const selected = all.filter((partition) => partition.topic === (topic ?? partition.topic));
+  if (selected.length > 0) return selected;
+  throw new CommandError(
+    `there is no topic named ${topic}; use --summary without --topic to list the partitions`,
+  );
+}
+
+async function printSearch(
+  path: string,
+  text: string,
+  { json, topic, output, progress, task }: PrintContext,
 ): Promise<void> {
+  const select: SelectPartitions = (all) => sortUserTopicsFirst(selectTopic(all, topic));
+  const view = await searchFiles(disk, { path, select, text, matchesMax: MATCHES_MAX }, task);
+  progress.clear();
+  const { matches, ...rest } = view;
+  const partitions = Array.from(groupBy(matches, partitionName).values(), (records) => ({
+    topic: records[0]?.topic,
+    partition: records[0]?.partition,
+    records,
+  }));
+  output.print(`${json ? JSON.stringify({ partitions, ...rest }) : renderSearch(view)}\n`);
+}
+
+async function summarize(
+  path: string,
+  depth: 'contents' | 'records',
+  { topic, progress, task }: PrintContext,
+) {
+  const summary = await computeOffsetSummary(
+    { disk, clock },
+    { path, topic: topic ?? null, partition: null, depth },
+    task,
+  );
+  progress.clear();
+  return { ...summary, partitions: selectTopic(summary.partitions, topic) };
+}
+
+/** Returns whether any file is corrupt. */
+async function printPartitions(target: string, context: PrintContext): Promise<boolean> {
+  const { json, topic, output, progress, task } = context;
+  if (!json) output.print(`${renderTopicOverview(await summarize(target, 'contents', context))}\n\n`);
+  const select: SelectPartitions = (all) => selectTopic(json ? all : sortUserTopicsFirst(all), topic);
+  let isCorrupt = false;
   let count = 0;
   let isPartition = false;
-  for await (const report of inspect(disk, target, task)) {
+  for await (const report of inspect(disk, target, task, select)) {
     progress.clear();
     isPartition = partitionName(report) === baseName(target);
     if (json) output.print(`${count === 0 ? '{"partitions":[\n' : ',\n'}${JSON.stringify(report)}`);
     else output.print(`${count === 0 ? '' : '\n'}${renderPartition(report)}\n`);
     count++;
+    isCorrupt ||= report.damage !== null || report.sideFiles !== undefined;
     await output.drain();
   }
   // Validate the log directory's checkpoints. Each partition report already covers that partition's files.
@@ -102,16 +165,13 @@ async function printPartitions(
     output.print(`\n]${corruptFiles.length === 0 ? '' : `,"sideFiles":${JSON.stringify(corruptFiles)}`}}\n`);
   else
     for (const corruptFile of corruptFiles) output.print(`\n${renderAuxiliaryFileCorruption(corruptFile)}\n`);
+  return isCorrupt || corruptFiles.length > 0;
 }
 
 /** Prints the offset summary. Memory use is bounded regardless of log size. */
-async function printOffsetSummary(
-  target: string,
-  { json, output, progress, task }: PrintContext,
-): Promise<void> {
-  const options = { path: target, topic: null, partition: 0, depth: 'records' } as const;
-  const summary = await computeOffsetSummary({ disk, clock }, options, task);
-  progress.clear();
+async function printOffsetSummary(target: string, context: PrintContext): Promise<void> {
+  const { json, output } = context;
+  const summary = await summarize(target, 'records', context);
   if (json) {
     output.print(`${JSON.stringify(summary)}\n`);
     return;
@@ -123,10 +183,11 @@ async function printOffsetSummary(
   output.print(`${renderSummaryTotals(summary)}\n`);
 }
 
+/** Returns whether the file is corrupt. */
 async function printAuxiliaryFile(
   auxiliaryFile: AuxiliaryFile,
   { json, output }: PrintContext,
-): Promise<void> {
+): Promise<boolean> {
   const { name: file, kind } = auxiliaryFile;
   const entries = readAuxiliaryEntries(disk, auxiliaryFile);
   const next = (): ReturnType<AuxiliaryEntries['next']> => {
@@ -146,7 +207,7 @@ async function printAuxiliaryFile(
       if (json) output.print(`],"damage":${JSON.stringify(value?.text ?? null)}}\n`);
       else if (value !== null) output.print(`  corruption: ${escapeUnprintable(value.text)}\n`);
       else if (count === 0) output.print('  no entries\n');
-      return;
+      return value !== null;
     }
     output.print(json ? `${count === 0 ? '' : ','}${JSON.stringify(value)}` : `${renderEntry(value)}\n`);
     if (output.isFull) await output.drain();

@@ -21,6 +21,7 @@ import type { ConfigDoctorArguments } from './doctor-config-command.ts';
 import type { DumpArguments } from './dump-command.ts';
 import type { ExportArguments } from './export-command.ts';
 import { addExamples, stripHelpForUnknownCommand } from './help.ts';
+import type { InspectOptions } from './inspect-command.ts';
 import type { LabArguments } from './lab-command.ts';
 import type { OpenArguments } from './open-command.ts';
 import type { ScenarioRunArguments } from './scenario-command.ts';
@@ -136,15 +137,27 @@ function addInspect(fencepost: Command): void {
   fencepost
     .command('inspect')
     .description('List the records in Kafka log files with their transaction status')
-    .argument('<path>', 'log directory, partition directory or a file in one')
+    .argument('<path>', 'log snapshot, log directory, partition directory or a file in one')
     .option('--json', 'print one JSON document instead of text', false)
     .option(
       '--summary',
       'print offset counts by status and the cause of each offset gap, instead of records',
       false,
     )
+    .option('--topic <name>', 'read only this topic')
+    .addOption(
+      new Option(
+        '--search <text>',
+        'list the records whose key, value or headers contain the text, ignoring case',
+      ).conflicts('summary'),
+    )
+    .addOption(
+      new Option('--strict', 'exit with status 1 if a file is corrupt')
+        .default(false)
+        .conflicts(['summary', 'search']),
+    )
     .addOption(new Option('--census').hideHelp().implies({ summary: true }))
-    .action(async (target: string, options: { json: boolean; summary: boolean }) => {
+    .action(async (target: string, options: InspectOptions) => {
       const { runInspect } = await import('./inspect-command.ts');
       flushAndExit(await runInspect(target, options));
     });

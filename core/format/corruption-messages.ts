@@ -28,6 +28,7 @@ export const corruptionMessage = defineMessages({
   'lab.damage.without': '{count} bytes; missing {fields}',
   'lab.damage.crcMismatch': 'batch checksum mismatch',
   'lab.damage.trailingBytes': '{size} trailing bytes are not a complete batch',
+  'search.unreadableBatch': 'the batch at offset {offset} is malformed or too large to search',
   'lab.side.cannotRead': 'it cannot be read: {reason}',
   'lab.side.missing': 'the file is missing',
   'lab.side.missingAborted':

@@ -3,10 +3,17 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
-import type { Task } from '#core/base/task.ts';
-import { findPartitions, sumSegmentBytes } from './read/partition-files.ts';
+import type { Task, YieldingTask } from '#core/base/task.ts';
+import { createFileReader } from './pages/file-partition-reader.ts';
+import { loadSchemaDecoder, SCHEMAS_PARTITION } from './payload/schema-registry.ts';
+import { findPartitions, type PartitionFiles, sumSegmentBytes } from './read/partition-files.ts';
+import { searchRecords } from './search-records.ts';
 import type { PartitionReport } from './transactions/partition-report.ts';
 import { reportPartition } from './transactions/partition-report.ts';
+import type { SearchView } from './views/record-views.ts';
+
+/** Chooses the partitions to read, and their order. */
+export type SelectPartitions = (all: readonly PartitionFiles[]) => readonly PartitionFiles[];
 
 const NO_OP_TASK = { yieldIfDue: () => undefined, setRemaining: () => undefined };
 
@@ -20,9 +27,52 @@ export async function* inspect(
   disk: Disk,
   path: string,
   task: Pick<Task, 'yieldIfDue' | 'setRemaining'> = NO_OP_TASK,
+  select: SelectPartitions = (all) => all,
 ): AsyncGenerator<PartitionReport, void> {
-  const partitions = findPartitions(disk, path);
+  const all = findPartitions(disk, path);
+  const partitions = select(all);
+  const schemas = await loadSchemas(disk, all, task);
   task.setRemaining(sumSegmentBytes(partitions));
   const checksAuxiliaryFiles = disk.stat(path)?.isDirectory === true;
-  for (const files of partitions) yield await reportPartition(disk, files, task, { checksAuxiliaryFiles });
+  for (const files of partitions)
+    yield await reportPartition(disk, files, task, { checksAuxiliaryFiles, schemas });
+}
+
+/** Runs `searchRecords` on the files at `path`. @throws The errors of `inspect`. */
+export async function searchFiles(
+  disk: Disk,
+  {
+    path,
+    select,
+    ...query
+  }: {
+    readonly path: string;
+    readonly select: SelectPartitions;
+    readonly text: string;
+    readonly matchesMax: number;
+  },
+  task: Task,
+): Promise<SearchView> {
+  const all = findPartitions(disk, path);
+  const partitions = select(all).map((files) => ({ ...files, sizeBytes: sumSegmentBytes([files]) }));
+  const schemas = await loadSchemas(disk, all, task);
+  return searchRecords(
+    { ...query, partitions, open: (files) => ({ ...openForScan(disk, files), schemas }) },
+    task,
+  );
+}
+
+async function loadSchemas(disk: Disk, all: readonly PartitionFiles[], task: YieldingTask) {
+  const files = all.find(({ topic }) => topic === SCHEMAS_PARTITION.topic);
+  return files && loadSchemaDecoder(openForScan(disk, files), task);
+}
+
+/** Opens a partition for a full scan, which needs no list of open transactions. */
+function openForScan(disk: Disk, files: PartitionFiles) {
+  return createFileReader({
+    disk,
+    files,
+    logStartOffset: files.checkpointedLogStart,
+    openTransactions: async () => [],
+  });
 }

@@ -1,4 +1,5 @@
 import { isUtf8 } from '#core/base/utf8.ts';
+import { DECODED_BYTES_MAX, decodePayload, type PayloadContext } from './payload/decode-payload.ts';
 import type { InspectedRecord } from './read/inspected-batch.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { describeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
@@ -8,13 +9,8 @@ import type { ContentView, RecordContentsView } from './views/record-views.ts';
 const CONTINUATION = 0x80;
 const CONTINUATION_MASK = 0xc0;
 
-/** Larger internal topic values are not decoded, because their JSON would need many times their size in memory. */
-const DECODED_BYTES_MAX = 1024 * 1024;
-
 /** The record to read and a size limit for its contents. */
-export interface RecordContentsRequest {
-  /** Keys and values of an internal topic are decoded. */
-  readonly topic: string | null;
+export interface RecordContentsRequest extends PayloadContext {
   readonly offset: number;
   /** Maximum bytes returned per key, value and header. */
   readonly bytesMax: number;
@@ -29,23 +25,35 @@ export type FoundRecord = Pick<InspectedRecord, 'offset' | 'key' | 'value' | 'he
  */
 export function toRecordContentsView(
   record: FoundRecord,
-  { topic, bytesMax, isControl }: Omit<RecordContentsRequest, 'offset'> & { readonly isControl: boolean },
+  {
+    bytesMax,
+    isControl,
+    ...context
+  }: Omit<RecordContentsRequest, 'offset'> & { readonly isControl: boolean },
 ): RecordContentsView {
   const schemas =
-    isControl || (record.value?.length ?? 0) > DECODED_BYTES_MAX ? undefined : findRecordSchemas(topic);
+    isControl || (record.value?.length ?? 0) > DECODED_BYTES_MAX
+      ? undefined
+      : findRecordSchemas(context.topic);
   const stored = schemas === undefined ? null : describeCoordinatorRecord(schemas, record);
+  const toView = (bytes: Buffer | null) =>
+    toContentView(bytes, bytesMax, isControl ? undefined : decodePayload(bytes, context));
   return {
     ...(stored === null ? {} : { stored }),
     offset: record.offset,
-    key: toContentView(record.key, bytesMax),
-    value: toContentView(record.value, bytesMax),
+    key: toView(record.key),
+    value: toView(record.value),
     headers: record.headers.map(({ key, value }) => ({ key, value: toContentView(value, bytesMax) })),
   };
 }
 
-function toContentView(bytes: Buffer | null, bytesMax: number): ContentView | null {
+function toContentView(
+  bytes: Buffer | null,
+  bytesMax: number,
+  decoded?: ContentView['decoded'],
+): ContentView | null {
   if (bytes === null) return null;
-  const isText = isUtf8(bytes);
+  const isText = decoded === undefined && isUtf8(bytes);
   let end = Math.min(bytes.length, bytesMax);
   // Truncate at a character boundary.
   while (isText && end < bytes.length && ((bytes[end] as number) & CONTINUATION_MASK) === CONTINUATION) end--;
@@ -55,5 +63,6 @@ function toContentView(bytes: Buffer | null, bytesMax: number): ContentView | nu
     text: isText ? shown.toString('utf8') : shown.toString('hex'),
     sizeBytes: bytes.length,
     shownBytes: end,
+    ...(decoded && { decoded }),
   };
 }

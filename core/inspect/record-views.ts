@@ -3,6 +3,7 @@ import { openRecordsAsync, recordSequence, recordTimestamp } from '#core/protoco
 import { type LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
+import { type PayloadContext, previewPayload } from './payload/decode-payload.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { summarizeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
 import type { BatchView, RecordSlice } from './views/log-views.ts';
@@ -28,9 +29,7 @@ export interface RecordSliceRequest {
   readonly isDown: boolean;
 }
 
-export interface RecordViewOptions {
-  /** Keys and values of an internal topic also get a decoded summary. */
-  readonly topic: string | null;
+export interface RecordViewOptions extends PayloadContext {
   /** Called periodically to yield to the event loop. */
   readonly yieldIfDue: () => Promise<void> | undefined;
 }
@@ -43,10 +42,10 @@ type BatchOffsets = Pick<BatchView, 'baseOffset' | 'lastOffset' | 'recordCount'>
 /** The key and value previews of a table row, with a decoded summary for internal topics. */
 type RecordPreview = Pick<RecordView, 'key' | 'value' | 'stored'>;
 
-function createPreviewFormatter(topic: string | null): (record: KeyAndValue) => RecordPreview {
-  const schemas = findRecordSchemas(topic);
+function createPreviewFormatter(context: PayloadContext): (record: KeyAndValue) => RecordPreview {
+  const schemas = findRecordSchemas(context.topic);
   return ({ key, value }) => {
-    const plain = { key: tablePreview(key), value: tablePreview(value) };
+    const plain = { key: previewPayload(key, context), value: previewPayload(value, context) };
     const stored = schemas === undefined ? null : summarizeCoordinatorRecord(schemas, { key, value });
     return stored === null ? plain : { ...plain, stored };
   };
@@ -64,9 +63,9 @@ interface KeyAndValue {
 export async function readRecordViews(
   batch: RecordBatch,
   request: RecordSliceRequest,
-  { topic, yieldIfDue }: RecordViewOptions,
+  { yieldIfDue, ...context }: RecordViewOptions,
 ): Promise<ShownRecords> {
-  const formatPreview = createPreviewFormatter(topic);
+  const formatPreview = createPreviewFormatter(context);
   const views: RecordView[] = [];
   try {
     const counting = await openRecordsAsync(batch);
@@ -114,9 +113,9 @@ function toRecordView(
 export function readLegacyRecordViews(
   message: LegacyMessage,
   request: RecordSliceRequest,
-  topic: string | null,
+  context: PayloadContext,
 ): ShownRecords {
-  const formatPreview = createPreviewFormatter(topic);
+  const formatPreview = createPreviewFormatter(context);
   try {
     const records = readLegacyRecords(message);
     const baseOffset = records[0]?.offset ?? message.offset;

@@ -1,7 +1,10 @@
 /** Renders an offset summary as text, one paragraph per partition. */
 
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { groupBy } from '#core/base/group-by.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
+import { addCounts, ZERO_COUNTS } from './summary/offset-counter.ts';
 import type { CorruptionView } from './views/corruption-views.ts';
 import { formatStartupEffects } from './views/startup-messages.ts';
 import type {
@@ -124,4 +127,16 @@ export function renderPartitionSummary(summary: PartitionSummaryView): string {
 export function renderSummaryTotals({ partitions, counts, bytesRead, tookMs }: OffsetSummaryView): string {
   const count = pluralize(partitions.length, 'partition');
   return `${count}: ${formatCounts(counts)}; ${bytesRead} bytes read in ${Math.round(tookMs)} ms`;
+}
+
+/** Renders one line per topic with its offset counts, user topics first. */
+export function renderTopicOverview({ partitions }: OffsetSummaryView): string {
+  const topics = groupBy(sortUserTopicsFirst(partitions), ({ topic }) => topic);
+  const lines = Array.from(topics, ([topic, members]) => {
+    const counts = members.reduce((sum, member) => addCounts(sum, member.counts), ZERO_COUNTS);
+    return escapeUnprintable(
+      `  ${topic}, ${pluralize(members.length, 'partition')}: ${formatCounts(counts)}`,
+    );
+  });
+  return [`Summary of ${pluralize(topics.size, 'topic')}:`, ...lines].join('\n');
 }

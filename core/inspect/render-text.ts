@@ -1,9 +1,12 @@
 /** Renders inspection reports as text, one line per record or entry. Terminal control characters are escaped. */
+
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { AuxiliaryEntry } from './auxiliary/auxiliary-entries.ts';
 import type { AuxiliaryFileCorruption } from './auxiliary/auxiliary-file.ts';
 import type { PartitionReport, RecordReport } from './transactions/partition-report.ts';
+import type { SearchView } from './views/record-views.ts';
 
 function renderRecord(record: RecordReport): string {
   const producer = record.producerId < 0 ? '' : ` PID ${record.producerId} epoch ${record.epoch}`;
@@ -12,11 +15,10 @@ function renderRecord(record: RecordReport): string {
   const marker =
     record.kind === 'control' || record.markerOffset === null ? '' : ` marker at ${record.markerOffset}`;
   const coordinatorEpoch =
-    record.coordinatorEpoch === null ? '' : ` coordinator epoch ${record.coordinatorEpoch}`;
+    record.coordinatorEpoch === undefined ? '' : ` coordinator epoch ${record.coordinatorEpoch}`;
+  const { key, value } = record.decoded ?? record;
   const content =
-    record.kind === 'control'
-      ? coordinatorEpoch
-      : ` key ${record.key ?? 'null'} value ${record.value ?? 'null'}`;
+    record.kind === 'control' ? coordinatorEpoch : ` key ${key ?? 'null'} value ${value ?? 'null'}`;
   return `  ${String(record.offset).padStart(8)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
 }
 
@@ -61,4 +63,20 @@ export function renderEntry(entry: AuxiliaryEntry): string {
       .map(([field, value]) => `${field}: ${value}`)
       .join(' ')}`,
   );
+}
+
+/** Renders one line per match and per partition that could not be searched, then the number of matches. */
+export function renderSearch({ matches, failures, isTruncated }: SearchView): string {
+  return [
+    ...matches.map(
+      (match) =>
+        `${partitionName(match)} offset ${match.offset} ${match.verdict} key ${match.key}, in ${match.field}: ${match.excerpt}`,
+    ),
+    ...failures.map(
+      (failure) => `${partitionName(failure)} was not searched completely: ${failure.reason.text}`,
+    ),
+    `matching records: ${matches.length}${isTruncated ? ' shown; narrow the text or use --topic to see the rest' : ''}`,
+  ]
+    .map(escapeUnprintable)
+    .join('\n');
 }

@@ -30,7 +30,11 @@ import type { TaskControl } from '#core/base/task.ts';
 import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { BatchPositionView, BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
-import type { RecordContentsView, TransactionRecordView } from '#core/inspect/views/record-views.ts';
+import type {
+  RecordContentsView,
+  SearchView,
+  TransactionRecordView,
+} from '#core/inspect/views/record-views.ts';
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
@@ -313,6 +317,14 @@ export const labContract = {
   >(),
   /** Returns the key, value and headers of a record in a batch, each truncated to `bytesMax` bytes. */
   'logs.record': query(object({ ...batchPosition.entries, ...recordQuery })).returns<RecordContentsView>(),
+  /** Returns the first 1,000 records that contain a text, in one topic or in all user topics. Cancellable. */
+  'logs.search': query(
+    object({
+      ...sourceRef,
+      topic: maybePartition.topic,
+      text: pipe(string(), minLength(1), maxLength(1000)),
+    }),
+  ).returns<SearchView>(),
   /** Returns the offset of the first record with a timestamp at or after `timestampMs`, or null. */
   'logs.offsetForTime': query(
     object({ ...sourcePartition, timestampMs: integerBetween(0, OFFSET_MAX) }),

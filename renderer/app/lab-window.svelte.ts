@@ -218,10 +218,10 @@ export class LabWindow {
   }
 
   /** Opens a batch in Logs and shows its bytes. */
-  async openBatch(ref: PartitionRef, baseOffset: number): Promise<void> {
+  async openBatch(ref: PartitionRef, baseOffset: number, offset = baseOffset): Promise<void> {
     const { topic, partition } = ref;
     this.goTo('logs');
-    this.selection.select({ kind: 'batch', topic, partition, baseOffset, offset: baseOffset });
+    this.selection.select({ kind: 'batch', topic, partition, baseOffset, offset });
     await this.attempt(async () => {
       await this.logs.openPartition({ topic, partition });
       await this.logs.showBytes({ kind: 'batch', baseOffset });
@@ -239,7 +239,7 @@ export class LabWindow {
       const batch = read.find(
         (candidate) => candidate.baseOffset <= offset && candidate.lastOffset >= offset,
       );
-      if (batch !== undefined) return this.openBatch(ref, batch.baseOffset);
+      if (batch !== undefined) return this.openBatch(ref, batch.baseOffset, offset);
       this.goTo('logs');
       await this.logs.openPartition(ref);
     });

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import { afterAll, bench, describe } from 'vitest';
 import { Task } from '#core/base/task.ts';
+import { searchFiles } from '#core/inspect/inspect.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
 import { listPath } from '#core/inspect/pages/listing.ts';
@@ -52,6 +53,17 @@ describe(`a segment of ${SIZE_MB} MiB, ${segment.records} records`, () => {
   bench('open and load the first page', async () => {
     await loadFirstPage();
   });
+  bench(
+    'search for absent text',
+    async () => {
+      await searchFiles(
+        disk,
+        { path: segment.directory, text: 'order-42', matchesMax: 1, select: (all) => all },
+        createControl(),
+      );
+    },
+    FEW_ITERATIONS,
+  );
   bench('seek to an offset', async () => {
     await seek(random.nextInt(segment.nextOffset));
   });

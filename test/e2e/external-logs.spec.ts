@@ -178,3 +178,18 @@ test.describe('paths on the command line', () => {
     );
   });
 });
+
+test('finds an Avro record by text from the filter field and shows it decoded', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  await new LabPage(page).open(lab.url);
+  await openPath(page, path.join(FIXTURES, 'kafka-directories/framed-values'));
+  await expect(page.getByText('crossings').first()).toBeVisible();
+  await page.locator('[data-filter] input').fill('heron');
+  await page.keyboard.press('Enter');
+  const dialog = page.getByRole('dialog', { name: 'Search records' });
+  await expect(dialog).toContainText('1 record contains “heron”.');
+  await dialog.getByText('value: {"ferry":"Heron","cars":120}').dblclick();
+  await expect(page.locator('pre', { hasText: '"cars": 120' })).toBeVisible();
+});

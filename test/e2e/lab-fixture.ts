@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { test as base } from '@playwright/test';
+import { test as base, expect } from '@playwright/test';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const STARTUP_TIMEOUT_MS = 60_000;
@@ -48,6 +48,12 @@ function waitForExit(child: ChildProcess): Promise<void> {
 export const test = base.extend<{ lab: LabFixture; paths: readonly string[] }>({
   /** Paths passed on the command line for the lab to open. */
   paths: [[], { option: true }],
+  page: async ({ page }, use) => {
+    const errors: Error[] = [];
+    page.on('pageerror', (error) => errors.push(error));
+    await use(page);
+    expect(errors, 'uncaught errors in the page').toEqual([]);
+  },
   lab: async ({ paths }, use) => {
     const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-e2e-'));
     const child = spawn(

@@ -1,11 +1,16 @@
 import type { TopicOverrides } from '#core/config/broker/topic-config.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import { CONSUMER_OFFSETS, isInternalTopic, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import {
+  CLUSTER_METADATA,
+  CONSUMER_OFFSETS,
+  isInternalTopic,
+  TRANSACTION_STATE,
+} from '#core/protocol/internal-topics.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
 import { validateTopicOverrides } from '../settings/topic-settings.ts';
 import type { Topic, TopicCatalog, TopicInit } from './topic-catalog.ts';
-import { CLUSTER_METADATA, namesCollide, validateTopicName } from './topic-names.ts';
+import { namesCollide, validateTopicName } from './topic-names.ts';
 
 /**
  * Maximum number of partitions per request.

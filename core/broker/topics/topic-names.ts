@@ -3,9 +3,6 @@
  * @see Kafka's `Topic`
  */
 
-/** The KRaft metadata topic. This broker has no controller, but the name is reserved. */
-export const CLUSTER_METADATA = '__cluster_metadata';
-
 const NAME_LENGTH_MAX = 249;
 
 /** Returns Kafka's error message for an invalid topic name, or undefined if the name is valid. */

@@ -54,7 +54,10 @@ export async function readRecordAt(
         ? readLegacyRecords(batch).find(({ offset }) => offset === request.offset)
         : batch && (await findRecord(batch, request.offset, task.yieldIfDue));
     if (!found) return null;
-    return toRecordContentsView({ headers: [], ...found }, { ...request, isControl: head.isControl });
+    return toRecordContentsView(
+      { headers: [], ...found },
+      { ...request, schemas: reader.schemas, isControl: head.isControl },
+    );
   }
   return null;
 }

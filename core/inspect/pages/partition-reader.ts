@@ -2,6 +2,7 @@ import type { YieldingTask } from '#core/base/task.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { PayloadContext } from '../payload/decode-payload.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import type { TrackedBatch, TransactionStart } from './batch-view-builder.ts';
 import type { TimestampLookupResult } from './index-lookup.ts';
@@ -9,7 +10,7 @@ import type { TransactionalBatch, TransactionOutcome } from './transaction-outco
 import type { LogPosition } from './walk-batches.ts';
 
 /** Reads the batches and transaction state of one partition, from its files or from a running broker. */
-export interface PartitionReader {
+export interface PartitionReader extends PayloadContext {
   readonly topic: string;
   readonly logStartOffset: number;
   /** True if a broker owns the log: its open transactions are cheap to list, and compaction can move its batches. */

@@ -118,7 +118,7 @@ async function scanRange(reader: PartitionReader, range: ScanRange, task: Yieldi
     if (batch.verdict === 'marker-abort') markerSegments.set(head.baseOffset, segment);
     if (!isShown) continue;
     if (range.unit === 'records')
-      Object.assign(batch, await readRecords(current, page.nextSlice, reader.topic, task));
+      Object.assign(batch, await readRecords(current, page.nextSlice, reader, task));
     page.add(batch);
   }
   return { batches: page.batches, builder, markerSegments, isAtEnd: true };
@@ -127,13 +127,13 @@ async function scanRange(reader: PartitionReader, range: ScanRange, task: Yieldi
 async function readRecords(
   current: ScannedBatch,
   slice: RecordSliceRequest,
-  topic: string,
+  { topic, schemas }: PartitionReader,
   { yieldIfDue }: YieldingTask,
 ): Promise<ShownRecords> {
   const batch = current.head.isControl ? undefined : await current.load();
   if (batch === undefined) return { records: [] };
-  if (batch instanceof LegacyMessage) return readLegacyRecordViews(batch, slice, topic);
-  return readRecordViews(batch, slice, { topic, yieldIfDue });
+  if (batch instanceof LegacyMessage) return readLegacyRecordViews(batch, slice, { topic, schemas });
+  return readRecordViews(batch, slice, { topic, schemas, yieldIfDue });
 }
 
 /** Returns how much a batch counts towards the page size. A batch without records counts as one row. */

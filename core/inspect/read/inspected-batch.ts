@@ -168,7 +168,8 @@ export async function decodeBatch(
   };
 }
 
-async function validateRecords(
+/** Returns a function that iterates over a batch's records. @throws {DecodeError} If they are malformed. */
+export async function validateRecords(
   batch: RecordBatch | LegacyMessage,
   task?: YieldingTask,
 ): Promise<LazyBatch['records']> {

@@ -11,6 +11,7 @@ import {
 } from '#core/base/topic-partition.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName, parseSegmentFileName } from '#core/format/file-names.ts';
+import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import {
   describeUnresolvedEntry,
@@ -173,10 +174,20 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
 }
 
 /**
- * Returns a partition that consists of a single `.log` file.
+ * Returns a partition that consists of a single `.log` file or KRaft snapshot.
  * @throws {NotALogError} If the file is unreadable or not named like a segment.
  */
 export function toSingleSegmentPartition(disk: Disk, path: string, size: number): PartitionFiles {
+  if (METADATA_SNAPSHOT_NAME.test(baseName(path))) {
+    const segments = [{ baseOffset: 0, path, size }];
+    return {
+      topic: CLUSTER_METADATA,
+      partition: 0,
+      directory: dirName(path),
+      segments,
+      checkpointedLogStart: 0,
+    };
+  }
   const parsed = parseSegmentFileName(baseName(path));
   if (parsed?.kind !== 'log' || parsed.temporary !== '') {
     throw new NotALogError(pathMessage('path.notALog', { name: baseName(path) }));
@@ -199,6 +210,7 @@ export function toSingleSegmentPartition(disk: Disk, path: string, size: number)
   };
 }
 
+const METADATA_SNAPSHOT_NAME = /^(?:bootstrap|\d{20}-\d{10})\.checkpoint$/;
 const PARTITION_METADATA_FILES = new Set(['leader-epoch-checkpoint', 'partition.metadata']);
 
 /** One segment's `.log`. */

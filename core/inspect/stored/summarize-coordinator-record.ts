@@ -2,7 +2,7 @@
 
 import type { CoordinatorRecordType } from '#core/protocol/stored/coordinator-record-type.ts';
 import type { JsonNode } from '../dump/record-json.ts';
-import { formatIndentedJson } from '../dump/record-json.ts';
+import { formatIndentedJson, formatJson } from '../dump/record-json.ts';
 import type {
   StoredContents,
   StoredMessage,
@@ -46,6 +46,12 @@ export function describeCoordinatorRecord(
     key: formatIndentedJson(decoded.key),
     value: isRead ? formatIndentedJson(decoded.value.node) : null,
   };
+}
+
+/** Formats a decoded value as one line of JSON, preceded by the name of its transaction state if it has one. */
+export function formatCoordinatorValue(node: JsonNode): string {
+  const status = getField(node, 'transactionStatus');
+  return `${status ? `${formatTransactionState(Number(formatNode(status)))} ` : ''}${formatJson(node)}`;
 }
 
 function summarize(

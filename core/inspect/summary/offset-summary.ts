@@ -17,9 +17,10 @@ import { PartitionSummarizer } from './partition-summarizer.ts';
 /** The scope and depth of an offset summary. */
 export interface OffsetSummaryOptions {
   readonly path: string;
-  /** Selects one partition together with `partition`. Null selects all. */
+  /** Null selects all topics. */
   readonly topic: string | null;
-  readonly partition: number;
+  /** Null selects all partitions of `topic`. */
+  readonly partition: number | null;
   readonly depth: 'contents' | 'records';
   /** Base offset of the first segment to scan. Earlier segments are treated as absent. */
   readonly fromSegment?: number | undefined;
@@ -39,7 +40,10 @@ function selectPartitions(
   { topic, partition, known, fromSegment = 0 }: OffsetSummaryOptions,
 ): readonly PartitionFiles[] {
   return all
-    .filter((files) => topic === null || (files.topic === topic && files.partition === partition))
+    .filter(
+      (files) =>
+        topic === null || (files.topic === topic && files.partition === (partition ?? files.partition)),
+    )
     .map((files) => applyLiveSizes(files, known?.[partitionName(files)]))
     .map((files) => ({
       ...files,

@@ -12,7 +12,9 @@ import {
   findCorruptAuxiliaryFiles,
   toReportedCorruption,
 } from '../auxiliary/auxiliary-file.ts';
+import { formatJson } from '../dump/record-json.ts';
 import { type LogPosition, walkBatches } from '../pages/walk-batches.ts';
+import { decodePayload, type PayloadContext, previewPayload } from '../payload/decode-payload.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import {
   decodeBatch,
@@ -23,6 +25,8 @@ import {
   SegmentReadFailure,
 } from '../read/inspected-batch.ts';
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
+import { decodeCoordinatorRecord, findRecordSchemas } from '../stored/decode-coordinator-record.ts';
+import { formatCoordinatorValue } from '../stored/summarize-coordinator-record.ts';
 import type { RecordStatus } from '../views/log-views.ts';
 
 /** A record with its transaction status. */
@@ -42,6 +46,8 @@ export interface RecordReport {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: readonly (readonly [string, string | null])[];
+  /** The key and value as one line each, if either is in a recognised binary format. */
+  readonly decoded?: Pick<RecordReport, 'key' | 'value'>;
   /** Markers only. */
   readonly coordinatorEpoch?: number;
 }
@@ -108,7 +114,11 @@ async function readContents(disk: Disk, { segments }: PartitionFiles, task: Yiel
 async function readAfterCorruption(
   disk: Disk,
   files: PartitionFiles,
-  { from, task }: { readonly from: LogPosition; readonly task: YieldingTask },
+  {
+    from,
+    task,
+    context,
+  }: { readonly from: LogPosition; readonly context: PayloadContext; readonly task: YieldingTask },
 ): Promise<RecordsAfterCorruption | undefined> {
   const batches: InspectedBatch[] = [];
   for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', task })) {
@@ -124,7 +134,7 @@ async function readAfterCorruption(
   const { byBatch } = collectTransactions(batches);
   const { segment, position, baseOffset: offset } = first;
   const records = batches.flatMap((batch) =>
-    batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch))),
+    batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch), context)),
   );
   return { segment, position, offset, records };
 }
@@ -137,11 +147,15 @@ export async function reportPartition(
   disk: Disk,
   files: PartitionFiles,
   task: YieldingTask,
-  { checksAuxiliaryFiles = false } = {},
+  {
+    checksAuxiliaryFiles,
+    schemas,
+  }: { readonly checksAuxiliaryFiles?: boolean } & Pick<PayloadContext, 'schemas'> = {},
 ): Promise<PartitionReport> {
   const { directory, fault } = files;
+  const context = { topic: files.topic, schemas };
   const { batches, failure, reachedBase } = await readContents(disk, files, task);
-  const resumed = failure && (await readAfterCorruption(disk, files, { from: failure, task }));
+  const resumed = failure && (await readAfterCorruption(disk, files, { from: failure, task, context }));
   const sideFiles = checksAuxiliaryFiles ? findOtherCorruptFiles(disk, files, failure?.segment) : [];
   const { transactions, byBatch, firstUnstableOffset: unstable } = collectTransactions(batches);
   const baseOffsets = files.segments.map(({ baseOffset }) => baseOffset);
@@ -161,7 +175,7 @@ export async function reportPartition(
     segments: baseOffsets,
     damage: failure?.message ?? (fault === undefined ? null : `${directory}: ${fault.reason.text}`),
     records: batches.flatMap((batch) =>
-      batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch))),
+      batch.records.map((record) => reportRecord(batch, record, byBatch.get(batch), context)),
     ),
     ...(resumed && { behindDamage: resumed }),
     transactions,
@@ -191,7 +205,9 @@ function reportRecord(
   batch: InspectedBatch,
   record: InspectedRecord,
   transaction: ScannedTransaction | undefined,
+  context: PayloadContext,
 ): RecordReport {
+  const decoded = batch.control ? undefined : decodeRecord(record, context);
   const control = readControlStatus(batch);
   return {
     offset: record.offset,
@@ -208,8 +224,21 @@ function reportRecord(
     key: preview(record.key),
     value: preview(record.value),
     headers: record.headers.map(({ key, value }) => [key, preview(value)]),
+    ...(decoded && { decoded }),
     ...(control?.coordinatorEpoch == null ? {} : { coordinatorEpoch: control.coordinatorEpoch }),
   };
+}
+
+function decodeRecord({ key, value }: InspectedRecord, context: PayloadContext): RecordReport['decoded'] {
+  const schemas = findRecordSchemas(context.topic);
+  const stored = schemas && key && decodeCoordinatorRecord(schemas, { key, value });
+  if (stored?.kind === 'record')
+    return {
+      key: formatJson(stored.key),
+      value: stored.value?.kind === 'read' ? formatCoordinatorValue(stored.value.node) : preview(value),
+    };
+  if (!decodePayload(key, context) && !decodePayload(value, context)) return undefined;
+  return { key: previewPayload(key, context), value: previewPayload(value, context) };
 }
 
 /**

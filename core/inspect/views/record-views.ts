@@ -1,4 +1,6 @@
 /** Previews and full contents of records. */
+import type { Message } from '#core/base/message.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 
 export type RecordView = {
   readonly offset: number;
@@ -22,6 +24,33 @@ export type ContentView = {
   readonly text: string;
   readonly sizeBytes: number;
   readonly shownBytes: number;
+  readonly decoded?: DecodedPayload | undefined;
+};
+
+/** A key or value in a recognised binary format. */
+export type DecodedPayload = {
+  /** The schema ID, or Kafka's name for the record type. */
+  readonly label: string;
+  /** Null if only the label is known. */
+  readonly json: string | null;
+};
+
+/** A record that contains the text of a search. */
+export type SearchMatch = Readonly<TopicPartition> &
+  Pick<RecordView, 'offset' | 'key' | 'value'> & {
+    readonly verdict: 'plain' | 'open' | 'committed' | 'aborted';
+    readonly field: 'key' | 'value' | 'header';
+    /** The text around the match. */
+    readonly excerpt: string;
+  };
+
+/** The result of a text search, in partition and offset order. */
+export type SearchView = {
+  readonly matches: readonly SearchMatch[];
+  /** True if there are more matches. */
+  readonly isTruncated: boolean;
+  /** The partitions that could not be searched completely. */
+  readonly failures: readonly (Readonly<TopicPartition> & { readonly reason: Message })[];
 };
 
 /** The contents of a record. A null key or value is null in the record itself. */

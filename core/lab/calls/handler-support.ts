@@ -1,4 +1,4 @@
-import { Task } from '#core/base/task.ts';
+import { Task, type TaskControl } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { CallName, InputOf, LabHandlers } from '#core/lab-api/contract.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
@@ -31,10 +31,13 @@ export function createSourceReader(lab: Lab) {
   return <T>(
     input: InputOf<'logs.partitions'>,
     use: (source: LogSource, task: Task) => Promise<T>,
+    control: TaskControl = {},
   ): Promise<T> => {
     const source = lab.getSource(input.source);
-    return withUserErrors(source.path, () =>
-      use(source, new Task({ clock: lab.clock, signal: source.signal })),
-    );
+    const signal =
+      control.signal && source.signal
+        ? AbortSignal.any([control.signal, source.signal])
+        : (control.signal ?? source.signal);
+    return withUserErrors(source.path, () => use(source, new Task({ ...control, clock: lab.clock, signal })));
   };
 }

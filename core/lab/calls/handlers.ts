@@ -8,7 +8,7 @@ import { createFaultCalls } from './fault-calls.ts';
 import { createGroupCalls } from './group-calls.ts';
 import { createLabCalls } from './lab-calls.ts';
 import { createLaneCalls } from './lane-calls.ts';
-import { createLogCalls } from './log-calls.ts';
+import { createLogCalls, createOpenedCalls } from './log-calls.ts';
 import { createProducerCalls } from './producer-calls.ts';
 import { createRemoteCalls } from './remote-calls.ts';
 import { createRequestCalls } from './request-calls.ts';
@@ -29,6 +29,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createSandboxCalls(lab),
     ...createClientCalls(lab),
     ...createLogCalls(lab),
+    ...createOpenedCalls(lab),
     ...createLaneCalls(lab),
     ...createTransactionCalls(lab),
     ...createGroupCalls(lab),

@@ -1,6 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import { onAbort, type Task } from '#core/base/task.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
 import { readRecordAt } from '#core/inspect/pages/find-record.ts';
 import { readFileHexView, toFetchedHexView } from '#core/inspect/pages/hex-view.ts';
@@ -8,12 +8,15 @@ import { detectFileKind } from '#core/inspect/pages/listing.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { type LogPosition, walkBatches } from '#core/inspect/pages/walk-batches.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { searchRecords } from '#core/inspect/search-records.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { isUserTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
 import type { LogFiles, LogSource } from '../logs/log-source.ts';
+import { createSchemaCache } from '../logs/schema-cache.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
 import {
   createSourceReader,
@@ -22,10 +25,11 @@ import {
   withSequence,
 } from './handler-support.ts';
 
-/** Returns the handlers that read any log source, and those that open and close external ones. */
-export function createLogCalls(lab: Lab): NamespaceHandlers<'logs' | 'opened'> {
+const SEARCH_MATCHES_MAX = 1000;
+
+/** Returns the handlers that open and close external log sources. */
+export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened'> {
   const { bus, opened } = lab;
-  const { disk } = lab.platform;
   const read = createSourceReader(lab);
   return {
     'opened.list': () => withSequence(bus, opened.list()),
@@ -33,20 +37,45 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs' | 'opened'> {
     'opened.close': ({ id }) => opened.close(id),
     'opened.time': ({ id }) => read({ source: id }, () => opened.get(id).readTimeMs()),
     'opened.offsetGaps': ({ id, ...location }) => withSequence(bus, opened.get(id).findKnownGaps(location)),
+  };
+}
 
+/** Returns the handlers that read any log source. */
+export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
+  const { bus } = lab;
+  const { disk } = lab.platform;
+  const read = createSourceReader(lab);
+  const loadSchemas = createSchemaCache(lab.clock);
+  const openDecoded = async (source: LogSource, partition: TopicPartition) => {
+    const schemas = await loadSchemas(source);
+    return { ...(await source.openPartition(partition)), schemas };
+  };
+  return {
     'logs.partitions': (input) =>
       readWithSequence(bus, () => read(input, (source, task) => source.listPartitions(task))),
     'logs.batches': (input) =>
       readWithSequence(bus, () =>
-        read(input, async (source, task) => readBatchPage(await source.openPartition(input), input, task)),
+        read(input, async (source, task) => readBatchPage(await openDecoded(source, input), input, task)),
       ),
     'logs.record': (input) =>
       read(input, async (source, task) => {
-        const record = await readRecordAt(await source.openPartition(input), input, task);
+        const record = await readRecordAt(await openDecoded(source, input), input, task);
         if (record !== null) return record;
         const message = labMessage('lab.noRecord', { partition: partitionName(input), offset: input.offset });
         throw labError('NO_SUCH_RECORD', message, 'hint.offsetGap');
       }),
+    'logs.search': ({ text, topic, ...input }, control) =>
+      read(
+        input,
+        async (source, task) => {
+          const partitions = (await source.listPartitions(task)).filter((view) =>
+            topic === null ? isUserTopic(view.topic) : view.topic === topic,
+          );
+          const open = (partition: TopicPartition) => openDecoded(source, partition);
+          return searchRecords({ text, matchesMax: SEARCH_MATCHES_MAX, partitions, open }, task);
+        },
+        control,
+      ),
     'logs.offsetForTime': (input) =>
       read(input, async (source, task) => {
         const reader = await source.openPartition(input);

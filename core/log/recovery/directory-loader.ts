@@ -2,6 +2,7 @@ import { Task } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { isDeletedDirectoryName } from '#core/format/file-names.ts';
+import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { uuidFromBytes } from '#core/protocol/uuid.ts';
 import type { Checkpoints } from '../directory/log-directory.ts';
 import { toLogDirectoryError } from '../directory/log-directory.ts';
@@ -13,8 +14,6 @@ import { loadLog } from './log-loader.ts';
 
 /** Recovery that finishes sooner publishes no progress. */
 const PROGRESS_DELAY_MS = 250;
-
-const CLUSTER_METADATA_TOPIC = '__cluster_metadata';
 
 export interface LoadLogsOptions {
   readonly environment: LogEnvironment;
@@ -53,7 +52,7 @@ export async function loadLogs(options: LoadLogsOptions): Promise<void> {
       currentPath = `${directory}/${name}`;
       if (isDeletedDirectoryName(name)) disk.removeDirectory(currentPath);
       const partition = parsePartitionName(name);
-      if (partition === undefined || partition.topic === CLUSTER_METADATA_TOPIC) continue;
+      if (partition === undefined || partition.topic === CLUSTER_METADATA) continue;
       current = { ...partition, number: i + 1, count: folders.length };
       task.beginPhase('read');
       options.onLoaded(

@@ -51,6 +51,27 @@ const RECORDS = {
   25: defineRecord('AbortTransactionRecord', {}),
 };
 
+/** Names of the record types that are not decoded, by API key. */
+const OTHER_RECORDS: { readonly [apiKey: number]: string } = {
+  0: 'RegisterBrokerRecord',
+  1: 'UnregisterBrokerRecord',
+  5: 'PartitionChangeRecord',
+  7: 'FenceBrokerRecord',
+  8: 'UnfenceBrokerRecord',
+  10: 'DelegationTokenRecord',
+  11: 'UserScramCredentialRecord',
+  14: 'ClientQuotaRecord',
+  17: 'BrokerRegistrationChangeRecord',
+  18: 'AccessControlEntryRecord',
+  19: 'RemoveAccessControlEntryRecord',
+  20: 'NoOpRecord',
+  21: 'ZkMigrationStateRecord',
+  22: 'RemoveUserScramCredentialRecord',
+  26: 'RemoveDelegationTokenRecord',
+  27: 'RegisterControllerRecord',
+  28: 'ClearElrRecord',
+};
+
 type Definitions = typeof RECORDS;
 
 /** A decoded metadata record, discriminated by Kafka's name for its type. */
@@ -68,14 +89,24 @@ export type MetadataRecord = {
  */
 export function decodeMetadataRecord(value: Buffer): MetadataRecord | undefined {
   const reader = new ByteReader(value);
-  const frameVersion = reader.unsignedVarint();
-  if (frameVersion !== FRAME_VERSION)
-    reader.fail(decodeMessage('lab.decode.frameVersion', { version: frameVersion }));
-  const apiKey = reader.unsignedVarint();
+  const apiKey = readApiKey(reader);
   if (!(apiKey in RECORDS)) return undefined;
   const definition = RECORDS[apiKey as keyof Definitions];
   return {
     type: definition.name,
     data: readStored(definition, reader.unsignedVarint(), reader),
   } as MetadataRecord;
+}
+
+/** Returns Kafka's name for the type of a metadata record. @throws {DecodeError} If its header is malformed. */
+export function readMetadataRecordName(value: Buffer): string {
+  const apiKey = readApiKey(new ByteReader(value));
+  return RECORDS[apiKey as keyof Definitions]?.name ?? OTHER_RECORDS[apiKey] ?? `record type ${apiKey}`;
+}
+
+function readApiKey(reader: ByteReader): number {
+  const frameVersion = reader.unsignedVarint();
+  if (frameVersion !== FRAME_VERSION)
+    reader.fail(decodeMessage('lab.decode.frameVersion', { version: frameVersion }));
+  return reader.unsignedVarint();
 }

@@ -4,6 +4,7 @@ import { segmentFileName } from '#core/format/file-names.ts';
 import { findPartitionsAsync, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { readClusterId } from '#core/log/directory/meta-properties.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
+import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { assertDirectoryReadable, assertPartitionReadable } from './assert-readable.ts';
 
 /** The segment files of one partition at the time of capture. */
@@ -42,7 +43,7 @@ export async function captureDirectory(
 ): Promise<CapturedLogs> {
   assertDirectoryReadable(disk, directory);
   const all = await findPartitionsAsync(disk, directory, yieldIfDue);
-  const partitions = all.filter(({ topic }) => topic !== '__cluster_metadata');
+  const partitions = all.filter(({ topic }) => topic !== CLUSTER_METADATA);
   for (const files of partitions) {
     assertPartitionReadable(disk, files);
     await yieldIfDue();

@@ -34,6 +34,7 @@ import {
 import { formatPartitionMetadata, readTopicId } from '#core/log/directory/partition-metadata.ts';
 import { importClusterState } from '#core/log/kraft/import-state.ts';
 import { decodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
+import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { uuidFromBytes } from '#core/protocol/uuid.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
@@ -170,7 +171,7 @@ function assertNotLocked(disk: Disk, directory: string): void {
 
 /** Returns true for the KRaft metadata log, which is not exported. */
 export function isMetadataTopic(topic: string): boolean {
-  return topic === '__cluster_metadata';
+  return topic === CLUSTER_METADATA;
 }
 
 /** Returns the part of a partition before its first corruption. */

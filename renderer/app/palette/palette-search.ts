@@ -15,6 +15,8 @@ export interface PaletteGroup {
   readonly title: string;
   /** If set, queries that start with this prefix search only this group, and other queries skip it. */
   readonly prefix?: string;
+  /** Lists the group last, because it has a result for any query. */
+  readonly isFallback?: boolean;
   /** Returns the results, best first, for a lower-case query without its prefix. */
   readonly search: (query: string) => readonly PaletteEntry[];
 }
@@ -44,6 +46,7 @@ export function searchPalette(
   const query = trimmed.slice(prefix?.length).trim();
   return groups
     .filter((group) => group.prefix === prefix)
+    .sort((a, b) => Number(a.isFallback ?? false) - Number(b.isFallback ?? false))
     .map(({ title, search }) => ({ title, entries: search(query).slice(0, ENTRIES_MAX) }))
     .filter(({ entries }) => entries.length > 0);
 }

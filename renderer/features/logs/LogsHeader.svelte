@@ -1,5 +1,6 @@
 <script lang="ts">
   import FolderOpen from '@lucide/svelte/icons/folder-open';
+  import TextSearch from '@lucide/svelte/icons/text-search';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatId } from '../../i18n/format.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -9,8 +10,11 @@
   import Term from '../../ui/terms/Term.svelte';
   import JumpField from './JumpField.svelte';
   import { formatPartitionLabel } from './partition-reader.ts';
+  import SearchDialog from './search/SearchDialog.svelte';
+  import { useSearch } from './search/search-store.svelte.ts';
 
   const { logs, opener, source } = useLabWindow();
+  const search = useSearch();
   const text = useText();
   const partition = $derived(logs.partition);
   const subtitle = $derived(partition ? formatPartitionLabel(partition) : (logs.standaloneFile ?? undefined));
@@ -43,8 +47,10 @@
       </div>
     </dl>
   {/if}
+  <Button icon={TextSearch} onclick={() => (search.isOpen = true)}>{text.t('search.run')}</Button>
   <Button icon={FolderOpen} onclick={() => opener.showDialog()}>{text.t('open.action')}</Button>
 </ScreenHeader>
+<SearchDialog />
 
 <style>
   dl {

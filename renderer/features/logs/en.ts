@@ -21,7 +21,27 @@ export const logsEn = {
   'logs.filter': 'filter',
   'logs.filterHint': 'pid:1000 status:aborted',
   'logs.filterBadStatus': '{term} is not a filter. Valid statuses: {verdicts}',
-  'logs.filterBad': '{term} is not a filter. Use pid: epoch: status: key: offset: txn:',
+  'logs.filterBad':
+    '{term} is not a filter. Press Enter to search for the text, or use pid: epoch: status: key: offset: txn:',
+  'search.title': 'Search records',
+  'search.description':
+    'Finds text in stored keys, values and headers, ignoring case. Binary numbers and corrupt batches are not searched.',
+  'search.text': 'Text',
+  'search.topic': 'Topic',
+  'search.allTopics': 'All user topics',
+  'search.run': 'Search',
+  'search.for': 'Search records for “{text}”',
+  'search.partition': 'partition',
+  'search.match': 'match',
+  'search.excerpt': '{field}: {excerpt}',
+  'search.open': 'Open record',
+  'search.cancelled': 'The search was cancelled.',
+  'search.count':
+    '{count, plural, =0 {No record contains} one {# record contains} other {# records contain}} “{text}”.',
+  'search.truncated':
+    'Showing the first {count, number} records that contain “{text}”. Narrow the text or choose a topic.',
+  'search.incomplete':
+    '{count, plural, one {# partition was} other {# partitions were}} not searched completely. {partition}: {reason}',
   'logs.noMatch': 'No record matches',
   'logs.clearFilter': 'Clear the filter',
   'logs.empty': 'This partition has no records',

@@ -1,13 +1,24 @@
 import Binary from '@lucide/svelte/icons/binary';
 import Logs from '@lucide/svelte/icons/logs';
+import TextSearch from '@lucide/svelte/icons/text-search';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import BatchDetails from './inspector/BatchDetails.svelte';
 import LogsScreen from './LogsScreen.svelte';
+import { SearchStore, setSearch } from './search/search-store.svelte.ts';
 
 /** Registers the Logs area. */
 export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
   const { logs, offsetSummary, inspected, source, selection, labStore } = labWindow;
+  const search = setSearch(new SearchStore(labWindow));
+
+  function offerTextSearch(query: string) {
+    const run = () => {
+      labWindow.goTo('logs');
+      return search.run(query);
+    };
+    return query === '' ? [] : [{ title: t('search.for', { text: query }), icon: TextSearch, run }];
+  }
 
   /** Returns entries for `orders-0:17`, or for the last offset with `orders-0`. */
   function searchOffsets(query: string) {
@@ -36,10 +47,13 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
     area: { id: 'logs', icon: Logs, screen: { component: LogsScreen } },
     views: [{ view: logs.partitions, followsSource: true, invalidatedBy: ['log', 'topic'] }],
     onSourceChanged() {
-      for (const store of [logs, offsetSummary, inspected]) store.clear();
+      for (const store of [logs, offsetSummary, inspected, search]) store.clear();
     },
     inspector: { batch: (selected) => withProps(BatchDetails, { selected }) },
-    paletteGroups: () => [{ title: t('palette.goTo'), prefix: '@', search: searchOffsets }],
+    paletteGroups: () => [
+      { title: t('palette.goTo'), prefix: '@', search: searchOffsets },
+      { title: t('search.title'), isFallback: true, search: offerTextSearch },
+    ],
     shortcuts: [
       {
         description: 'keys.bytes',

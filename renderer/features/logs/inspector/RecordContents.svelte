@@ -77,6 +77,12 @@
     {:else if content.sizeBytes === 0}
       <span class="null">{text.t('inspector.content.empty')}</span>
     {:else}
+      {#if content.decoded}
+        <span class="size">{content.decoded.label}</span>
+        {#if content.decoded.json !== null}
+          <pre>{formatContent({ form: 'text', text: content.decoded.json })}</pre>
+        {/if}
+      {/if}
       <pre>{formatContent(content)}</pre>
       {#if isTruncated(content)}
         <span class="size"

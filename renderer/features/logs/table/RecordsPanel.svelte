@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** Switches between the record table, the batch table and the offset summary, and holds the filter. */
   import ArrowDownUp from '@lucide/svelte/icons/arrow-down-up';
   import FilterIcon from '@lucide/svelte/icons/funnel';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
@@ -14,6 +13,8 @@
   import Panel from '../../../ui/Panel.svelte';
   import type { PartitionRef } from '../partition-reader.ts';
   import SaveMenu from '../SaveMenu.svelte';
+  /** Switches between the record table, the batch table and the offset summary, and holds the filter. */
+  import { useSearch } from '../search/search-store.svelte.ts';
   import OffsetSummaryPanel from '../summary/OffsetSummaryPanel.svelte';
   import LogRows from './LogRows.svelte';
   import { STATUS_FILTER_VALUES } from './record-filter.ts';
@@ -24,6 +25,7 @@
 
   const { partition }: Props = $props();
   const { snapshots, logs, source } = useLabWindow();
+  const search = useSearch();
   const text = useText();
 
   /** A corrupt log must not be reported as empty. */
@@ -47,6 +49,13 @@
     }
     return text.t('logs.summary', { records, markers, held });
   });
+
+  function searchPlainText(event: SubmitEvent): void {
+    event.preventDefault();
+    if (logs.filter.badTerm === null) return;
+    void search.run(logs.filterText.replace(/^value:/, ''));
+    logs.filterText = '';
+  }
 </script>
 
 {#snippet empty()}
@@ -110,7 +119,7 @@
         onChange={(mode) => (logs.mode = mode)}
       />
       {#if !isOffsetSummary}
-        <div class="filter" data-filter>
+        <form class="filter" data-filter onsubmit={searchPlainText}>
           <TextField
             label={text.t('logs.filter')}
             isLabelHidden
@@ -123,7 +132,7 @@
             error={logs.filter.badTerm === null ? undefined : formatFilterError(logs.filter.badTerm)}
             onInput={(value) => (logs.filterText = value)}
           />
-        </div>
+        </form>
       {/if}
     {/snippet}
     {#if snapshots.saving.isRunning}

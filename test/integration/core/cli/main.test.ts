@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { fixturePath } from '../../../support/log-harness.ts';
 import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
@@ -118,6 +119,33 @@ describe('fencepost inspect on a single file', () => {
       kind: 'leader-epoch-checkpoint',
       entries: [{ epoch: 0, startOffset: 0 }],
       damage: null,
+    });
+  });
+});
+
+describe('inspect and doctor', () => {
+  it('inspect prints a summary, then user topics, and filters by topic and text', async () => {
+    const data = fixturePath('kafka-directories/framed-values');
+    expect((await fencepost('inspect', data)).out).toMatch(/^Summary of 4 topics:\n(?:.+\n){4}\ncrossings-0/);
+    const { out } = await fencepost('inspect', data, '--topic', 'crossings', '--search', 'HERON', '--json');
+    expect(JSON.parse(out).partitions).toMatchObject([
+      { topic: 'crossings', records: [{ verdict: 'committed' }] },
+    ]);
+  });
+
+  it('inspect --strict fails on corruption', async () => {
+    expect(await fencepost('inspect', '--strict', fixturePath('damaged/cut-last-batch/data'))).toMatchObject({
+      status: 1,
+      err: '',
+    });
+  });
+
+  it('doctor --config gives no verdict for another client library', async () => {
+    const { out } = await fencepost('doctor', '--json', '--config', fixturePath('client-configs/python.txt'));
+    expect(JSON.parse(out)).toMatchObject({
+      starts: null,
+      idempotent: null,
+      findings: [{ code: 'unsupported-format' }],
     });
   });
 });

@@ -91,7 +91,7 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
   });
 
   it('suggests the right command for a path and shows examples in the help', async () => {
-    expect((await fencepost('inspect', archive)).err).toContain(`fencepost open ${archive}`);
+    expect((await fencepost('inspect', archive)).out).toMatch(/^Summary of .*log start/s);
     expect((await fencepost('open', data)).err).toContain(`fencepost inspect ${data}`);
     expect((await fencepost('export', '--help')).out).toContain('Examples:\n  fencepost export');
   });

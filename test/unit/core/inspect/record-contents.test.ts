@@ -77,3 +77,9 @@ describe('record previews in the table', () => {
     expect(truncated?.endsWith('…')).toBe(true);
   });
 });
+
+test('indents JSON without changing its numbers or strings', () => {
+  expect(formatContent({ form: 'text', text: '{"a, {": [9007199254740993,{}]}' })).toBe(
+    '{\n  "a, {": [\n    9007199254740993,\n    {}\n  ]\n}',
+  );
+});

@@ -1,0 +1,58 @@
+import { tablePreview } from '#core/base/preview.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { CLUSTER_METADATA, isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { decodeMetadataRecord, readMetadataRecordName } from '#core/protocol/stored/metadata-records.ts';
+import type { DecodedPayload } from '../views/record-views.ts';
+import type { SchemaDecoder } from './schema-registry.ts';
+
+/** The origin of a key or value, which determines how it is decoded. */
+export interface PayloadContext {
+  readonly topic: string | null;
+  /** Present if the source has a `_schemas` topic. */
+  readonly schemas?: SchemaDecoder | undefined;
+}
+
+/** Larger values are not decoded, because their JSON would need many times their size in memory. */
+export const DECODED_BYTES_MAX = 1024 * 1024;
+/** A zero byte and a 32-bit schema ID. */
+const FRAME_HEADER_SIZE = 5;
+const PLAUSIBLE_SCHEMA_ID_MAX = 1 << 24;
+const LONG_SIZE = 8;
+const PREVIEW_LENGTH_MAX = 200;
+
+/** Decodes a KRaft metadata record or a value in schema registry framing. Returns undefined for anything else. */
+export function decodePayload(
+  bytes: Buffer | null,
+  { topic, schemas }: PayloadContext,
+): DecodedPayload | undefined {
+  if (bytes === null || isInternalTopic(topic ?? '')) return undefined;
+  if (topic === CLUSTER_METADATA) return decodeMetadata(bytes);
+  if (bytes[0] !== 0 || bytes.length <= FRAME_HEADER_SIZE) return undefined;
+  const id = bytes.readInt32BE(1);
+  const json =
+    bytes.length > DECODED_BYTES_MAX ? null : (schemas?.(id, bytes.subarray(FRAME_HEADER_SIZE)) ?? null);
+  // The framing has no signature, and a serialised long usually starts with a zero byte too.
+  const isPlausible = id > 0 && id < PLAUSIBLE_SCHEMA_ID_MAX && bytes.length !== LONG_SIZE;
+  return json !== null || isPlausible ? { label: `schema id ${id}`, json } : undefined;
+}
+
+/** Returns a one-line preview of a key or value, decoded if possible. */
+export function previewPayload(bytes: Buffer | null, context: PayloadContext): string | null {
+  const decoded = decodePayload(bytes, context);
+  if (decoded === undefined) return tablePreview(bytes);
+  const text = `${decoded.label}: ${decoded.json ?? tablePreview(bytes)}`;
+  return text.length > PREVIEW_LENGTH_MAX ? `${text.slice(0, PREVIEW_LENGTH_MAX)}…` : text;
+}
+
+function decodeMetadata(bytes: Buffer): DecodedPayload | undefined {
+  try {
+    const record = decodeMetadataRecord(bytes);
+    return {
+      label: readMetadataRecordName(bytes),
+      json: record === undefined ? null : JSON.stringify(record.data),
+    };
+  } catch (error) {
+    if (error instanceof DecodeError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,71 @@
+/** Reads the schemas that Confluent Schema Registry and compatible registries store in Kafka. */
+import * as v from 'valibot';
+import type { YieldingTask } from '#core/base/task.ts';
+import type { PartitionReader } from '../pages/partition-reader.ts';
+import { readScannedRecords } from '../pages/scanned-records.ts';
+
+/** The registry's log. */
+export const SCHEMAS_PARTITION = { topic: '_schemas', partition: 0 } as const;
+
+/** Returns the JSON of a value written with a schema, or null if the schema is unknown, unsupported or does not match. */
+export type SchemaDecoder = (schemaId: number, bytes: Buffer) => string | null;
+
+const SCHEMA_BYTES_MAX = 32 * 1024 * 1024;
+const subjectVersion = { subject: v.optional(v.string()), version: v.optional(v.number()) };
+const SCHEMA_RECORD = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    ...subjectVersion,
+    id: v.number(),
+    schema: v.string(),
+    schemaType: v.nullish(v.string(), 'AVRO'),
+    references: v.nullish(v.array(v.object(subjectVersion)), []),
+  }),
+);
+type Schema = v.InferOutput<typeof SCHEMA_RECORD>;
+
+/** Reads the first 32 MiB of `_schemas`. Deleted schemas are kept, because old records still use them. */
+export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingTask): Promise<SchemaDecoder> {
+  const schemas: Schema[] = [];
+  let bytesLeft = SCHEMA_BYTES_MAX;
+  for await (const batch of reader.scan(reader.logStartOffset, task).batches) {
+    for (const { value } of (await readScannedRecords(batch)) ?? []) {
+      bytesLeft -= value?.length ?? 0;
+      const parsed = v.safeParse(SCHEMA_RECORD, value?.toString());
+      if (parsed.success) schemas.push(parsed.output);
+    }
+    if (bytesLeft < 0) break;
+  }
+  const { createAvroDecoder } = await import('./avro-decoder.ts');
+  const byId = new Map(schemas.map((schema) => [schema.id, schema]));
+  const decoders = new Map<number, (bytes: Buffer) => string | null>();
+  return (id, bytes) => {
+    const schema = byId.get(id);
+    if (schema?.schemaType === 'JSON') return bytes.toString();
+    if (schema?.schemaType !== 'AVRO') return null;
+    try {
+      if (!decoders.has(id)) {
+        // Set first so that an invalid schema is compiled only once.
+        decoders.set(id, () => null);
+        decoders.set(id, createAvroDecoder(schema.schema, listReferences(schema, schemas, new Set())));
+      }
+      return decoders.get(id)?.(bytes) ?? null;
+    } catch {
+      // avsc throws plain errors for invalid schemas and data. The caller shows the raw bytes instead.
+      return null;
+    }
+  };
+}
+
+function listReferences(
+  { references }: Schema,
+  all: readonly Schema[],
+  visited: Set<number>,
+): readonly string[] {
+  return references.flatMap(({ subject, version }) => {
+    const found = all.findLast((schema) => schema.subject === subject && schema.version === version);
+    if (found === undefined || visited.has(found.id)) return [];
+    return [...listReferences(found, all, visited.add(found.id)), found.schema];
+  });
+}

@@ -1,0 +1,143 @@
+/** Searches the keys, values and headers of stored records for text. */
+import { describeError, type Message } from '#core/base/message.ts';
+import { type Task, TaskCancelledError } from '#core/base/task.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
+import type { PartitionReader } from './pages/partition-reader.ts';
+import { readScannedRecords } from './pages/scanned-records.ts';
+import { decodePayload, previewPayload } from './payload/decode-payload.ts';
+import type { InspectedRecord } from './read/inspected-batch.ts';
+import type { SearchMatch, SearchView } from './views/record-views.ts';
+
+/** The text to find and where to look. */
+export interface SearchRequest<Partition> {
+  /** Matched against the stored UTF-8 bytes, ignoring case. */
+  readonly text: string;
+  readonly matchesMax: number;
+  /** In search order. `sizeBytes` is negative if unknown. */
+  readonly partitions: readonly (Partition & { readonly sizeBytes: number })[];
+  readonly open: (partition: Partition) => PartitionReader | Promise<PartitionReader>;
+}
+
+/** Returns the position of the first match, or −1. */
+type Matcher = (bytes: Buffer) => number;
+
+const EXCERPT_BYTES_BEFORE = 24;
+const EXCERPT_BYTES = 160;
+
+/**
+ * Returns the first matching records with their transaction status. Corrupt regions are skipped, and a partition that
+ * cannot be read is reported in the result.
+ * @throws {TaskCancelledError}
+ */
+export async function searchRecords<Partition extends TopicPartition>(
+  { text, matchesMax, partitions, open }: SearchRequest<Partition>,
+  task: Task,
+): Promise<SearchView> {
+  const isSizeKnown = partitions.every(({ sizeBytes }) => sizeBytes >= 0);
+  task.beginPhase('read', isSizeKnown ? partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) : -1);
+  const find = compileMatcher(text);
+  const matches: SearchMatch[] = [];
+  const failures: SearchView['failures'][number][] = [];
+  for (const source of partitions) {
+    const { topic, partition } = source;
+    // One extra match shows that the result is truncated.
+    const limit = matchesMax + 1 - matches.length;
+    if (limit === 0) break;
+    try {
+      const { found, failure } = await searchPartition(await open(source), { find, limit }, task);
+      for (const match of found) matches.push({ topic, partition, ...match });
+      if (failure !== undefined) failures.push({ topic, partition, reason: failure });
+    } catch (error) {
+      if (error instanceof TaskCancelledError) throw error;
+      failures.push({ topic, partition, reason: describeError(error) });
+    }
+  }
+  return { matches: matches.slice(0, matchesMax), isTruncated: matches.length > matchesMax, failures };
+}
+
+/** Compiles a pattern over bytes read as Latin-1, which avoids decoding and lower-casing the data. */
+function compileMatcher(text: string): Matcher {
+  const toEscapes = (char: string): string => Buffer.from(char).toString('hex').replaceAll(/../g, '\\x$&');
+  const parts = [...text].map((char) => {
+    const forms = [...new Set([char, char.toLowerCase(), char.toUpperCase()])].map(toEscapes);
+    return Buffer.byteLength(char) === 1 ? `[${forms.join('')}]` : `(?:${forms.join('|')})`;
+  });
+  const pattern = new RegExp(parts.join(''));
+  return (bytes) => bytes.toString('latin1').search(pattern);
+}
+
+async function searchPartition(
+  reader: PartitionReader,
+  { find, limit }: { readonly find: Matcher; readonly limit: number },
+  task: Task,
+) {
+  const tracker = new TransactionTracker();
+  const found = new Map<
+    Omit<SearchMatch, 'topic' | 'partition' | 'verdict'>,
+    ScannedTransaction | undefined
+  >();
+  const undecided = new Set<ScannedTransaction>();
+  let failure: Message | undefined;
+  // Readers differ in which bytes they count, so progress is counted here.
+  const scanTask = { yieldIfDue: () => task.yieldIfDue(), race: task.race.bind(task) };
+  for await (const batch of reader.scan(reader.logStartOffset, scanTask).batches) {
+    const { head, marker } = batch;
+    const transaction = tracker.add(head, head.count, marker);
+    if (marker && transaction) undecided.delete(transaction);
+    await task.yieldIfDue(head.size);
+    if (found.size === limit) {
+      if (undecided.size === 0) break;
+      continue;
+    }
+    const records = await readScannedRecords(batch, (bytes) => find(bytes) >= 0);
+    if (records === undefined)
+      failure ??= corruptionMessage('search.unreadableBatch', { offset: head.baseOffset });
+    for (const record of records ?? []) {
+      await task.yieldIfDue();
+      const match = record.offset >= reader.logStartOffset && matchRecord(record, find, reader);
+      if (!match) continue;
+      if (transaction) undecided.add(transaction);
+      if (found.set(match, transaction).size === limit) break;
+    }
+  }
+  return {
+    found: Array.from(found, ([match, transaction]) => ({
+      ...match,
+      verdict: transaction?.outcome ?? ('plain' as const),
+    })),
+    failure,
+  };
+}
+
+function matchRecord(
+  { offset, key, value, headers }: InspectedRecord,
+  find: Matcher,
+  reader: PartitionReader,
+) {
+  const fields = [
+    ['value', value],
+    ['key', key],
+    ...headers.map((header) => ['header', Buffer.from(`${header.key}=${header.value}`), header] as const),
+  ] as const;
+  for (const [field, bytes, header] of fields) {
+    const stored = header ? [Buffer.from(header.key), header.value] : [bytes];
+    if (bytes === null || !stored.some((part) => part !== null && find(part) >= 0)) continue;
+    const json = decodePayload(bytes, reader)?.json;
+    const excerpt = createExcerpt(json ? Buffer.from(json) : bytes, find);
+    return { offset, field, excerpt, key: previewPayload(key, reader), value: previewPayload(value, reader) };
+  }
+  return undefined;
+}
+
+function createExcerpt(bytes: Buffer, find: Matcher): string {
+  const start = Math.max(0, find(bytes) - EXCERPT_BYTES_BEFORE);
+  const end = start + EXCERPT_BYTES;
+  // The cut can split a character at either end.
+  const text = bytes
+    .toString('utf8', start, end)
+    .replaceAll(/^\ufffd+|\ufffd+$/g, '')
+    .replaceAll(/\p{Cc}/gu, ' ');
+  return `${start > 0 ? '…' : ''}${text}${end < bytes.length ? '…' : ''}`;
+}

@@ -1,0 +1,130 @@
+<script lang="ts">
+  /** The form, progress and matches of a text search. */
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import type { SearchMatch } from '#core/inspect/views/record-views.ts';
+  import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFailure } from '../../../i18n/format-errors.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Select from '../../../ui/controls/Select.svelte';
+  import TextField from '../../../ui/controls/TextField.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Dialog from '../../../ui/overlays/Dialog.svelte';
+  import Table from '../../../ui/table/Table.svelte';
+  import { createMonoColumn, createNumberColumn, type TableColumn } from '../../../ui/table/table-column.ts';
+  import { useSearch } from './search-store.svelte.ts';
+
+  const labWindow = useLabWindow();
+  const search = useSearch();
+  const text = useText();
+  const ALL_TOPICS = '*';
+  const { job, result } = $derived(search);
+  const topics = $derived(new Set(labWindow.logs.partitions.value.map(({ topic }) => topic)));
+  const columns: readonly TableColumn<SearchMatch>[] = $derived([
+    createMonoColumn(text.t('search.partition'), partitionName, { width: '18%' }),
+    createNumberColumn(text.t('logs.col.offset'), ({ offset }) => offset, { width: '10%' }),
+    { title: text.t('logs.col.status'), text: ({ verdict }) => text.t(`glyph.${verdict}`), width: '14%' },
+    createMonoColumn(text.t('logs.col.key'), ({ key }) => key ?? 'null', { width: '14%' }),
+    createMonoColumn(
+      text.t('search.match'),
+      ({ field, excerpt }) => text.t('search.excerpt', { field, excerpt }),
+      { isWide: true },
+    ),
+  ]);
+  let selected: SearchMatch | undefined = $state.raw();
+
+  function open(match: SearchMatch | undefined): void {
+    if (match === undefined) return;
+    search.isOpen = false;
+    void labWindow.openOffset({ topic: match.topic, partition: match.partition }, match.offset);
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    void search.run();
+  }
+</script>
+
+<Dialog
+  bind:isOpen={search.isOpen}
+  title={text.t('search.title')}
+  description={text.t('search.description')}
+  width={960}
+  onClose={() => job.cancel()}
+>
+  <form onsubmit={submit}>
+    <TextField label={text.t('search.text')} bind:value={search.text} isMono />
+    <Select
+      label={text.t('search.topic')}
+      options={[
+        { value: ALL_TOPICS, label: text.t('search.allTopics') },
+        ...Array.from(topics, (value) => ({ value, label: value })),
+      ]}
+      value={search.topic ?? ALL_TOPICS}
+      onChange={(topic) => {
+        search.topic = topic === ALL_TOPICS ? null : topic;
+        void search.run();
+      }}
+    />
+    <Button type="submit" kind="primary" disabled={search.text === ''}>{text.t('search.run')}</Button>
+  </form>
+  <JobProgressBar {job} label={text.t('search.title')} />
+  {#if job.failure}
+    <ErrorBlock isBar {...formatFailure(job.failure, text)} />
+  {:else if job.wasCancelled}
+    <p role="status">{text.t('search.cancelled')}</p>
+  {:else if result}
+    {@const [failure] = result.failures}
+    <p role="status">
+      {text.t(result.isTruncated ? 'search.truncated' : 'search.count', {
+        count: result.matches.length,
+        text: result.text,
+      })}
+      {#if failure}
+        {text.t('search.incomplete', {
+          count: result.failures.length,
+          partition: partitionName(failure),
+          reason: text.format(failure.reason),
+        })}
+      {/if}
+    </p>
+    {#if result.matches.length > 0}
+      <div class="matches">
+        <Table
+          label={text.t('search.title')}
+          {columns}
+          rows={result.matches}
+          keyOf={(match) => `${partitionName(match)}:${match.offset}`}
+          isSelected={(match) => match === selected}
+          onSelect={(match) => (selected = match)}
+          onOpen={open}
+        />
+      </div>
+    {/if}
+  {/if}
+  {#snippet actions()}
+    <Button disabled={!result?.matches.some((match) => match === selected)} onclick={() => open(selected)}
+      >{text.t('search.open')}</Button
+    >
+  {/snippet}
+</Dialog>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 220px auto;
+    gap: var(--gutter);
+    align-items: end;
+  }
+  p {
+    margin: 8px 0;
+    overflow-wrap: anywhere;
+  }
+  .matches {
+    display: flex;
+    flex-direction: column;
+    height: 40vh;
+    border: 1px solid var(--line);
+  }
+</style>
