@@ -5,6 +5,7 @@ import { choosePath, registerDialogHandlers } from './file-dialogs.ts';
 import { LabHost } from './lab-host.ts';
 import { type DesktopLabels, getLabels } from './labels.ts';
 import { buildApplicationMenu } from './menu.ts';
+import { registerSecretHandlers } from './secrets.ts';
 import { exitAfterDialog, reportStarted, showStartFailure, waitForPageLoad } from './startup.ts';
 import { isFromPage, loadPage, OpenRequests, openWindow, registerScheme, secureSession } from './window.ts';
 
@@ -53,6 +54,7 @@ async function start(): Promise<void> {
   secureSession();
   mainWindow = openWindow();
   registerDialogHandlers(mainWindow, installLocalizedMenu(mainWindow));
+  registerSecretHandlers(mainWindow);
   requests.serve(mainWindow);
   host.connect(mainWindow.webContents);
   await waitForPageLoad(loadPage(mainWindow));

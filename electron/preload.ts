@@ -1,6 +1,6 @@
 /**
  * Passes the lab's MessagePort to the page and exposes the desktop-only features: paths of dropped files, native
- * dialogs, open requests and the menu language. No Electron API is exposed directly.
+ * dialogs, the keychain, open requests and the menu language. No Electron API is exposed directly.
  */
 import { contextBridge, ipcRenderer, webUtils } from 'electron';
 
@@ -12,6 +12,8 @@ contextBridge.exposeInMainWorld('fencepost', {
   pathOf: (file: File): string => webUtils.getPathForFile(file),
   choosePath: (kind: string): Promise<unknown> => ipcRenderer.invoke('fencepost:choosePath', kind),
   chooseTarget: (name: string): Promise<unknown> => ipcRenderer.invoke('fencepost:chooseTarget', name),
+  encrypt: (text: string): Promise<unknown> => ipcRenderer.invoke('fencepost:encrypt', text),
+  decrypt: (base64: string): Promise<unknown> => ipcRenderer.invoke('fencepost:decrypt', base64),
   onOpen: (listener: (path: string) => void): void => {
     const drainPaths = async (): Promise<void> => {
       for (const path of await ipcRenderer.invoke('fencepost:takePaths')) listener(path);

@@ -18,6 +18,7 @@
   import FaultBanner from './features/faults/FaultBanner.svelte';
   import { FEATURES } from './features/index.ts';
   import ResetDialog from './features/settings/ResetDialog.svelte';
+  import ConnectDialog from './features/sources/remote/ConnectDialog.svelte';
   import UnavailableArea from './features/sources/UnavailableArea.svelte';
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
@@ -148,6 +149,9 @@
   </div>
 </div>
 <CommandPalette {features} />
+{#if panels.isConnectOpen}
+  <ConnectDialog />
+{/if}
 {#if panels.isResetOpen}
   <ResetDialog />
 {/if}

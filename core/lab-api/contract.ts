@@ -48,6 +48,7 @@ import {
   transactionalId,
 } from './common-schemas.ts';
 import { diagramScope } from './diagram-scope.ts';
+import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
@@ -169,10 +170,13 @@ export const labContract = {
    * earlier connection only if it succeeds. Cancellable.
    */
   'remote.connect': command(
-    union([
-      object({ properties: record(string(), string()) }),
-      object({ path: pipe(string(), minLength(1), maxLength(4096)) }),
-    ]),
+    object({
+      /** The path of a `client.properties`, or its text. */
+      path: optional(pipe(string(), minLength(1), maxLength(4096))),
+      text: optional(string()),
+      /** These take precedence. */
+      properties: record(string(), string()),
+    }),
   ).returns<null>(),
   /** Routes later calls and event subscriptions to the remote cluster, or back to the embedded broker. */
   'remote.select': command(object({ isSelected: boolean() })).returns<null>(),
@@ -180,6 +184,12 @@ export const labContract = {
   'remote.setWritable': command(object({ isWritable: boolean() })).returns<null>(),
   /** Disables writing and closes the connection, if there is one. */
   'remote.disconnect': command(noInput).returns<null>(),
+
+  /** Returns the saved connections, most recently used first. */
+  'connections.list': query(noInput).returns<readonly SavedConnection[]>(),
+  /** Saves a connection, replacing any with the same name. */
+  'connections.save': command(SAVED_CONNECTION).returns<null>(),
+  'connections.remove': command(object({ name: string() })).returns<null>(),
 
   'demo.describe': query(noInput).returns<Sequenced<DemoView>>(),
   /** Returns the screen at an index into `DemoView.steps`; null if there is no such step. */

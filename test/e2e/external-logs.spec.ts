@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, type Page } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { SourceMenu } from './pages/source-menu.ts';
 
 const FIXTURES = fileURLToPath(new URL('../fixtures', import.meta.url));
 const CORRUPT_PARTITION = path.join(FIXTURES, 'damaged/cut-last-batch/data/cut-last-batch-0');
@@ -104,8 +105,8 @@ test('opens an Apache Kafka log directory and shows its offset summary and a tra
   await ui.open(lab.url);
   await openPath(page, LOG_DIRECTORY);
   const tree = page.getByRole('region', { name: 'Partitions' });
-  await expect(tree.getByRole('button', { name: 'Close data' })).toBeVisible();
-  await tree.getByRole('button', { name: 'orders-0', exact: true }).last().click();
+  await expect(new SourceMenu(page).selected('data')).toBeVisible();
+  await tree.getByRole('button', { name: 'orders-0', exact: true }).click();
 
   await test.step('compute the offset summary', async () => {
     await page.getByRole('radio', { name: 'Offset summary' }).click();
@@ -155,12 +156,12 @@ test.describe('paths on the command line', () => {
     page,
     lab,
   }) => {
-    const [first = '', second = ''] = directories;
+    const [first = ''] = directories;
     await page.goto(lab.url);
     const tree = page.getByRole('region', { name: 'Partitions' });
     await expect(page.getByRole('heading', { name: 'Logs' })).toBeVisible();
-    await expect(tree.getByTitle(first)).toHaveText('one/data');
-    await expect(tree.getByTitle(second)).toHaveText('two/data');
+    await expect(new SourceMenu(page).selected('one/data')).toBeVisible();
+    await new SourceMenu(page).expectOpened(['one/data', 'two/data']);
     await expect(page.getByRole('alert')).toHaveCount(0);
 
     const log = path.join(first, 'orders-0', '00000000000000000009.log');

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { SourceMenu } from './pages/source-menu.ts';
 
 const DATA = fileURLToPath(new URL('../fixtures/log-dirs/txn-basic/data', import.meta.url));
 
@@ -18,9 +19,9 @@ test('the partition tree shows the current log source, supports the keyboard and
   const current = tree.locator('[aria-current="true"]');
 
   await test.step('show the opened partition with its source name and scroll to it', async () => {
-    await expect(page.locator('h1 + p')).toHaveText('orders-0 in data, read-only');
-    // The lab's own partitions are inserted above the opened directory.
-    await expect(tree.getByRole('heading', { name: 'demo-orders', exact: true })).toBeVisible();
+    await expect(page.locator('h1 + p')).toHaveText('orders-0');
+    await expect(new SourceMenu(page).selected('data')).toBeVisible();
+    await expect(tree.getByRole('heading').first()).not.toContainText('__');
     await expect(current).toHaveCount(1);
     await expect(current).toBeInViewport({ ratio: 1 });
     await expect(ui.inspector).toContainText('orders-0 @');
@@ -42,13 +43,11 @@ test('the partition tree shows the current log source, supports the keyboard and
   });
 
   await test.step('closing the directory selects a lab partition', async () => {
-    const close = tree.getByRole('button', { name: 'Close data' });
-    await close.focus();
-    await page.keyboard.press('Enter');
-    await expect(close).toHaveCount(0);
+    await new SourceMenu(page).choose('Close data');
+    await expect(tree.getByRole('heading', { name: 'demo-orders', exact: true })).toBeVisible();
     await expect(page.getByText('No partition yet')).toHaveCount(0);
     await expect(page.locator('h1 + p')).toHaveText(/^\S+-\d+$/);
     await expect(current).toHaveCount(1);
-    await expect(tree.locator(':focus')).toHaveCount(1);
+    await expect(new SourceMenu(page).selected('This lab')).toBeFocused();
   });
 });

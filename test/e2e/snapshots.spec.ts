@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { SourceMenu } from './pages/source-menu.ts';
 
 test('exports a log snapshot of the demo, reopens it and compares it with the running lab', async ({
   page,
@@ -20,7 +21,7 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
     await ui.area('Snapshots').click();
     await expect(page.getByText(/transactions? (is|are) open at this point/)).toBeVisible();
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Export this run' }).click();
+    await page.getByRole('button', { name: 'Export snapshot' }).click();
     await (await download).saveAs(file);
     await expect(page.getByText(/^snapshot\.fence was written/)).toBeVisible();
     await expect(page.getByText(/Archive verified/)).toBeVisible();
@@ -36,7 +37,7 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
   await test.step('open the snapshot', async () => {
     await ui.area('Snapshots').click();
     await page.locator('input[type="file"]').setInputFiles(file);
-    await expect(page.getByRole('row', { name: /zombie\.fence/ })).toBeVisible();
+    await expect(new SourceMenu(page).selected('zombie.fence')).toBeVisible();
     await expect(ui.inspector).toContainText('a running lab');
     await expect(ui.inspector).toContainText('--files "$(ls logs/demo-orders-0/*.log | paste -sd, -)"');
     await expect(ui.inspector).toContainText('Kafka renames the folders to …-stray');
@@ -53,6 +54,18 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
   await test.step('browse the logs in the snapshot', async () => {
     await page.getByRole('button', { name: 'Show logs' }).click();
     await expect(page.getByRole('row', { name: /open/ }).first()).toBeVisible();
+  });
+
+  await test.step('show the recorded transaction, requests and events, not the current ones', async () => {
+    await ui.area('Transactions').click();
+    await expect(ui.inspector).toContainText('The transaction was still open at');
+    await ui.area('Requests').click();
+    await page
+      .getByRole('row', { name: /InitProducerId/ })
+      .first()
+      .click();
+    await expect(ui.inspector).toContainText('transactionTimeoutMs', { ignoreCase: true });
+    await expect(page.getByRole('region', { name: 'Timeline' })).toBeVisible();
   });
   fs.rmSync(folder, { recursive: true, force: true });
 });

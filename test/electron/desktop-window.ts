@@ -5,6 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { _electron, test as base, type ElectronApplication, expect, type Page } from '@playwright/test';
 import { LabPage } from '../e2e/pages/lab-page.ts';
+import { SourceMenu } from '../e2e/pages/source-menu.ts';
 import { createUserEnvironment } from '../support/system/user-environment.ts';
 import { findElectronExecutable, getSkipReason } from './electron-binary.ts';
 
@@ -111,11 +112,8 @@ export class DesktopWindow {
     await debug.detach();
   }
 
-  /** Locates the close button of an open log source. */
-  logSource(name: string): ReturnType<Page['getByRole']> {
-    return this.page
-      .getByRole('region', { name: 'Partitions' })
-      .getByRole('button', { name: `Close ${name}`, exact: true });
+  get sources(): SourceMenu {
+    return new SourceMenu(this.page);
   }
 
   /** Locates the selected file tab of the hex view. */

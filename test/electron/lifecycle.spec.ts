@@ -111,7 +111,7 @@ test('quitting during a snapshot export removes the partial file and shuts the b
       return fd;
     };
   }, `${archivePath}.partial`);
-  const button = window.page.getByRole('button', { name: 'Export this run' });
+  const button = window.page.getByRole('button', { name: 'Export snapshot' });
   await expect(button).toBeEnabled();
   // Deferred, so that the call returns before the page closes.
   await expectQuit(window, () =>

@@ -27,7 +27,7 @@ test('opens directories and every file type from the menu without modifying them
   await test.step('opens a log directory', async () => {
     await window.stubOpenDialog(LOG_DIRECTORY);
     await window.clickMenuItem('open-directory');
-    await expect(window.logSource('data')).toBeVisible();
+    await expect(window.sources.selected('data')).toBeVisible();
     expect(await window.readDialogOptions()).toMatchObject({ properties: ['openDirectory'] });
     await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
   });
@@ -35,7 +35,7 @@ test('opens directories and every file type from the menu without modifying them
   await test.step('opens a partition directory', async () => {
     await window.stubOpenDialog(PARTITION);
     await window.clickMenuItem('open-directory');
-    await expect(window.logSource('orders-0')).toBeVisible();
+    await expect(window.sources.selected('orders-0')).toBeVisible();
   });
 
   const files = [
@@ -51,7 +51,7 @@ test('opens directories and every file type from the menu without modifying them
       const name = path.basename(file);
       await window.stubOpenDialog(path.join(LOG_DIRECTORY, file));
       await window.clickMenuItem('open-file');
-      await expect(window.logSource(name)).toBeVisible();
+      await expect(window.sources.selected(name)).toBeVisible();
       expect(await window.readDialogOptions()).toMatchObject({ properties: ['openFile', 'showHiddenFiles'] });
       if (name.endsWith('.log'))
         await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
@@ -64,7 +64,7 @@ test('opens directories and every file type from the menu without modifying them
     await window.clickMenuItem('open-file');
     await expect.poll(() => window.readDialogOptions()).not.toBeNull();
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    await expect(page.getByRole('button', { name: /^Close / })).toHaveCount(2 + files.length);
+    await window.sources.expectOpened(['data', 'orders-0', ...files.map((file) => path.basename(file))]);
   });
   expect(listFiles(LOG_DIRECTORY)).toEqual(before);
 });
@@ -75,14 +75,14 @@ test('opens paths with keyboard shortcuts and from the in-window dialog', { tag:
   const window = await desktop.start();
   await window.stubOpenDialog(PARTITION);
   await window.pressKeys('O', ['control', 'shift']);
-  await expect(window.logSource('orders-0')).toBeVisible();
+  await expect(window.sources.selected('orders-0')).toBeVisible();
   await window.stubOpenDialog(CORRUPT_SEGMENT);
   await window.pressKeys('O', ['control']);
-  await expect(window.logSource(path.basename(CORRUPT_SEGMENT))).toBeVisible();
+  await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
   await window.page.getByRole('button', { name: 'Open a directory or file' }).click();
   await window.stubOpenDialog(LOG_DIRECTORY);
   await window.page.getByRole('button', { name: 'Choose a directory' }).click();
-  await expect(window.logSource('data')).toBeVisible();
+  await expect(window.sources.selected('data')).toBeVisible();
   await expect(window.page.getByRole('dialog')).toHaveCount(0);
 });
 
@@ -90,25 +90,24 @@ test('opens paths from the command line and from a second instance', {
   tag: '@long',
 }, async ({ desktop }) => {
   const window = await desktop.start({ args: [LOG_DIRECTORY] });
-  await expect(window.logSource('data')).toBeVisible();
+  await expect(window.sources.selected('data')).toBeVisible();
 
   await test.step("resolves a relative path against the second instance's working directory", async () => {
     const { status } = await desktop.run({ args: ['orders-1'], cwd: LOG_DIRECTORY });
     expect(status).toBe(0);
-    await expect(window.logSource('orders-1')).toBeVisible();
+    await expect(window.sources.selected('orders-1')).toBeVisible();
   });
 
   await test.step('opens several paths at once', async () => {
     await desktop.run({ args: ['orders-2', 'out-0', 'meta.properties'], cwd: LOG_DIRECTORY });
-    for (const name of ['orders-2', 'out-0', 'meta.properties'])
-      await expect(window.logSource(name)).toBeVisible();
+    await window.sources.expectOpened(['data', 'orders-1', 'orders-2', 'out-0', 'meta.properties']);
   });
 
   await test.step('handles the macOS open-file event', async () => {
     await window.app.evaluate(({ app }, file) => {
       app.emit('open-file', { preventDefault: () => undefined }, file);
     }, CORRUPT_SEGMENT);
-    await expect(window.logSource(path.basename(CORRUPT_SEGMENT))).toBeVisible();
+    await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
   });
 
   await test.step('keeps open sources and accepts new paths after a reload', async () => {
@@ -117,23 +116,28 @@ test('opens paths from the command line and from a second instance', {
     await window.app.evaluate(({ app }, file) => {
       app.emit('open-file', { preventDefault: () => undefined }, file);
     }, PARTITION);
-    await expect(window.logSource('orders-0')).toBeVisible();
-    await expect(window.logSource('data')).toBeVisible();
+    await expect(window.sources.selected('orders-0')).toBeVisible();
+    await window.sources.choose(/^data /);
+    await expect(window.sources.selected('data')).toBeVisible();
   });
 });
 
 test('opens dropped files and directories in place', { tag: '@long' }, async ({ desktop }) => {
   const window = await desktop.start();
   await window.drop(CORRUPT_SEGMENT);
-  await expect(window.logSource(path.basename(CORRUPT_SEGMENT))).toBeVisible();
+  await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
   await expect(
     window.page.getByRole('alert').filter({ hasText: 'Parsing stopped at byte 175' }),
   ).toBeVisible();
   await window.drop(LOG_DIRECTORY);
-  await expect(window.logSource('data')).toBeVisible();
+  await expect(window.sources.selected('data')).toBeVisible();
   await test.step('opens several dropped paths', async () => {
     await window.drop(path.join(LOG_DIRECTORY, 'orders-1'), path.join(LOG_DIRECTORY, 'meta.properties'));
-    await expect(window.logSource('orders-1')).toBeVisible();
-    await expect(window.logSource('meta.properties')).toBeVisible();
+    await window.sources.expectOpened([
+      path.basename(CORRUPT_SEGMENT),
+      'data',
+      'orders-1',
+      'meta.properties',
+    ]);
   });
 });

@@ -19,7 +19,7 @@ test('exports a snapshot to the chosen path and reopens it', {
   const archivePath = desktop.path('zombie.fence');
   const exportTo = async (file: string | null): Promise<void> => {
     await window.stubSaveDialog(file);
-    await page.getByRole('button', { name: 'Export this run' }).click();
+    await page.getByRole('button', { name: 'Export snapshot' }).click();
     await expect.poll(() => window.readDialogOptions()).not.toBeNull();
   };
   await labPage.step('Start producer A').click();
@@ -70,11 +70,11 @@ test('exports a snapshot to the chosen path and reopens it', {
 
   await test.step('opens the archive from a second instance and with the button', async () => {
     await desktop.run({ args: [archivePath] });
-    await expect(page.getByRole('row', { name: /zombie\.fence/ })).toHaveCount(1);
+    await expect(window.sources.selected('zombie.fence')).toBeVisible();
     await expect(labPage.inspector).toContainText('a running lab');
     await window.stubOpenDialog(archivePath);
     await page.getByRole('button', { name: 'Open snapshot' }).click();
-    await expect(page.getByRole('row', { name: /zombie\.fence/ })).toHaveCount(2);
+    await expect(window.sources.selected('zombie.fence (2)')).toBeVisible();
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
     await expect(page.getByText('No differences.')).toBeVisible();
     await page.getByRole('button', { name: /unchanged rows?$/ }).click();

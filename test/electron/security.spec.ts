@@ -29,7 +29,7 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', a
       ),
     }));
     expect(seen).toEqual({
-      ours: ['chooseTarget', 'choosePath', 'onOpen', 'pathOf', 'setLanguage'].sort(),
+      ours: ['chooseTarget', 'choosePath', 'decrypt', 'encrypt', 'onOpen', 'pathOf', 'setLanguage'].sort(),
       others: [],
     });
   });

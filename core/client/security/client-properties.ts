@@ -17,9 +17,15 @@ export type ClientProperties = { readonly [key: string]: string };
  */
 export function readClientProperties(disk: Disk, path: string): ClientProperties {
   const bytes = readSettingsFile(disk, path, 'client.properties');
-  const { entries, malformedLine: line } = parseProperties(
-    stripBom(bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1')),
-  );
+  return parseClientProperties(bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1'), path);
+}
+
+/**
+ * Parses the text of a `client.properties`.
+ * @throws {ConnectionError} If it is malformed.
+ */
+export function parseClientProperties(text: string, path = 'client.properties'): ClientProperties {
+  const { entries, malformedLine: line } = parseProperties(stripBom(text));
   if (line === null) return Object.fromEntries(entries.map(({ key, value }) => [key, value]));
   throw new ConnectionError('settings', connectionMessage('connection.malformedProperties', { path, line }));
 }

@@ -2,6 +2,7 @@ import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
 import { createClientCalls } from './client-calls.ts';
 import { createConfigCalls } from './config-calls.ts';
+import { createConnectionCalls } from './connection-calls.ts';
 import { createDiagramCalls } from './diagram-calls.ts';
 import { createDoctorCalls } from './doctor-calls.ts';
 import { createFaultCalls } from './fault-calls.ts';
@@ -38,6 +39,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createDiagramCalls(lab),
     ...createDoctorCalls(lab),
     ...createTraceCalls(lab),
+    ...createConnectionCalls(lab.state),
     ...createConfigCalls(),
   };
 }

@@ -1,5 +1,5 @@
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
-import { readClientProperties } from '#core/client/security/client-properties.ts';
+import { parseClientProperties, readClientProperties } from '#core/client/security/client-properties.ts';
 import { loadConnectionSettings } from '#core/client/security/load-connection-settings.ts';
 import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -8,8 +8,9 @@ import type { NamespaceHandlers } from './handler-support.ts';
 export function createRemoteCalls({ remote, platform: { disk } }: Lab): NamespaceHandlers<'remote'> {
   return {
     'remote.connect': async (input, control) => {
-      const path = 'path' in input ? normalizeSeparators(input.path) : '';
-      const properties = 'path' in input ? readClientProperties(disk, path) : input.properties;
+      const path = normalizeSeparators(input.path ?? '');
+      const parsed = path === '' ? parseClientProperties(input.text ?? '') : readClientProperties(disk, path);
+      const properties = { ...parsed, ...input.properties };
       const directory = path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.';
       await remote.connect(await loadConnectionSettings(disk, properties, directory), control?.signal);
     },

@@ -7,6 +7,10 @@ export interface DesktopApi {
   readonly choosePath: (kind: 'file' | 'directory') => Promise<string | null>;
   /** Shows the native save dialog. Resolves with null if the user cancels. */
   readonly chooseTarget: (name: string) => Promise<string | null>;
+  /** Encrypts text to base64 with the system keychain. Resolves with null if there is no secure one. */
+  readonly encrypt: (text: string) => Promise<string | null>;
+  /** Reverses `encrypt`. Resolves with null if that fails. */
+  readonly decrypt: (base64: string) => Promise<string | null>;
   /** Registers a listener for paths opened from the menu, the operating system or a second launch. */
   readonly onOpen: (listener: (path: string) => void) => void;
   /** Sets the language of the native menu and dialogs. */

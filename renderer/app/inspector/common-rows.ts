@@ -15,7 +15,7 @@ export function createProducerRow(producerId: number, epoch: number, text: Trans
 
 /** Returns the row for a timestamp, relative to the start of the run. */
 export function createTimeRow(atMs: number, runStartMs: number, text: Translator): KeyValueRow {
-  const value = formatRelativeTime(atMs, runStartMs);
+  const value = atMs < 0 ? text.t('ui.notKnown') : formatRelativeTime(atMs, runStartMs);
   return createMonoRow(text.t('inspector.time'), value);
 }
 

@@ -3,6 +3,7 @@ import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 /** Tracks which dialogs are open and whether the timeline is shown as a list. */
 export class PanelsStore {
   isPaletteOpen = $state(false);
+  isConnectOpen = $state(false);
   isSourceMenuOpen = $state(false);
   isShortcutsOpen = $state(false);
   isResetOpen = $state(false);

@@ -36,7 +36,7 @@ export const snapshotsEn = {
     'Archive verified: the checksums of {files, plural, one {# file} other {# files}} match.',
   'snapshots.subtitle': 'Export logs as one file for Kafka’s tools or a real broker',
   'snapshots.openSnapshot': 'Open snapshot',
-  'snapshots.export': 'Export this run',
+  'snapshots.export': 'Export snapshot',
   'snapshots.brokerDown': 'Start the broker to export its logs',
   'snapshots.contents': 'Contents',
   'snapshots.topics': 'Topics',

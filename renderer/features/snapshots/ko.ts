@@ -33,7 +33,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.checksumsAgree': '아카이브 검증 완료: 파일 {files, number}개의 체크섬이 일치합니다.',
   'snapshots.subtitle': 'Kafka 도구와 실제 브로커에서 읽을 수 있도록 로그를 파일 하나로 내보냅니다',
   'snapshots.openSnapshot': '스냅샷 열기',
-  'snapshots.export': '이 실행 내보내기',
+  'snapshots.export': '스냅샷 내보내기',
   'snapshots.brokerDown': '로그를 내보내려면 브로커를 시작하세요',
   'snapshots.contents': '포함할 내용',
   'snapshots.topics': '토픽',

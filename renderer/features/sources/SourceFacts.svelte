@@ -29,12 +29,14 @@
 
   function toggleWriting(): void {
     if (session.isReadOnly) panels.isEnablingWrites = true;
-    else void labWindow.attempt(() => session.call('remote.setWritable', { isWritable: false }));
+    else void labWindow.attempt(() => source.disableWriting());
   }
 </script>
 
 <ul class="facts">
-  {#if !source.isLive}
+  {#if source.isCleaningUp}
+    <li><span role="status">{text.t('source.cleaningUp')}</span></li>
+  {:else if !source.isLive}
     <li><Chip label={text.t('source.readOnly')} /></li>
     {#if checkStatus !== null}
       <li>{checkStatus}</li>

@@ -28,6 +28,7 @@ export const sourcesEn = {
   'source.readOnly': 'read-only',
   'source.writable': 'writable',
   'source.allowWriting': 'Allow writing',
+  'source.cleaningUp': 'Stopping the lab’s clients…',
   'source.stale': 'refresh failed',
   'source.asOf': 'as of {time}',
   'source.asOf.hint':
@@ -39,7 +40,7 @@ export const sourcesEn = {
   'source.needsLab':
     'Scenarios and experiments inject faults and observe the broker from inside, so they run only on the built-in broker.',
   'source.lacksTopic':
-    '{kind, select, snapshot {This snapshot has no {topic} partition. Either the cluster never wrote to that topic, or it was not exported.} other {These files include no {topic} partition. Open the whole log directory of the coordinator’s broker, or connect to the cluster.}}',
+    '{kind, select, remote {A broker did not return its list. Check that all brokers are reachable; listing transactions needs Kafka 3.0 or later.} snapshot {This snapshot has no {topic} partition. Either the cluster never wrote to that topic, or it was not exported.} other {These files include no {topic} partition. Open the whole log directory of the coordinator’s broker, or connect to the cluster.}}',
   'source.lacksRequests':
     '{kind, select, remote {Kafka does not expose other clients’ requests.} snapshot {This snapshot was exported without its requests or timeline.} other {Log files do not store requests.}} To capture them, point your client at the built-in broker.',
   'source.lacksTimeline':
@@ -49,4 +50,36 @@ export const sourcesEn = {
   'source.noGroups':
     '{kind, select, remote {The cluster has no group that this user may describe.} other {The __consumer_offsets partitions in this source contain no group.}}',
   'source.cannotExport': 'Open a log directory or a partition directory to export it as a snapshot.',
+
+  'connect.title': 'Connect to a remote cluster',
+  'connect.hint': 'By bootstrap.servers or client.properties',
+  'connect.body':
+    'The connection is read-only until you allow writing. It creates no topics and commits no offsets.',
+  'connect.saved': 'Saved connections',
+  'connect.new': 'New connection',
+  'connect.remove': 'Delete',
+  'connect.mode': 'Input method',
+  'connect.mode.form': 'Form',
+  'connect.mode.file': 'client.properties file',
+  'connect.mode.text': 'Paste properties',
+  'connect.username': 'User name',
+  'connect.password': 'Password',
+  'connect.trustStore': 'Trust store (PEM or PKCS12)',
+  'connect.trustStore.placeholder': 'File path; leave empty for a public CA',
+  'connect.trustStorePassword': 'Trust store password',
+  'connect.keyStore': 'Key store (PEM or PKCS12)',
+  'connect.keyStore.placeholder': 'File path; only for mutual TLS',
+  'connect.keyStorePassword': 'Key store password',
+  'connect.verifyHostName': 'Verify the broker’s host name',
+  'connect.unencrypted': 'PLAIN without TLS sends the password unencrypted.',
+  'connect.path': 'Path of client.properties',
+  'connect.path.placeholder': 'A file on this machine',
+  'connect.override': 'Optional. Overrides the value in the properties.',
+  'connect.name': 'Save as (optional)',
+  'connect.storage':
+    '{storage, select, file {The path is saved, not the contents of the file.} keychain {Passwords and pasted properties are saved encrypted by the system keychain.} browser {In browser mode, passwords and pasted properties are not saved. Enter them each time, or use a file.} other {No system keychain is available, so passwords and pasted properties are not saved.}}',
+  'connect.replaces': 'Connecting closes the connection to {name}.',
+  'connect.cancelled': 'The connection attempt was cancelled.',
+  'connect.running': 'Connecting…',
+  'connect.go': 'Connect',
 };

@@ -30,6 +30,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.readOnly': '읽기 전용',
   'source.writable': '쓰기 가능',
   'source.allowWriting': '쓰기 허용',
+  'source.cleaningUp': '실습 클라이언트를 종료하는 중…',
   'source.stale': '갱신 실패',
   'source.asOf': '{time} 기준',
   'source.asOf.hint':
@@ -41,7 +42,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.needsLab':
     '시나리오와 실험은 장애를 주입하고 브로커 내부를 관찰하므로 내장 브로커에서만 실행됩니다.',
   'source.lacksTopic':
-    '{kind, select, snapshot {이 스냅샷에는 {topic} 파티션이 없습니다. 클러스터가 이 토픽을 사용한 적이 없거나 내보낼 때 제외되었습니다.} other {{topic} 파티션이 없습니다. 코디네이터 브로커의 로그 디렉터리 전체를 열거나 클러스터에 연결하세요.}}',
+    '{kind, select, remote {목록을 반환하지 않은 브로커가 있습니다. 모든 브로커에 접속할 수 있는지 확인하세요. 트랜잭션 조회에는 Kafka 3.0 이상이 필요합니다.} snapshot {이 스냅샷에는 {topic} 파티션이 없습니다. 클러스터가 이 토픽을 사용한 적이 없거나 내보낼 때 제외되었습니다.} other {{topic} 파티션이 없습니다. 코디네이터 브로커의 로그 디렉터리 전체를 열거나 클러스터에 연결하세요.}}',
   'source.lacksRequests':
     '{kind, select, remote {Kafka는 다른 클라이언트의 요청을 제공하지 않습니다.} snapshot {이 스냅샷에는 요청이나 타임라인이 포함되지 않았습니다.} other {로그 파일에는 요청이 저장되지 않습니다.}} 요청을 캡처하려면 클라이언트를 내장 브로커에 연결하세요.',
   'source.lacksTimeline':
@@ -51,4 +52,35 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.noGroups':
     '{kind, select, remote {이 사용자가 조회할 수 있는 그룹이 없습니다.} other {이 소스의 __consumer_offsets 파티션에는 그룹이 없습니다.}}',
   'source.cannotExport': '스냅샷으로 내보내려면 로그 디렉터리나 파티션 디렉터리를 여세요.',
+
+  'connect.title': '원격 클러스터에 연결',
+  'connect.hint': 'bootstrap.servers 또는 client.properties로 연결',
+  'connect.body': '쓰기를 허용하기 전까지는 읽기 전용입니다. 토픽을 만들거나 오프셋을 커밋하지 않습니다.',
+  'connect.saved': '저장된 연결',
+  'connect.new': '새 연결',
+  'connect.remove': '삭제',
+  'connect.mode': '입력 방식',
+  'connect.mode.form': '직접 입력',
+  'connect.mode.file': 'client.properties 파일',
+  'connect.mode.text': '설정 붙여넣기',
+  'connect.username': '사용자 이름',
+  'connect.password': '비밀번호',
+  'connect.trustStore': '트러스트스토어(PEM 또는 PKCS12)',
+  'connect.trustStore.placeholder': '파일 경로(공인 CA라면 비워 두세요)',
+  'connect.trustStorePassword': '트러스트스토어 비밀번호',
+  'connect.keyStore': '키스토어(PEM 또는 PKCS12)',
+  'connect.keyStore.placeholder': '파일 경로(상호 TLS에만 필요)',
+  'connect.keyStorePassword': '키스토어 비밀번호',
+  'connect.verifyHostName': '브로커 호스트 이름 검증',
+  'connect.unencrypted': 'TLS 없이 PLAIN을 쓰면 비밀번호가 암호화되지 않은 채 전송됩니다.',
+  'connect.path': 'client.properties 경로',
+  'connect.path.placeholder': '이 컴퓨터에 있는 파일',
+  'connect.override': '선택 사항입니다. 입력하면 설정에 있는 값 대신 사용합니다.',
+  'connect.name': '저장할 이름(선택)',
+  'connect.storage':
+    '{storage, select, file {파일 내용은 저장하지 않고 경로만 저장합니다.} keychain {비밀번호와 붙여넣은 설정은 시스템 키체인으로 암호화해 저장합니다.} browser {브라우저 모드에서는 비밀번호와 붙여넣은 설정을 저장하지 않습니다. 매번 입력하거나 파일을 사용하세요.} other {시스템 키체인을 사용할 수 없어 비밀번호와 붙여넣은 설정은 저장하지 않습니다.}}',
+  'connect.replaces': '연결하면 기존 연결({name})은 끊어집니다.',
+  'connect.cancelled': '연결을 취소했습니다.',
+  'connect.running': '연결 중…',
+  'connect.go': '연결',
 };

@@ -3,6 +3,7 @@ import Folder from '@lucide/svelte/icons/folder';
 import FolderOpen from '@lucide/svelte/icons/folder-open';
 import Package from '@lucide/svelte/icons/package';
 import PackageOpen from '@lucide/svelte/icons/package-open';
+import Plug from '@lucide/svelte/icons/plug';
 import Server from '@lucide/svelte/icons/server';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
@@ -40,7 +41,7 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
       icon: Server,
       close: {
         label: t('source.disconnect', { name: remote.bootstrap }),
-        run: attempt(() => session.switchCluster(() => session.call('remote.disconnect', null))),
+        run: attempt(() => source.disconnect()),
       },
     });
   }
@@ -60,7 +61,7 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
 }
 
 /** Returns the ways to add a source. */
-export function listOpenActions({ opener }: LabWindow, t: Translator['t']): readonly SourceChoice[] {
+export function listOpenActions({ opener, panels }: LabWindow, t: Translator['t']): readonly SourceChoice[] {
   return [
     {
       id: 'directory',
@@ -75,6 +76,13 @@ export function listOpenActions({ opener }: LabWindow, t: Translator['t']): read
       hint: t('source.snapshot.hint'),
       icon: PackageOpen,
       run: () => opener.chooseSnapshot(),
+    },
+    {
+      id: 'connect',
+      title: t('connect.title'),
+      hint: t('connect.hint'),
+      icon: Plug,
+      run: () => (panels.isConnectOpen = true),
     },
   ];
 }

@@ -17,8 +17,7 @@ interface OpenerContext {
   goTo(area: Area): void;
 }
 
-/** The areas that stay on screen when a directory is opened. */
-const DIRECTORY_AREAS: readonly Area[] = ['transactions', 'groups', 'doctor'];
+const DATA_AREAS: readonly Area[] = ['transactions', 'groups', 'doctor'];
 const ARCHIVE_EXTENSION = /\.fence$/i;
 
 /**
@@ -55,14 +54,19 @@ export class SourceOpener {
 
   /** Selects a newly opened source and shows it, unless it has been closed. */
   async show(id: string): Promise<void> {
-    const { source, selection, area } = this.#window;
+    const { source, selection } = this.#window;
     await source.opened.reload();
     if (!source.names.has(id)) return;
     source.select(id);
     if (source.kind === 'snapshot') {
       this.#window.goTo('snapshots');
       selection.select({ kind: 'archive', archiveId: id });
-    } else if (!DIRECTORY_AREAS.includes(area)) this.#window.goTo('logs');
+    } else this.showData();
+  }
+
+  /** Goes to Logs, unless the current area already shows the source's data. */
+  showData(): void {
+    if (!DATA_AREAS.includes(this.#window.area)) this.#window.goTo('logs');
   }
 
   /** Prompts for a `.fence` file. */

@@ -15,6 +15,8 @@ export class SourceStore {
   readonly time: LiveView<number | null>;
   /** Called when another source is selected. Switching between clusters reloads the page instead. */
   onChange: () => void = () => undefined;
+  /** True while the lab removes its processes and demo topic from the remote cluster, which is slow if that is down. */
+  isCleaningUp = $state(false);
   #id: string | undefined = $state();
   #checkProgress: Pick<IntegrityCheckView, 'doneBytes' | 'totalBytes'> | null = $state.raw(null);
   readonly #session: LabSession;
@@ -88,6 +90,19 @@ export class SourceStore {
     await this.#session.switchCluster(() =>
       this.#session.call('remote.select', { isSelected: kind === 'remote' }),
     );
+  }
+
+  disableWriting(): Promise<void> {
+    return this.#cleanUp(() => this.#session.call('remote.setWritable', { isWritable: false }));
+  }
+
+  disconnect(): Promise<void> {
+    return this.#cleanUp(() => this.#session.call('remote.disconnect', null));
+  }
+
+  #cleanUp(call: () => Promise<null>): Promise<void> {
+    this.isCleaningUp = true;
+    return this.#session.switchCluster(call).finally(() => (this.isCleaningUp = false));
   }
 
   async close(id: string): Promise<void> {

@@ -17,7 +17,9 @@
   const rows = $derived([...transactions.records.value].reverse());
   const shown = $derived(transactions.shownId === null ? null : transactions.find(transactions.shownId));
   const title = $derived(
-    shown === null ? TOPIC : text.t('inspector.stateTail', { partition: shown.coordinatorPartition }),
+    shown === null || shown.coordinatorPartition < 0
+      ? TOPIC
+      : text.t('inspector.stateTail', { partition: shown.coordinatorPartition }),
   );
 
   /** Records from before the run show a full date, which needs a wider column. */
@@ -70,11 +72,20 @@
   {/if}
 {/snippet}
 {#snippet empty()}
-  <EmptyState title={text.t('transactions.tailNone')} />
+  {#if shown === null}
+    <EmptyState title={text.t('transactions.tailNone')} />
+  {:else if labWindow.source.kind === 'remote'}
+    <EmptyState title={text.t('transactions.tailUnreadable')} />
+  {/if}
 {/snippet}
 
 <div class="tail fill-column">
-  <Panel {title} subtitle={text.t('transactions.tailSub')} isFilled>
+  <Panel
+    {title}
+    subtitle={text.t('transactions.tailSub')}
+    isLoading={shown !== null && !transactions.records.isLoaded}
+    isFilled
+  >
     <Table
       label={title}
       {columns}

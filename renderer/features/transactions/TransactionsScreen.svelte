@@ -15,7 +15,10 @@
   const { transactions, selection } = labWindow;
   const text = useText();
   const list = $derived(transactions.list.value);
-  const partitions = $derived(new Set(list.map((transaction) => transaction.coordinatorPartition)).size);
+  const partitions = $derived(
+    new Set(list.map((transaction) => transaction.coordinatorPartition).filter((partition) => partition >= 0))
+      .size,
+  );
 
   let hasChosen = false;
 

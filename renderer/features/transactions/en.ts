@@ -1,12 +1,14 @@
 /** English text for the transactions screen. */
 export const transactionsEn = {
   'transactions.summary':
-    '{ids, plural, one {# transactional ID} other {# transactional IDs}} on {partitions, plural, one {# coordinator partition} other {# coordinator partitions}}',
+    '{ids, plural, one {# transactional ID} other {# transactional IDs}}{partitions, plural, =0 {} one { on # coordinator partition} other { on # coordinator partitions}}',
   'transactions.map': 'Coordinator states',
   'transactions.mapSub': 'each transition is one record in __transaction_state',
   'transactions.list': 'Transactional IDs',
   'transactions.tailSub': 'newest first, decoded',
   'transactions.tailNone': 'Select a transactional ID to see its records.',
+  'transactions.tailUnreadable':
+    'No state records were found. Reading them needs the Read permission on __transaction_state.',
   'transactions.empty': 'No transaction yet',
   'transactions.empty.body': 'One appears when a producer with a transactional.id calls initTransactions.',
   'transactions.openFor': '{age} / {timeout} s',

@@ -2,12 +2,15 @@ import type { transactionsEn } from './en.ts';
 
 /** Korean text for the transactions screen. */
 export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
-  'transactions.summary': '코디네이터 파티션 {partitions, number}개에 transactional.id {ids, number}개',
+  'transactions.summary':
+    '{partitions, plural, =0 {} other {코디네이터 파티션 #개에 }}transactional.id {ids, number}개',
   'transactions.map': '코디네이터 상태',
   'transactions.mapSub': '상태 전이마다 __transaction_state에 레코드 하나가 기록됩니다',
   'transactions.list': 'transactional.id 목록',
   'transactions.tailSub': '최신 순, 해석됨',
   'transactions.tailNone': 'transactional.id를 선택하면 그 레코드를 볼 수 있습니다.',
+  'transactions.tailUnreadable':
+    '상태 레코드를 찾지 못했습니다. 읽으려면 __transaction_state의 Read 권한이 필요합니다.',
   'transactions.empty': '아직 트랜잭션이 없습니다',
   'transactions.empty.body': 'transactional.id가 있는 프로듀서가 initTransactions를 호출하면 나타납니다.',
   'transactions.openFor': '{age} / {timeout} s',

@@ -42,7 +42,7 @@ export class TransactionsStore {
   async show(transactionalId: string): Promise<void> {
     if (this.shownId === transactionalId) return;
     this.shownId = transactionalId;
-    this.records.value = [];
+    this.records.clear();
     await this.records.reload();
   }
 }

@@ -13,7 +13,7 @@
     readonly isMono?: boolean;
     readonly disabled?: boolean;
     readonly size?: 'normal' | 'header';
-    readonly type?: 'text' | 'number' | 'search';
+    readonly type?: 'text' | 'number' | 'search' | 'password';
     readonly icon?: Icon | undefined;
     readonly error?: string | undefined;
     readonly hint?: string | undefined;

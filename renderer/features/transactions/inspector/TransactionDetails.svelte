@@ -26,6 +26,8 @@
   const text = useText();
   const EPOCH_ROW_HEIGHT = 30;
   const transaction = $derived(transactions.find(transactionalId));
+  /** A remote cluster does not report every field. */
+  const ifKnown = (value: number, formatted: string) => (value < 0 ? text.t('ui.notKnown') : formatted);
 </script>
 
 {#if transaction === null}
@@ -52,9 +54,18 @@
       rows={[
         createMonoRow(
           text.t('inspector.coordinator'),
-          text.t('inspector.stateTail', { partition: transaction.coordinatorPartition }),
+          ifKnown(
+            transaction.coordinatorPartition,
+            text.t('inspector.stateTail', { partition: transaction.coordinatorPartition }),
+          ),
         ),
-        createMonoRow('hashCode', `${javaStringHash(transactionalId)} → ${transaction.coordinatorPartition}`),
+        createMonoRow(
+          'hashCode',
+          ifKnown(
+            transaction.coordinatorPartition,
+            `${javaStringHash(transactionalId)} → ${transaction.coordinatorPartition}`,
+          ),
+        ),
         createMonoRow(
           text.t('inspector.transaction.pidEpoch'),
           `${transaction.producerId}, ${transaction.producerEpoch}`,
@@ -68,7 +79,10 @@
         ),
         createMonoRow(
           text.t('inspector.transaction.updatedAt'),
-          formatRelativeTime(transaction.lastUpdateMs, labWindow.runStartMs),
+          ifKnown(
+            transaction.lastUpdateMs,
+            formatRelativeTime(transaction.lastUpdateMs, labWindow.runStartMs),
+          ),
         ),
         createMonoRow(
           text.t('inspector.timeout'),
@@ -80,7 +94,10 @@
         ),
         createMonoRow(
           text.t('inspector.transaction.protocol'),
-          text.t('inspector.transaction.rules', { version: transaction.clientTransactionVersion }),
+          ifKnown(
+            transaction.clientTransactionVersion,
+            text.t('inspector.transaction.rules', { version: transaction.clientTransactionVersion }),
+          ),
         ),
       ]}
     />

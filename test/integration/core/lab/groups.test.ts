@@ -49,6 +49,14 @@ it('reports the members, pending offsets and lag of a KIP-848 group', async () =
   ]);
   expect(await calls['groups.lag']({ groupId: 'absent' })).toEqual([]);
 
+  // Replaying the files gives the coordinator's state, except for its default assignor.
+  const { id: source } = await lab.opened.open(lab.directory);
+  const [live] = lab.cluster.metadata.groups();
+  expect(await calls['groups.list']({ source })).toEqual([{ ...live, assignor: null }]);
+  expect(await calls['groups.lag']({ source, groupId: 'billing' })).toEqual(
+    await calls['groups.lag']({ groupId: 'billing' }),
+  );
+
   await calls['broker.crash'](null);
   expect(await calls['groups.lag']({ groupId: 'billing' })).toMatchObject([{ lag: 6 }, { lag: null }]);
 });

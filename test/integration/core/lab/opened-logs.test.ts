@@ -103,6 +103,7 @@ describe('an opened log directory', () => {
   });
 
   test('reports the same offsets as Kafka', async () => {
+    await expect.poll(async () => (await listPartitions()).every(({ isSurveyed }) => isSurveyed)).toBe(true);
     const views = await listPartitions();
     expect(views).toHaveLength(recordedReports.length);
     for (const [i, expected] of recordedReports.entries()) {
@@ -412,5 +413,47 @@ describe("the lab's live logs", () => {
       { signal: AbortSignal.abort() },
     );
     await expect(summary).rejects.toMatchObject({ failure: { code: 'CANCELLED' } });
+  });
+});
+
+describe('an opened directory as the source of other areas', () => {
+  const everything = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
+
+  test('lists its transactions, their records and the time of its newest record', async () => {
+    const source = opened.id;
+    const transactions = (await client.call('transactions.list', { source })).value ?? [];
+    expect(transactions).toHaveLength(6);
+    const open = transactions.find(({ state }) => state === 'Ongoing');
+    expect(open?.partitions).toContain('orders-2');
+    const records = await client.call('transactions.records', {
+      source,
+      transactionalId: open?.transactionalId ?? '',
+    });
+    expect(records.value.at(-1)?.value?.startedAtMs).toBe(open?.startedAtMs);
+    const ageMs = Number(await client.call('opened.time', { id: source })) - Number(open?.startedAtMs);
+    expect(ageMs).toBeGreaterThanOrEqual(0);
+    expect(ageMs).toBeLessThan(Number(open?.timeoutMs));
+  });
+
+  test('reports missing internal topics as null rather than as empty lists', async () => {
+    const { id: source } = await client.call('opened.open', { path: `${data}/orders-0` });
+    expect((await client.call('transactions.list', { source })).value).toBeNull();
+    expect(await client.call('groups.list', { source })).toBeNull();
+  });
+
+  test('exports its own logs, but never into itself', async ({ onTestFinished }) => {
+    const request = { ...everything, source: opened.id, path: `${data}.fence` };
+    onTestFinished(() => fs.rmSync(request.path, { force: true }));
+    await expect(client.call('snapshots.export', { ...request, path: `${data}/a.fence` })).rejects.toThrow(
+      'open read-only',
+    );
+    await client.call('snapshots.export', request);
+    const archive = await client.call('snapshots.open', { path: request.path, upload: null });
+    expect((await client.call('snapshots.plan', request)).partitions).toMatchObject(
+      archive.partitions.map(({ topic, partition }) => ({ topic, partition })),
+    );
+    const groups = await client.call('groups.list', { source: archive.archiveId });
+    expect(groups?.length).toBeGreaterThan(0);
+    expect(groups).toEqual(await client.call('groups.list', { source: opened.id }));
   });
 });

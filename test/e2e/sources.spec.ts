@@ -1,0 +1,83 @@
+import { once } from 'node:events';
+import fs from 'node:fs';
+import net from 'node:net';
+import { fileURLToPath } from 'node:url';
+import { expect } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+import { SourceMenu } from './pages/source-menu.ts';
+
+test.use({ paths: [fileURLToPath(new URL('../fixtures/log-dirs/txn-basic/data', import.meta.url))] });
+
+test('every area follows the selected source, also after a reload', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const [ui, sources] = [new LabPage(page), new SourceMenu(page)];
+  await page.goto(lab.url);
+  await expect(sources.selected('data')).toBeVisible();
+  await ui.area('Groups').click();
+  await expect(page.getByRole('grid', { name: 'Consumer groups' })).toContainText('orders');
+  await ui.area('Transactions').click();
+  await expect(ui.inspector).toContainText('The transaction was still open at');
+  await page.reload();
+  await expect(page.getByText('6 transactional IDs')).toBeVisible();
+  await expect(page.getByRole('timer')).toHaveCount(0);
+
+  await page.keyboard.press('s');
+  await expect(page.getByRole('menuitem', { name: /^This lab/ })).toBeFocused();
+  await expectNoViolations(page, 'source menu');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('No transaction yet')).toBeVisible();
+
+  await sources.choose(/^data /);
+  await ui.area('Lab').click();
+  await page.getByRole('button', { name: 'Switch to this lab' }).click();
+  await expect(ui.step('Start producer A')).toBeEnabled();
+});
+
+test('the connection dialog cancels, reports errors and saves no secret in a browser', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const sources = new SourceMenu(page);
+  await page.goto(lab.url);
+  await sources.choose('Close data');
+  const bootstrap = (await page.getByRole('banner').getByText(/:\d+$/).textContent()) ?? '';
+  await sources.choose('Connect to a remote cluster');
+  const dialog = page.getByRole('dialog');
+  const address = dialog.getByLabel('bootstrap.servers');
+
+  const silent = net
+    .createServer((socket) => socket.on('error', () => undefined).resume())
+    .listen(0, '127.0.0.1');
+  await once(silent, 'listening');
+  await address.fill(`127.0.0.1:${(silent.address() as net.AddressInfo).port}`);
+  await Promise.all([once(silent, 'connection'), address.press('Enter')]);
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await expect(dialog).toContainText('was cancelled');
+  silent.close();
+
+  await dialog.getByRole('radio', { name: 'Paste properties' }).click();
+  const pasted = dialog.getByRole('textbox', { name: 'client.properties' });
+  await pasted.fill('security.protocol=SASL_SSL\nsasl.mechanism=GSSAPI');
+  await address.press('Enter');
+  await expect(dialog.getByRole('alert')).toContainText('Kerberos');
+  await expectNoViolations(page, 'connection dialog');
+
+  await pasted.fill('bootstrap.servers=overridden:1\nsecurity.protocol=PLAINTEXT\nssl.key.password=hunter2');
+  await address.fill(bootstrap);
+  await dialog.getByLabel('Save as').fill('staging');
+  await expect(dialog).toContainText('passwords and pasted properties are not saved');
+  await address.press('Enter');
+  await expect(sources.selected(bootstrap)).toBeVisible();
+  await expect(page.getByRole('switch', { name: 'Allow writing' })).not.toBeChecked();
+  const stored = fs.readFileSync(`${lab.dataDirectory}/fencepost-lab.json`, 'utf8');
+  expect(stored).toContain('staging');
+  expect(stored + (await page.evaluate(() => JSON.stringify([localStorage, history.state])))).not.toContain(
+    'hunter2',
+  );
+
+  await sources.choose('Disconnect from');
+  await expect(sources.selected('This lab')).toBeVisible();
+});
