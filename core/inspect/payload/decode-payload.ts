@@ -3,7 +3,9 @@ import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CLUSTER_METADATA, isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { decodeMetadataRecord, readMetadataRecordName } from '#core/protocol/stored/metadata-records.ts';
 import type { DecodedPayload } from '../views/record-views.ts';
-import type { SchemaDecoder } from './schema-registry.ts';
+
+/** Returns the JSON of a value written with a schema, or null if the schema is unknown, unsupported or does not match. */
+export type SchemaDecoder = (schemaId: number, bytes: Buffer) => string | null;
 
 /** The origin of a key or value, which determines how it is decoded. */
 export interface PayloadContext {

@@ -1,14 +1,13 @@
 /** Reads the schemas that Confluent Schema Registry and compatible registries store in Kafka. */
+
 import * as v from 'valibot';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { PartitionReader } from '../pages/partition-reader.ts';
 import { readScannedRecords } from '../pages/scanned-records.ts';
+import type { SchemaDecoder } from './decode-payload.ts';
 
 /** The registry's log. */
 export const SCHEMAS_PARTITION = { topic: '_schemas', partition: 0 } as const;
-
-/** Returns the JSON of a value written with a schema, or null if the schema is unknown, unsupported or does not match. */
-export type SchemaDecoder = (schemaId: number, bytes: Buffer) => string | null;
 
 const SCHEMA_BYTES_MAX = 32 * 1024 * 1024;
 const subjectVersion = { subject: v.optional(v.string()), version: v.optional(v.number()) };

@@ -1,10 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
-import {
-  loadSchemaDecoder,
-  SCHEMAS_PARTITION,
-  type SchemaDecoder,
-} from '#core/inspect/payload/schema-registry.ts';
+import type { SchemaDecoder } from '#core/inspect/payload/decode-payload.ts';
+import { loadSchemaDecoder, SCHEMAS_PARTITION } from '#core/inspect/payload/schema-registry.ts';
 import type { LogSource } from './log-source.ts';
 
 /** The time after which newly registered schemas are picked up. */
