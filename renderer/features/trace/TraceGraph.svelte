@@ -7,7 +7,7 @@
   import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
-  import { formatRelativeTime } from '../../i18n/format-units.ts';
+  import { formatDateTime, formatRelativeTime } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { formatTraceNode, getNodeGlyph } from './trace-labels.ts';
   import { findRelatedNodes, layoutTrace } from './trace-layout.ts';

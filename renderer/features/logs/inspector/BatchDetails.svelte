@@ -146,7 +146,7 @@
       <KeyValueList
         rows={[
           createMonoRow('transactional.id', batch.transactionalId, {
-            onOpen: isLabPartition
+            onOpen: transaction
               ? () => void labWindow.openTransaction(batch.transactionalId ?? '')
               : undefined,
           }),
@@ -156,7 +156,7 @@
           }),
         ]}
       />
-      {#if isLabPartition}
+      {#if transaction}
         <div class="button-row">
           <Button
             size="small"
