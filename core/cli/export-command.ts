@@ -1,6 +1,6 @@
 /**
- * `fencepost export DIR --out FILE.fence`: exports a log directory that is not in use as a log snapshot. It can also
- * export one partition's records as CSV or JSON, or a single `.log` segment. The source directory is never modified.
+ * `fencepost export SOURCE --out FILE.fence`: exports a log directory that is not in use, or topics of a cluster, as a log
+ * snapshot. It can also export one partition's records as CSV or JSON, or a single `.log` segment. The source is never modified.
  */
 
 import path from 'node:path';
@@ -9,8 +9,7 @@ import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { verbatim } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
-import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
-import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
+import { parsePartitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import {
   findPartitions,
   NotALogError,
@@ -25,9 +24,13 @@ import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { assertSafeOutputPath, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
-import { isInternalTopic, readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
-import { findTransactionTopics, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
-import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
+import {
+  isInternalTopic,
+  type PartitionFilter,
+  readPrefix,
+  SnapshotChangedError,
+} from '#core/snapshot/source/log-snapshot.ts';
+import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import {
   CommandError,
@@ -38,14 +41,16 @@ import {
   runInterruptibly,
   UsageError,
 } from './command.ts';
+import { type ExportInput, openClusterInput, openDirectoryInput } from './export-input.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { ReadProgress } from './progress-line.ts';
 import { rejectSnapshotFile } from './reject-snapshot-file.ts';
+import { loadClusterSettings, type SourceArguments } from './source-options.ts';
 
-const { disk, clock } = createNodePlatform();
+const platform = createNodePlatform();
+const { disk, clock } = platform;
 
-export interface ExportArguments {
-  readonly data: string;
+export interface ExportArguments extends SourceArguments {
   readonly out: string;
   readonly topic: readonly string[];
   readonly transactionalId: readonly string[];
@@ -70,16 +75,19 @@ export interface ExportArguments {
 export async function runExport(args: ExportArguments): Promise<number> {
   const usageError = findUsageError(args);
   if (usageError !== undefined) throw new UsageError(usageError);
-  const directory = resolvePath(args.data);
   const out = resolvePath(args.out);
   const progress = new ReadProgress('export', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
   try {
-    assertOutputOutsideSource(args, out);
+    if (args.data !== undefined) checkDirectory(args.data, args, out);
     checkOutputFile(args, out);
-    return await runInterruptibly((signal) => {
+    return await runInterruptibly(async (signal) => {
       const task = new Task({ clock, signal, onProgress: progress.show });
-      const context = { directory, out, task, progress };
-      return args.partition === undefined ? exportSnapshot(args, context) : exportPartition(args, context);
+      const input =
+        args.data === undefined
+          ? await openClusterInput(platform, await loadClusterSettings(disk, args), task)
+          : openDirectoryInput(platform, args.data, task);
+      const run = args.partition === undefined ? exportSnapshot : exportPartition;
+      return run(args, { input, out, task, progress }).finally(() => input.close());
     });
   } catch (error) {
     progress.clear();
@@ -91,11 +99,13 @@ export async function runExport(args: ExportArguments): Promise<number> {
   }
 }
 
-/** Rejects an output path inside the source directory, including its symlinked partition directories. */
-function assertOutputOutsideSource({ data }: ExportArguments, out: string): void {
+/** Rejects an unsuitable source, and an output path inside it or its symlinked partition directories. */
+function checkDirectory(data: string, { partition }: ExportArguments, out: string): void {
   const directory = resolvePath(data);
   const stat = statUserPath(disk, directory);
   rejectSnapshotFile(disk, data);
+  if (stat.isFile && partition === undefined)
+    throw new NotALogError(verbatim(`--data ${data} is a file; specify the log directory that contains it`));
   const sourceDirectories = stat.isDirectory
     ? [directory, ...findPartitions(disk, directory).map((files) => files.directory)]
     : [];
@@ -126,7 +136,8 @@ function findUsageError({
   if (from !== undefined && to !== undefined && from > to) return '--from must not be later than --to';
   // Only a running lab has a timeline, frames and scenario results.
   if (part.length > 0 && !part.includes('logs'))
-    return `--part ${part.join(', ')}: only the logs part can be exported from a directory`;
+    return `--part ${part.join(', ')}: only the logs part can be exported from a directory or cluster`;
+  if (segment !== undefined && data === undefined) return '--segment requires a log directory';
   if (segment !== undefined && (from !== undefined || to !== undefined))
     return '--segment cannot be combined with --from or --to';
   const isPartitionExport = format !== 'fence' || segment !== undefined;
@@ -147,20 +158,14 @@ function findUsageError({
 }
 
 interface ExportContext {
-  readonly directory: string;
+  readonly input: ExportInput;
   readonly out: string;
   readonly task: Task;
   readonly progress: ReadProgress;
 }
 
 async function exportSnapshot(args: ExportArguments, context: ExportContext): Promise<number> {
-  const { directory, out, task, progress } = context;
-  if (statUserPath(disk, directory).isFile)
-    throw new NotALogError(
-      verbatim(`--data ${args.data} is a file; specify the log directory that contains it`),
-    );
-  const packing = new NodePacking();
-  const partitions = findPartitions(disk, directory);
+  const { input, out, task, progress } = context;
   const selected = await resolveSelection(
     {
       topics: args.topic,
@@ -169,55 +174,42 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
       toMs: args.to ?? null,
       ...(args.part.length === 0 ? {} : { parts: args.part }),
     },
-    {
-      topics: new Set(partitions.map(({ topic }) => topic)),
-      findTopics: (id) => findTransactionTopics(disk, partitions, id, task),
-    },
+    input,
   );
   const missing = selected.checks.find(({ outcome }) => outcome === 'bad');
   if (missing !== undefined) throw new NotALogError(verbatim(formatSnapshotCheck(missing)));
-  const isInTimeRange = await createTimeRangeFilter(directory, args);
-  const snapshot = await snapshotDirectory({
-    disk,
-    packing,
-    directory,
-    selects: (location) =>
-      selected.selects(location) && (isInternalTopic(location.topic) || isInTimeRange(location.topic)),
-    nowMs: clock.nowMs(),
-    task,
-  });
+  const snapshot = await input.snapshot(await restrictToTimeRange(input, selected.selects, args), task);
   const written = await writeArchive(
-    { disk, clock, packing, path: out, task },
+    { disk, clock, packing: new NodePacking(), path: out, task },
     {
       snapshot,
       selection: selected.selection,
       history: null,
       scenario: null,
-      checks: [{ check: 'onlyLogs', outcome: 'note', params: {} }],
+      checks: input.checks,
       writtenBy: `Fencepost ${packageJson.version}`,
     },
-  );
+  ).finally(snapshot.release);
   progress.clear();
   printExportResult(args, written);
   return EXIT_OK;
 }
 
-/** Returns a predicate that matches the topics with a record in the time range. */
-async function createTimeRangeFilter(
-  directory: string,
+/** Narrows a selection to the internal topics and those with a record in the time range. */
+async function restrictToTimeRange(
+  input: ExportInput,
+  selects: PartitionFilter,
   { from, to }: Pick<ExportArguments, 'from' | 'to'>,
-): Promise<(topic: string) => boolean> {
-  if (from === undefined && to === undefined) return () => true;
-  const task = new Task({ clock });
-  const topics = new Set<string>();
-  for (const files of findPartitions(disk, directory)) {
-    if (topics.has(files.topic) || isInternalTopic(files.topic)) continue;
-    assertPartitionReadable(disk, files);
-    const target = { timestamp: from ?? -1, fromOffset: files.checkpointedLogStart };
-    const found = await findOffsetByTimestamp({ disk, files }, target, task);
-    if (found !== undefined && found.timestampMs <= (to ?? Number.POSITIVE_INFINITY)) topics.add(files.topic);
+): Promise<PartitionFilter> {
+  if (from === undefined && to === undefined) return selects;
+  const topics = new Set([...input.topics].filter(isInternalTopic));
+  for (const partition of input.partitions.filter(selects)) {
+    if (topics.has(partition.topic)) continue;
+    const found = await input.findRecordFrom(partition, from ?? -1);
+    if (found !== undefined && found.timestampMs <= (to ?? Number.POSITIVE_INFINITY))
+      topics.add(partition.topic);
   }
-  return (topic) => topics.has(topic);
+  return ({ topic }) => topics.has(topic);
 }
 
 function printExportResult(
@@ -240,13 +232,9 @@ function printExportResult(
 
 async function exportPartition(
   args: ExportArguments,
-  { directory, out, task, progress }: ExportContext,
+  { input, out, task, progress }: ExportContext,
 ): Promise<number> {
-  const files = findPartitions(disk, directory).find(
-    (candidate) => partitionName(candidate) === args.partition,
-  );
-  if (files === undefined)
-    throw new NotALogError(verbatim(`${args.data} has no partition ${args.partition}`));
+  const files = await input.loadPartition(parsePartitionName(args.partition ?? '') as TopicPartition);
   if (args.segment === undefined) assertPartitionReadable(disk, files);
   const segment = files.segments.find(
     ({ baseOffset }) => String(baseOffset) === String(Number(args.segment)),

@@ -7,6 +7,15 @@ type Params = SnapshotCheck['params'];
 const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => string } = {
   oneTurn: ({ partitions }) =>
     `the end offsets of ${pluralize(partitions, 'partition')} were captured atomically`,
+  fetched: () =>
+    'batches are copied unchanged and indexes are rebuilt; a transaction that ended during the export may be open in some partitions',
+  fetchedAtomically: () =>
+    'batches are copied unchanged and indexes are rebuilt; no transaction ended while the end offsets were read',
+  fetchIncomplete: ({ partition, offset, highWatermark }) =>
+    `${partition} ends at offset ${offset}, below its high watermark ${highWatermark}: the rest is compacted, corrupt or unavailable`,
+  topicUnreadable: ({ topic }) => `${topic} is omitted: this user may not read it, or a partition is offline`,
+  topicTooLarge: ({ topic }) =>
+    `${topic} is omitted because of its size; export it separately with --topic ${topic}`,
   closedInOrder: () => 'the broker shut down cleanly; segments are copied unchanged',
   notClosedInOrder: () =>
     'the broker did not shut down cleanly; logs are copied up to their last valid batch, and a broker rebuilds the indexes',

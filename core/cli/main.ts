@@ -25,7 +25,7 @@ import type { InspectOptions } from './inspect-command.ts';
 import type { LabArguments } from './lab-command.ts';
 import type { OpenArguments } from './open-command.ts';
 import type { ScenarioRunArguments } from './scenario-command.ts';
-import { addClusterOptions } from './source-options.ts';
+import { addClusterOptions, selectsCluster } from './source-options.ts';
 import { addTransactions } from './transactions-options.ts';
 
 /** Collects the values of a repeatable option. */
@@ -271,9 +271,10 @@ function parseTime(text: string): number {
 }
 
 function addExport(fencepost: Command): void {
-  fencepost
-    .command('export')
-    .description('Export a log directory as a log snapshot, or the records or a segment of one partition')
+  addClusterOptions(fencepost.command('export'))
+    .description(
+      'Export a log directory or a cluster as a log snapshot, or the records or a segment of one partition',
+    )
     .argument('[dir]', 'log directory; it is not modified')
     .option('--data <dir>', 'alternative to the dir argument')
     .requiredOption('--out <file>', 'file to write')
@@ -305,10 +306,15 @@ function addExport(fencepost: Command): void {
     )
     .option('--segment <base-offset>', 'copy the .log file with this base offset; requires --partition')
     .option('--json', 'print one JSON object instead of text', false)
-    .action(async (dir: string | undefined, options: Omit<ExportArguments, 'data'> & { data?: string }) => {
+    .action(async (dir: string | undefined, options: ExportArguments) => {
       const data = dir ?? options.data;
-      if (data === undefined || (dir !== undefined && options.data !== undefined)) {
-        return fencepost.error('export needs exactly one log directory: pass DIR or --data DIR');
+      if (
+        selectsCluster(options) === (data !== undefined) ||
+        (dir !== undefined && options.data !== undefined)
+      ) {
+        return fencepost.error(
+          'export needs exactly one source: pass DIR, --data DIR or --bootstrap HOST:PORT',
+        );
       }
       const { runExport } = await import('./export-command.ts');
       flushAndExit(await runExport({ ...options, data }));

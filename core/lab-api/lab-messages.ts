@@ -7,6 +7,7 @@ export const labMessage = defineMessages({
   'lab.invalidHex': 'The key {key} is not valid hexadecimal.',
   'lab.noRecord': '{partition} has no record at offset {offset}.',
   'lab.noBatch': 'No batch starts at offset {offset}.',
+  'lab.topicRecreated': 'Topic {topic} was deleted and created again during the export.',
   'lab.readDenied': 'This user is not authorised to read topic {topic}.',
   'lab.readFailed': 'Cannot read {partition}: {reason}',
   'lab.topicNotPropagated':

@@ -33,6 +33,16 @@ export type SnapshotArchivePart = (typeof SNAPSHOT_ARCHIVE_PARTS)[number];
 export type SnapshotCheckName =
   /** `partitions`, `sizeBytes`: all log end offsets were captured atomically, in one event-loop tick. */
   | 'oneTurn'
+  /** The logs come from a remote cluster, where a transaction may have ended between the end offsets of two partitions. */
+  | 'fetched'
+  /** The logs come from a remote cluster, and no transaction ended while their end offsets were read. */
+  | 'fetchedAtomically'
+  /** `partition`, `offset`, `highWatermark`: the broker returned no valid batch from this offset on. */
+  | 'fetchIncomplete'
+  /** `topic`: a remote cluster's internal topic is omitted because it is forbidden or offline. */
+  | 'topicUnreadable'
+  /** `topic`: a remote cluster's internal topic is omitted because of its size. */
+  | 'topicTooLarge'
   /** The directory had a clean shutdown, so its files are copied unchanged. */
   | 'closedInOrder'
   /** After an unclean shutdown, logs are copied up to their last valid batch. Kafka's recovery rebuilds the rest. */
@@ -122,7 +132,7 @@ export type SnapshotPlanView = {
   readonly selection: SnapshotSelection;
   readonly atMs: number;
   readonly partitions: readonly SnapshotPartitionView[];
-  /** Number of files in the log directory. */
+  /** Number of files in the log directory. Like `logBytes`, it is −1 if unknown. */
   readonly fileCount: number;
   /** Uncompressed size of the logs. */
   readonly logBytes: number;
@@ -190,7 +200,7 @@ export type SnapshotArchiveView = {
    * How it was captured: atomically from a running lab (`turn`), or from a directory after a clean (`closed`) or
    * unclean (`crashed`) shutdown.
    */
-  readonly point: 'turn' | 'closed' | 'crashed';
+  readonly point: 'turn' | 'closed' | 'crashed' | 'fetched';
   readonly selection: SnapshotSelection;
   readonly partitions: readonly (SnapshotPartitionView & { readonly verdicts: RecordStatusCounts })[];
   readonly timeline: {

@@ -7,6 +7,7 @@ import type { BrokerState, LabFailure, TransactionVersion } from '#core/lab-api/
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
+import type { LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
@@ -27,6 +28,8 @@ export interface Cluster extends Partial<ClusterCapabilities> {
   readonly logs: ClusterLogs;
   /** Updates `metadata` now, as far as the brokers respond. Absent if it is always current. */
   refresh?(): Promise<void>;
+  /** Copies logs where the `files` capability is missing. */
+  readonly fetcher?: LogFetcher;
   /** Releases the cluster. An embedded broker shuts down cleanly. */
   close(): Promise<void>;
 }

@@ -13,6 +13,7 @@ import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
 import { type Cluster, requireCapability } from '../cluster/cluster.ts';
 import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
+import { downloadPartitions } from './remote-export.ts';
 
 /** Identifies the partition, segment or record range to export. */
 export interface LogPartSelection {
@@ -44,7 +45,7 @@ interface LogPartExport extends LogPartSelection {
  */
 export async function exportLogPart(
   lab: LogExportContext,
-  packing: ArchiveCodecs,
+  { packing, makeFolder }: { readonly packing: ArchiveCodecs; readonly makeFolder: () => string },
   request: LogPartExport,
 ): Promise<readonly SnapshotCheck[]> {
   const { topic, partition, source, part, path, task } = request;
@@ -69,13 +70,18 @@ export async function exportLogPart(
       names.flatMap((file) => referenceFileIfExists(disk, `${files.directory}/${file}`, `${name}/${file}`)),
     );
   }
-  const live = requireCapability(lab.cluster, 'files');
-  requireFound(lab.cluster.metadata.partition(request));
+  const { platform, cluster } = lab;
+  const { fetcher } = cluster;
+  const view = cluster.logs.describePartition(request);
+  const fetched =
+    fetcher && (await downloadPartitions({ platform, cluster, fetcher, makeFolder }, [view], task));
   if (part.kind === 'partition') {
-    const { files, release } = await live.snapshot(isSelected);
+    const { files, release } = fetched ?? (await requireCapability(cluster, 'files').snapshot(isSelected));
     return zip(files.filter((file) => file.path.startsWith(`${name}/`))).finally(release);
   }
-  const { partitions, release } = await live.capture();
+  const { partitions, release } = fetched
+    ? { ...fetched, partitions: fetched.logs }
+    : await requireCapability(cluster, 'files').capture();
   try {
     return await exportFromFiles(disk, requireFound(partitions.find(isSelected)), { ...request, part });
   } finally {

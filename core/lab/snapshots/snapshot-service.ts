@@ -2,8 +2,7 @@ import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Clock } from '#core/base/clock.ts';
 import { type Message, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
-import { Task, type TaskControl } from '#core/base/task.ts';
-import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { Task, TaskControl } from '#core/base/task.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -24,13 +23,14 @@ import { hasPart, resolveSelection } from '#core/snapshot/source/resolve-selecti
 import { requireCapability } from '../cluster/cluster.ts';
 import type { RecordedEvents } from '../diagrams/recorded-events.ts';
 import type { FrameStore } from '../frames/frame-store.ts';
-import { readTransactionRecords } from '../views/transaction-records.ts';
+import { listClusterTopics } from './cluster-topics.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
 import type { ExportSource } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { OpenedArchive } from './opened-archive.ts';
 import { createOpenedExport } from './opened-export.ts';
+import { createRemoteExport } from './remote-export.ts';
 import { toSnapshotError } from './snapshot-errors.ts';
 
 /** The host facilities that `SnapshotService` needs in addition to `Platform`. */
@@ -99,7 +99,12 @@ export class SnapshotService {
       timelineEvents: events.length,
       frameCount: frames.length,
       frameBytes,
-      checks: [...selected.checks, ...logs.checks, ...source.checks, this.#checkFreeSpace(path, written)],
+      checks: [
+        ...selected.checks,
+        ...logs.checks,
+        ...source.checks,
+        ...(logs.logBytes < 0 ? [] : [this.#checkFreeSpace(path, written)]),
+      ],
     };
   }
 
@@ -150,7 +155,7 @@ export class SnapshotService {
     options: { readonly path: string | null; readonly control?: TaskControl | undefined },
   ): Promise<ExportedFileView> {
     return this.#runExport(options, getExportFileName(part), async (path, task) => {
-      return exportLogPart(this.#lab, this.#host.packing, { ...part, path, task });
+      return exportLogPart(this.#lab, this.#host, { ...part, path, task });
     });
   }
 
@@ -221,6 +226,8 @@ export class SnapshotService {
   async #getSource(id: string | undefined): Promise<ExportSource> {
     const { cluster, platform, opened } = this.#lab;
     if (id !== undefined) return createOpenedExport(platform, this.#host.packing, opened.get(id));
+    const { fetcher } = cluster;
+    if (fetcher) return createRemoteExport({ platform, cluster, fetcher, makeFolder: this.#host.makeFolder });
     const snapshot = (selects: PartitionFilter) => requireCapability(cluster, 'files').snapshot(selects);
     return {
       getHistory: () => this.#getHistory(),
@@ -231,14 +238,7 @@ export class SnapshotService {
         release();
         return { partitions, fileCount: files.length, logBytes: sumSizeBytes(files), checks };
       },
-      topics: new Set(cluster.metadata.topics().map(({ name }) => name)),
-      findTopics: async (transactionalId) => {
-        const task = new Task({ clock: platform.clock });
-        const records = await readTransactionRecords(cluster, transactionalId, task);
-        if (records.length === 0) return undefined;
-        const partitions = records.flatMap(({ value }) => value?.partitions ?? []);
-        return new Set(partitions.map((name) => parsePartitionName(name)?.topic ?? name));
-      },
+      ...listClusterTopics(cluster, platform.clock),
     };
   }
 

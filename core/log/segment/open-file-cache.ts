@@ -35,6 +35,13 @@ export class OpenFileCache {
     oldest.release();
   }
 
+  /** Releases and removes every owner. */
+  releaseAll(): void {
+    for (const owner of this.#owners) owner.release();
+    this.#owners.clear();
+    this.#latest = undefined;
+  }
+
   /** Removes an owner that has already closed its files. */
   remove(owner: Releasable): void {
     this.#owners.delete(owner);

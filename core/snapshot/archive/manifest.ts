@@ -72,7 +72,7 @@ const manifestSchema = object({
   version: literal(VERSION),
   writtenBy: string(),
   createdAtMs: timeSchema,
-  point: picklist(['turn', 'closed', 'crashed']),
+  point: picklist(['turn', 'closed', 'crashed', 'fetched']),
   clusterId: string(),
   selection: object({
     topics: array(string()),

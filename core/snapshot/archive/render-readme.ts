@@ -11,6 +11,8 @@ import type { SnapshotManifest } from './manifest.ts';
 
 const CONSISTENCY_DESCRIPTIONS: { readonly [point in SnapshotManifest['point']]: string } = {
   turn: 'The logs come from a running broker. The end offsets of all partitions were captured atomically, and later records are not included.',
+  fetched:
+    'The logs were fetched from a running cluster, up to the high watermarks. Batches are unchanged; segment boundaries, indexes and producer snapshots were rebuilt. A transaction that ended during the export may be open in some partitions.',
   closed: 'The logs come from a broker that shut down cleanly. Segments are copied unchanged.',
   crashed:
     'The logs come from a broker that did not shut down cleanly. Each is copied up to its last valid batch. `.kafka_cleanshutdown`, indexes and recovery points are omitted, so a broker that starts on these logs runs log recovery.',

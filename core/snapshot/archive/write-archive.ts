@@ -122,8 +122,13 @@ class ArchiveWriter {
   async #writeLogs(snapshot: LogSnapshot): Promise<void> {
     const { task } = this.#target;
     task.beginPhase('logs', sumSizeBytes(snapshot.files));
-    for (const { path, modifiedMs, contents } of snapshot.files) {
-      await this.#addChunks(`${ARCHIVE_FILES.logs}/${path}`, modifiedMs, trackProgress(contents(), task));
+    for (const { path, modifiedMs, contents, isUncompressed } of snapshot.files) {
+      await this.#addChunks(
+        `${ARCHIVE_FILES.logs}/${path}`,
+        modifiedMs,
+        trackProgress(contents(), task),
+        isUncompressed,
+      );
       await task.yieldIfDue();
     }
     snapshot.assertUnchanged();
@@ -179,8 +184,13 @@ class ArchiveWriter {
     return this.#addChunks(name, this.#nowMs, coalesceChunks(chunks.map((chunk) => Buffer.from(chunk))));
   }
 
-  async #addChunks(name: string, modifiedMs: number, contents: Iterable<Buffer>): Promise<void> {
-    const { sha256 } = await this.#zip.add({ name, modifiedMs, contents });
+  async #addChunks(
+    name: string,
+    modifiedMs: number,
+    contents: Iterable<Buffer>,
+    isUncompressed = false,
+  ): Promise<void> {
+    const { sha256 } = await this.#zip.add({ name, modifiedMs, contents, isUncompressed });
     this.#checksumLines.push(`${sha256}  ${name}\n`);
   }
 }

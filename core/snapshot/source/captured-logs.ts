@@ -3,6 +3,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { findPartitionsAsync, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { readClusterId } from '#core/log/directory/meta-properties.ts';
+import type { LogCapture } from '#core/log/log-capture.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { assertDirectoryReadable, assertPartitionReadable } from './assert-readable.ts';
@@ -62,20 +63,22 @@ export async function captureDirectory(
  */
 export async function captureLiveLogs(logs: LogManager): Promise<CapturedLogs> {
   const release = await logs.hold();
-  const partitions = [...logs.partitions()].map((log): CapturedPartition => {
-    const logState = log.capture();
-    return {
-      ...logState.topicPartition,
-      directory: logState.directory,
-      lastStableOffset: logState.lastStableOffset,
-      logEndOffset: logState.logEndOffset,
-      checkpointedLogStart: logState.logStartOffset,
-      segments: logState.segments.map(({ baseOffset, sizeBytes: size }) => ({
-        baseOffset,
-        size,
-        path: `${logState.directory}/${segmentFileName(baseOffset, 'log')}`,
-      })),
-    };
-  });
+  const partitions = [...logs.partitions()].map((log) => toCapturedPartition(log.capture()));
   return { label: logs.directory, clusterId: logs.clusterId, partitions, release };
+}
+
+/** Returns the segment files of a captured log. */
+export function toCapturedPartition(logState: LogCapture): CapturedPartition {
+  return {
+    ...logState.topicPartition,
+    directory: logState.directory,
+    lastStableOffset: logState.lastStableOffset,
+    logEndOffset: logState.logEndOffset,
+    checkpointedLogStart: logState.logStartOffset,
+    segments: logState.segments.map(({ baseOffset, sizeBytes: size }) => ({
+      baseOffset,
+      size,
+      path: `${logState.directory}/${segmentFileName(baseOffset, 'log')}`,
+    })),
+  };
 }

@@ -18,6 +18,8 @@ export interface SnapshotFile {
   readonly path: string;
   readonly sizeBytes: number;
   readonly modifiedMs: number;
+  /** Archives the file without compression, for speed. */
+  readonly isUncompressed?: boolean;
   /**
    * Yields the contents in chunks, each valid until the next is read.
    * @throws {SnapshotChangedError} If the file was removed or truncated.
@@ -27,7 +29,7 @@ export interface SnapshotFile {
 
 /** A log directory prepared for export: the files to copy, their sizes, and the checks to record in the manifest. */
 export interface LogSnapshot {
-  readonly point: 'turn' | 'closed' | 'crashed';
+  readonly point: 'turn' | 'closed' | 'crashed' | 'fetched';
   readonly clusterId: string;
   readonly partitions: readonly SnapshotPartitionView[];
   readonly files: readonly SnapshotFile[];

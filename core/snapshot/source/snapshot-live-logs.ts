@@ -15,7 +15,11 @@ import {
 import type { PreparedTransactionView, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import { formatCheckpoint } from '#core/log/directory/checkpoint-file.ts';
 import { CLEAN_SHUTDOWN_FILE, CLEAN_SHUTDOWN_TEXT } from '#core/log/directory/log-directory.ts';
-import { formatMetaProperties, META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
+import {
+  formatMetaProperties,
+  META_PROPERTIES_FILE,
+  type MetaProperties,
+} from '#core/log/directory/meta-properties.ts';
 import { formatPartitionMetadata } from '#core/log/directory/partition-metadata.ts';
 import type { LogCapture, SegmentCapture } from '#core/log/log-capture.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
@@ -70,21 +74,12 @@ export async function snapshotLiveLogs(source: LiveSnapshotOptions): Promise<Log
     // The capture is complete. Write buffered index entries, so that the files contain at least the captured sizes.
     for (const { topicPartition } of logStates) logs.get(topicPartition)?.storeQuietly();
     logStates.sort((a, b) => comparePartitions(a.topicPartition, b.topicPartition));
-    const partitions = logStates.map(toManifestPartition);
-    const checkpointed = logStates.map((logState) => ({
-      ...toManifestPartition(logState),
-      firstSegmentOffset: logState.segments[0]?.baseOffset ?? logState.logStartOffset,
-    }));
+    const { partitions, files } = collectCapturedFiles(disk, logs, logStates, nowMs);
     return {
       point: 'turn',
       clusterId: logs.clusterId,
       partitions,
-      files: [
-        ...createIdentityFiles(logs, nowMs),
-        ...createClusterFile(tryReadClusterState(disk, logs.directory), { selects, nowMs }),
-        ...createCheckpointFiles(disk, logs.directory, checkpointed, nowMs),
-        ...logStates.flatMap((logState) => collectPartitionFiles(disk, logState, nowMs)),
-      ],
+      files: [...createClusterFile(tryReadClusterState(disk, logs.directory), { selects, nowMs }), ...files],
       checks: [
         {
           check: 'oneTurn',
@@ -107,6 +102,26 @@ export async function snapshotLiveLogs(source: LiveSnapshotOptions): Promise<Log
     release();
     throw error;
   }
+}
+
+/** Returns the files that a clean shutdown would leave in a log directory with the captured logs. */
+export function collectCapturedFiles(
+  disk: Disk,
+  logs: MetaProperties & { readonly directory: string },
+  logStates: readonly LogCapture[],
+  nowMs: number,
+): Pick<LogSnapshot, 'partitions' | 'files'> {
+  const partitions = logStates.map(toManifestPartition);
+  const checkpointed = logStates.map((logState) => ({
+    ...toManifestPartition(logState),
+    firstSegmentOffset: logState.segments[0]?.baseOffset ?? logState.logStartOffset,
+  }));
+  const files = [
+    ...createIdentityFiles(logs, nowMs),
+    ...createCheckpointFiles(disk, logs.directory, checkpointed, nowMs),
+    ...logStates.flatMap((logState) => collectPartitionFiles(disk, logState, nowMs)),
+  ];
+  return { partitions, files };
 }
 
 function restrictToSelection(
@@ -132,7 +147,7 @@ function toManifestPartition(logState: LogCapture): SnapshotPartitionView {
   };
 }
 
-function createIdentityFiles(logs: LogManager, nowMs: number): readonly SnapshotFile[] {
+function createIdentityFiles(logs: MetaProperties, nowMs: number): readonly SnapshotFile[] {
   const { clusterId, nodeId, directoryId } = logs;
   return [
     createMemoryFile(META_PROPERTIES_FILE, formatMetaProperties({ clusterId, nodeId, directoryId }), nowMs),

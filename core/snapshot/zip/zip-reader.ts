@@ -16,6 +16,7 @@ import { zipMessage } from './zip-messages.ts';
 const HEADER_BYTES_MAX = 256 * 1024 * 1024;
 /** Small, because a chunk can inflate to a thousand times its size. */
 const CHUNK_SIZE = 16 * 1024;
+const STORED_CHUNK_SIZE = 256 * 1024;
 const METHOD = { stored: 0, deflated: 8 };
 /** General purpose flags for traditional, strong and central directory encryption. */
 const ENCRYPTION_FLAGS = 0x2041;
@@ -109,14 +110,15 @@ export class ZipReader {
     compressedBytes,
   }: ZipEntry): AsyncGenerator<Buffer, void> {
     const inflater = isDeflated ? this.#codecs.inflater() : undefined;
+    const chunkSize = isDeflated ? CHUNK_SIZE : STORED_CHUNK_SIZE;
     const reject = (error: Error): never => {
       throw new InvalidSnapshotError(
         zipMessage('zip.corruptData', { name: quoteName(name), reason: error.message }),
       );
     };
     try {
-      for (let done = 0; done < compressedBytes; done += CHUNK_SIZE) {
-        const chunk = readBytes(this.#file, position + done, Math.min(CHUNK_SIZE, compressedBytes - done));
+      for (let done = 0; done < compressedBytes; done += chunkSize) {
+        const chunk = readBytes(this.#file, position + done, Math.min(chunkSize, compressedBytes - done));
         yield inflater === undefined ? chunk : await inflater.push(chunk).catch(reject);
       }
       if (inflater !== undefined) yield await inflater.end().catch(reject);
@@ -127,7 +129,7 @@ export class ZipReader {
 }
 
 function readBytes(file: DiskFile, position: number, length: number): Buffer {
-  const bytes = Buffer.alloc(length);
+  const bytes = Buffer.allocUnsafe(length);
   return bytes.subarray(0, file.read(position, bytes, 0, length));
 }
 

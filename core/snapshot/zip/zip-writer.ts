@@ -8,6 +8,7 @@ const LEVEL = 4;
 interface NewEntry {
   readonly name: string;
   readonly modifiedMs: number;
+  readonly isUncompressed?: boolean;
   /** The contents, in chunks of at most a few hundred KiB. */
   readonly contents: Iterable<Buffer> | AsyncIterable<Buffer>;
 }
@@ -30,7 +31,7 @@ export class ZipWriter {
         position += chunk.length;
       },
     });
-    return new ZipWriter(new zip.ZipWriter(output, { level: LEVEL }), codecs);
+    return new ZipWriter(new zip.ZipWriter(output), codecs);
   }
 
   private constructor(zip: zipJs.ZipWriter<unknown>, codecs: ArchiveCodecs) {
@@ -39,7 +40,7 @@ export class ZipWriter {
   }
 
   /** Appends an entry and returns the SHA-256 of its contents. I/O errors and errors from `contents` propagate. */
-  async add({ name, modifiedMs, contents }: NewEntry): Promise<{ readonly sha256: string }> {
+  async add({ name, modifiedMs, contents, isUncompressed }: NewEntry): Promise<{ readonly sha256: string }> {
     const digest = this.#codecs.sha256();
     const chunks = (async function* () {
       yield* contents;
@@ -55,7 +56,10 @@ export class ZipWriter {
     });
     try {
       // biome-ignore lint/style/noRestrictedGlobals: converts a timestamp without reading the clock.
-      await this.#zip.add(name, input, { lastModDate: new Date(modifiedMs) });
+      const lastModDate = new Date(modifiedMs);
+      await this.#zip.add(name, input, { lastModDate,
+        level: isUncompressed ? 0 : LEVEL,
+      });
     } finally {
       await chunks.return();
     }

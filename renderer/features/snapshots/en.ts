@@ -27,6 +27,16 @@ export const snapshotsEn = {
   'snapshots.check.framesForgotten':
     'The bytes of {count, plural, one {# request} other {# requests}} are no longer kept.',
   'snapshots.check.timelineForgotten': 'The oldest timeline events are no longer retained.',
+  'snapshots.check.fetched':
+    'Batches are copied unchanged and indexes are rebuilt. A transaction that ends during the export may be open in some partitions.',
+  'snapshots.check.fetchedAtomically':
+    'Batches are copied unchanged and indexes are rebuilt. No transaction ended while the end offsets were read.',
+  'snapshots.check.fetchIncomplete':
+    '{partition} ends at offset {offset}, below its high watermark {highWatermark}. The rest is compacted, corrupt or unavailable.',
+  'snapshots.check.topicUnreadable':
+    '{topic} is omitted: this user may not read it, or a partition is offline.',
+  'snapshots.check.topicTooLarge':
+    '{topic} is omitted because of its size. Export it separately with “fencepost export --topic”.',
   'snapshots.check.onlyLogs': 'A snapshot of a log directory has no timeline or requests.',
   'snapshots.check.roomEnough':
     'Enough disk space: logs and requests take {neededBytes, number} bytes before compression; {freeBytes, number} bytes are free.',
@@ -120,6 +130,7 @@ export const snapshotsEn = {
   'snapshots.details.writtenBy': 'written by',
   'snapshots.details.point': 'taken from',
   'snapshots.details.point.turn': 'a running lab',
+  'snapshots.details.point.fetched': 'a remote cluster',
   'snapshots.details.point.closed': 'a directory after a clean shutdown',
   'snapshots.details.point.crashed': 'a directory after an unclean shutdown',
   'snapshots.details.timeline': 'timeline',

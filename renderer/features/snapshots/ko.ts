@@ -25,6 +25,15 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.leftOut': '{file} 파일은 제외됩니다: {reason}.',
   'snapshots.check.framesForgotten': '요청 {count, number}개의 바이트는 더는 보관되어 있지 않습니다.',
   'snapshots.check.timelineForgotten': '오래된 타임라인 이벤트는 보관 한도를 넘어 삭제되었습니다.',
+  'snapshots.check.fetched':
+    '배치는 그대로 복사하고 인덱스는 다시 만듭니다. 내보내는 도중에 끝난 트랜잭션은 일부 파티션에서 진행 중으로 남을 수 있습니다.',
+  'snapshots.check.fetchedAtomically':
+    '배치는 그대로 복사하고 인덱스는 다시 만들었습니다. 끝 오프셋을 읽는 동안 끝난 트랜잭션은 없습니다.',
+  'snapshots.check.fetchIncomplete':
+    '{partition} 로그가 하이 워터마크({highWatermark})보다 앞선 오프셋 {offset}에서 끝납니다. 나머지는 컴팩션되었거나 손상되었거나 읽을 수 없습니다.',
+  'snapshots.check.topicUnreadable': '읽기 권한이 없거나 오프라인 파티션이 있어 {topic} 토픽은 제외합니다.',
+  'snapshots.check.topicTooLarge':
+    '{topic} 토픽은 너무 커서 제외합니다. “fencepost export --topic”으로 따로 내보내세요.',
   'snapshots.check.onlyLogs': '로그 디렉터리로 만든 스냅샷에는 타임라인과 요청이 없습니다.',
   'snapshots.check.roomEnough':
     '디스크 공간이 충분합니다. 로그와 요청의 압축 전 크기는 {neededBytes, number}바이트, 여유 공간은 {freeBytes, number}바이트입니다.',
@@ -115,6 +124,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.details.writtenBy': '만든 프로그램',
   'snapshots.details.point': '캡처 대상',
   'snapshots.details.point.turn': '실행 중인 실습 환경',
+  'snapshots.details.point.fetched': '원격 클러스터',
   'snapshots.details.point.closed': '정상 종료된 디렉터리',
   'snapshots.details.point.crashed': '정상 종료되지 않은 디렉터리',
   'snapshots.details.timeline': '타임라인',

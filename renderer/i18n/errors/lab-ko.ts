@@ -8,6 +8,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.invalidHex': '키가 올바른 16진수가 아닙니다: {key}',
   'lab.noRecord': '{partition}의 오프셋 {offset}에 레코드가 없습니다.',
   'lab.noBatch': '오프셋 {offset}에서 시작하는 배치가 없습니다.',
+  'lab.topicRecreated': '내보내는 도중에 {topic} 토픽이 삭제되고 다시 생성되었습니다.',
   'lab.readDenied': '이 사용자에게는 {topic} 토픽을 읽을 권한이 없습니다.',
   'lab.readFailed': '{partition} 파티션을 읽을 수 없습니다: {reason}',
   'lab.topicNotPropagated': '컨트롤러가 {topic} 토픽의 변경을 수락했지만 브로커에 아직 반영되지 않았습니다.',

@@ -3,10 +3,10 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { AdminDriver } from '#core/client/admin/admin-driver.ts';
 import { settle, unwrap } from '#core/client/admin/admin-result.ts';
 import { fetchPartition, listOffsets } from '#core/client/admin/partition-requests.ts';
-import { EARLIEST_TIMESTAMP } from '#core/client/consumer/subscription-state.ts';
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#core/client/consumer/subscription-state.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
-import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import type { FetchedBatches, FetchRange, LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { toReadError } from './remote-errors.ts';
 
 /** The fetch size doubles from the minimum, because most scans read one page. */
@@ -14,20 +14,36 @@ const FETCH_BYTES = { min: 128 * 1024, max: 2 * 1024 * 1024 };
 /** A fetch below the high watermark is empty if compaction removed the rest, but also while tiered storage is slow. */
 const EMPTY_FETCHES_MAX = 5;
 
+/** Creates the bulk access to a cluster's logs. */
+export function createLogFetcher(driver: AdminDriver): LogFetcher {
+  return {
+    fetch: (partition, range, task) => fetchBatches(driver, partition, range, task),
+    async listEndOffsets(partitions) {
+      const results = await listOffsets(driver, partitions, { timestamp: LATEST_TIMESTAMP });
+      return results.map((result, index) => {
+        if (result instanceof KafkaError) throw toReadError(result, partitions[index] as TopicPartition);
+        return result.offset;
+      });
+    },
+    async isReadable(partition) {
+      const result = await settle(fetchPartition(driver, partition, { offset: 0, maxBytes: 1 }));
+      return !(result instanceof KafkaError && result.error === 'TOPIC_AUTHORIZATION_FAILED');
+    },
+  };
+}
+
 /**
- * Yields a partition's stored batches, one non-empty array per fetch, from the batch that contains `fromOffset`. It follows leader
+ * Yields a partition's stored batches from the batch that contains `fromOffset`. It follows leader
  * changes, and skips offsets that retention deletes meanwhile.
- *
- * @param range `toOffset` is exclusive, and defaults to the high watermark of the first response.
  * @throws {LabError} If the partition is forbidden, deleted, or has no reachable leader within the driver's timeout.
  * @throws {TaskCancelledError}
  */
 export async function* fetchBatches(
   driver: AdminDriver,
   partition: TopicPartition,
-  range: { readonly fromOffset: number; readonly toOffset?: number },
+  range: FetchRange,
   task: YieldingTask,
-): AsyncGenerator<readonly RecordBatch[], void> {
+): AsyncGenerator<FetchedBatches, void> {
   let { fromOffset: offset, toOffset } = range;
   let maxBytes = FETCH_BYTES.min;
   for (let emptyFetches = 0; offset < (toOffset ?? Infinity) && emptyFetches < EMPTY_FETCHES_MAX; ) {
@@ -41,8 +57,10 @@ export async function* fetchBatches(
     // The offset field of a legacy message holds its last offset.
     if (last !== undefined) offset = Math.max(offset, last.magic < 2 ? last.baseOffset : last.lastOffset) + 1;
     maxBytes = Math.min(2 * maxBytes, FETCH_BYTES.max);
-    const inRange = batches.filter(({ baseOffset }) => baseOffset < end);
-    if (inRange.length > 0) yield inRange;
+    yield {
+      batches: batches.filter(({ baseOffset }) => baseOffset < end),
+      logStartOffset: fetched.logStartOffset,
+    };
   }
 }
 

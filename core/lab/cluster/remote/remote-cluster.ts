@@ -11,10 +11,12 @@ import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { KafkaError } from '#core/protocol/kafka-error.ts';
+import type { LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { describeFailure } from '../../describe-failure.ts';
 import { ADMIN_CLIENT_ID } from '../../lab-clients.ts';
 import type { Cluster } from '../cluster.ts';
 import { INITIAL_STATE, type RemoteState } from './cluster-state.ts';
+import { createLogFetcher } from './fetch-batches.ts';
 import { pollCluster } from './poll-cluster.ts';
 import { createRemoteAdmin } from './remote-admin.ts';
 import { createRemoteLogs } from './remote-logs.ts';
@@ -43,6 +45,7 @@ export class RemoteCluster implements Cluster {
   readonly metadata: Cluster['metadata'];
   readonly admin: Cluster['admin'];
   readonly logs: Cluster['logs'];
+  readonly fetcher: LogFetcher;
   readonly #bus: EventBus | undefined;
   /** Does not retry, because the next poll does. It has its own connections, so large fetches cannot delay it. */
   readonly #poller: AdminDriver;
@@ -102,6 +105,7 @@ export class RemoteCluster implements Cluster {
     this.#adminClient = new KafkaAdmin(createOptions(RETRY_TIMEOUT_MS));
     const getState = (): RemoteState => this.#state;
     this.metadata = createRemoteMetadata(this.#poller, getState);
+    this.fetcher = createLogFetcher(this.#reader);
     this.admin = createRemoteAdmin(this.#adminClient, this);
     this.logs = {
       ...createRemoteLogs(this.#reader, getState),

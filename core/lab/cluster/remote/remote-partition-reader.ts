@@ -64,7 +64,7 @@ async function* scanBatches(
   task: YieldingTask,
 ): AsyncGenerator<ScannedBatch> {
   const head = new MutableBatchHeader();
-  for await (const batches of fetchBatches(driver, partition, { fromOffset }, task)) {
+  for await (const { batches } of fetchBatches(driver, partition, { fromOffset }, task)) {
     for (const batch of batches) {
       yield toScannedBatch(batch, head, NO_POSITION);
       const pause = task.yieldIfDue();

@@ -1,0 +1,92 @@
+/** The sources of `fencepost export`: a log directory that is not in use, or a cluster. */
+
+import { verbatim } from '#core/base/message.ts';
+import type { Platform } from '#core/base/platform.ts';
+import { Scope } from '#core/base/scope.ts';
+import type { Task } from '#core/base/task.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
+import { findOffsetByTimestamp, type TimestampLookupResult } from '#core/inspect/pages/index-lookup.ts';
+import { findPartitions, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
+import type { ExportSource } from '#core/lab/snapshots/export-source.ts';
+import { createRemoteExport, downloadPartitions } from '#core/lab/snapshots/remote-export.ts';
+import { NodePacking } from '#core/platform/node/node-packing.ts';
+import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
+import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
+import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
+import { snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
+import { resolvePath } from './command.ts';
+
+/** An opened source. */
+export interface ExportInput extends Pick<ExportSource, 'topics' | 'findTopics' | 'checks' | 'snapshot'> {
+  readonly partitions: readonly TopicPartition[];
+  /** Returns a partition's first record at or after a time. */
+  findRecordFrom(partition: TopicPartition, timestampMs: number): Promise<TimestampLookupResult | undefined>;
+  /** Returns a partition's files, which exist until `close`. */
+  loadPartition(partition: TopicPartition): Promise<PartitionFiles>;
+  close(): Promise<void>;
+}
+
+/** Opens the log directory at a path as the user typed it. @throws {NotALogError} */
+export function openDirectoryInput({ disk, clock }: Platform, data: string, task: Task): ExportInput {
+  const directory = resolvePath(data);
+  const partitions = findPartitions(disk, directory);
+  const getFiles = (partition: TopicPartition): PartitionFiles => {
+    const files = partitions.find((each) => partitionName(each) === partitionName(partition));
+    if (files === undefined)
+      throw new NotALogError(verbatim(`${data} has no partition ${partitionName(partition)}`));
+    return files;
+  };
+  return {
+    partitions,
+    topics: new Set(partitions.map(({ topic }) => topic)),
+    findTopics: (id) => findTransactionTopics(disk, partitions, id, task),
+    checks: [{ check: 'onlyLogs', outcome: 'note', params: {} }],
+    snapshot: (selects) =>
+      snapshotDirectory({ disk, packing: new NodePacking(), directory, selects, nowMs: clock.nowMs(), task }),
+    findRecordFrom(partition, timestamp) {
+      const files = getFiles(partition);
+      assertPartitionReadable(disk, files);
+      return findOffsetByTimestamp(
+        { disk, files },
+        { timestamp, fromOffset: files.checkpointedLogStart },
+        task,
+      );
+    },
+    loadPartition: async (partition) => getFiles(partition),
+    close: async () => undefined,
+  };
+}
+
+/** Connects to a cluster read-only. @throws {LabError} */
+export async function openClusterInput(
+  platform: Platform,
+  settings: ConnectionSettings,
+  task: Task,
+): Promise<ExportInput> {
+  const cluster = await task.race(RemoteCluster.connect({ platform, settings }));
+  const { logs, fetcher } = cluster;
+  const scope = new Scope();
+  const context = {
+    platform,
+    cluster,
+    fetcher,
+    makeFolder: () => resolvePath(createTemporaryDirectory('pack')),
+  };
+  return {
+    ...createRemoteExport(context),
+    partitions: await logs.listPartitions(task),
+    findRecordFrom: async (partition, timestampMs) =>
+      (await logs.openPartition(partition)).findOffsetByTimestamp(timestampMs, task),
+    async loadPartition(partition) {
+      const snapshot = await downloadPartitions(context, [logs.describePartition(partition)], task);
+      scope.add(snapshot.release);
+      return snapshot.logs[0] as PartitionFiles;
+    },
+    close() {
+      scope.close();
+      return cluster.close();
+    },
+  };
+}

@@ -1,0 +1,19 @@
+import type { Clock } from '#core/base/clock.ts';
+import { Task } from '#core/base/task.ts';
+import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { readTransactionRecords } from '../views/transaction-records.ts';
+
+/** Returns the topics of a cluster that an export can select, by name or by transactional ID. */
+export function listClusterTopics(cluster: Cluster, clock: Clock): KnownTopics {
+  return {
+    topics: new Set(cluster.metadata.topics().map(({ name }) => name)),
+    async findTopics(transactionalId) {
+      const records = await readTransactionRecords(cluster, transactionalId, new Task({ clock }));
+      if (records.length === 0) return undefined;
+      const partitions = records.flatMap(({ value }) => value?.partitions ?? []);
+      return new Set(partitions.map((name) => parsePartitionName(name)?.topic ?? name));
+    },
+  };
+}

@@ -1,0 +1,133 @@
+import { groupBy } from '#core/base/group-by.ts';
+import type { Platform } from '#core/base/platform.ts';
+import { Task } from '#core/base/task.ts';
+import type { PartitionView } from '#core/inspect/views/log-views.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { randomUuid } from '#core/protocol/uuid.ts';
+import type { LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
+import { type FetchedSnapshot, snapshotFetchedLogs } from '#core/snapshot/fetch/snapshot-fetched-logs.ts';
+import { isInternalTopic, type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { listClusterTopics } from './cluster-topics.ts';
+import type { ExportSource } from './export-source.ts';
+
+/** An internal topic serves the whole cluster and can dwarf the selection. Offsets count where the size is unknown. */
+const INTERNAL_TOPIC_MAX = { bytes: 256 * 1024 * 1024, offsets: 2_000_000 };
+
+/** The dependencies of an export from a remote cluster. */
+export interface RemoteExportContext {
+  readonly platform: Platform;
+  readonly cluster: Cluster;
+  readonly fetcher: LogFetcher;
+  /** Creates an empty temporary directory for the downloaded logs and returns its path. */
+  readonly makeFolder: () => string;
+}
+
+/** Prepares the export of a remote cluster. Internal topics that are unreadable or very large are omitted with a note. */
+export function createRemoteExport(context: RemoteExportContext): ExportSource {
+  const { cluster, platform } = context;
+  const { clock } = platform;
+  return {
+    ...listClusterTopics(cluster, clock),
+    getHistory: () => null,
+    checks: [],
+    async estimate(selects) {
+      const { views, checks } = await selectPartitions(context, selects, new Task({ clock }));
+      return {
+        partitions: views.filter(
+          ({ topic, highWatermark }) => !isInternalTopic(topic) || highWatermark !== 0,
+        ),
+        fileCount: -1,
+        logBytes: sumKnownSizes(views),
+        checks: [{ check: 'fetched', outcome: 'note', params: {} }, ...checks],
+      };
+    },
+    async snapshot(selects, task) {
+      const { views, checks } = await selectPartitions(context, selects, task);
+      const snapshot = await downloadPartitions(context, views, task);
+      return { ...snapshot, checks: [...snapshot.checks, ...checks] };
+    },
+  };
+}
+
+/**
+ * Downloads exactly the given partitions. The caller must release the result.
+ * @throws {LabError} If a partition cannot be read, or its topic is replaced meanwhile.
+ */
+export async function downloadPartitions(
+  { platform, cluster, fetcher, makeFolder }: RemoteExportContext,
+  views: readonly PartitionView[],
+  task: Task,
+): Promise<FetchedSnapshot> {
+  const { metadata } = cluster;
+  const topics = [...groupBy(views, ({ topic }) => topic)].map(([name, members]) => ({
+    name,
+    members,
+    id: metadata.topic(name)?.id ?? name,
+  }));
+  const partitions = topics.flatMap(({ name, members, id }) => {
+    // Current brokers require the topic ID that clusters before Kafka 2.8 lack.
+    const topicId = id === name ? randomUuid(platform.random) : id;
+    return members.map((view) => ({ topicId, ...view }));
+  });
+  const snapshot = await snapshotFetchedLogs({
+    ...platform,
+    fetcher,
+    task,
+    partitions,
+    directory: makeFolder(),
+    clusterId: metadata.clusterId(),
+    sizeBytes: sumKnownSizes(views),
+  });
+  await cluster.refresh?.();
+  const replaced = topics.find(({ name, id }) => (metadata.topic(name)?.id ?? id) !== id);
+  if (replaced === undefined) return snapshot;
+  snapshot.release();
+  throw labError(
+    'SOURCE_CHANGED',
+    labMessage('lab.topicRecreated', { topic: replaced.name }),
+    'hint.exportAgain',
+  );
+}
+
+async function selectPartitions(
+  { cluster, fetcher }: RemoteExportContext,
+  selects: PartitionFilter,
+  task: Task,
+) {
+  const selected = (await cluster.logs.listPartitions(task)).filter(selects);
+  const internal = selected.filter(({ topic }) => isInternalTopic(topic));
+  // If only internal topics were selected, the user wants them at any size.
+  const optional = groupBy(internal.length < selected.length ? internal : [], ({ topic }) => topic);
+  const checks: SnapshotCheck[] = [];
+  const omitted = new Set<string>();
+  for (const [topic, views] of optional) {
+    const isReadable =
+      views.every(({ isEndKnown }) => isEndKnown) &&
+      (await task.race(fetcher.isReadable(views[0] as PartitionView)));
+    if (isReadable && !isTooLarge(views)) continue;
+    omitted.add(topic);
+    checks.push({
+      check: isReadable ? 'topicTooLarge' : 'topicUnreadable',
+      outcome: 'note',
+      params: { topic },
+    });
+  }
+  return { views: selected.filter(({ topic }) => !omitted.has(topic)), checks };
+}
+
+function isTooLarge(views: readonly PartitionView[]): boolean {
+  const sizeBytes = sumKnownSizes(views);
+  if (sizeBytes >= 0) return sizeBytes > INTERNAL_TOPIC_MAX.bytes;
+  return (
+    views.reduce((sum, view) => sum + view.highWatermark - view.logStartOffset, 0) >
+    INTERNAL_TOPIC_MAX.offsets
+  );
+}
+
+/** Returns −1 if any size is unknown. */
+function sumKnownSizes(views: readonly PartitionView[]): number {
+  return views.some(({ sizeBytes }) => sizeBytes < 0) ? -1 : sumSizeBytes(views);
+}

@@ -1,0 +1,142 @@
+import type { Platform } from '#core/base/platform.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
+import { parseConfig } from '#core/config/definition/config-def.ts';
+import { EventBus } from '#core/events/event-bus.ts';
+import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { FileHolds } from '#core/log/directory/file-holds.ts';
+import { DEFAULT_META_PROPERTIES } from '#core/log/directory/meta-properties.ts';
+import { captureLog, type LogCapture } from '#core/log/log-capture.ts';
+import { loadLog } from '#core/log/recovery/log-loader.ts';
+import { OpenFileCache } from '#core/log/segment/open-file-cache.ts';
+import { type CapturedPartition, toCapturedPartition } from '../source/captured-logs.ts';
+import { isInternalTopic, type LogSnapshot } from '../source/log-snapshot.ts';
+import { checkIncompleteTransactions, findPreparedTransactions } from '../source/prepared-transactions.ts';
+import { collectCapturedFiles } from '../source/snapshot-live-logs.ts';
+import { downloadLogs } from './download-logs.ts';
+import { type DownloadContext, PartitionDownload, type RemotePartition } from './partition-download.ts';
+
+/** Larger files are archived without compression, which is several times slower than a Kafka consumer. */
+const COMPRESSED_FILE_BYTES_MAX = 1024 * 1024;
+
+interface FetchedSnapshotOptions extends DownloadContext, Pick<Platform, 'clock' | 'random'> {
+  readonly clusterId: string;
+  /** Sorted by topic and partition number. */
+  readonly partitions: readonly RemotePartition[];
+  /** The expected download size, or −1 if unknown. */
+  readonly sizeBytes: number;
+}
+
+/** A log snapshot whose segments are in a temporary directory until it is released. */
+export interface FetchedSnapshot extends LogSnapshot {
+  readonly logs: readonly CapturedPartition[];
+}
+
+/**
+ * Takes a log snapshot of a remote cluster. The batches are downloaded into `directory`, and log recovery then verifies their CRCs
+ * and builds the indexes and producer snapshots. The directory is removed on failure or release.
+ * @throws {LabError} If a partition cannot be read.
+ * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
+ */
+export async function snapshotFetchedLogs(options: FetchedSnapshotOptions): Promise<FetchedSnapshot> {
+  const { disk, clock, directory, clusterId, task } = options;
+  const release = (): void => disk.removeDirectory(directory);
+  try {
+    task.beginPhase('fetch', options.sizeBytes);
+    const downloads = options.partitions.map((partition) => new PartitionDownload(options, partition));
+    const { endOffsets, isAtomic } = await downloadLogs(options, downloads);
+    const checks: SnapshotCheck[] = [
+      { check: isAtomic ? 'fetchedAtomically' : 'fetched', outcome: isAtomic ? 'good' : 'note', params: {} },
+    ];
+    const captures = new Map<string, LogCapture>();
+    task.beginPhase('read');
+    for (const download of downloads) {
+      const highWatermark = endOffsets.get(download) ?? download.endOffset;
+      if (isInternalTopic(download.topicPartition.topic) && highWatermark === 0 && downloads.length > 1)
+        continue;
+      const capture = await recoverLog(options, download);
+      const partition = partitionName(download.topicPartition);
+      captures.set(partition, capture);
+      if (capture.logEndOffset < highWatermark)
+        checks.push({
+          check: 'fetchIncomplete',
+          outcome: 'bad',
+          params: { partition, offset: capture.logEndOffset, highWatermark },
+        });
+    }
+    const decided = findPreparedTransactions(
+      downloads
+        .flatMap(({ prepared }) => [...prepared])
+        .map(([transactionalId, stored]) => ({
+          ...stored,
+          transactionalId,
+          partitions: stored.partitions.filter((name) =>
+            captures.get(name)?.openProducers.includes(stored.producerId),
+          ),
+        })),
+    );
+    const logs = [...captures.values()];
+    const identity = {
+      ...DEFAULT_META_PROPERTIES,
+      clusterId: clusterId || DEFAULT_META_PROPERTIES.clusterId,
+      directory,
+    };
+    const { partitions, files } = collectCapturedFiles(disk, identity, logs, clock.nowMs());
+    return {
+      point: 'fetched',
+      clusterId,
+      partitions,
+      files: files.map((file) => ({ isUncompressed: file.sizeBytes > COMPRESSED_FILE_BYTES_MAX, ...file })),
+      logs: logs.map(toCapturedPartition),
+      checks: [
+        ...checks,
+        ...checkIncompleteTransactions(
+          logs.flatMap(({ openProducers }) => openProducers),
+          decided,
+        ),
+      ],
+      decided,
+      assertUnchanged: () => undefined,
+      release,
+    };
+  } catch (error) {
+    release();
+    throw error;
+  }
+}
+
+async function recoverLog(
+  { disk, clock, random, task }: FetchedSnapshotOptions,
+  { topicPartition, topicId, directory, logStartOffset, endOffset }: PartitionDownload,
+): Promise<LogCapture> {
+  const openFiles = new OpenFileCache(1);
+  disk.makeDirectory(directory);
+  try {
+    const state = await loadLog({
+      environment: {
+        disk,
+        clock,
+        random,
+        openFiles,
+        bus: new EventBus(clock),
+        holds: new FileHolds(),
+        settings: { producerIdExpirationMs: Infinity, isVerificationEnabled: false, cleanerBackoffMs: 0 },
+        removeLater: () => undefined,
+      },
+      topicPartition,
+      topicId,
+      directory,
+      config: parseConfig(TOPIC_CONFIG),
+      // Segments without an index are recovered in any case, and would otherwise be read twice.
+      hadCleanShutdown: true,
+      logStartOffset,
+      recoveryPoint: 0,
+      highWatermark: endOffset,
+      task,
+    });
+    for (const segment of state.segments.all()) segment.indexes.store();
+    return captureLog(state);
+  } finally {
+    openFiles.releaseAll();
+  }
+}
