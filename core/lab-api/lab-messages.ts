@@ -8,6 +8,7 @@ export const labMessage = defineMessages({
   'lab.noRecord': '{partition} has no record at offset {offset}.',
   'lab.noBatch': 'No batch starts at offset {offset}.',
   'lab.topicRecreated': 'Topic {topic} was deleted and created again during the export.',
+  'lab.traceLimit': 'The transaction spans more of {partition} than a trace downloads from a remote cluster.',
   'lab.readDenied': 'This user is not authorised to read topic {topic}.',
   'lab.readFailed': 'Cannot read {partition}: {reason}',
   'lab.topicNotPropagated':
@@ -80,6 +81,8 @@ export const labMessage = defineMessages({
   'lab.kafkaErrorWithDetail': '{code} {name}: {description} ({detail})',
   'hint.restartApp': 'Restart Fencepost.',
   'hint.hexDigits': 'Enter two hexadecimal digits per byte, such as 00 ff 1a.',
+  'hint.traceRecord': 'Trace one of the transaction’s records in Logs instead.',
+  'hint.traceSnapshot': 'Export the topic as a log snapshot, and trace the transaction there.',
   'hint.grantRead': 'Connect as a user that has the Read permission (ACL) on the topic.',
   'hint.checkBrokers': 'Check that all brokers are running, then try again.',
   'hint.offsetGap': 'It may be an offset gap. Check the offset summary.',

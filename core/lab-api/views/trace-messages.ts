@@ -36,6 +36,9 @@ export type TraceMessageId =
   | 'consumer.aboveHighWatermark'
   /** Reasons for missing data. */
   | 'missing.notInSnapshot'
+  | 'missing.remote'
+  | 'missing.unread'
+  | 'missing.stateDenied'
   | 'missing.noProcess'
   | 'missing.earlierProcess'
   | 'missing.earlierWire'

@@ -5,6 +5,7 @@ import type { Lab } from '../lab.ts';
 import { toSnapshotError } from '../snapshots/snapshot-errors.ts';
 import { captureRef } from '../snapshots/snapshot-refs.ts';
 import { readTrace } from '../trace/read-trace.ts';
+import { readRemoteTrace } from '../trace/remote-trace.ts';
 import type { TraceEvents } from '../trace/trace-source.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
@@ -14,6 +15,8 @@ export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
   return {
     'trace.read': async ({ source, target }, control) => {
       const read = async (task: Task): Promise<TransactionTraceView> => {
+        if (source === undefined && lab.cluster.fetcher)
+          return readRemoteTrace(lab.cluster, { disk, task }, target);
         const logs = await captureRef(lab, source, task.yieldIfDue);
         try {
           return await readTrace({ disk, logs, lab: await findTraceEvents(lab, source), task }, target);

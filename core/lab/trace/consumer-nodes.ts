@@ -4,13 +4,17 @@ import { findLastStableOffset } from '#core/inspect/pages/partition-state.ts';
 import { dirName, readOffsetCheckpoint } from '#core/inspect/read/partition-files.ts';
 import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
 import type { TraceNode } from '#core/lab-api/views/trace-views.ts';
-import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
-import { beginPartitionSearch, type TraceScanSource } from './trace-source.ts';
+import {
+  beginPartitionSearch,
+  isFetched,
+  type TracePartition,
+  type TraceScanSource,
+} from './trace-source.ts';
 
 /** The records of one transaction in one partition, or a single non-transactional record. */
 interface TracedRecords {
-  readonly files: CapturedPartition;
+  readonly log: TracePartition;
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly markerOffset: number | null;
@@ -25,9 +29,9 @@ export async function addConsumers(
   source: TraceScanSource,
   records: TracedRecords,
 ): Promise<void> {
-  const { files, lastOffset, markerOffset, outcome, causes } = records;
-  const partitionLabel = partitionName(files);
-  const firstOffset = Math.max(records.firstOffset, files.checkpointedLogStart);
+  const { log, lastOffset, markerOffset, outcome, causes } = records;
+  const partitionLabel = partitionName(log);
+  const firstOffset = Math.max(records.firstOffset, log.checkpointedLogStart);
   const add = (
     key: TraceMessageId,
     tone: TraceNode['tone'],
@@ -42,7 +46,7 @@ export async function addConsumers(
       description: createTraceMessage(key, { topicPartition: partitionLabel, ...params }),
       tone,
       causes: causes[chapter],
-      topicPartition: files,
+      topicPartition: log,
     });
   };
   const addBelow = (endOffset: number, key: TraceMessageId, tone: TraceNode['tone']): void => {
@@ -52,7 +56,7 @@ export async function addConsumers(
   if (firstOffset > lastOffset)
     return add('consumer.belowLogStart', 'signal', { logStartOffset: firstOffset });
 
-  const highWatermark = findCheckpointedHighWatermark(source, files) ?? Number.POSITIVE_INFINITY;
+  const highWatermark = findCheckpointedHighWatermark(source, log) ?? Number.POSITIVE_INFINITY;
   addBelow(highWatermark, 'consumer.uncommittedGets', 'normal');
   const isReplicated = (markerOffset ?? lastOffset) < highWatermark;
   if (!isReplicated) add('consumer.aboveHighWatermark', 'signal', { highWatermark });
@@ -60,20 +64,18 @@ export async function addConsumers(
   if (outcome === 'aborted') return addBelow(lastOffset + 1, 'consumer.committedSkips', 'rejected');
   if (!isReplicated && outcome !== 'open') return;
 
-  const lastStableOffset =
-    files.lastStableOffset ??
-    (await findLastStableOffset(source.disk, files, beginPartitionSearch(source, files)));
+  const lastStableOffset = isFetched(log)
+    ? log.lastStableOffset
+    : (log.lastStableOffset ??
+      (await findLastStableOffset(source.disk, log, beginPartitionSearch(source, log))));
   if (outcome === 'abortedUnindexed') addBelow(lastStableOffset, 'consumer.committedGetsAborted', 'signal');
   else if (outcome !== 'open') addBelow(lastStableOffset, 'consumer.committedGets', 'good');
   if (lastOffset >= lastStableOffset) add('consumer.committedWaits', 'signal', { lastStableOffset });
 }
 
-/** Returns undefined for the running broker, whose high watermark is always its log end offset. */
-function findCheckpointedHighWatermark(
-  { disk }: TraceScanSource,
-  files: CapturedPartition,
-): number | undefined {
-  if (files.lastStableOffset !== undefined) return undefined;
-  const path = `${dirName(files.directory)}/replication-offset-checkpoint`;
-  return readOffsetCheckpoint(disk, path).get(partitionName(files));
+/** Returns undefined for a running broker, whose readable log ends at the high watermark. */
+function findCheckpointedHighWatermark({ disk }: TraceScanSource, log: TracePartition): number | undefined {
+  if (isFetched(log) || log.lastStableOffset !== undefined) return undefined;
+  const path = `${dirName(log.directory)}/replication-offset-checkpoint`;
+  return readOffsetCheckpoint(disk, path).get(partitionName(log));
 }

@@ -8,10 +8,10 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
-import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
+import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
+import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import { type TracedBatch, toTracedBatch } from './find-transaction.ts';
-import { scanBatchesFrom, type TraceSource } from './trace-source.ts';
+import { scanBatchesFrom, type TraceBatch, type TracePartition, type TraceSource } from './trace-source.ts';
 
 /** Number of records to decode between checks for whether to yield. */
 const YIELD_CHECK_INTERVAL = 1_000;
@@ -21,7 +21,7 @@ type RecordTarget = Extract<TraceTarget, { kind: 'record' }>;
 
 /** A record with its batch metadata. */
 export interface TracedRecord {
-  readonly files: CapturedPartition;
+  readonly log: TracePartition;
   readonly producerId: number;
   /** True for the data and markers of a transaction. */
   readonly isTransactional: boolean;
@@ -39,8 +39,8 @@ export interface TracedRecord {
  */
 export async function findTracedRecord(source: TraceSource, target: RecordTarget): Promise<TracedRecord> {
   const name = partitionName(target);
-  const files = source.logs.partitions.find((found) => partitionName(found) === name);
-  if (files === undefined) {
+  const log = source.logs.partitions.find((found) => partitionName(found) === name);
+  if (log === undefined) {
     throw labError(
       'NO_SUCH_PARTITION',
       labMessage('lab.noPartition', { partition: name }),
@@ -51,24 +51,22 @@ export async function findTracedRecord(source: TraceSource, target: RecordTarget
   const onCorruption = (): void => {
     followsCorruption = true;
   };
-  for await (const walked of scanBatchesFrom(source, files, target.offset, onCorruption)) {
-    const { segment, scanner } = walked;
-    const { head } = scanner;
-    if (head.lastOffset < target.offset || head.lastOffset < files.checkpointedLogStart) {
+  for await (const scanned of scanBatchesFrom(source, log, target.offset, { onCorruption })) {
+    const { head, segment, marker, walked } = scanned;
+    if (head.lastOffset < target.offset || head.lastOffset < log.checkpointedLogStart) {
       followsCorruption = false;
       continue;
     }
     if (head.baseOffset > target.offset) break;
-    if (!(await isIntact(walked, source))) throw createCorruptionError(target);
-    const record = await readRecord(scanner, target.offset, source);
+    if (walked && !(await isIntact(walked, source))) throw createCorruptionError(target);
+    const record = await readRecord(scanned, target.offset, source);
     if (record === undefined) break;
     const { key, value } = head.isControl ? NO_CONTENTS : record;
-    const marker = scanner.tryReadMarker();
     const verdict =
       marker === undefined ? 'plain' : marker.type === 'COMMIT' ? 'marker-commit' : 'marker-abort';
     const { topic, partition, offset } = target;
     return {
-      files,
+      log,
       producerId: head.producerId,
       isTransactional:
         head.isTransactional && head.producerId >= 0 && (!head.isControl || marker !== undefined),
@@ -115,12 +113,13 @@ async function isIntact({ file, segment, scanner }: WalkedBatch, { task }: Trace
 }
 
 /** Returns the key and value at an offset in the current batch, or undefined if there is no such record. */
-async function readRecord(scanner: SegmentScanner, offset: number, { task }: TraceSource) {
-  const { head } = scanner;
+async function readRecord({ head, load }: TraceBatch, offset: number, { task }: TraceSource) {
   try {
-    if (head.magic < 2)
-      return readLegacyRecords(scanner.message()).find((record) => record.offset === offset);
-    const cursor = await scanner.records();
+    const batch = await load();
+    if (batch === undefined) return NO_CONTENTS;
+    if (batch instanceof LegacyMessage)
+      return readLegacyRecords(batch).find((record) => record.offset === offset);
+    const cursor = await openRecordsAsync(batch);
     while (cursor.next()) {
       if (head.baseOffset + cursor.offsetDelta === offset) return cursor;
       if (cursor.index % YIELD_CHECK_INTERVAL === 0) await task.yieldIfDue();

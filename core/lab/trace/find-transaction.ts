@@ -3,20 +3,29 @@
  * an earlier marker or a producer snapshot establishes where the transaction began.
  */
 
+import { partitionName } from '#core/base/topic-partition.ts';
 import { findProducerSnapshotOffsets, segmentFileName } from '#core/format/file-names.ts';
 import {
   getMarkerOutcome,
   type ScannedTransaction,
   TransactionTracker,
 } from '#core/format/transaction-tracker.ts';
-import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
-import type { LogPosition } from '#core/inspect/pages/walk-batches.ts';
+import { findStart } from '#core/inspect/pages/transaction-outcome.ts';
 import type { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { BatchLocation } from '#core/inspect/transactions/transaction-log.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
-import { scanBatchesFrom, type TraceScanSource } from './trace-source.ts';
+import {
+  type FetchedPartition,
+  findScanStart,
+  isFetched,
+  scanBatchesFrom,
+  type TracePartition,
+  type TraceScanSource,
+} from './trace-source.ts';
 
 /** Number of batches retained per transaction and partition. Further batches are only counted. */
 const BATCHES_MAX = 3;
@@ -41,18 +50,15 @@ export interface TransactionCandidate {
 /** Yields a producer's transactions that have data from about `fromOffset` on, in order. */
 export async function* scanTransactions(
   source: TraceScanSource,
-  files: CapturedPartition,
+  log: TracePartition,
   producerId: number,
   fromOffset: number,
 ): AsyncGenerator<TransactionCandidate, void> {
-  let isCertain: boolean | undefined;
+  let isCertain = findScanStart(source, log, fromOffset).isLogStart;
   const tracker = new TransactionTracker();
   let open: Omit<TransactionCandidate, 'marker'> | undefined;
-  for await (const { segment, scanner } of scanBatchesFrom(source, files, fromOffset)) {
-    const { head } = scanner;
-    isCertain ??= isLogStart(files, { segment, position: head.position });
+  for await (const { head, marker } of scanBatchesFrom(source, log, fromOffset)) {
     if (head.producerId !== producerId || !head.isTransactional) continue;
-    const marker = scanner.tryReadMarker();
     const transaction = tracker.add(head, head.count, marker);
     if (marker !== undefined) {
       const { type } = marker;
@@ -71,50 +77,50 @@ export async function* scanTransactions(
   if (open !== undefined) yield { ...open, marker: null };
 }
 
-function isLogStart({ segments }: CapturedPartition, { segment, position }: LogPosition): boolean {
-  return position === 0 && segment === segments[0]?.baseOffset;
-}
-
 /**
  * Returns the first offset of the producer's transaction that is open just before the batch at `offset`, or undefined
  * if there is none.
  */
 export async function findOpenTransactionStart(
   source: TraceScanSource,
-  files: CapturedPartition,
+  log: TracePartition,
   { producerId, offset }: { readonly producerId: number; readonly offset: number },
 ): Promise<number | undefined> {
   // The result of a scan is certain if it passed an earlier marker.
   const scanFrom = async (fromOffset: number) => {
     const tracker = new TransactionTracker();
     let isCertain = false;
-    for await (const { scanner } of scanBatchesFrom(source, files, fromOffset)) {
-      const { head } = scanner;
+    let isLimited = false;
+    const onLimit = (): void => {
+      isLimited = true;
+    };
+    for await (const { head, marker } of scanBatchesFrom(source, log, fromOffset, { onLimit })) {
+      // Without producer snapshots, the first batch of an epoch saves a download back to the log start.
+      isCertain ||= isFetched(log) && head.producerId === producerId && head.baseSequence === 0;
       if (head.baseOffset >= offset) break;
       if (head.producerId !== producerId || !head.isTransactional) continue;
-      const marker = scanner.tryReadMarker();
       tracker.add(head, head.count, marker);
       if (marker !== undefined) isCertain = true;
     }
-    return { first: tracker.firstUnstableOffset, isCertain };
+    return { first: tracker.firstUnstableOffset, isCertain, isLimited };
   };
-  const snapshot = readSnapshotState(source, files, { producerId, offset });
+  const snapshot = isFetched(log) ? undefined : readSnapshotState(source, log, { producerId, offset });
   // Verify the producer snapshot against the log, because the files in an external directory may be inconsistent.
   if (snapshot?.openSince !== undefined) {
     const scanned = await scanFrom(snapshot.openSince);
     if (scanned.isCertain || scanned.first === snapshot.openSince) return scanned.first;
   }
   const floor = snapshot?.openSince === undefined ? (snapshot?.at ?? 0) : 0;
-  let previousStart: LogPosition | undefined;
+  let previous: { readonly key: string; readonly first: number | undefined } | undefined;
   for (let distance = LOOK_BACK_OFFSETS; ; distance *= LOOK_BACK_FACTOR) {
     const fromOffset = Math.max(floor, offset - distance);
-    const from = findLogPosition(source.disk, files, fromOffset);
-    const isLast = fromOffset === floor || from === undefined || isLogStart(files, from);
-    const isSame = from?.segment === previousStart?.segment && from?.position === previousStart?.position;
-    if (isSame && !isLast) continue;
-    previousStart = from;
-    const scanned = await scanFrom(fromOffset);
-    if (scanned.isCertain || isLast) return scanned.first;
+    const { key, isLogStart } = findScanStart(source, log, fromOffset);
+    const isLast = fromOffset === floor || isLogStart;
+    if (key === previous?.key && !isLast) continue;
+    const { first, isCertain, isLimited } = await scanFrom(fromOffset);
+    if (isLimited) return previous?.first;
+    if (isCertain || isLast) return first;
+    previous = { key, first };
   }
 }
 
@@ -154,7 +160,7 @@ type TracedMarker = TracedBatch & Marker;
 
 /** The part of a transaction that is stored in one partition. */
 export interface PartitionTransaction {
-  readonly files: CapturedPartition;
+  readonly log: TracePartition;
   /** Has a record count of 0 if only the marker remains. */
   readonly transaction: ScannedTransaction;
   /** The first `BATCHES_MAX` batches. */
@@ -170,7 +176,7 @@ export interface PartitionTransaction {
 /** Reads a transaction from its first batch to its marker, or to the end of the log if it is open. */
 export async function readPartitionTransaction(
   source: TraceScanSource,
-  files: CapturedPartition,
+  log: TracePartition,
   producerId: number,
   firstOffset: number,
 ): Promise<PartitionTransaction> {
@@ -184,10 +190,10 @@ export async function readPartitionTransaction(
   const onCorruption = (): void => {
     isCorrupt = batchCount > 0;
   };
-  for await (const { segment, scanner } of scanBatchesFrom(source, files, firstOffset, onCorruption)) {
-    const { head } = scanner;
+  for await (const { head, segment, marker: decodedMarker } of scanBatchesFrom(source, log, firstOffset, {
+    onCorruption,
+  })) {
     if (head.producerId !== producerId || !head.isTransactional || head.lastOffset < firstOffset) continue;
-    const decodedMarker = scanner.tryReadMarker();
     transaction = tracker.add(head, head.count, decodedMarker) ?? transaction;
     if (decodedMarker !== undefined) {
       marker = { ...toTracedBatch(head, segment), ...decodedMarker };
@@ -198,8 +204,9 @@ export async function readPartitionTransaction(
     lastTimestampMs = head.maxTimestamp;
     if (batches.length < BATCHES_MAX) batches.push(toTracedBatch(head, segment));
   }
+  if (marker === null && isFetched(log) && log.isIncomplete) requireOpen(log, producerId, firstOffset);
   return {
-    files,
+    log,
     transaction: transaction ?? {
       producerId,
       epoch: marker?.epoch ?? -1,
@@ -215,6 +222,16 @@ export async function readPartitionTransaction(
     marker,
     isCorrupt,
   };
+}
+
+/** @throws {LabError} Unless the broker confirms that a transaction without a marker in the downloaded range is open. */
+function requireOpen(log: FetchedPartition, producerId: number, baseOffset: number): void {
+  if (findStart(log.openTransactions, { producerId, baseOffset })) return;
+  throw labError(
+    'CANNOT_READ',
+    labMessage('lab.traceLimit', { partition: partitionName(log) }),
+    'hint.traceSnapshot',
+  );
 }
 
 /** Copies a scanner's header, which the next step overwrites. */

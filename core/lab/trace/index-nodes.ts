@@ -6,14 +6,13 @@ import { iterateTransactionIndex, TXN_INDEX_ENTRY } from '#core/format/indexes.t
 import { getProducerEntryPosition, PRODUCER_SNAPSHOT_ENTRY } from '#core/format/producer-snapshot.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { TraceBytesRef } from '#core/lab-api/views/trace-views.ts';
-import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import type { PartitionTransaction } from './find-transaction.ts';
 import { createTraceMessage, type TraceGraph } from './trace-graph.ts';
-import type { TraceScanSource, TraceSource } from './trace-source.ts';
+import { isFetched, type TraceScanSource, type TraceSource } from './trace-source.ts';
 
 /** Returns the ID of the node for a transaction index entry. */
-export const toAbortIndexNodeId = (files: CapturedPartition, markerOffset: number): string =>
-  `aborted ${partitionName(files)} ${markerOffset}`;
+export const toAbortIndexNodeId = (log: TopicPartition, markerOffset: number): string =>
+  `aborted ${partitionName(log)} ${markerOffset}`;
 
 /** The reason for a missing index entry: the file is missing (`gone`), truncated (`cut`), or neither (`other`). */
 type MissingEntryReason = 'gone' | 'cut' | 'other';
@@ -27,20 +26,20 @@ type MissingEntryReason = 'gone' | 'cut' | 'other';
 export async function addAbortedIndex(
   graph: TraceGraph,
   { disk, task }: TraceSource,
-  { files, marker, transaction }: PartitionTransaction,
+  { log, marker, transaction }: PartitionTransaction,
   markerNodeId: string | undefined,
 ): Promise<'has' | MissingEntryReason> {
-  if (marker?.type !== 'ABORT' || markerNodeId === undefined) return 'has';
-  const partitionLabel = partitionName(files);
+  if (marker?.type !== 'ABORT' || markerNodeId === undefined || isFetched(log)) return 'has';
+  const partitionLabel = partitionName(log);
   const node = {
-    id: toAbortIndexNodeId(files, marker.baseOffset),
+    id: toAbortIndexNodeId(log, marker.baseOffset),
     column: 'partition',
     chapter: 'end',
     atMs: null,
     causes: [markerNodeId],
-    topicPartition: files,
+    topicPartition: log,
   } as const;
-  const path = `${files.directory}/${segmentFileName(marker.segment, 'txnindex')}`;
+  const path = `${log.directory}/${segmentFileName(marker.segment, 'txnindex')}`;
   const target = { producerId: transaction.producerId, markerOffset: marker.baseOffset };
   const entry = await findIndexEntry({ disk, task }, path, target);
   if (entry === undefined) {
@@ -64,7 +63,7 @@ export async function addAbortedIndex(
       lastOffset: marker.baseOffset,
       lastStableOffset,
     }),
-    bytes: [toEntryBytesRef(files, 'txnindex', marker.segment, position)],
+    bytes: [toEntryBytesRef(log, 'txnindex', marker.segment, position)],
   });
   return 'has';
 }
@@ -100,15 +99,16 @@ async function findIndexEntry(
 export function addProducerState(
   graph: TraceGraph,
   { disk }: TraceSource,
-  { files, transaction }: PartitionTransaction,
+  { log, transaction }: PartitionTransaction,
   cause: string | undefined,
 ): boolean {
-  const { directory } = files;
+  if (isFetched(log)) return false;
+  const { directory } = log;
   const snapshotOffset = findProducerSnapshotOffsets(disk.list(directory)).findLast(
     (offset) => offset > transaction.firstOffset,
   );
   if (snapshotOffset === undefined) return false;
-  const partitionLabel = partitionName(files);
+  const partitionLabel = partitionName(log);
   const producers =
     tryReadProducerSnapshot(disk, `${directory}/${segmentFileName(snapshotOffset, 'snapshot')}`) ?? [];
   const index = producers.findIndex(({ producerId }) => Number(producerId) === transaction.producerId);
@@ -127,8 +127,8 @@ export function addProducerState(
       openSince: Number(entry.currentTxnFirstOffset),
     }),
     causes: [cause],
-    bytes: [toEntryBytesRef(files, 'snapshot', snapshotOffset, getProducerEntryPosition(index))],
-    topicPartition: files,
+    bytes: [toEntryBytesRef(log, 'snapshot', snapshotOffset, getProducerEntryPosition(index))],
+    topicPartition: log,
   });
   return true;
 }

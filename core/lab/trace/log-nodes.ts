@@ -1,18 +1,17 @@
 /** Trace nodes derived from log files: coordinator states, data batches, markers and committed offsets. */
 
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
+import { decodeOffsetCommits } from '#core/inspect/stored/offset-commits.ts';
 import type { BatchLocation } from '#core/inspect/transactions/transaction-log.ts';
 import type { TraceBytesRef } from '#core/lab-api/views/trace-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { decodeStored } from '#core/protocol/schema/codec.ts';
-import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
+import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { addConsumers } from './consumer-nodes.ts';
 import type { TracedRecord } from './find-record.ts';
 import { type PartitionTransaction, toTracedBatch } from './find-transaction.ts';
 import { addAbortedIndex, addProducerState, toAbortIndexNodeId } from './index-nodes.ts';
 import { createTraceMessage, type TraceGraph, toRangeParams } from './trace-graph.ts';
-import { scanBatchesFrom, type TraceSource } from './trace-source.ts';
+import { isFetched, scanBatchesFrom, type TraceSource } from './trace-source.ts';
 import type { TransactionHistory } from './transaction-history.ts';
 
 /** If a transaction has more batches than this in a partition, they are collapsed into one node. */
@@ -72,24 +71,24 @@ function toLogBytesRef({ topic, partition }: TopicPartition, batch: BatchLocatio
 export async function addPlainRecord(
   graph: TraceGraph,
   source: TraceSource,
-  { files, batch, isControl, view }: TracedRecord,
+  { log, batch, isControl, view }: TracedRecord,
 ): Promise<string> {
   const id = graph.add({
-    id: toBatchNodeId(partitionName(files), batch.baseOffset),
+    id: toBatchNodeId(partitionName(log), batch.baseOffset),
     column: 'partition',
     chapter: 'write',
     atMs: batch.timestampMs < 0 ? null : batch.timestampMs,
     description: createTraceMessage('partition.wrotePlain', {
-      topicPartition: partitionName(files),
+      topicPartition: partitionName(log),
       ...toRangeParams(batch.baseOffset, batch.lastOffset),
       records: batch.records,
     }),
-    bytes: [toLogBytesRef(files, batch)],
-    topicPartition: files,
+    bytes: [toLogBytesRef(log, batch)],
+    topicPartition: log,
   });
   const range = { firstOffset: view.offset, lastOffset: view.offset, markerOffset: null };
   const causes = { write: [id], end: [id] };
-  if (!isControl) await addConsumers(graph, source, { ...range, files, outcome: 'plain', causes });
+  if (!isControl) await addConsumers(graph, source, { ...range, log, outcome: 'plain', causes });
   return id;
 }
 
@@ -107,10 +106,10 @@ export async function addPartition(
     const record = history?.records.find(({ state }) => state.startsWith(prefix));
     return record && toStateNodeId(record.partition, record.offset);
   });
-  const { files, marker } = partitionTxn;
-  const partitionLabel = partitionName(files);
+  const { log, marker } = partitionTxn;
+  const partitionLabel = partitionName(log);
   const batchNodeIds = addBatches(graph, partitionTxn, ongoing);
-  if (files.topic === CONSUMER_OFFSETS) await addOffsets(graph, source, partitionTxn, batchNodeIds);
+  if (log.topic === CONSUMER_OFFSETS) await addOffsets(graph, source, partitionTxn, batchNodeIds);
   let markerNodeId: string | undefined;
   if (marker !== null) {
     markerNodeId = graph.add({
@@ -129,26 +128,26 @@ export async function addPartition(
       ),
       tone: marker.type === 'COMMIT' ? 'good' : 'rejected',
       causes: [prepare, ...batchNodeIds],
-      bytes: [toLogBytesRef(files, marker)],
-      topicPartition: files,
+      bytes: [toLogBytesRef(log, marker)],
+      topicPartition: log,
     });
     if (complete !== undefined) graph.link(markerNodeId, complete);
   }
   const index = await addAbortedIndex(graph, source, partitionTxn, markerNodeId);
   const hasSnapshot = addProducerState(graph, source, partitionTxn, markerNodeId ?? batchNodeIds.at(-1));
-  if (files.topic !== CONSUMER_OFFSETS && partitionTxn.batchCount > 0) {
+  if (log.topic !== CONSUMER_OFFSETS && partitionTxn.batchCount > 0) {
     const write = batchNodeIds.slice(-1);
     const unindexed =
-      marker === null || index === 'has' ? undefined : toAbortIndexNodeId(files, marker.baseOffset);
+      marker === null || index === 'has' ? undefined : toAbortIndexNodeId(log, marker.baseOffset);
     await addConsumers(graph, source, {
       ...partitionTxn.transaction,
-      files,
+      log,
       outcome: unindexed === undefined ? partitionTxn.transaction.outcome : 'abortedUnindexed',
       causes: { write, end: markerNodeId === undefined ? write : [unindexed ?? markerNodeId] },
     });
   }
   // A running broker may have no producer snapshot yet: it writes them on segment roll and on shutdown.
-  const lacksSnapshot = !hasSnapshot && source.lab === null;
+  const lacksSnapshot = !hasSnapshot && source.lab === null && !isFetched(log);
   return [...(index === 'gone' ? ['.txnindex'] : []), ...(lacksSnapshot ? ['.snapshot'] : [])];
 }
 
@@ -157,8 +156,8 @@ function addBatches(
   partitionTxn: PartitionTransaction,
   ongoing: string | undefined,
 ): readonly string[] {
-  const { files, batches, batchCount, transaction } = partitionTxn;
-  const partitionLabel = partitionName(files);
+  const { log, batches, batchCount, transaction } = partitionTxn;
+  const partitionLabel = partitionName(log);
   const isCollapsed = batchCount > COLLAPSE_THRESHOLD;
   return (isCollapsed ? batches.slice(0, 1) : batches).map((batch) => {
     const { firstOffset, lastOffset, records } = isCollapsed
@@ -177,8 +176,8 @@ function addBatches(
         epoch: batch.epoch,
       }),
       causes: [ongoing],
-      bytes: (isCollapsed ? batches : [batch]).map((shown) => toLogBytesRef(files, shown)),
-      topicPartition: files,
+      bytes: (isCollapsed ? batches : [batch]).map((shown) => toLogBytesRef(log, shown)),
+      topicPartition: log,
     });
   });
 }
@@ -187,46 +186,35 @@ function addBatches(
 async function addOffsets(
   graph: TraceGraph,
   source: TraceSource,
-  { files, transaction }: PartitionTransaction,
+  { log, transaction }: PartitionTransaction,
   batchNodeIds: readonly string[],
 ): Promise<void> {
   const { producerId, firstOffset, lastOffset, outcome } = transaction;
   let count = 0;
-  for await (const { segment, scanner } of scanBatchesFrom(source, files, firstOffset)) {
-    const { head } = scanner;
+  for await (const { head, segment, load } of scanBatchesFrom(source, log, firstOffset)) {
     if (head.baseOffset > lastOffset) return;
     if (head.producerId !== producerId || head.isControl || head.baseOffset < firstOffset) continue;
-    for await (const { at, ...params } of decodeOffsetCommits(scanner)) {
+    const batch = await load();
+    if (!(batch instanceof RecordBatch)) continue;
+    for await (const { at, key, offset } of decodeOffsetCommits(batch)) {
       count++;
       graph.add({
         // Offsets beyond the limit are collapsed into the last node.
-        id: toOffsetNodeId(partitionName(files), count < OFFSETS_MAX ? at : 'others'),
+        id: toOffsetNodeId(partitionName(log), count < OFFSETS_MAX ? at : 'others'),
         column: 'coordinator',
         chapter: 'write',
         atMs: head.maxTimestamp,
         count: Math.max(1, count - OFFSETS_MAX + 1),
-        description: createTraceMessage('coordinator.offsets', { ...params, outcome }),
+        description: createTraceMessage('coordinator.offsets', {
+          group: key.group,
+          topicPartition: partitionName(key),
+          offset,
+          outcome,
+        }),
         causes: batchNodeIds.slice(-1),
-        bytes: [toLogBytesRef(files, toTracedBatch(head, segment))],
-        topicPartition: files,
+        bytes: [toLogBytesRef(log, toTracedBatch(head, segment))],
+        topicPartition: log,
       });
     }
-  }
-}
-
-/** Yields the offset commits in the scanner's current batch. `at` is the offset of the record itself. */
-async function* decodeOffsetCommits(scanner: SegmentScanner) {
-  try {
-    const cursor = await scanner.records();
-    while (cursor.next()) {
-      if (cursor.key === null || cursor.key.readInt16BE(0) > OffsetCommitKey.versions[1]) continue;
-      const key = decodeStored(OffsetCommitKey, cursor.key).value;
-      const offset = cursor.value === null ? -1 : decodeStored(OffsetCommitValue, cursor.value).value.offset;
-      const at = scanner.head.baseOffset + cursor.offsetDelta;
-      yield { at, group: key.group, topicPartition: partitionName(key), offset };
-    }
-  } catch (error) {
-    // Skip undecodable records; the offset summary reports them.
-    if (!(error instanceof RangeError)) throw error;
   }
 }

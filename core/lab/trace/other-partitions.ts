@@ -4,9 +4,8 @@
  */
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
-import { findOffsetByTimestamp } from '#core/inspect/pages/index-lookup.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
-import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
 import {
   findOpenTransactionStart,
   type PartitionTransaction,
@@ -14,7 +13,13 @@ import {
   scanTransactions,
   type TransactionCandidate,
 } from './find-transaction.ts';
-import { beginPartitionSearch, type TraceSource } from './trace-source.ts';
+import {
+  type FetchedPartition,
+  findRecordFrom,
+  isFetched,
+  type TracePartition,
+  type TraceSource,
+} from './trace-source.ts';
 import { matchesMarkerTime, type TransactionHistory } from './transaction-history.ts';
 
 /**
@@ -24,6 +29,8 @@ import { matchesMarkerTime, type TransactionHistory } from './transaction-histor
 const MARKERS_APART_MS_MAX = 60_000;
 /** How far a transaction's record timestamps may precede its earliest known time. */
 const TIMESTAMP_SKEW_MS = 60_000;
+/** The same for a remote partition, where a minute of records can exceed the download limit. */
+const FETCHED_SKEW_MS = 5_000;
 
 /** The criteria for finding a transaction in a partition. */
 interface TransactionQuery {
@@ -45,19 +52,53 @@ export async function findInOtherPartitions(
 ): Promise<readonly PartitionTransaction[]> {
   const query = createQuery(primary, history);
   const partitionTxns: PartitionTransaction[] = [];
-  for (const files of listCandidatePartitions(source, history)) {
-    if (files === primary.files) continue;
-    const partitionTxn = await findInPartition(source, files, query);
+  for (const log of listCandidatePartitions(source, history)) {
+    if (log === primary.log) continue;
+    const isUnlisted = !history?.records.some(({ partitions }) => partitions.length > 0);
+    const partitionTxn = await skipUnreadable(
+      log,
+      isFetched(log) && isUnlisted ? findOpenPart(source, log, primary) : findInPartition(source, log, query),
+    );
     if (partitionTxn !== undefined) partitionTxns.push(partitionTxn);
   }
   return partitionTxns;
+}
+
+/** Finds an open transaction through the broker's producer state, because searching a whole cluster is too expensive. */
+async function findOpenPart(
+  source: TraceSource,
+  log: FetchedPartition,
+  { transaction, marker }: PartitionTransaction,
+): Promise<PartitionTransaction | undefined> {
+  const { producerId, epoch } = transaction;
+  const open = log.openTransactions.find((each) => each.producerId === producerId && each.epoch === epoch);
+  return open && marker === null
+    ? readPartitionTransaction(source, log, producerId, open.firstOffset)
+    : undefined;
+}
+
+/** Lets a trace continue without a remote partition that is forbidden or offline. */
+function skipUnreadable<T>(log: TracePartition, search: Promise<T>): Promise<T | undefined> {
+  return search.catch((error: unknown) => {
+    if (!(isFetched(log) && error instanceof LabError)) throw error;
+    log.isIncomplete = true;
+    return undefined;
+  });
+}
+
+/** Returns true under transaction version 2. The epoch then identifies the transaction even if the brokers' clocks differ. */
+function hasOwnEpoch(history: TransactionHistory | undefined): boolean {
+  return (
+    history?.records.some((record) => record.state === 'Ongoing' && record.clientTransactionVersion >= 2) ??
+    false
+  );
 }
 
 /** Returns the data partitions that the coordinator lists, or all of them if it lists none. */
 function listCandidatePartitions({ logs }: TraceSource, history: TransactionHistory | undefined) {
   const names = new Set(history?.records.flatMap(({ partitions }) => partitions));
   return logs.partitions.filter(
-    (files) => !isTransactionStateLog(files) && (names.size === 0 || names.has(partitionName(files))),
+    (log) => !isTransactionStateLog(log) && (names.size === 0 || names.has(partitionName(log))),
   );
 }
 
@@ -81,16 +122,16 @@ export async function findTransactionByHistory(
       beganMs: findStartTime(history),
       matches: ({ epoch: candidateEpoch, marker }) =>
         candidateEpoch === epoch &&
-        (marker === null ? !isDone : matchesMarkerTime(history, marker.timestampMs)),
+        (marker === null ? !isDone : hasOwnEpoch(history) || matchesMarkerTime(history, marker.timestampMs)),
       isPastRange: ({ marker }) =>
         isDone && (marker?.timestampMs ?? 0) > last.timestampMs + MARKERS_APART_MS_MAX,
     });
   }
   const matches = (candidate: TransactionCandidate): boolean => candidate.epoch === epoch;
   if (!isExact) queries.push({ producerId, isLast: true, beganMs: null, matches, isPastRange: () => false });
-  for (const files of listCandidatePartitions(source, history)) {
+  for (const log of listCandidatePartitions(source, history)) {
     for (const query of queries) {
-      const found = await findInPartition(source, files, query);
+      const found = await skipUnreadable(log, findInPartition(source, log, query));
       if (found !== undefined) return found;
     }
   }
@@ -117,7 +158,9 @@ function createQuery(
     matches: (candidate) => {
       // If only the marker remains, the epoch of its data is unknown.
       if (candidate.epoch !== transaction.epoch && primary.batchCount > 0) return false;
-      if (marker === null) return true;
+      if (primary.batchCount > 0 && hasOwnEpoch(history)) return true;
+      if (marker === null)
+        return !candidate.marker || !history || matchesMarkerTime(history, candidate.marker.timestampMs);
       // Before KIP-890 an epoch spans many transactions, so an open one may be a later transaction.
       if (candidate.marker === null)
         return candidate.firstTimestampMs <= marker.timestampMs + MARKERS_APART_MS_MAX;
@@ -135,32 +178,28 @@ function createQuery(
 
 async function findInPartition(
   source: TraceSource,
-  files: CapturedPartition,
+  log: TracePartition,
   query: TransactionQuery,
 ): Promise<PartitionTransaction | undefined> {
   const { producerId, beganMs } = query;
   const scanFrom = async (offset: number): Promise<TransactionCandidate | undefined> => {
     let last: TransactionCandidate | undefined;
-    for await (const candidate of scanTransactions(source, files, producerId, offset)) {
+    for await (const candidate of scanTransactions(source, log, producerId, offset)) {
       if (query.isPastRange(candidate)) break;
       if (!query.matches(candidate)) continue;
       if (!query.isLast) return candidate;
       last = candidate;
     }
-    return last;
+    return isFetched(log) && log.isIncomplete ? undefined : last;
   };
   const near =
     beganMs === null
       ? undefined
-      : await findOffsetByTimestamp(
-          { disk: source.disk, files },
-          { timestamp: beganMs - TIMESTAMP_SKEW_MS, fromOffset: 0 },
-          beginPartitionSearch(source, files),
-        );
+      : await findRecordFrom(source, log, beganMs - (isFetched(log) ? FETCHED_SKEW_MS : TIMESTAMP_SKEW_MS));
   const candidate = (near && (await scanFrom(near.offset))) ?? (await scanFrom(0));
   if (candidate === undefined) return undefined;
   const earlierStart = candidate.isStartCertain
     ? undefined
-    : await findOpenTransactionStart(source, files, { producerId, offset: candidate.firstOffset });
-  return readPartitionTransaction(source, files, producerId, earlierStart ?? candidate.firstOffset);
+    : await findOpenTransactionStart(source, log, { producerId, offset: candidate.firstOffset });
+  return readPartitionTransaction(source, log, producerId, earlierStart ?? candidate.firstOffset);
 }

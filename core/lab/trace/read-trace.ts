@@ -69,10 +69,14 @@ async function resolveTransaction(
   target: Extract<TraceTarget, { kind: 'transaction' }>,
 ): Promise<TraceSubject> {
   const { transactionalId, producerId, epoch } = target;
-  const states = await readStates(source, source.logs.partitions, {
-    matches: (record) => record.transactionalId === transactionalId,
-    endedMs: null,
-  });
+  const states = await readStates(
+    source,
+    source.logs.findStateLogs?.(producerId, transactionalId) ?? source.logs.partitions,
+    {
+      matches: (record) => record.transactionalId === transactionalId,
+      endedMs: null,
+    },
+  );
   const histories = groupByTransaction(states);
   const findLastHistory = (matches: (stateRecord: TracedStateRecord) => boolean) =>
     histories.findLast(({ records }) =>
@@ -97,20 +101,24 @@ async function resolveTransaction(
 }
 
 async function resolveRecord(source: TraceSource, found: TracedRecord): Promise<TraceSubject> {
-  const { producerId, files, view } = found;
+  const { producerId, log, view } = found;
   const { epoch, baseOffset } = found.batch;
   if (!found.isTransactional)
     return { transactionalId: null, producerId, epoch, outcome: 'plain', record: view, plain: found };
   // If none of a marker's data remains, the trace starts at the marker.
-  const start = await findOpenTransactionStart(source, files, { producerId, offset: baseOffset });
-  const primary = await readPartitionTransaction(source, files, producerId, start ?? baseOffset);
+  const start = await findOpenTransactionStart(source, log, { producerId, offset: baseOffset });
+  const primary = await readPartitionTransaction(source, log, producerId, start ?? baseOffset);
   const markerMs = primary.marker?.timestampMs ?? null;
-  const stateRecords = await readStates(source, source.logs.partitions, {
-    matches: (record) => record.producerId === producerId || record.previousProducerId === producerId,
-    endedMs: markerMs,
-  });
+  const stateRecords = await readStates(
+    source,
+    source.logs.findStateLogs?.(producerId) ?? source.logs.partitions,
+    {
+      matches: (record) => record.producerId === producerId || record.previousProducerId === producerId,
+      endedMs: markerMs,
+    },
+  );
   const history = findHistory(groupByTransaction(stateRecords), primary.transaction, {
-    name: partitionName(primary.files),
+    name: partitionName(primary.log),
     markerMs,
   });
   const transactionalId = (history?.records ?? stateRecords).at(-1)?.transactionalId ?? null;
@@ -124,10 +132,10 @@ async function resolveRecord(source: TraceSource, found: TracedRecord): Promise<
  */
 async function resolveStateRecord(
   source: TraceSource,
-  { files, transactionalId, batch, view }: TracedRecord,
+  { log, transactionalId, batch, view }: TracedRecord,
 ): Promise<TraceSubject | undefined> {
   if (transactionalId === undefined) return undefined;
-  const states = await readStates(source, [files], {
+  const states = await readStates(source, [log], {
     matches: (record) => record.transactionalId === transactionalId,
     endedMs: batch.timestampMs < 0 ? null : batch.timestampMs,
   });
@@ -173,13 +181,13 @@ async function buildTrace(
   const batches = new Map<string, { from: number; to: number }>();
   const plainNodeId = plain && (await addPlainRecord(graph, source, plain));
   if (plain !== undefined)
-    batches.set(partitionName(plain.files), { from: plain.batch.baseOffset, to: plain.batch.lastOffset });
+    batches.set(partitionName(plain.log), { from: plain.batch.baseOffset, to: plain.batch.lastOffset });
   const partitionTxns =
     primary === undefined ? [] : [primary, ...(await findInOtherPartitions(source, primary, history))];
   const missingFiles: { readonly topicPartition: string; readonly files: readonly string[] }[] = [];
   for (const partitionTxn of partitionTxns) {
-    const { files, transaction, marker } = partitionTxn;
-    const topicPartition = partitionName(files);
+    const { log, transaction, marker } = partitionTxn;
+    const topicPartition = partitionName(log);
     missingFiles.push({ topicPartition, files: await addPartition(graph, source, partitionTxn, history) });
     batches.set(topicPartition, { from: transaction.firstOffset, to: marker?.baseOffset ?? Infinity });
   }
@@ -198,7 +206,7 @@ async function buildTrace(
     columns: describeColumns(source, {
       nodes: graph.all(),
       history,
-      plainTopic: plain?.files.topic ?? null,
+      plainTopic: plain?.log.topic ?? null,
       isWriteRecorded: bounds?.isWriteRecorded ?? false,
       partitionTxns,
       missingFiles,

@@ -8,7 +8,7 @@ import type {
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { PartitionTransaction } from './find-transaction.ts';
 import { createTraceMessage } from './trace-graph.ts';
-import type { TraceSource } from './trace-source.ts';
+import { isFetched, type TraceSource } from './trace-source.ts';
 import type { TransactionHistory } from './transaction-history.ts';
 
 /** The data that was found for a trace. */
@@ -36,11 +36,16 @@ export function describeColumns(
     const isEmpty = column !== 'partition' && count(column) === 0;
     return { column, known: reason === null ? 'all' : isEmpty ? 'nothing' : 'part', reason } as const;
   };
+  const fetched = source.logs.partitions.filter(isFetched);
+  const unobserved = fetched.length > 0 ? createTraceMessage('missing.remote') : null;
+  const incomplete = fetched.find(({ isIncomplete }) => isIncomplete);
+  const unread =
+    incomplete && createTraceMessage('missing.unread', { topicPartition: partitionName(incomplete) });
   return [
-    toColumn('process', explainMissingProcesses(source, findings, count('process'))),
-    toColumn('requests', explainMissingRequests(source, findings)),
+    toColumn('process', unobserved ?? explainMissingProcesses(source, findings, count('process'))),
+    toColumn('requests', unobserved ?? explainMissingRequests(source, findings)),
     toColumn('coordinator', explainMissingStates(source, findings)),
-    toColumn('partition', explainMissingPartitionData(findings)),
+    toColumn('partition', unread ?? explainMissingPartitionData(findings)),
     toColumn('consumer', null),
   ];
 }
@@ -51,11 +56,11 @@ function explainMissingPartitionData({
   missingFiles,
 }: TraceFindings): TraceMessage | null {
   if (partitionTxns.some(({ isCorrupt }) => isCorrupt)) return createTraceMessage('missing.damaged');
-  if (partitionTxns.some(({ files, transaction }) => transaction.firstOffset < files.checkpointedLogStart))
+  if (partitionTxns.some(({ log, transaction }) => transaction.firstOffset < log.checkpointedLogStart))
     return createTraceMessage('missing.startDeleted');
   if (partitionTxns.some(({ batchCount }) => batchCount === 0))
     return createTraceMessage('missing.recordsGone');
-  const found = new Set(partitionTxns.map(({ files }) => partitionName(files)));
+  const found = new Set(partitionTxns.map(({ log }) => partitionName(log)));
   const partitionNames = new Set(history?.records.flatMap(({ partitions }) => partitions) ?? []);
   const missingPartitions = [...partitionNames].filter((name) => !found.has(name));
   const [topicPartition] = missingPartitions;
@@ -107,7 +112,9 @@ function explainMissingStates(
       plainTopic === TRANSACTION_STATE ? 'missing.noTransactionYet' : 'missing.plain',
     );
   if (!logs.partitions.some(({ topic }) => topic === TRANSACTION_STATE))
-    return createTraceMessage('missing.noTransactionState');
+    return createTraceMessage(
+      logs.partitions.some(isFetched) ? 'missing.stateDenied' : 'missing.noTransactionState',
+    );
   if (history === undefined || !history.records.some(({ state }) => state === 'Ongoing')) {
     return createTraceMessage('missing.transactionStateCompacted');
   }

@@ -1,7 +1,6 @@
 /** Reads a transactional ID's records from `__transaction_state` and groups them by transaction. */
 
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
-import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import {
   type BatchLocation,
   isTransactionStateLog,
@@ -9,7 +8,13 @@ import {
   type StoredTransaction,
 } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
-import { beginPartitionSearch, type TraceScanSource } from './trace-source.ts';
+import { scanTransactionLog } from '../views/transaction-records.ts';
+import {
+  beginPartitionSearch,
+  isFetched,
+  type TracePartition,
+  type TraceScanSource,
+} from './trace-source.ts';
 
 /** Number of recent matching records that are always retained. Up to twice as many are buffered. */
 const RECORDS_MAX = 1_000;
@@ -44,13 +49,15 @@ export interface StateSearch {
  */
 export async function readStates(
   source: TraceScanSource,
-  partitions: readonly PartitionFiles[],
+  partitions: readonly TracePartition[],
   search: StateSearch,
 ): Promise<readonly TracedStateRecord[]> {
-  for (const files of partitions.filter(isTransactionStateLog)) {
+  for (const log of partitions.filter(isTransactionStateLog)) {
     const records: TracedStateRecord[] = [];
-    const task = beginPartitionSearch(source, files);
-    for await (const { value, ...header } of readTransactionLog(source.disk, [files], task)) {
+    const stored = isFetched(log)
+      ? scanTransactionLog(log.reader, log.partition, 0, source.task)
+      : readTransactionLog(source.disk, [log], beginPartitionSearch(source, log));
+    for await (const { value, ...header } of stored) {
       const record = value && { ...header, ...value };
       if (record === null || !search.matches(record)) continue;
       if (records.length >= 2 * RECORDS_MAX) records.splice(0, RECORDS_MAX);

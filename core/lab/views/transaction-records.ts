@@ -1,10 +1,11 @@
 import type { YieldingTask } from '#core/base/task.ts';
-import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
+import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
+import { type BatchLocation, decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { ClusterMetadata } from '../cluster/cluster.ts';
+import type { Cluster, ClusterMetadata } from '../cluster/cluster.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
 
 /** Maximum records returned per transactional ID; the latest are kept. */
@@ -14,29 +15,64 @@ export const RECORDS_MAX = 1_000;
 export interface StateLogAccess {
   readonly logs: Pick<ClusterLogs, 'openPartition'>;
   readonly metadata: Pick<ClusterMetadata, 'coordinatorPartition' | 'partition'>;
+  readonly fetcher?: Cluster['fetcher'];
 }
+
+interface RecordSearch {
+  readonly transactionalId: string;
+  readonly views: readonly TransactionRecordView[];
+  /** The offset up to which the partition was read, exclusive. */
+  readonly end: number;
+}
+
+/** The last search of each remote cluster. The window repeats it after every poll, which must not download the log again. */
+const lastSearches = new WeakMap<object, RecordSearch>();
 
 /**
  * Returns the `__transaction_state` records of one transactional ID, oldest first, up to the current log end offset.
  * Unlike `readTransactionLog`, it needs no file access and tolerates concurrent compaction.
  */
 export async function readTransactionRecords(
-  { logs, metadata }: StateLogAccess,
+  { logs, metadata, fetcher }: StateLogAccess,
   transactionalId: string,
   task: YieldingTask,
 ): Promise<readonly TransactionRecordView[]> {
   const log = { topic: TRANSACTION_STATE, partition: metadata.coordinatorPartition(transactionalId) };
   const end = metadata.partition(log)?.logEndOffset;
   if (end === undefined) return [];
-  const reader = await logs.openPartition(log);
-  const views: TransactionRecordView[] = [];
-  for await (const scanned of reader.scan(reader.logStartOffset, task).batches) {
-    const batch = await scanned.load();
-    if (!(batch instanceof RecordBatch)) continue;
-    for (const view of decodeTransactionBatch(log.partition, batch, await openRecordsAsync(batch)))
-      if (view.transactionalId === transactionalId) views.push(view);
-    if (views.length >= 2 * RECORDS_MAX) views.splice(0, views.length - RECORDS_MAX);
-    if (batch.lastOffset + 1 >= end) break;
+  const last = fetcher && lastSearches.get(fetcher);
+  const known = last?.transactionalId === transactionalId && last.end <= end ? last : { views: [], end: 0 };
+  if (known.end === end) return known.views;
+  const found = [...known.views];
+  for await (const record of scanTransactionLog(
+    await logs.openPartition(log),
+    log.partition,
+    known.end,
+    task,
+  )) {
+    if (record.offset >= end) break;
+    if (record.transactionalId !== transactionalId) continue;
+    const { batch, ...view } = record;
+    if (found.push(view) >= 2 * RECORDS_MAX) found.splice(0, RECORDS_MAX);
   }
-  return views.slice(-RECORDS_MAX);
+  const views = found.slice(-RECORDS_MAX);
+  if (fetcher) lastSearches.set(fetcher, { transactionalId, views, end });
+  return views;
+}
+
+/** Yields the records of a running cluster's `__transaction_state` partition from an offset on. */
+export async function* scanTransactionLog(
+  reader: PartitionReader,
+  partition: number,
+  fromOffset: number,
+  task: YieldingTask,
+): AsyncGenerator<TransactionRecordView & { readonly batch: BatchLocation }, void> {
+  for await (const { head, segment, load } of reader.scan(Math.max(fromOffset, reader.logStartOffset), task)
+    .batches) {
+    const loaded = await load();
+    if (!(loaded instanceof RecordBatch)) continue;
+    const batch = { segment, position: head.position, size: head.size, baseOffset: head.baseOffset };
+    for (const record of decodeTransactionBatch(partition, loaded, await openRecordsAsync(loaded)))
+      yield { batch, ...record };
+  }
 }

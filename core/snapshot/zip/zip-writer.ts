@@ -57,9 +57,7 @@ export class ZipWriter {
     try {
       // biome-ignore lint/style/noRestrictedGlobals: converts a timestamp without reading the clock.
       const lastModDate = new Date(modifiedMs);
-      await this.#zip.add(name, input, { lastModDate,
-        level: isUncompressed ? 0 : LEVEL,
-      });
+      await this.#zip.add(name, input, { lastModDate, level: isUncompressed ? 0 : LEVEL });
     } finally {
       await chunks.return();
     }

@@ -52,6 +52,11 @@ export const traceEn = {
   'trace.consumer.aboveHighWatermark':
     '{topicPartition}: the checkpointed high watermark is {highWatermark}. Records and markers from that offset on take effect for consumers only once it advances.',
   'trace.missing.notInSnapshot': 'Not in this snapshot.',
+  'trace.missing.remote': 'Not recorded for a remote cluster.',
+  'trace.missing.unread':
+    '{topicPartition} was not searched in full: it is too large, offline, or not readable by this user.',
+  'trace.missing.stateDenied':
+    'This user may not read __transaction_state, so other partitions are found only while the transaction is open.',
   'trace.missing.noProcess': 'Not written by a producer process of this lab.',
   'trace.missing.earlierProcess': 'Unknown: written before Fencepost was restarted.',
   'trace.missing.earlierWire': 'Requests from before Fencepost was restarted are not retained.',

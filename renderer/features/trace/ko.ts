@@ -54,6 +54,11 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.consumer.aboveHighWatermark':
     '{topicPartition}: 체크포인트에 기록된 하이 워터마크는 {highWatermark}입니다. 그 오프셋부터의 레코드와 마커는 하이 워터마크가 올라간 뒤에야 컨슈머에게 반영됩니다.',
   'trace.missing.notInSnapshot': '이 스냅샷에는 없습니다.',
+  'trace.missing.remote': '원격 클러스터에서는 기록되지 않습니다.',
+  'trace.missing.unread':
+    '{topicPartition} 파티션은 너무 크거나 오프라인이거나 읽기 권한이 없어 끝까지 검색하지 못했습니다.',
+  'trace.missing.stateDenied':
+    '__transaction_state 읽기 권한이 없어, 다른 파티션은 트랜잭션이 진행 중일 때만 찾을 수 있습니다.',
   'trace.missing.noProcess': '실습 프로듀서 프로세스가 쓴 레코드가 아닙니다.',
   'trace.missing.earlierProcess': '알 수 없음: Fencepost를 다시 시작하기 전에 기록되었습니다.',
   'trace.missing.earlierWire': 'Fencepost를 다시 시작하기 전의 요청은 보관하지 않습니다.',

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { readTransactionRecords } from '#core/lab/views/transaction-records.ts';
+import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
+import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ReplayHarness } from '../../../../support/broker/replay-harness.ts';
 import { connectRemote } from '../../../../support/lab/remote-cluster.ts';
 
@@ -116,4 +119,23 @@ test('changes the cluster only once it is writable', async () => {
   await harness.settle(admin.deleteTopics(['t', 'missing']));
   expect(metadata.topic('t')).toBeUndefined();
   await expect(harness.settle(readBatchPage(reader, PAGE, task))).rejects.toThrow('t-0 does not exist');
+});
+
+test('reads statuses and groups from a broker that lacks the newer APIs', async () => {
+  const { harness, open } = await startWithOpenTransaction();
+  const group = { groupId: 'g', generationId: -1, memberId: '', groupInstanceId: null };
+  await harness.settle(open.sendOffsetsToTransaction([{ ...T0, offset: 2 }], group));
+  harness.broker.interceptor.onResponse(ApiVersions.key, (_, response) => {
+    const apiKeys = (response as ResponseData<typeof ApiVersions>).apiKeys
+      .filter(({ apiKey }) => apiKey < 35)
+      .map((api) => ({ ...api, maxVersion: Math.min(api.maxVersion, 4) }));
+    return { kind: 'respond', response: { ...response, apiKeys } };
+  });
+  const { remote, task } = await connectRemote(harness);
+  expect(remote.failure).toBeNull();
+  expect(remote.metadata.partition(T0)).toMatchObject({ topicId: 't', sizeBytes: -1, lastStableOffset: 4 });
+  expect(await toLogSource(remote).listTransactions(task)).toBeNull();
+  expect(await toLogSource(remote).listGroups(task)).toMatchObject([{ groupId: 'g' }]);
+  const page = await harness.settle(readBatchPage(await remote.logs.openPartition(T0), PAGE, task));
+  expect(page[4]?.verdict).toBe('open');
 });
