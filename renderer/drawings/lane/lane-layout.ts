@@ -125,7 +125,7 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
   const { geometry, lane, t } = context;
   const small = left - measureLongCounts(lane) < LABEL_WIDTH ? 10 : 10.5;
   const subtitle =
-    lane.fromOffset > lane.logStartOffset
+    lane.fromOffset > lane.logStartOffset || lane.sizeBytes < 0
       ? t('lane.from', { offset: lane.fromOffset })
       : t('lane.bytesOnDisk', { size: formatBytes(lane.sizeBytes) });
   const marks: Mark[] = [

@@ -41,10 +41,13 @@
         <dt><Term id="hw">HW</Term></dt>
         {@render offsetValue(partition.highWatermark, isEndKnown)}
       </div>
-      <div>
-        <dt><Term id="leo">LEO</Term></dt>
-        {@render offsetValue(partition.logEndOffset, isEndKnown)}
-      </div>
+      <!-- A consumer cannot see the log above the high watermark. -->
+      {#if source.kind !== 'remote'}
+        <div>
+          <dt><Term id="leo">LEO</Term></dt>
+          {@render offsetValue(partition.logEndOffset, isEndKnown)}
+        </div>
+      {/if}
     </dl>
   {/if}
   <Button icon={TextSearch} onclick={() => (search.isOpen = true)}>{text.t('search.run')}</Button>

@@ -7,12 +7,12 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import FindingBanner from '../doctor/state/FindingBanner.svelte';
+  import LogsHeader from './LogsHeader.svelte';
+  import PartitionTree from './PartitionTree.svelte';
   import BytesPanel from './bytes/BytesPanel.svelte';
   import StandaloneFilePanel from './bytes/StandaloneFilePanel.svelte';
-  import LogsHeader from './LogsHeader.svelte';
   import CorruptionBanner from './opened/CorruptionBanner.svelte';
   import PartialCheckNotice from './opened/PartialCheckNotice.svelte';
-  import PartitionTree from './PartitionTree.svelte';
   import SegmentsPanel from './segments/SegmentsPanel.svelte';
   import RecordsPanel from './table/RecordsPanel.svelte';
 
@@ -54,7 +54,11 @@
   <PartitionTree />
   <div class="main fill-column">
     <FindingBanner {partition} />
-    {#if partition}
+    {#if partition && source.kind === 'remote' && !partition.isEndKnown}
+      <Panel title={text.t('logs.records')} isFilled>
+        <EmptyState title={text.t('logs.remote.offline')} text={text.t('logs.remote.offline.body')} />
+      </Panel>
+    {:else if partition}
       {#if corruptions.length > 0}
         {#key partitionName(partition)}
           <CorruptionBanner {partition} {corruptions} />

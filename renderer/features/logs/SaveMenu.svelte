@@ -44,11 +44,15 @@
         label: text.t('save.json'),
         part: { kind: 'records', format: 'json', fromOffset: 0, toOffset: null },
       },
-      {
-        id: 'segment',
-        label: text.t('save.shownSegment', { segment }),
-        part: { kind: 'segment', baseOffset: segment },
-      },
+      ...(partition.segments.length === 0
+        ? []
+        : [
+            {
+              id: 'segment',
+              label: text.t('save.shownSegment', { segment }),
+              part: { kind: 'segment', baseOffset: segment } as const,
+            },
+          ]),
       ...(isSingleFile
         ? []
         : [

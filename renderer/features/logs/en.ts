@@ -15,6 +15,11 @@ export const logsEn = {
     'no readable record at {count, plural, one {this offset} other {these offsets}}; press Enter for details',
   'logs.older': 'Load older',
   'logs.hexView': 'Hex view',
+  'logs.remote.noSummary':
+    'The offset summary needs log files. Export the topic as a log snapshot and open it.',
+  'logs.remote.offline': 'This partition has no reachable leader',
+  'logs.remote.offline.body':
+    'Its records appear when the leader responds. Check that all brokers are running and reachable.',
   'logs.hexViewRange': '{range}  {file}',
   'logs.hexViewFailed': 'These bytes could not be read.',
   'logs.hexViewEmpty': 'Select a batch to see its bytes.',

@@ -67,7 +67,7 @@ export const snapshotsEn = {
   'snapshots.span.minutes': '{minutes, plural, one {the last minute} other {the last # minutes}}',
   'snapshots.part.logs': 'Log directory',
   'snapshots.part.logsWhat':
-    'Kafka’s layout: {partitions, plural, one {# partition} other {# partitions}}, {files, plural, one {# file} other {# files}}',
+    'Kafka’s layout: {partitions, plural, one {# partition} other {# partitions}}{files, plural, =-1 {} one {, # file} other {, # files}}',
   'snapshots.part.frames': 'Requests',
   'snapshots.part.framesWhat': 'pcap, {count, plural, one {# request} other {# requests}}',
   'snapshots.part.timeline': 'Timeline',

@@ -62,7 +62,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.span.all': '실행 전체',
   'snapshots.span.minutes': '최근 {minutes}분',
   'snapshots.part.logs': '로그 디렉터리',
-  'snapshots.part.logsWhat': 'Kafka 디렉터리 구조: 파티션 {partitions, number}개, 파일 {files, number}개',
+  'snapshots.part.logsWhat':
+    'Kafka 디렉터리 구조: 파티션 {partitions, number}개{files, plural, =-1 {} other {, 파일 #개}}',
   'snapshots.part.frames': '요청',
   'snapshots.part.framesWhat': 'pcap, 요청 {count, number}개',
   'snapshots.part.timeline': '타임라인',

@@ -37,6 +37,7 @@
 
   function formatBytesLabel(item: TraceBytesRef): string {
     if (item.kind === 'frame') return text.t('traceView.bytes.frame', { frame: item.frame, side: item.side });
+    if (item.position < 0) return text.t('logs.tab.batch', { offset: item.baseOffset ?? '–' });
     return text.t('traceView.bytes.file', { file: `.${item.file}`, position: item.position });
   }
 </script>

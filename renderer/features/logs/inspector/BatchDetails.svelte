@@ -131,10 +131,12 @@
             : text.t('inspector.pidEpoch', { pid: batch.producerId, epoch: batch.producerEpoch }),
         ),
         createMonoRow(text.t('inspector.sequence'), sequences),
-        createMonoRow(text.t('inspector.file'), segmentFileName(batch.segment, 'log')),
+        batch.segment >= 0 && createMonoRow(text.t('inspector.file'), segmentFileName(batch.segment, 'log')),
         createMonoRow(
           text.t('inspector.bytes'),
-          `${batch.position}..${batch.position + batch.size - 1}  (${batch.size})`,
+          batch.position < 0
+            ? String(batch.size)
+            : `${batch.position}..${batch.position + batch.size - 1}  (${batch.size})`,
         ),
         batch.marker === null && createMonoRow(text.t('inspector.codec'), batch.codec),
         firstTimeMs !== null && createMonoRow(text.t('inspector.time'), formatTime(firstTimeMs)),

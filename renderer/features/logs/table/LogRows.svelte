@@ -22,6 +22,7 @@
   const labWindow = useLabWindow();
   const { logs, selection, inspected, offsetSummary } = labWindow;
   const text = useText();
+  const hasFiles = $derived(labWindow.source.kind !== 'remote');
 
   /** Below this width record rows omit the position and size. Batch rows and the inspector also show them. */
   const NARROW_PX = 810;
@@ -34,8 +35,8 @@
   );
   const columns = $derived(
     showsBatches
-      ? listBatchColumns(text, statusCell)
-      : listRecordColumns(text, statusCell, { topic, isNarrow }),
+      ? listBatchColumns(text, statusCell, hasFiles)
+      : listRecordColumns(text, statusCell, { topic, isNarrow, hasPositions: hasFiles }),
   );
   const found: readonly DataRow[] = $derived(showsBatches ? logs.matchingBatchRows : logs.matchingRows);
 
@@ -68,6 +69,7 @@
 
   /** Opens the offset summary at a gap. */
   function showCause({ first }: GapRow): void {
+    if (!hasFiles) return;
     logs.mode = 'summary';
     void offsetSummary.explainOffset(partition, first);
   }

@@ -37,6 +37,10 @@
     return text.t('logs.filterBadStatus', { term, verdicts: STATUS_FILTER_VALUES.join(', ') });
   }
 
+  const isRemote = $derived(source.kind === 'remote');
+  const summaryAvailability = $derived(
+    isRemote ? { disabled: true, title: text.t('logs.remote.noSummary') } : {},
+  );
   const isOffsetSummary = $derived(logs.mode === 'summary');
   const summary = $derived.by(() => {
     const { lastStableOffset, logStartOffset, logEndOffset } = partition;
@@ -105,7 +109,7 @@
           onclick={() => logs.toggleOrder()}
         />
       {/if}
-      {#if partition.segments.length > 0}
+      {#if partition.segments.length > 0 || isRemote}
         <SaveMenu {partition} />
       {/if}
       <SegmentedControl
@@ -113,7 +117,7 @@
         options={[
           { value: 'records', label: text.t('logs.records') },
           { value: 'batches', label: text.t('logs.batches') },
-          { value: 'summary', label: text.t('offsetSummary.title') },
+          { value: 'summary', label: text.t('offsetSummary.title'), ...summaryAvailability },
         ]}
         value={logs.mode}
         onChange={(mode) => (logs.mode = mode)}

@@ -42,7 +42,11 @@ function createSharedColumns({ t }: Translator, cell: Snippet<[DataRow]>) {
 }
 
 /** Returns the columns for batch rows. */
-export function listBatchColumns(text: Translator, statusCell: Snippet<[DataRow]>): Column[] {
+export function listBatchColumns(
+  text: Translator,
+  statusCell: Snippet<[DataRow]>,
+  hasPositions: boolean,
+): Column[] {
   const { status, pid, epoch, sequence, id, position, size } = createSharedColumns(text, statusCell);
   const formatRange = ({ batch }: DataRow) => formatOffsets(batch.baseOffset, batch.lastOffset);
   const offsets = createNumberColumn(text.t('logs.col.offsets'), formatRange, { width: '88px' });
@@ -50,14 +54,18 @@ export function listBatchColumns(text: Translator, statusCell: Snippet<[DataRow]
   const codec: Column = createMonoColumn(text.t('inspector.codec'), (row) => row.batch.codec, {
     isDim: true,
   });
-  return [offsets, status, count, pid, epoch, sequence, id, codec, position, size];
+  return [offsets, status, count, pid, epoch, sequence, id, codec, ...(hasPositions ? [position] : []), size];
 }
 
 /** Returns the columns for record rows. Internal topics have fewer, to leave space for the decoded key and value. */
 export function listRecordColumns(
   text: Translator,
   statusCell: Snippet<[DataRow]>,
-  { topic, isNarrow }: { readonly topic: string; readonly isNarrow: boolean },
+  {
+    topic,
+    isNarrow,
+    hasPositions,
+  }: { readonly topic: string; readonly isNarrow: boolean; readonly hasPositions: boolean },
 ): Column[] {
   const { status, pid, epoch, sequence, id, position, size } = createSharedColumns(text, statusCell);
   const isStateLog = topic === '__transaction_state';
@@ -79,6 +87,7 @@ export function listRecordColumns(
   ];
   if (!isStateLog) columns.push({ ...pid, width: '64px' }, { ...epoch, width: '60px' });
   if (!isInternal) columns.push({ ...sequence, width: '52px' }, id);
-  if (!isInternal && !isNarrow) columns.push({ ...position, width: '64px' }, { ...size, width: '56px' });
-  return columns;
+  if (isInternal || isNarrow) return columns;
+  if (hasPositions) columns.push({ ...position, width: '64px' });
+  return [...columns, { ...size, width: '56px' }];
 }

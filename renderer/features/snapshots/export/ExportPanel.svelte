@@ -86,7 +86,7 @@
     <ul class="parts">
       {#each parts as part (part.id)}
         {@const isIncluded = snapshots.parts.includes(part.id)}
-        {@const size = part.bytes === undefined ? '' : formatBytes(part.bytes)}
+        {@const size = part.bytes === undefined || part.bytes < 0 ? '' : formatBytes(part.bytes)}
         <li>
           <label class={{ out: !isIncluded }} for="{id}-{part.id}">
             <Switch id="{id}-{part.id}" isOn={isIncluded} onTurn={() => snapshots.togglePart(part.id)} />
