@@ -44,16 +44,15 @@ export async function readTransactionRecords(
   const known = last?.transactionalId === transactionalId && last.end <= end ? last : { views: [], end: 0 };
   if (known.end === end) return known.views;
   const found = [...known.views];
-  for await (const record of scanTransactionLog(
+  for await (const { batch, ...view } of scanTransactionLog(
     await logs.openPartition(log),
     log.partition,
     known.end,
     task,
   )) {
-    if (record.offset >= end) break;
-    if (record.transactionalId !== transactionalId) continue;
-    const { batch, ...view } = record;
-    if (found.push(view) >= 2 * RECORDS_MAX) found.splice(0, RECORDS_MAX);
+    if (view.offset < end && view.transactionalId === transactionalId) found.push(view);
+    if (found.length >= 2 * RECORDS_MAX) found.splice(0, RECORDS_MAX);
+    if (view.offset + 1 >= end) break;
   }
   const views = found.slice(-RECORDS_MAX);
   if (fetcher) lastSearches.set(fetcher, { transactionalId, views, end });
