@@ -1,0 +1,116 @@
+/**
+ * Measures two things on a running plaintext cluster: the time to connect and load the data of the first Logs screen, and the speed
+ * of `fencepost export` relative to `kafka-consumer-perf-test`. It creates two topics and deletes them afterwards.
+ *
+ *   npx tsx test/bench/remote-cluster.ts --bootstrap HOST:PORT [--partitions N] [--mib N] [--runs N]
+ *
+ * Needs a build, a JDK and Maven.
+ */
+import { execFile } from 'node:child_process';
+import { loadavg } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { parseArgs, promisify } from 'node:util';
+import { sleep } from '#core/base/clock.ts';
+import { Task } from '#core/base/task.ts';
+import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
+import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import {
+  createTemporaryDirectory,
+  removeTemporaryDirectory,
+} from '#core/platform/node/temporary-directory.ts';
+import { fetchKafka } from '../compat/support/java.ts';
+
+const CLI = fileURLToPath(new URL('../../dist/cli.cjs', import.meta.url));
+const RECORD_BYTES = 1024;
+/** The column of `MB.sec` in the output of kafka-consumer-perf-test. */
+const RATE_COLUMN = 3;
+
+const { values: args } = parseArgs({
+  options: {
+    bootstrap: { type: 'string', default: '127.0.0.1:9092' },
+    partitions: { type: 'string', default: '1000' },
+    mib: { type: 'string', default: '1024' },
+    runs: { type: 'string', default: '3' },
+  },
+});
+const { bootstrap } = args;
+const platform = createNodePlatform();
+const admin = new KafkaAdmin({ platform, config: { 'bootstrap.servers': bootstrap } });
+const topic = `fencepost-bench-${Date.now()}`;
+const run = promisify(execFile);
+const print = (line: string) => process.stdout.write(`${line}\n`);
+
+async function runTool(name: string, ...options: readonly string[]): Promise<string> {
+  const records = String((Number(args.mib) * 2 ** 20) / RECORD_BYTES);
+  const shared = ['--bootstrap-server', bootstrap, '--topic', topic, '--num-records', records];
+  return (
+    await run('java', ['-cp', `${fetchKafka()}/*`, `org.apache.kafka.tools.${name}`, ...shared, ...options])
+  ).stdout;
+}
+
+async function withTopic(name: string, partitions: number, use: () => Promise<void>): Promise<void> {
+  await admin.createTopics([{ name, partitions, replicationFactor: 1 }]);
+  try {
+    const cluster = await RemoteCluster.connect({ platform, settings: { bootstrap } });
+    while (cluster.metadata.partitions(name).length < partitions && cluster.failure === null)
+      await sleep(platform.clock, 500).then(() => cluster.refresh());
+    await cluster.close();
+    await use();
+  } finally {
+    await admin.deleteTopics([name]);
+  }
+}
+
+/** The export's time includes process start and verification; the consumer's excludes the start of its JVM. */
+async function measureExport(): Promise<void> {
+  const report = await runTool('ConsumerPerformance', '--timeout', '60000');
+  const consumerRate = Number(report.trim().split('\n').at(-1)?.split(',')[RATE_COLUMN]);
+  const folder = createTemporaryDirectory('bench');
+  try {
+    const startMs = performance.now();
+    await run(process.execPath, [
+      CLI,
+      'export',
+      '--bootstrap',
+      bootstrap,
+      '--topic',
+      topic,
+      '--out',
+      `${folder}/bench.fence`,
+    ]);
+    const rate = (1000 * Number(args.mib)) / (performance.now() - startMs);
+    print(
+      `export ${rate.toFixed(0)} MiB/s, consumer ${consumerRate.toFixed(0)} MiB/s, ratio ${(rate / consumerRate).toFixed(2)} (target ≥ 0.5)`,
+    );
+  } finally {
+    removeTemporaryDirectory(folder);
+  }
+}
+
+async function measureFirstScreen(): Promise<void> {
+  const task = new Task(platform);
+  const startMs = performance.now();
+  const cluster = await RemoteCluster.connect({ platform, settings: { bootstrap } });
+  const partitions = await cluster.logs.listPartitions(task);
+  const shown = cluster.logs.describePartition({ topic, partition: 0 });
+  await readBatchPage(
+    await cluster.logs.openPartition(shown),
+    { fromOffset: shown.highWatermark - 1, direction: 'down', recordsMax: 200 },
+    task,
+  );
+  print(
+    `first screen's data, ${partitions.length} partitions: ${(performance.now() - startMs).toFixed(0)} ms (target ≤ 2000 with rendering)`,
+  );
+  await cluster.close();
+}
+
+await withTopic(topic, 3, async () => {
+  await runTool('ProducerPerformance', '--record-size', String(RECORD_BYTES), '--throughput', '-1');
+  for (let i = 0; i < Number(args.runs); i++) await measureExport();
+  await withTopic(`${topic}-wide`, Number(args.partitions), async () => {
+    for (let i = 0; i < Number(args.runs); i++) await measureFirstScreen();
+  });
+}).finally(() => admin.close());
+print(`load average ${loadavg()[0]?.toFixed(1)}`);
