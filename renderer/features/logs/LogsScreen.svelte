@@ -7,12 +7,12 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import FindingBanner from '../doctor/state/FindingBanner.svelte';
-  import LogsHeader from './LogsHeader.svelte';
-  import PartitionTree from './PartitionTree.svelte';
   import BytesPanel from './bytes/BytesPanel.svelte';
   import StandaloneFilePanel from './bytes/StandaloneFilePanel.svelte';
+  import LogsHeader from './LogsHeader.svelte';
   import CorruptionBanner from './opened/CorruptionBanner.svelte';
   import PartialCheckNotice from './opened/PartialCheckNotice.svelte';
+  import PartitionTree from './PartitionTree.svelte';
   import SegmentsPanel from './segments/SegmentsPanel.svelte';
   import RecordsPanel from './table/RecordsPanel.svelte';
 
