@@ -126,22 +126,22 @@ describe('fencepost inspect on a single file', () => {
 describe('inspect and doctor', () => {
   it('inspect prints a summary, then user topics, and filters by topic and text', async () => {
     const data = fixturePath('kafka-directories/framed-values');
-    expect((await fencepost('inspect', data)).out).toMatch(/^Summary of 4 topics:\n(?:.+\n){4}\ncrossings-0/);
-    const { out } = await fencepost('inspect', data, '--topic', 'crossings', '--search', 'HERON', '--json');
+    expect((await runCli('inspect', data)).out).toMatch(/^Summary of 4 topics:\n(?:.+\n){4}\ncrossings-0/);
+    const { out } = await runCli('inspect', data, '--topic', 'crossings', '--search', 'HERON', '--json');
     expect(JSON.parse(out).partitions).toMatchObject([
       { topic: 'crossings', records: [{ verdict: 'committed' }] },
     ]);
   });
 
   it('inspect --strict fails on corruption', async () => {
-    expect(await fencepost('inspect', '--strict', fixturePath('damaged/cut-last-batch/data'))).toMatchObject({
+    expect(await runCli('inspect', '--strict', fixturePath('damaged/cut-last-batch/data'))).toMatchObject({
       status: 1,
       err: '',
     });
   });
 
   it('doctor --config gives no verdict for another client library', async () => {
-    const { out } = await fencepost('doctor', '--json', '--config', fixturePath('client-configs/python.txt'));
+    const { out } = await runCli('doctor', '--json', '--config', fixturePath('client-configs/python.txt'));
     expect(JSON.parse(out)).toMatchObject({
       starts: null,
       idempotent: null,
