@@ -180,7 +180,8 @@ async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
     config: { 'batch.size': String(SMALL_BATCH), 'partitioner.adaptive.partitioning.enable': 'false' },
     tellsOfBatches: false,
   });
-  const { acknowledged } = await sendLoad(process, { count: LOAD_RECORDS, valueSize: 50 });
+  // A short queue keeps records from reaching delivery.timeout.ms on an overloaded machine.
+  const { acknowledged } = await sendLoad(process, { count: LOAD_RECORDS, valueSize: 50, inFlightMax: 200 });
   const counts = context.partitions(topic).map(({ logEndOffset }) => logEndOffset);
   const share = LOAD_RECORDS / PARTITIONS;
   const deviation = Math.max(...counts.map((count) => Math.abs(count - share) / share));
