@@ -308,7 +308,7 @@ export const labContract = {
   ).returns<Sequenced<readonly LaneView[]>>(),
   /** A rejected write with its recorded checks; null if it is no longer retained. */
   'rejectedWrites.find': query(
-    object({ id: integerBetween(0, OFFSET_MAX) }),
+    object({ ...sourceRef, id: integerBetween(0, OFFSET_MAX) }),
   ).returns<RejectedWriteDetails | null>(),
   /** The latest rejected write of each partition that has no lane because it is internal or does not exist. */
   'rejectedWrites.withoutLane': query(noInput).returns<readonly RejectedWriteView[]>(),

@@ -1,11 +1,12 @@
 import { createContext } from 'svelte';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { DemoStore } from '../features/demo/demo-store.svelte.ts';
 import { LabStore, type ProcessAction } from '../features/lab/lab-store.svelte.ts';
 import { LogsStore } from '../features/logs/logs-store.svelte.ts';
-import { isSamePartition, type PartitionRef } from '../features/logs/partition-reader.ts';
+import { isSamePartition } from '../features/logs/partition-reader.ts';
 import { OffsetSummaryStore } from '../features/logs/summary/offset-summary-store.svelte.ts';
 import { ScenariosStore } from '../features/scenarios/scenarios-store.svelte.ts';
 import { SnapshotsStore } from '../features/snapshots/snapshots-store.svelte.ts';
@@ -102,7 +103,7 @@ export class LabWindow {
 
   /** The bootstrap address of the selected cluster, or a placeholder for files. */
   get bootstrap(): string {
-    return (this.source.isLive && this.session.lab?.bootstrap) || 'HOST:PORT';
+    return (this.source.isLive && this.session.lab?.bootstrap) || 'localhost:9092';
   }
 
   /** Runs a user action and shows a toast if it fails. Returns whether it succeeded. */
@@ -218,7 +219,7 @@ export class LabWindow {
   }
 
   /** Opens a batch in Logs and shows its bytes. */
-  async openBatch(ref: PartitionRef, baseOffset: number, offset = baseOffset): Promise<void> {
+  async openBatch(ref: TopicPartition, baseOffset: number, offset = baseOffset): Promise<void> {
     const { topic, partition } = ref;
     this.goTo('logs');
     this.selection.select({ kind: 'batch', topic, partition, baseOffset, offset });
@@ -229,7 +230,7 @@ export class LabWindow {
   }
 
   /** Opens the batch that contains an offset, or just the partition if there is none. */
-  async openOffset(ref: PartitionRef, offset: number): Promise<void> {
+  async openOffset(ref: TopicPartition, offset: number): Promise<void> {
     await this.attempt(async () => {
       const read = await this.logs.readBatches(ref, {
         fromOffset: offset,
@@ -266,7 +267,7 @@ export class LabWindow {
   }
 
   /** Opens the record table of a partition. */
-  async openTable(ref: PartitionRef): Promise<void> {
+  async openTable(ref: TopicPartition): Promise<void> {
     const selected = this.selection.current;
     // A selected batch in another partition would make Logs switch back to that partition.
     if (selected?.kind === 'batch' && !isSamePartition(selected, ref)) this.selection.clear();

@@ -23,7 +23,8 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
             }),
         );
       }),
-    'rejectedWrites.find': ({ id }) => lab.rejectedWrites.find(id),
+    'rejectedWrites.find': async ({ source, id }) =>
+      (await lab.readHistory(source))?.rejectedWrites.find(id) ?? null,
     'rejectedWrites.withoutLane': () =>
       lab.rejectedWrites
         .listLatest()

@@ -154,8 +154,6 @@ export interface ClusterPartition {
   readonly sizeBytes: number;
 }
 
-export type { ClusterTransaction };
-
 /**
  * Returns an optional capability of a cluster.
  * @throws {LabError} MISSING_CAPABILITY

@@ -2,7 +2,7 @@ import { sleep } from '#core/base/clock.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { DemoRole } from '#core/lab-api/views/demo-views.ts';
-import type { ClusterTransaction } from '../cluster/cluster.ts';
+import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import type { Run } from '../runs/runner.ts';
 import type { DemoObservation, ObservedTransaction } from './observation.ts';

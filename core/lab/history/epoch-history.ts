@@ -2,7 +2,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
 import type { FencingView } from '#core/lab-api/views/client-views.ts';
 import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
-import type { ClusterTransaction } from '../cluster/cluster.ts';
+import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
 
 /** Entries retained per transactional ID; the oldest are evicted. */
 const ENTRIES_MAX = 200;

@@ -18,7 +18,7 @@ export class RejectedWrites {
 
   /** @param findProcess Returns the lab process that uses a client ID, or null. */
   constructor(
-    bus: EventBus,
+    bus: Pick<EventBus, 'subscribe'>,
     findProcess: (clientId: string | null) => string | null,
     epochHistory: EpochHistory,
   ) {

@@ -6,6 +6,7 @@ import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.
 import { FrameStore } from '../frames/frame-store.ts';
 import { EpochHistory } from '../history/epoch-history.ts';
 import type { SourceHistory } from '../history/source-history.ts';
+import { RejectedWrites } from '../logs/rejected-writes.ts';
 
 /** The history as a log snapshot stores it. */
 interface StoredHistory {
@@ -37,10 +38,12 @@ export async function restoreHistory(
     for (const line of lines) listener(line);
     return () => undefined;
   };
+  const epochHistory = new EpochHistory({ subscribe }, findProcessId);
   return {
     journal: { since: (seq) => lines.filter((line) => line.seq > seq), hasAllSince: () => isComplete },
     frames,
-    epochHistory: new EpochHistory({ subscribe }, findProcessId),
+    epochHistory,
+    rejectedWrites: new RejectedWrites({ subscribe }, findProcessId, epochHistory),
     findProcessId,
   };
 }

@@ -1,6 +1,6 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { EpochHistoryEntry, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
-import type { ClusterTransaction } from '../cluster/cluster.ts';
+import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
 import type { EpochHistory } from '../history/epoch-history.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import type { LabProcess } from '../producers/lab-process.ts';

@@ -7,7 +7,7 @@
   import { toLabFailure } from './lab-session.svelte.ts';
   import { refreshFailures, retryFailedRefreshes } from './refresh-failures.ts';
 
-  const { session } = useLabWindow();
+  const { session, source } = useLabWindow();
   const text = useText();
   const failed = $derived([...refreshFailures.values()][0]);
   let isFallbackDismissed = $state(false);
@@ -15,7 +15,7 @@
 
 {#if session.connectionState === 'lost' && session.lab !== null}
   <div role="status"><ErrorBlock isBar glyph="waiting" title={text.t('connection.lost')} /></div>
-{:else if session.isRemote && session.lab?.remote?.failure}
+{:else if source.kind === 'remote' && session.lab?.remote?.failure}
   <div role="status">
     <ErrorBlock
       isBar

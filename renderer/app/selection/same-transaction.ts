@@ -1,8 +1,8 @@
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import type { PartitionRef } from '../../features/logs/partition-reader.ts';
 
 /** A batch and its partition. */
-export interface BatchWithPartition extends PartitionRef {
+export interface BatchWithPartition extends TopicPartition {
   readonly batch: BatchView;
 }
 

@@ -1,9 +1,10 @@
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LabStore } from '../../features/lab/lab-store.svelte.ts';
 import type { LogsStore } from '../../features/logs/logs-store.svelte.ts';
 import { isLoadedAround } from '../../features/logs/paging/batch-slices.ts';
-import { isSamePartition, type PartitionRef } from '../../features/logs/partition-reader.ts';
+import { isSamePartition } from '../../features/logs/partition-reader.ts';
 import type { SourceStore } from '../../features/sources/source-store.svelte.ts';
 import type { LabSession } from '../connection/lab-session.svelte.ts';
 import { type BatchWithPartition, isSameTransaction } from './same-transaction.ts';
@@ -70,7 +71,7 @@ export class SelectedBatchStore {
   });
 
   /** Returns whether a batch is another batch of the selected transaction. */
-  isLinked(partitionRef: PartitionRef, batch: BatchView): boolean {
+  isLinked(partitionRef: TopicPartition, batch: BatchView): boolean {
     const selected = this.batch;
     if (selected === null || this.isSelected(partitionRef, batch)) return false;
     // The transaction version of opened files is unknown, so an epoch may span several transactions.
@@ -78,7 +79,7 @@ export class SelectedBatchStore {
     return isSameTransaction(selected, { ...partitionRef, batch }, isVersion2);
   }
 
-  isSelected(partitionRef: PartitionRef, batch: BatchView): boolean {
+  isSelected(partitionRef: TopicPartition, batch: BatchView): boolean {
     const selected = this.#selection.current;
     return selected?.kind === 'batch' && matchesRef(selected, { ...partitionRef, batch });
   }

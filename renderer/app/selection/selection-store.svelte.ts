@@ -1,6 +1,6 @@
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
-import type { PartitionRef } from '../../features/logs/partition-reader.ts';
 
 /** A timeline item for a transaction state change. */
 export type StateChangeItem = Extract<TimelineItem, { kind: 'state' }>;
@@ -86,7 +86,7 @@ export class SelectionStore {
   }
 
   /** Selects a record of a batch, by default the first. */
-  selectBatch({ topic, partition }: PartitionRef, baseOffset: number, offset = baseOffset): void {
+  selectBatch({ topic, partition }: TopicPartition, baseOffset: number, offset = baseOffset): void {
     this.select({ kind: 'batch', topic, partition, baseOffset, offset });
   }
 

@@ -3,6 +3,7 @@ import User from '@lucide/svelte/icons/user';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import { findMatches } from '../../app/palette/palette-search.ts';
+import RecordedProcess from '../timeline/inspector/RecordedProcess.svelte';
 import ProcessDetails from './inspector/ProcessDetails.svelte';
 import RejectedWritePanel from './inspector/RejectedWritePanel.svelte';
 import LabScreen from './LabScreen.svelte';
@@ -60,7 +61,7 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
     ],
     inspector: {
-      process: ({ process }) => withProps(ProcessDetails, { id: process }),
+      process: ({ process }) => withProps(source.isLive ? ProcessDetails : RecordedProcess, { id: process }),
       rejectedWrite: (selected) => withProps(RejectedWritePanel, { selected }),
     },
     paletteGroups: () => [

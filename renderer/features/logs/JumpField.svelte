@@ -7,10 +7,9 @@
   import TextField from '../../ui/controls/TextField.svelte';
   import { nextFrame } from '../../ui/next-frame.ts';
   import { parseJump } from './jump-target.ts';
-  import type { PartitionRef } from './partition-reader.ts';
 
   interface Props {
-    readonly partition: PartitionView & PartitionRef;
+    readonly partition: PartitionView;
   }
 
   const { partition }: Props = $props();

@@ -11,10 +11,9 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import Popover from '../../ui/overlays/Popover.svelte';
-  import type { PartitionRef } from './partition-reader.ts';
 
   interface Props {
-    readonly partition: PartitionView & PartitionRef;
+    readonly partition: PartitionView;
   }
 
   const { partition }: Props = $props();

@@ -1,4 +1,5 @@
 import { untrack } from 'svelte';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
@@ -9,7 +10,7 @@ import { FilteredLog } from './paging/filtered-log.svelte.ts';
 import type { LogBounds, PageUnit } from './paging/log-pages.ts';
 import { createBatchRow, getRecordRows, getRowRecord } from './paging/log-rows.ts';
 import { LogScroll } from './paging/log-scroll.svelte.ts';
-import { type BatchRangeQuery, isSamePartition, type PartitionRef } from './partition-reader.ts';
+import { type BatchRangeQuery, isSamePartition } from './partition-reader.ts';
 import { getSearchableKeys, parseRecordFilter } from './table/record-filter.ts';
 
 /**
@@ -32,7 +33,7 @@ export class LogsStore {
   readonly scroll: LogScroll;
   /** The records searched while a filter is set. */
   readonly filtered: FilteredLog;
-  open: PartitionRef | null = $state.raw(null);
+  open: TopicPartition | null = $state.raw(null);
   /** The name of the open file, if it belongs to no partition. */
   standaloneFile: string | null = $state.raw(null);
   isNewestFirst = $state(true);
@@ -146,7 +147,7 @@ export class LogsStore {
   );
 
   /** Opens a partition. Does nothing if it is already open. */
-  async openPartition(ref: PartitionRef): Promise<void> {
+  async openPartition(ref: TopicPartition): Promise<void> {
     if (this.open !== null && isSamePartition(this.open, ref)) return;
     const { topic, partition } = ref;
     const reading = this.#show({ topic, partition });
@@ -180,17 +181,17 @@ export class LogsStore {
   }
 
   /** Returns the arguments that identify a partition of the selected source in a call. */
-  toSourcePartition({ topic, partition }: PartitionRef) {
+  toSourcePartition({ topic, partition }: TopicPartition) {
     return { ...this.#source.ref, topic, partition };
   }
 
   /** Reads a page of any partition's batches. */
-  async readBatches(ref: PartitionRef, query: BatchRangeQuery): Promise<readonly BatchView[]> {
+  async readBatches(ref: TopicPartition, query: BatchRangeQuery): Promise<readonly BatchView[]> {
     return (await this.#session.call('logs.batches', { ...this.toSourcePartition(ref), ...query })).value;
   }
 
   /** Switches to a partition and resolves when its log end has loaded. */
-  #show(open: PartitionRef | null): Promise<void> {
+  #show(open: TopicPartition | null): Promise<void> {
     this.open = open;
     this.standaloneFile = null;
     this.source = null;
@@ -240,7 +241,7 @@ export class LogsStore {
   }
 
   /** Opens the partition of a batch that was selected anywhere, and shows its bytes. */
-  async follow(ref: PartitionRef & { readonly baseOffset: number }): Promise<void> {
+  async follow(ref: TopicPartition & { readonly baseOffset: number }): Promise<void> {
     await this.openPartition(ref);
     const { source } = this;
     const isRequested = source?.kind === 'batch' && source.baseOffset === ref.baseOffset;
@@ -287,7 +288,7 @@ export class LogsStore {
     }
   }
 
-  #readBytes(ref: PartitionRef, target: HexViewTarget): Promise<ByteView> {
+  #readBytes(ref: TopicPartition, target: HexViewTarget): Promise<ByteView> {
     const partition = this.toSourcePartition(ref);
     if (target.kind === 'file')
       return this.#session.call('logs.fileBytes', { ...partition, file: target.name, position: 0 });

@@ -1,10 +1,4 @@
-import { partitionName } from '#core/base/topic-partition.ts';
-
-/** Identifies a partition of the selected source. */
-export interface PartitionRef {
-  readonly topic: string;
-  readonly partition: number;
-}
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 
 /** The range parameters of a `logs.batches` call. */
 export interface BatchRangeQuery {
@@ -19,7 +13,7 @@ export interface BatchRangeQuery {
 const STANDALONE_SEGMENT = /^[0-9]{20}\.log$/;
 
 /** Returns the display name of a partition or standalone segment. */
-export function formatPartitionLabel({ topic, partition }: PartitionRef): string {
+export function formatPartitionLabel({ topic, partition }: TopicPartition): string {
   return STANDALONE_SEGMENT.test(topic) ? topic : partitionName({ topic, partition });
 }
 
@@ -29,6 +23,6 @@ export function shortenFileName(name: string): string {
 }
 
 /** Returns whether two references identify the same partition. */
-export function isSamePartition(a: PartitionRef, b: PartitionRef): boolean {
+export function isSamePartition(a: TopicPartition, b: TopicPartition): boolean {
   return a.topic === b.topic && a.partition === b.partition;
 }

@@ -54,14 +54,19 @@
   <div class="outcome"><RequestOutcome {request} /></div>
 {/snippet}
 
-<ScreenHeader title={t('area.requests')} subtitle={store.isPaused ? t('requests.paused') : undefined}>
-  <Button
-    kind={store.isPaused ? 'primary' : 'normal'}
-    icon={store.isPaused ? Play : Pause}
-    onclick={() => (store.isPaused ? store.follow() : store.pause())}
-  >
-    {t(store.isPaused ? 'requests.follow' : 'requests.pause')}
-  </Button>
+<ScreenHeader
+  title={t('area.requests')}
+  subtitle={store.isPaused && labWindow.source.isLive ? t('requests.paused') : undefined}
+>
+  {#if labWindow.source.isLive}
+    <Button
+      kind={store.isPaused ? 'primary' : 'normal'}
+      icon={store.isPaused ? Play : Pause}
+      onclick={() => (store.isPaused ? store.follow() : store.pause())}
+    >
+      {t(store.isPaused ? 'requests.follow' : 'requests.pause')}
+    </Button>
+  {/if}
 </ScreenHeader>
 <RequestFilters {store} />
 <Panel

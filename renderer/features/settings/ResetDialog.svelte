@@ -24,7 +24,7 @@
     <ul>
       <li>
         {session.isRemote
-          ? text.t('writes.reset.topics', { bootstrap: labWindow.bootstrap })
+          ? text.t('writes.reset.topics', { bootstrap: labWindow.session.lab?.bootstrap ?? '' })
           : text.t('reset.topics')}
         {#if topics.length > 0}
           <p class="mono">{topics.map(({ name }) => name).join(', ')}</p>

@@ -58,10 +58,10 @@ export class SourceStore {
     return this.view?.archive ? 'snapshot' : 'directory';
   }
 
-  /** The path suffix, file name or address. Undefined for the lab, whose name is translated. */
+  /** The path suffix, file name or first bootstrap address. Undefined for the lab, whose name is translated. */
   get name(): string | undefined {
     if (this.#id !== undefined) return this.names.get(this.#id) ?? '';
-    return this.#session.isRemote ? this.#session.lab?.remote?.bootstrap : undefined;
+    return this.#session.isRemote ? this.#session.lab?.remote?.bootstrap.split(',')[0] : undefined;
   }
 
   /** The time from which ages are measured. It stands still for files, and is null until they have been read. */

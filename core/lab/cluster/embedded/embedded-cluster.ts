@@ -18,9 +18,9 @@ import {
   type ClusterCapabilities,
   type ClusterFiles,
   type ClusterMetadata,
-  type ClusterTransaction,
   requireRunningBroker,
 } from '../cluster.ts';
+import type { ClusterTransaction } from '../cluster-transaction.ts';
 import { BrokerLifecycle } from './broker-lifecycle.ts';
 import { describeGroups } from './embedded-groups.ts';
 import { createEmbeddedLogs } from './embedded-logs.ts';

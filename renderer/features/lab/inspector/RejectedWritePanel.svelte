@@ -33,14 +33,14 @@
 
   const { selected }: Props = $props();
   const labWindow = useLabWindow();
-  const { session, labStore, timeline } = labWindow;
+  const { session, source, labStore, timeline } = labWindow;
   const text = useText();
 
   const partition = $derived(`${selected.topic}-${selected.partition}`);
-  const details = $derived(session.call('rejectedWrites.find', { id: selected.id }));
+  const details = $derived(session.call('rejectedWrites.find', { ...source.ref, id: selected.id }));
   const partitionWrites = $derived(
     labStore.lanes.value.find(
-      (lane) => lane.topic === selected.topic && lane.partition === selected.partition,
+      (lane) => source.isLive && lane.topic === selected.topic && lane.partition === selected.partition,
     )?.rejectedWrites ?? [],
   );
 
@@ -114,7 +114,7 @@
       <KeyValueList rows={describeRequest(write)} />
     </InspectorSection>
     <InspectorSection title={text.t('rejection.checks')}>
-      {#if session.lacks('brokerEvents')}
+      {#if source.isLive && session.lacks('brokerEvents')}
         <p>{text.t('remoteLab.noEvents')}</p>
       {/if}
       <ol aria-label={text.t('rejection.checks')}>

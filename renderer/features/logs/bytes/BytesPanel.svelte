@@ -11,12 +11,11 @@
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Panel from '../../../ui/Panel.svelte';
   import { applyPendingFocus, focusRows } from '../logs-focus.ts';
-  import type { PartitionRef } from '../partition-reader.ts';
 
   type SegmentFileView = SegmentView['files'][number];
 
   interface Props {
-    readonly partition: PartitionView & PartitionRef;
+    readonly partition: PartitionView;
   }
 
   const { partition }: Props = $props();

@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** The selected record's key, value and headers. Large contents load on demand. */
   import { untrack } from 'svelte';
+  /** The selected record's key, value and headers. Large contents load on demand. */
+  import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import type { ContentView, RecordContentsView } from '#core/inspect/views/record-views.ts';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -9,11 +10,10 @@
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
-  import type { PartitionRef } from '../partition-reader.ts';
   import { formatContent } from './format-content.ts';
 
   interface Props {
-    readonly partition: PartitionRef;
+    readonly partition: TopicPartition;
     readonly batch: BatchView;
     readonly offset: number;
   }

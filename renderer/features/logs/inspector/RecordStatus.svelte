@@ -1,14 +1,15 @@
 <script lang="ts">
+  import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { determineVisibility } from '#core/lab-api/record-visibility.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   /** The transaction status of a batch, and the consumers that receive one of its offsets now. */
   import TermText from '../../../ui/terms/TermText.svelte';
-  import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
+  import { isSamePartition } from '../partition-reader.ts';
 
   interface Props {
-    readonly source: PartitionRef;
+    readonly source: TopicPartition;
     readonly batch: BatchView;
     readonly offset: number;
   }

@@ -7,11 +7,10 @@
   import LegendList from '../../../drawings/glyphs/LegendList.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Panel from '../../../ui/Panel.svelte';
-  import type { PartitionRef } from '../partition-reader.ts';
   import SegmentMap from './SegmentMap.svelte';
 
   interface Props {
-    readonly partition: PartitionView & PartitionRef;
+    readonly partition: PartitionView;
     readonly corruptions: readonly CorruptionView[];
   }
 

@@ -1,16 +1,15 @@
 <script lang="ts">
-  import { partitionName } from '#core/base/topic-partition.ts';
+  import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
   import type { PartitionSummaryView } from '#core/inspect/views/summary-views.ts';
   import { describeProducer, diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   /** Explains which open transaction, if any, holds back the last stable offset. */
   import TermText from '../../../ui/terms/TermText.svelte';
-  import type { PartitionRef } from '../partition-reader.ts';
 
   interface Props {
     readonly summary: PartitionSummaryView;
-    readonly partition: PartitionRef;
+    readonly partition: TopicPartition;
   }
 
   const { summary, partition }: Props = $props();

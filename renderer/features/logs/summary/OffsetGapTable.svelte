@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Lists the offset ranges that deliver no records, with their causes. Selecting a row shows the related bytes. */
+  import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { OffsetGap } from '#core/inspect/views/summary-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatCount } from '../../../i18n/format.ts';
@@ -9,12 +10,11 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import Table from '../../../ui/table/Table.svelte';
   import { createNumberColumn, type TableColumn } from '../../../ui/table/table-column.ts';
-  import type { PartitionRef } from '../partition-reader.ts';
   import { GAP_GLYPHS } from './offset-kinds.ts';
 
   interface Props {
     readonly holes: readonly OffsetGap[];
-    readonly partition: PartitionRef;
+    readonly partition: TopicPartition;
   }
 
   const { holes, partition }: Props = $props();

@@ -10,14 +10,13 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Progress from '../../../ui/Progress.svelte';
-  import type { PartitionRef } from '../partition-reader.ts';
   import LsoExplanation from './LsoExplanation.svelte';
   import OffsetGapTable from './OffsetGapTable.svelte';
   import OffsetSummaryBar from './OffsetSummaryBar.svelte';
   import ProducerTable from './ProducerTable.svelte';
 
   interface Props {
-    readonly partition: PartitionView & PartitionRef;
+    readonly partition: PartitionView;
   }
 
   const { partition }: Props = $props();

@@ -2,6 +2,7 @@
   /**
    * The partition's producer state: each producer ID's epoch, last sequence, last five batches and open transaction.
    */
+  import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { ProducerSummaryView } from '#core/inspect/views/summary-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatId } from '../../../i18n/format.ts';
@@ -9,11 +10,10 @@
   import EmptyState from '../../../ui/EmptyState.svelte';
   import Table from '../../../ui/table/Table.svelte';
   import { createMonoColumn, createNumberColumn, type TableColumn } from '../../../ui/table/table-column.ts';
-  import type { PartitionRef } from '../partition-reader.ts';
 
   interface Props {
     readonly producers: readonly ProducerSummaryView[];
-    readonly partition: PartitionRef;
+    readonly partition: TopicPartition;
   }
 
   const { producers, partition }: Props = $props();

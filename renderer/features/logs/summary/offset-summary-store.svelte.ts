@@ -1,4 +1,5 @@
 import type { TaskControl } from '#core/base/task.ts';
+import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type {
   OffsetGap,
   OffsetSummaryView,
@@ -7,25 +8,25 @@ import type {
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { type LabSession, toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
 import type { SourceStore } from '../../sources/source-store.svelte.ts';
-import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
+import { isSamePartition } from '../partition-reader.ts';
 
 interface OffsetSummaryResult {
-  readonly of: PartitionRef;
+  readonly of: TopicPartition;
   readonly view: OffsetSummaryView;
 }
 
 /** Runs the cancellable scan that classifies every offset of a partition, and holds its progress and result. */
 export class OffsetSummaryStore {
   /** The partition being scanned, or null when idle. */
-  running: PartitionRef | null = $state.raw(null);
+  running: TopicPartition | null = $state.raw(null);
   doneBytes = $state(0);
   totalBytes = $state(0);
   failure: LabFailure | null = $state.raw(null);
   wasCancelled = $state(false);
   #result: OffsetSummaryResult | null = $state.raw(null);
   /** Offset gaps found by the background integrity check. */
-  #knownGaps: { readonly of: PartitionRef; readonly gaps: readonly OffsetGap[] } | null = $state.raw(null);
-  #highlighted: { readonly of: PartitionRef; readonly offset: number } | null = $state.raw(null);
+  #knownGaps: { readonly of: TopicPartition; readonly gaps: readonly OffsetGap[] } | null = $state.raw(null);
+  #highlighted: { readonly of: TopicPartition; readonly offset: number } | null = $state.raw(null);
   readonly #session: LabSession;
   readonly #source: SourceStore;
   #abort = new AbortController();
@@ -37,7 +38,7 @@ export class OffsetSummaryStore {
 
   /** Returns the latest summary if it is for this partition, otherwise null. */
   of(
-    ref: PartitionRef,
+    ref: TopicPartition,
   ): { readonly view: OffsetSummaryView; readonly partition: PartitionSummaryView } | null {
     const result = this.#result;
     const [partition] = result?.view.partitions ?? [];
@@ -46,7 +47,7 @@ export class OffsetSummaryStore {
   }
 
   /** Returns the known offset gaps of a partition and their causes. */
-  getGaps(ref: PartitionRef): readonly OffsetGap[] {
+  getGaps(ref: TopicPartition): readonly OffsetGap[] {
     const scanned = this.of(ref)?.partition.holes;
     if (scanned !== undefined) return scanned;
     const knownGaps = this.#knownGaps;
@@ -54,7 +55,7 @@ export class OffsetSummaryStore {
   }
 
   /** Loads the gaps found by the background check, without scanning. Does nothing for the lab's own partitions. */
-  async loadKnownGaps(ref: PartitionRef): Promise<void> {
+  async loadKnownGaps(ref: TopicPartition): Promise<void> {
     const { topic, partition } = ref;
     const { id } = this.#source;
     if (id === undefined) return;
@@ -64,24 +65,24 @@ export class OffsetSummaryStore {
   }
 
   /** Returns the offset passed to `explainOffset` for this partition, or null. */
-  getHighlightedOffset(ref: PartitionRef): number | null {
+  getHighlightedOffset(ref: TopicPartition): number | null {
     const highlighted = this.#highlighted;
     return highlighted !== null && isSamePartition(highlighted.of, ref) ? highlighted.offset : null;
   }
 
   /** Highlights the reason an offset is not delivered, scanning the partition if necessary. */
-  async explainOffset(ref: PartitionRef, offset: number): Promise<void> {
+  async explainOffset(ref: TopicPartition, offset: number): Promise<void> {
     const { topic, partition } = ref;
     this.#highlighted = { of: { topic, partition }, offset };
     if (this.of(ref) === null && !this.isRunning(ref)) await this.scan(ref);
   }
 
-  isRunning(ref: PartitionRef): boolean {
+  isRunning(ref: TopicPartition): boolean {
     return this.running !== null && isSamePartition(this.running, ref);
   }
 
   /** Scans a partition, superseding any scan in progress. */
-  async scan(ref: PartitionRef): Promise<void> {
+  async scan(ref: TopicPartition): Promise<void> {
     const { topic, partition } = ref;
     const target = { topic, partition };
     this.running = target;

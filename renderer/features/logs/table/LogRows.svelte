@@ -9,12 +9,12 @@
   import Table from '../../../ui/table/Table.svelte';
   import { focusFields } from '../logs-focus.ts';
   import type { DataRow, GapRow } from '../paging/log-rows.ts';
-  import { isSamePartition, type PartitionRef } from '../partition-reader.ts';
+  import { isSamePartition } from '../partition-reader.ts';
   import LogTable from './LogTable.svelte';
   import { listBatchColumns, listRecordColumns } from './log-columns.ts';
 
   interface Props {
-    readonly partition: PartitionView & PartitionRef;
+    readonly partition: PartitionView;
     readonly empty: Snippet;
   }
 

@@ -11,7 +11,6 @@
   import TextField from '../../../ui/controls/TextField.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import Panel from '../../../ui/Panel.svelte';
-  import type { PartitionRef } from '../partition-reader.ts';
   import SaveMenu from '../SaveMenu.svelte';
   /** Switches between the record table, the batch table and the offset summary, and holds the filter. */
   import { useSearch } from '../search/search-store.svelte.ts';
@@ -20,7 +19,7 @@
   import { STATUS_FILTER_VALUES } from './record-filter.ts';
 
   interface Props {
-    readonly partition: PartitionView & PartitionRef;
+    readonly partition: PartitionView;
   }
 
   const { partition }: Props = $props();

@@ -68,7 +68,7 @@ export async function toSaved(
   { secrets, ...fields }: ConnectionForm,
   keychain: Keychain | undefined,
 ): Promise<SavedConnection> {
-  const hasSecrets = Object.values(secrets).some((secret) => secret !== '');
+  const hasSecrets = fields.mode !== 'file' && Object.values(secrets).some((secret) => secret !== '');
   const encryptedSecrets = hasSecrets && keychain ? await keychain.encrypt(JSON.stringify(secrets)) : null;
   return { ...fields, name: fields.name.trim(), encryptedSecrets };
 }

@@ -41,14 +41,16 @@
       <StateGlyph state={transaction.state} />
     {/if}
   </InspectorSection>
-  <InspectorSection title={text.t('demo.epochHistory')}>
-    <EpochHistory
-      entries={transaction.epochHistory}
-      height={Math.max(2, Math.min(9, transaction.epochHistory.length)) * EPOCH_ROW_HEIGHT + 8}
-      onOpen={({ producerId, epoch }) =>
-        selection.select({ kind: 'epochEntry', transactionalId, producerId, epoch })}
-    />
-  </InspectorSection>
+  {#if labWindow.source.kind === 'lab' || transaction.epochHistory.some(({ cause }) => cause !== 'unknown')}
+    <InspectorSection title={text.t('demo.epochHistory')}>
+      <EpochHistory
+        entries={transaction.epochHistory}
+        height={Math.max(2, Math.min(9, transaction.epochHistory.length)) * EPOCH_ROW_HEIGHT + 8}
+        onOpen={({ producerId, epoch }) =>
+          selection.select({ kind: 'epochEntry', transactionalId, producerId, epoch })}
+      />
+    </InspectorSection>
+  {/if}
   <InspectorSection title={text.t('inspector.describe')}>
     <KeyValueList
       rows={[

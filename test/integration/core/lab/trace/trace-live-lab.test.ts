@@ -132,6 +132,12 @@ describe('tracing in a running lab', () => {
     expect(fromArchive.nodes.map(({ id }) => id).filter((id) => !id.startsWith('snapshot'))).toEqual(
       zombie.nodes.map(({ id }) => id).filter((id) => !id.startsWith('snapshot')),
     );
+    const source = archive.archiveId;
+    const { value: items } = await client.call('timeline.read', { source, sinceSeq: 0 });
+    const id = items.find((item) => item.kind === 'append' && item.mark === 'rejected')?.seq ?? 0;
+    expect(await client.call('rejectedWrites.find', { source, id })).toMatchObject({
+      fencing: { cause: 'newInstance' },
+    });
     cpSync(archive.directory, join(folder, 'logs'), { recursive: true });
     const copy = await client.call('opened.open', { path: join(folder, 'logs') });
     const fromFiles = await traceRecord(copy.id, position);

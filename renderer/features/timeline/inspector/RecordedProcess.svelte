@@ -1,0 +1,27 @@
+<script lang="ts">
+  /** Inspector panel for a process in a log snapshot: its recorded state changes. */
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
+  import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatRelativeTime } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { formatTimelineItem } from '../timeline-labels.ts';
+
+  const { id }: { readonly id: string } = $props();
+  const labWindow = useLabWindow();
+  const { t } = useText();
+  const changes = $derived(
+    labWindow.timeline.items.filter((item) => item.kind === 'process' && item.process === id),
+  );
+</script>
+
+<InspectorHeader glyph="plain" title={t('inspector.process', { process: toProcessLabel(id) })} />
+<InspectorSection title={t('timeline.name')}>
+  {#each changes as item (item.id)}
+    <p>
+      <time class="mono faint">{formatRelativeTime(item.atMs, labWindow.runStartMs)}</time>
+      {formatTimelineItem(item, t)}
+    </p>
+  {/each}
+</InspectorSection>
