@@ -1,7 +1,7 @@
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { FencingView } from '#core/lab-api/views/client-views.ts';
 import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
-import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 
@@ -23,7 +23,13 @@ export class TransactionsStore {
     this.records = new LiveView<readonly TransactionRecordView[]>([], async () => {
       const transactionalId = this.shownId;
       if (transactionalId === null) return [];
-      return (await session.call('transactions.records', { ...source.ref, transactionalId })).value;
+      try {
+        return (await session.call('transactions.records', { ...source.ref, transactionalId })).value;
+      } catch (error) {
+        // Most users of a remote cluster may not read this topic. The empty table explains that.
+        if (toLabFailure(error).code === 'NOT_AUTHORIZED') return [];
+        throw error;
+      }
     });
   }
 
