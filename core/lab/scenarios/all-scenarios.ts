@@ -1,0 +1,45 @@
+// biome-ignore-all lint/performance/noBarrelFile: the catalogue loads every scenario in any case.
+/** One line per scenario. `catalogue.ts` puts them in course order. */
+
+export { batchSizeBound } from './batching/batch-size-bound/scenario.ts';
+export { batchingGrid } from './batching/batching-grid/scenario.ts';
+export { bufferMemory } from './batching/buffer-memory/scenario.ts';
+export { codecs } from './batching/codecs/scenario.ts';
+export { linger } from './batching/linger/scenario.ts';
+export { sizeLimits } from './batching/size-limits/scenario.ts';
+export { acksZero } from './delivery/acks-zero/scenario.ts';
+export { atLeastOnce } from './delivery/at-least-once/scenario.ts';
+export { atMostOnce } from './delivery/at-most-once/scenario.ts';
+export { fiveBatches } from './delivery/five-batches/scenario.ts';
+export { idempotenceConflicts } from './delivery/idempotence-conflicts/scenario.ts';
+export { idempotenceCost } from './delivery/idempotence-cost/scenario.ts';
+export { idempotenceDefault } from './delivery/idempotence-default/scenario.ts';
+export { knownRetry } from './delivery/known-retry/scenario.ts';
+export { nextSequenceOnly } from './delivery/next-sequence-only/scenario.ts';
+export { onceAndAgain } from './delivery/once-and-again/scenario.ts';
+export { orderKept } from './delivery/order-kept/scenario.ts';
+export { orderLost } from './delivery/order-lost/scenario.ts';
+export { producerIdLife } from './delivery/producer-id-life/scenario.ts';
+export { keylessRoundRobin } from './partitioner/keyless-in-turn/scenario.ts';
+export { morePartitions } from './partitioner/more-partitions/scenario.ts';
+export { oneRecordOnePartition } from './partitioner/one-record-one-partition/scenario.ts';
+export { sameKeySamePartition } from './partitioner/same-key-same-partition/scenario.ts';
+export { slowBroker } from './partitioner/slow-broker/scenario.ts';
+export { smallBatches } from './partitioner/small-batches/scenario.ts';
+export { stickyFillsBatches } from './partitioner/sticky-fills-batches/scenario.ts';
+export { stickyLatency } from './partitioner/sticky-latency/scenario.ts';
+export { beginIsLocal } from './transactions/begin-is-local/scenario.ts';
+export { consumeProcessProduce } from './transactions/consume-process-produce/scenario.ts';
+export { coordinatorOfAnId } from './transactions/coordinator-of-an-id/scenario.ts';
+export { coordinatorSurvives } from './transactions/coordinator-survives/scenario.ts';
+export { delayedEndTxn } from './transactions/delayed-end-txn/scenario.ts';
+export { epochsOfASession } from './transactions/epochs-of-a-session/scenario.ts';
+export { firstRecordAddsPartition } from './transactions/first-record-adds-partition/scenario.ts';
+export { killedMidTransaction } from './transactions/killed-mid-transaction/scenario.ts';
+export { markersTakeOffsets } from './transactions/markers-take-offsets/scenario.ts';
+export { olderEpochIsRejected } from './transactions/older-epoch-is-ignored/scenario.ts';
+export { prepareAndComplete } from './transactions/prepare-and-complete/scenario.ts';
+export { readersSideBySide } from './transactions/readers-side-by-side/scenario.ts';
+export { transactionTimesOut } from './transactions/transaction-times-out/scenario.ts';
+export { whatProduceCarries } from './transactions/what-produce-carries/scenario.ts';
+export { zombieIsFenced } from './transactions/zombie-is-fenced/scenario.ts';
