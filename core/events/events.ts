@@ -114,6 +114,8 @@ export const EVENTS = {
     readonly assigned?: { readonly producerId: number; readonly producerEpoch: number } | undefined;
     /** The size of the record batches in a Fetch response. */
     readonly fetchedBytes?: number | undefined;
+    /** The node ID of the first coordinator in a FindCoordinator response. */
+    readonly coordinatorId?: number | undefined;
   }>('The broker completed a request.', 'high'),
 
   'produce.rejected': event<{
@@ -425,6 +427,8 @@ export const EVENTS = {
       readonly key: string | null;
       readonly value: string | null;
       readonly timestamp: number;
+      /** The time of the append on the producer's monotonic clock, which also measures linger.ms. */
+      readonly monotonicMs: number;
       readonly rule: PartitionRule;
       /** The topic's partition count in the producer's metadata. */
       readonly partitionCount: number;

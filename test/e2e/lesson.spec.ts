@@ -76,3 +76,32 @@ test('finds a lesson by its Korean term and shows its panels as tabs in a narrow
   await expect(panel).toBeVisible();
   await expectNoViolations(page, 'tabs');
 });
+
+test('draws the retries of compared producers at the same height', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const lesson = new LessonPage(page);
+  await new LabPage(page).open(lab.url);
+  await lesson.start('known-retry');
+  await lesson.skipToResult();
+  const retries = page.getByText('Retry: order-1');
+  await expect(retries).toHaveCount(2);
+  const getTop = async (index: number) => (await retries.nth(index).boundingBox())?.y ?? Number.NaN;
+  await expect.poll(async () => Math.abs((await getTop(0)) - (await getTop(1)))).toBeLessThan(2);
+});
+
+for (const [scenario, option, headline, drawn] of [
+  ['coordinator-survives', 'ABORT', 'o-1 COMMIT o-2 o-3 ABORT', 'WriteTxnMarkers rejected'],
+  ['idempotence-cost', '1024', 'The median throughput cost', 'Bar: median'],
+] as const) {
+  test(`runs ${scenario} with the option ${option}`, { tag: '@long' }, async ({ page, lab }) => {
+    test.slow();
+    const lesson = new LessonPage(page);
+    await new LabPage(page).open(lab.url);
+    await lesson.start(scenario);
+    await lesson.tryOption(option);
+    await expect(lesson.headline).toContainText(headline);
+    await expect(page.getByRole('main')).toContainText(drawn);
+  });
+}

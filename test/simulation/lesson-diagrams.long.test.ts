@@ -1,7 +1,8 @@
-/** Checks that the diagrams of the delivery lessons show their claims, and only at the step that teaches them. */
+/** Checks that the diagrams of the lessons show their claims, and only at the step that teaches them. */
 
 import { expect, test } from 'vitest';
 import { buildSequenceView } from '#core/lab/diagrams/sequence/sequence-view.ts';
+import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import {
@@ -11,8 +12,8 @@ import {
 } from '../../renderer/features/scenarios/lesson/lesson-pages.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 
-/** Runs a lesson and returns a function that describes each panel's log on a page, such as `A C: lost`. */
-async function runLesson(id: string, edits: LessonSettings = {}) {
+/** Runs a lesson and returns a function that builds each panel's sequence diagram on a page. */
+async function drawLesson(id: string, edits: LessonSettings = {}) {
   const sim = await SimLab.start();
   const run = await sim.run(id, KAFKA_4_TV2, edits);
   const { epochHistory, startedAtMs } = sim.lab;
@@ -23,9 +24,17 @@ async function runLesson(id: string, edits: LessonSettings = {}) {
       .flatMap((page) =>
         listPanels(run).flatMap((panel) => {
           const scope = { ...panel, ...getEventRange(run, page, panel.id), run: run.run };
-          return buildSequenceView(sim.lab.recordedEvents(run.run), scope, context).logs;
+          return buildSequenceView(sim.lab.recordedEvents(run.run), scope, context);
         }),
-      )
+      );
+}
+
+/** Runs a lesson and returns a function that describes each panel's log on a page, such as `A C: lost`. */
+async function runLesson(id: string, edits: LessonSettings = {}) {
+  const draw = await drawLesson(id, edits);
+  return (kind: 'predict' | 'result') =>
+    draw(kind)
+      .flatMap(({ logs }) => logs)
       .map(
         ({ cells, outcome }) =>
           `${cells.map(({ record }) => record?.value?.trim()).join(' ')}: ${outcome?.kind ?? 'none'}`,
@@ -58,4 +67,37 @@ test.each([
 ])('%s draws a different outcome with %s=%s', async (id, name, value, expected) => {
   const describeLogs = await runLesson(id, { [name]: value });
   expect(describeLogs('result')).toEqual(expected);
+});
+
+test('pipelined requests precede their responses', async () => {
+  const draw = await drawLesson('order-lost');
+  const arrows = draw('result').map(({ items }) =>
+    items
+      .filter((item) => 'api' in item)
+      .map(({ kind }) => (kind === 'request' ? '→' : '←'))
+      .join(''),
+  );
+  expect(arrows).toEqual(['→→→←←←→←', '→←→←→←→←']);
+});
+
+test('a FindCoordinator response names the coordinator', async () => {
+  const draw = await drawLesson('coordinator-of-an-id');
+  expect(draw('predict')[0]?.items).toContainEqual(expect.objectContaining({ coordinatorId: 1 }));
+});
+
+/** These need real time or a broker process, so `lesson.spec.ts` runs them. */
+const NOT_SIMULATED = ['idempotence-cost', 'coordinator-survives'];
+const CHOICES = CATALOGUE.filter(({ id }) => !NOT_SIMULATED.includes(id)).flatMap(
+  ({ id, variants, lesson }) =>
+    Object.entries(lesson.parameters ?? {}).flatMap(([name, { value, options }]) =>
+      options
+        .filter((option) => option !== value)
+        .map((option) => ({ id, variants, edits: { [name]: option } })),
+    ),
+);
+
+test.each(CHOICES)('$id runs to its end with $edits', async ({ id, variants, edits }) => {
+  const sim = await SimLab.start();
+  for (const variant of variants)
+    expect(await sim.run(id, variant, edits)).toMatchObject({ state: 'done', failure: null, edits });
 });

@@ -68,7 +68,7 @@ describe('a run with edited settings', () => {
         await new Promise(() => undefined);
       }),
     );
-    expect(view).toMatchObject({ state: 'failed', clientFailure: null, positions: [{ step: 'first' }] });
+    expect(view).toMatchObject({ state: 'failed', error: null, positions: [{ step: 'first' }] });
     expect(recording?.getLanes('first')).toMatchObject([{ highWatermark: 1 }]);
   });
 

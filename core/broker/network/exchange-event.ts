@@ -4,6 +4,7 @@ import type { EventPayload } from '#core/events/events.ts';
 import type { SentBatch } from '#core/events/sent-batch.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import {
   findTopicName,
@@ -99,12 +100,16 @@ function describeResult({
   api,
   version,
   response,
-}: CompletedExchange): Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes'> {
+}: CompletedExchange): Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes' | 'coordinatorId'> {
   if (response === null) return {};
   if (api.key === Fetch.key) {
     const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
     const fetched = responses.flatMap(({ partitions }) => partitions);
     return { fetchedBytes: fetched.reduce((sum, { records }) => sum + (records?.length ?? 0), 0) };
+  }
+  if (api.key === FindCoordinator.key) {
+    const { coordinators, nodeId } = response as Partial<ResponseData<typeof FindCoordinator>>;
+    return { coordinatorId: coordinators?.[0]?.nodeId ?? nodeId };
   }
   // Handlers also set fields that the response's version does not encode.
   const field = api.response['producerId'];

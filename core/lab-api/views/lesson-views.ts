@@ -1,17 +1,22 @@
 /** View types for lessons. A lesson replays the recording of a finished scenario run step by step. */
 import type { ProducerSettings } from './lab-views.ts';
 
-/** Producer configs by name. */
+/** Values of producer configs or lesson parameters, by name. */
 export type LessonSettings = { readonly [config: string]: string };
 
 /** The diagram that a lesson draws. `lanes` has the sequence diagram as its second tab. */
 export type LessonDiagram = 'producer' | 'sequence' | 'lanes' | 'none';
 
+/** An input of a script, with its scripted value. The options are numbers or Kafka identifiers, and are not translated. */
+export type LessonParameter = { readonly value: string; readonly options: readonly string[] };
+
 /** The presentation of a scenario. */
 export type LessonOutline = {
   readonly diagram: LessonDiagram;
-  /** The settings that the user can edit, with the values that the scenario uses. An edit applies to every producer. */
+  /** The producer configs that the user can edit, with the scripted values. An edit applies to every producer. */
   readonly settings: LessonSettings;
+  /** The inputs of the script that the user can choose, by their keys in `ScenarioText.parameters`. */
+  readonly parameters?: { readonly [name: string]: LessonParameter };
 };
 
 /** The part of a run that one diagram shows. */

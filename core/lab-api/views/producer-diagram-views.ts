@@ -47,6 +47,7 @@ export type ProducerBatchView = {
 export type ProduceRequestView = {
   readonly correlationId: number;
   readonly frame: number | null;
+  /** Emulated brokers are numbered from 1. */
   readonly nodeId: number;
   readonly isRetry: boolean;
   readonly batches: readonly ProducerBatchView[];

@@ -24,6 +24,10 @@ export type ScenarioText = {
   readonly result: string;
   /** The reason for the result, also an ICU message. */
   readonly cause: string;
+  /** The result of a run with the user's settings, as an ICU message. Defaults to a count of the stored records. */
+  readonly observation?: string;
+  /** Labels of the lesson's parameters. */
+  readonly parameters?: { readonly [name: string]: string };
   /** Search terms from the course that the other text lacks. */
   readonly keywords: readonly string[];
   /** One to three words per step. They are visible before the question and must not reveal the answer. */

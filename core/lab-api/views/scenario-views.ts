@@ -153,8 +153,8 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly positions: readonly StepPosition[];
   /** The error that stopped the run, or null. */
   readonly failure: string | null;
-  /** The same error in translatable form, unless the script itself raised it. */
-  readonly clientFailure: LabFailure | null;
+  /** The same error in translatable form, or null if edited settings only kept the script from continuing. */
+  readonly error: LabFailure | null;
 };
 
 export type ScenarioView = {

@@ -49,12 +49,14 @@ type ItemFields = {
     readonly resend: Resend | null;
   };
   response: ClientMessage &
-    Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes'> & {
+    Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes' | 'coordinatorId'> & {
       /** Null if unknown, because the response was not sent. */
       readonly errorCode: number | null;
       readonly isInjected: boolean;
       /** The base offsets that a Produce response acknowledges. */
       readonly offsets: readonly number[];
+      /** The first record of its request, if other requests were in flight at the same time. */
+      readonly inReplyTo?: RecordPreview | undefined;
     };
   verification: Arrow & {
     readonly transactionalId: string;
@@ -68,6 +70,7 @@ type ItemFields = {
       readonly offset: number;
       readonly producerEpoch: number;
     };
+  markerRejected: Arrow & PartitionNote & { readonly transactionalId: string; readonly errorCode: number };
   appended: LeaderNote & {
     readonly baseOffset: number;
     readonly lastOffset: number;

@@ -1,6 +1,8 @@
+import type { Mutable } from '#core/base/mutable.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type {
+  AppendedRecordView,
   ProduceRequestView,
   ProducerBatchView,
   ProducerDiagramView,
@@ -8,7 +10,6 @@ import type {
 
 const RECORDS_PER_BATCH_MAX = 6;
 
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type Batch = Mutable<ProducerBatchView>;
 type Request = Mutable<Omit<ProduceRequestView, 'batches'>> & { readonly batches: Batch[] };
 
@@ -23,13 +24,18 @@ export class AccumulatorReplay {
   readonly batches = new Map<number, Batch>();
   /** By correlation ID. */
   readonly requests = new Map<number, Request>();
-  readonly records: ProducerDiagramView['records'][number][] = [];
+  readonly records: { readonly record: AppendedRecordView; readonly batch: Batch }[] = [];
   accumulator: ProducerDiagramView['accumulator'] | undefined;
   blockedSend: ProducerDiagramView['blockedSend'] = null;
   endedAtMs: number | null = null;
+  /** The lab's time minus the producer's monotonic time. It is taken anew for each batch, because the lab's clock can skip. */
+  #clockOffsetMs = 0;
 
   constructor(events: readonly AnyEvent[]) {
     for (const event of events) this.#apply(event);
+    // Reports take varying times to arrive, so all batches are placed on the producer's clock.
+    for (const { record, batch } of this.records)
+      if (record.recordIndex === 0) batch.createdAtMs = record.monotonicMs + this.#clockOffsetMs;
     // A second pass, because the broker can complete a request before the producer has reported it.
     for (const { type, data } of events) {
       if (type !== 'frame.exchanged') continue;
@@ -55,8 +61,12 @@ export class AccumulatorReplay {
     }
   }
 
-  #applyToBatch(batch: Batch, { type, data }: AnyEvent): void {
+  #applyToBatch(batch: Batch, { type, data, atMs }: AnyEvent): void {
     if (type === 'producer.recordAppended') {
+      this.#clockOffsetMs =
+        data.recordIndex === 0
+          ? batch.createdAtMs - data.monotonicMs
+          : Math.min(this.#clockOffsetMs, atMs - data.monotonicMs);
       batch.recordCount = data.recordIndex + 1;
       batch.filledBytes = data.batchSizeBytes;
       if (data.recordIndex < RECORDS_PER_BATCH_MAX) batch.records = [...batch.records, data];

@@ -35,7 +35,11 @@ export function buildProducerDiagram(
 
   const replay = new AccumulatorReplay(own.filter(isPast));
   const batches = [...replay.batches.values()];
-  const requests = [...replay.requests.values()];
+  const requests = [...replay.requests.values()].map((request) =>
+    request.nodeId < FIRST_EMULATED_NODE
+      ? request
+      : { ...request, nodeId: request.nodeId - FIRST_EMULATED_NODE + 1 },
+  );
   const { topic, partitionCount } = anchor.data;
   const positionMs = scope.untilSeq === null ? null : (events.findLast(isPast) ?? anchor).atMs;
   return {

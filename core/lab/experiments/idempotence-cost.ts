@@ -30,6 +30,7 @@ const DEFAULTS = {
   /** Records per run. */
   count: 100_000,
   partitions: 3,
+  batchSize: 16_384,
 };
 
 /** The number of measured runs with the default options. */
@@ -52,6 +53,7 @@ export async function measureIdempotenceCost(
     count,
     runMsMax,
     partitions,
+    batchSize,
   } = { ...DEFAULTS, ...options };
   const benchmarkCount = keepsProcesses ? 1 : pairCount;
   const [idempotentResults, plainResults]: [BenchmarkVariantView[], BenchmarkVariantView[]] = [[], []];
@@ -60,7 +62,7 @@ export async function measureIdempotenceCost(
       experiment: 'idempotence',
       contenders: ['true', 'false'].map((enabled) => ({
         id: enabled === 'true' ? 'idempotent' : 'plain',
-        config: { acks: 'all', 'enable.idempotence': enabled },
+        config: { acks: 'all', 'enable.idempotence': enabled, 'batch.size': String(batchSize) },
       })),
       partitions,
       rounds: (runsPerPair * pairCount) / benchmarkCount,

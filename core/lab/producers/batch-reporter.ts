@@ -40,7 +40,7 @@ export class BatchReporter {
   /** The incomplete batches, by number. */
   readonly #batches = new Map<
     number,
-    { reservedBytes: number; waitingRecords: number; isOmitted: boolean }
+    { createdMs: number; reservedBytes: number; waitingRecords: number; isOmitted: boolean }
   >();
   readonly #totals = { reservedBytes: 0, appendedRecords: 0, waitingRecords: 0, sentRecords: 0 };
   #nextReportMs = Number.NEGATIVE_INFINITY;
@@ -61,13 +61,14 @@ export class BatchReporter {
         data: { error: describeFailure(error).exception ?? error.name },
       }),
     onBatchCreated: ({ topic, partition, batch, reservedBytes }) => {
-      this.#batches.set(batch, { reservedBytes, waitingRecords: 0, isOmitted: false });
+      const createdMs = this.#clock.monotonicMs();
+      this.#batches.set(batch, { createdMs, reservedBytes, waitingRecords: 0, isOmitted: false });
       this.#totals.reservedBytes += reservedBytes;
       const notice = {
         type: 'producer.batchCreated',
         data: { topic, partition, batch, reservedBytes, ageMs: 0 },
       } as const;
-      this.#createdAtMs.set(notice, this.#clock.monotonicMs());
+      this.#createdAtMs.set(notice, createdMs);
       this.#add(notice);
     },
     onBatchClosed: ({ topic, partition, batch, reason, recordCount, estimatedBytes, waitedMs }) =>
@@ -136,9 +137,10 @@ export class BatchReporter {
     if (batch !== undefined) batch.waitingRecords++;
     this.#totals.waitingRecords++;
     const record = ++this.#totals.appendedRecords;
+    const monotonicMs = notice.recordIndex === 0 && batch ? batch.createdMs : this.#clock.monotonicMs();
     this.#add({
       type: 'producer.recordAppended',
-      data: { ...notice, record, key: previewStart(key), value: previewStart(value) },
+      data: { ...notice, record, monotonicMs, key: previewStart(key), value: previewStart(value) },
     });
   }
 

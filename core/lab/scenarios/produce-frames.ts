@@ -1,12 +1,13 @@
 /** Decodes a client's captured Produce requests and responses. */
 
 import { requireNonNull } from '#core/base/assert.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
 import type { ScenarioContext } from './runner/scenario-context.ts';
-import { ScenarioFailure } from './runner/scenario-run.ts';
 
 /** One batch of one Produce request. */
 export interface ProducedBatch {
@@ -36,8 +37,7 @@ export function listProducedBatches(
 
 function decodeProducedBatch(context: ScenarioContext, frame: number): ProducedBatch {
   const stored = context.lab.frames.get(frame);
-  if (stored === undefined)
-    throw new ScenarioFailure('The Produce request is no longer in the capture buffer.');
+  if (stored === undefined) throw labError('FAILED', labMessage('lab.scenarioEvicted'), 'hint.runAgain');
   const { transactionalId, topicData } = decodeRequestFrame(Produce, stored.version, stored.request);
   const bytes = requireNonNull(topicData[0]?.partitionData[0]?.records, 'a batch');
   const partitionResponse =

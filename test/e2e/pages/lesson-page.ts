@@ -30,6 +30,15 @@ export class LessonPage {
     await expect(this.steps.nth(1)).toBeEnabled({ timeout: RUN_TIMEOUT_MS });
   }
 
+  /** Runs the lesson again with another option of its parameter, and waits for the result. Requires English. */
+  async tryOption(name: string): Promise<void> {
+    await this.#page.getByRole('button', { name: 'Try with my settings' }).click();
+    await this.#page.getByRole('radio', { name, exact: true }).click();
+    await this.#page.getByRole('button', { name: 'Run with these settings' }).click();
+    await expect(this.#page.getByRole('button', { name: 'Restore settings' })).toBeVisible();
+    await expect(this.steps.last()).toHaveAttribute('aria-current', 'step', { timeout: RUN_TIMEOUT_MS });
+  }
+
   /** Steps from the set-up to the result, skipping any question. */
   async skipToResult(): Promise<void> {
     await this.waitForRun();

@@ -60,7 +60,8 @@ export function expectSuccessfulRun({ claims, question, text }: Scenario, run: S
   );
   expect(run.panels.filter(({ id }) => text.en.panels?.[id] === undefined)).toEqual([]);
   expect(run.charts.filter(({ id }) => text.en.charts?.[id] === undefined)).toEqual([]);
-  const messages = Object.values(text).flatMap(({ steps, result, cause }) => [
+  const messages = Object.values(text).flatMap(({ steps, result, cause, observation = '' }) => [
+    observation,
     ...Object.values(steps),
     result,
     cause,

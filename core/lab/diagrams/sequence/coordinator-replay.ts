@@ -44,6 +44,15 @@ export class CoordinatorReplay {
         offset,
         producerEpoch,
       });
+    } else if (type === 'txn.markerRefused' && this.#transactionalIds.has(data.transactionalId)) {
+      this.#items.push({
+        kind: 'markerRejected',
+        seq,
+        atMs,
+        from: COORDINATOR,
+        to: findOwner(data.topic),
+        ...data,
+      });
     } else if (type === 'txn.verified' && this.#transactionalIds.has(data.transactionalId))
       this.#onVerified(event);
   }

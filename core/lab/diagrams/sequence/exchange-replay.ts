@@ -1,3 +1,4 @@
+import type { Mutable } from '#core/base/mutable.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
@@ -5,7 +6,6 @@ import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence
 import { findBrokerRole, type Participants } from './participants.ts';
 import { type Attempt, PartitionReplay } from './partition-replay.ts';
 
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type Position = Pick<AnyEvent, 'seq' | 'atMs'>;
 
 const FAULT_DELIVERIES = {
@@ -119,7 +119,7 @@ export class ExchangeReplay {
 
   #onExchanged(event: LabEvent<'frame.exchanged'>): void {
     const { seq, data } = event;
-    const { frame, assigned, fetchedBytes, partitionErrors } = data;
+    const { frame, assigned, fetchedBytes, coordinatorId, partitionErrors } = data;
     const isShownPolling = !this.#attempts.has(frame) && (this.#showsPolling || Boolean(fetchedBytes));
     const exchange =
       this.#open.get(frame) ??
@@ -139,7 +139,7 @@ export class ExchangeReplay {
       exchange.isDisconnected ? 'lost' : exchange.responseDelivery,
     );
     const errorCode = data.errorCode || (partitionErrors[0]?.errorCode ?? 0);
-    this.#items.push({ ...response, errorCode, assigned, fetchedBytes });
+    this.#items.push({ ...response, errorCode, assigned, fetchedBytes, coordinatorId });
   }
 
   #onFault(event: LabEvent<'fault.applied'>): void {
@@ -200,7 +200,13 @@ export class ExchangeReplay {
       waitedMs,
       isTimeout,
     };
-    this.#items.push(item);
+    // The producer can report the failure before the broker reports the close that caused it.
+    const last = this.#items.at(-1);
+    this.#items.splice(
+      last?.kind === 'sendFailed' && last.client === client ? -1 : this.#items.length,
+      0,
+      item,
+    );
     if (!isTimeout && request.api === 'Produce') this.#lastNoResponse.set(client, item);
   }
 

@@ -45,7 +45,9 @@ function isNotable(item: SequenceItem): boolean {
     case 'process':
       return item.change !== 'began';
     default:
-      return ['deduplicated', 'rejected', 'noResponse', 'sendFailed', 'broker'].includes(item.kind);
+      return ['deduplicated', 'rejected', 'markerRejected', 'noResponse', 'sendFailed', 'broker'].includes(
+        item.kind,
+      );
   }
 }
 

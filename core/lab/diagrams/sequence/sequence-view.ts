@@ -8,6 +8,7 @@ import { ExchangeReplay } from './exchange-replay.ts';
 import { foldItems } from './fold-items.ts';
 import { LifecycleReplay } from './lifecycle-replay.ts';
 import { findParticipants, type Participants } from './participants.ts';
+import { orderPipelinedResponses } from './pipelined-responses.ts';
 
 const ITEMS_MAX = 200;
 const LOGS_MAX = 3;
@@ -48,7 +49,8 @@ export function buildSequenceView(
     omittedClients: participants.omittedClients,
     roles: listRoles(participants, items),
     startedAtMs: (isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
-    items,
+    // Live rows would jump, because a producer's reports arrive after the broker's.
+    items: query.run === null ? items : orderPipelinedResponses(items, events),
     isComplete: items.length === folded.length && isComplete,
     hasBytes: !isSeparateBroker,
     heldFrames: exchanges.heldFrames,

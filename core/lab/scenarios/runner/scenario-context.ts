@@ -5,6 +5,8 @@ import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { FaultInjector, HeldMessage } from '#core/faults/fault-injector.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LessonChart, LessonPanel, LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type {
   CheckLink,
@@ -103,7 +105,23 @@ export class ScenarioContext {
 
   /** The lesson's settings, including the user's edits. */
   get settings(): LessonSettings {
-    return { ...this.#options.scenario.lesson.settings, ...this.#options.scenarioRun.edits };
+    return { ...this.#options.scenario.lesson.settings, ...this.#configEdits };
+  }
+
+  get #configEdits(): LessonSettings {
+    const { scenario, scenarioRun } = this.#options;
+    return Object.fromEntries(
+      Object.entries(scenarioRun.edits ?? {}).filter(([name]) => name in scenario.lesson.settings),
+    );
+  }
+
+  /** Returns the user's choice for one of the lesson's parameters, or its scripted value. */
+  getParameter(name: string): string {
+    const { scenario, scenarioRun } = this.#options;
+    return (
+      scenarioRun.edits?.[name] ??
+      requireNonNull(scenario.lesson.parameters?.[name], `the parameter ${name}`).value
+    );
   }
 
   /** Adds a diagram of some clients. Two panels stand side by side and more become tabs. Without any, one shows the whole run. */
@@ -135,9 +153,12 @@ export class ScenarioContext {
     if (this.#options.scenarioRun.edits !== null) throw new TrialComplete();
   }
 
-  /** Runs an experiment in the experiment workspace, which keeps its processes and topics out of the scenario's. */
+  /**
+   * Runs an experiment in the experiment workspace, which keeps its processes and topics out of the scenario's. Edited
+   * producer configs do not reach an experiment, so a run that has any ends here.
+   */
   measure<O, R>(experiment: (run: Run, options: O) => Promise<R>, options: NoInfer<O>): Promise<R> {
-    this.endTrial();
+    if (Object.keys(this.#configEdits).length > 0) this.endTrial();
     const run = new Run(this.lab, 'experiment');
     this.#run.onStop(() => run.stop());
     return experiment(run, options);
@@ -224,12 +245,10 @@ export class ScenarioContext {
     return this.#run.reserveTransactionalId(`${this.#options.prefix}-${name}`);
   }
 
-  /** Reserves exactly this transactional ID. @throws {ScenarioFailure} If it is in use, because the run would fence its producer. */
+  /** Reserves exactly this transactional ID. @throws {LabError} If it is in use, because the run would fence its producer. */
   reserveExactId(transactionalId: string): void {
     if (this.#run.reserveTransactionalId(transactionalId) === transactionalId) return;
-    throw new ScenarioFailure(
-      `The transactional.id ${transactionalId} is in use. Run this scenario from the command line instead.`,
-    );
+    throw labError('FAILED', labMessage('lab.scenarioIdInUse', { transactionalId }), 'hint.runFromCli');
   }
 
   /** Reserves and returns an unused group ID for this run. */
@@ -251,7 +270,7 @@ export class ScenarioContext {
   /** Like `startReadyProducer`, but does not wait for initialisation. Use it when initialisation may fail. */
   async startProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<StartedProcess> {
     const { scenarioRun } = this.#options;
-    const { 'transaction.timeout.ms': timeoutMs, ...edits } = scenarioRun.edits ?? {};
+    const { 'transaction.timeout.ms': timeoutMs, ...edits } = this.#configEdits;
     const resolved = {
       profile: this.variant.profile,
       ...settings,
@@ -278,11 +297,15 @@ export class ScenarioContext {
   createProducer(config: Config, observer?: ClientObserver): KafkaProducer {
     const { platform, cluster, workspaces } = this.lab;
     const clientId = workspaces.registerClient(config['client.id'] ?? 'scenario-producer');
-    const { clientIds, edits } = this.#options.scenarioRun;
-    clientIds.add(clientId);
+    this.#options.scenarioRun.clientIds.add(clientId);
     const producer = new KafkaProducer({
       platform,
-      config: { ...config, ...edits, 'bootstrap.servers': cluster.bootstrap, 'client.id': clientId },
+      config: {
+        ...config,
+        ...this.#configEdits,
+        'bootstrap.servers': cluster.bootstrap,
+        'client.id': clientId,
+      },
       observer,
       clientVersion: this.variant.profile,
     });
@@ -369,14 +392,15 @@ export class ScenarioContext {
     return this.lab.cluster.metadata.partitions(topic);
   }
 
-  /** Returns a partition's log end offset. @throws {ScenarioFailure} If its topic was deleted. */
+  /** Returns a partition's log end offset. @throws {LabError} If its topic was deleted. */
   endOffset(topic: string, partition = 0): number {
     const found = this.lab.cluster.metadata.partition({ topic, partition });
-    if (found === undefined) throw new ScenarioFailure(`${topic} was deleted. Run the scenario again.`);
+    if (found === undefined)
+      throw labError('FAILED', labMessage('lab.scenarioTopicDeleted', { topic }), 'hint.runAgain');
     return found.logEndOffset;
   }
 
-  /** Returns the stored batches of a partition. @throws {ScenarioFailure} If its topic was deleted. */
+  /** Returns the stored batches of a partition. @throws {LabError} If its topic was deleted. */
   batches(topic: string, partition: number, fromOffset = 0): readonly RecordBatch[] {
     if (fromOffset >= this.endOffset(topic, partition)) return [];
     return requireCapability(this.lab.cluster, 'files').readBatches({ topic, partition }, fromOffset);
@@ -387,12 +411,10 @@ export class ScenarioContext {
     return this.lab.bus.seq;
   }
 
-  /** Returns the events after a mark. @throws {ScenarioFailure} If the journal has already dropped some of them. */
+  /** Returns the events after a mark. @throws {LabError} If the journal has already dropped some of them. */
   events(sinceSeq: number): readonly AnyEvent[] {
     if (!this.lab.journal.hasAllSince(sinceSeq)) {
-      throw new ScenarioFailure(
-        'Traffic from other clients overflowed the event journal. Stop them and run the scenario again.',
-      );
+      throw labError('FAILED', labMessage('lab.scenarioEvicted'), 'hint.runAgain');
     }
     return this.lab.journal.since(sinceSeq);
   }

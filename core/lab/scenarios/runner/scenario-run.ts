@@ -1,7 +1,8 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Mutable } from '#core/base/mutable.ts';
 import type { Task } from '#core/base/task.ts';
-import { LabError } from '#core/lab-api/lab-error.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type {
   LessonChart,
@@ -25,6 +26,7 @@ import {
   type ScenarioVariant,
   type StepView,
 } from '#core/lab-api/views/scenario-views.ts';
+import { describeFailure } from '../../describe-failure.ts';
 import type { RunResult } from '../../runs/runner.ts';
 
 /** The static description of a scenario: its claims, variants and steps. */
@@ -45,7 +47,7 @@ export interface ScenarioOutline {
   readonly question?: readonly string[];
 }
 
-/** Thrown when a scenario cannot continue, for example because an expected event did not occur. */
+/** Thrown when an event that a script expects does not occur. Its message is a diagnostic for the command line. */
 export class ScenarioFailure extends Error {
   override readonly name = 'ScenarioFailure';
 }
@@ -81,7 +83,7 @@ export class ScenarioRun {
   #state: ScenarioRunView['state'] = 'running';
   #endedAtMs: number | null = null;
   #failure: string | null = null;
-  #clientFailure: LabFailure | null = null;
+  #error: LabFailure | null = null;
   #totals: readonly TopicTotals[] = [];
 
   constructor(options: ScenarioRunOptions) {
@@ -195,9 +197,16 @@ export class ScenarioRun {
     if (result.state === 'failed') {
       const { error } = result;
       this.#failure = error instanceof ScenarioFailure ? error.message : String(error);
-      if (error instanceof LabError) this.#clientFailure = error.failure;
+      this.#error = this.#describeError(error);
     }
     this.#options.onChange();
+  }
+
+  #describeError(error: unknown): LabFailure | null {
+    if (!(error instanceof ScenarioFailure)) return describeFailure(error);
+    // The script's expectations do not apply to edited settings.
+    if (this.edits !== null) return null;
+    return labError('FAILED', labMessage('lab.scenarioStalled'), 'hint.runAgain').failure;
   }
 
   view(): ScenarioRunView {
@@ -226,7 +235,7 @@ export class ScenarioRun {
       resultStep: edits === null ? this.resultStep : undefined,
       positions: [...this.positions],
       failure: this.#failure,
-      clientFailure: this.#clientFailure,
+      error: this.#error,
     };
   }
 

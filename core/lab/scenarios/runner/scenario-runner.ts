@@ -20,7 +20,7 @@ import { CATALOGUE } from '../catalogue.ts';
 import { RunRecording } from './run-recording.ts';
 import type { Scenario } from './scenario.ts';
 import { ScenarioContext } from './scenario-context.ts';
-import { ScenarioFailure, type ScenarioOutline, ScenarioRun } from './scenario-run.ts';
+import { type ScenarioOutline, ScenarioRun } from './scenario-run.ts';
 import { countWrites, rejectOnStall, resolveEdits, TrialComplete } from './trial.ts';
 
 const PROGRESS_KEY = 'scenarios.progress';
@@ -97,7 +97,7 @@ export class ScenarioRunner {
     const scenario = this.#getScenario(request.scenario);
     const variant = resolveVariant(scenario, request.variant);
     this.assertIdle();
-    const edits = resolveEdits(this.#lab, variant, scenario.lesson.settings, request.settings ?? {});
+    const edits = resolveEdits(this.#lab, variant, scenario.lesson, request.settings ?? {});
     const run = this.#runner.begin();
     const scenarioRun = new ScenarioRun({
       clock: this.#lab.clock,
@@ -219,13 +219,11 @@ export class ScenarioRunner {
         requireCapability(lab.cluster, 'control').setTransactionVersion(variant.transactionVersion);
       }
       const endings = [scenario.run(context)];
-      if (scenarioRun.edits !== null) endings.push(rejectOnStall(run, prefix, context.settings));
+      if (scenarioRun.edits !== null) endings.push(rejectOnStall(run, context.settings));
       // A fault or a paused process can block a cancelled scenario indefinitely, so it is not awaited.
       await run.task.race(Promise.race(endings));
       if (hasOtherVersion()) {
-        throw new ScenarioFailure(
-          'The transaction version was changed during the run. Run the scenario again.',
-        );
+        throw labError('FAILED', labMessage('lab.scenarioVersionChanged'), 'hint.runAgain');
       }
     } catch (error) {
       if (error instanceof TrialComplete) return;

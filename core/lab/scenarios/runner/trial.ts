@@ -3,12 +3,13 @@
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { LessonSettings, TopicTotals } from '#core/lab-api/views/lesson-views.ts';
+import type { LessonOutline, LessonSettings, TopicTotals } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
 import { ScenarioFailure } from './scenario-run.ts';
 
+const RUN_WORKSPACES = new Set(['scenario', 'experiment']);
 const POLL_MS = 250;
 const STALL_MS = 5000;
 /** A trial does not wait for a linger.ms or a timeout that is longer than this. */
@@ -22,16 +23,19 @@ export class TrialComplete extends Error {
 }
 
 /**
- * Returns the requested values that differ from a lesson's settings, or null if there are none.
+ * Returns the requested values that differ from a lesson's, or null if there are none. Ignores unknown names and options.
  * @throws {ConfigException} If the producer rejects them.
  */
 export function resolveEdits(
   { platform, cluster }: LabContext,
   { profile }: ScenarioVariant,
-  settings: LessonSettings,
+  { settings, parameters = {} }: LessonOutline,
   requested: LessonSettings,
 ): LessonSettings | null {
-  const changed = Object.entries(requested).filter(([key, value]) => (settings[key] ?? value) !== value);
+  const changed = Object.entries(requested).filter(([key, value]) => {
+    const scripted = parameters[key]?.options.includes(value) ? parameters[key].value : settings[key];
+    return scripted !== undefined && scripted !== value;
+  });
   if (changed.length === 0) return null;
   const edits = Object.fromEntries(changed);
   const config = { ...settings, ...edits, 'bootstrap.servers': cluster.bootstrap };
@@ -41,12 +45,11 @@ export function resolveEdits(
 
 /**
  * Rejects once a trial stops advancing, because its script may wait for something that the user's settings prevent.
- * @param prefix The prefix of the run's topic names.
  * @throws {ScenarioFailure} If the trial stalls.
  * @throws {TaskCancelledError} When the run stops.
  */
-export async function rejectOnStall(run: Run, prefix: string, settings: LessonSettings): Promise<never> {
-  const { bus, clock, processes } = run.lab;
+export async function rejectOnStall(run: Run, settings: LessonSettings): Promise<never> {
+  const { bus, clock, processes, workspaces } = run.lab;
   const delaysMs = Object.entries(settings)
     .filter(([key, value]) => key.endsWith('.ms') && Number(value) <= DELAY_MAX_MS)
     .map(([key, value]) => Number(value) + (key === 'transaction.timeout.ms' ? EXPIRY_CHECK_MS : 0));
@@ -54,7 +57,10 @@ export async function rejectOnStall(run: Run, prefix: string, settings: LessonSe
   let idleMs = 0;
   run.onStop(
     bus.subscribe(({ type, data }) => {
-      if (type === 'scenario.changed' || (type === 'log.appended' && data.topic.startsWith(prefix)))
+      if (
+        type === 'scenario.changed' ||
+        (type === 'log.appended' && RUN_WORKSPACES.has(workspaces.findOwner(data.topic)))
+      )
         idleMs = 0;
     }),
   );
@@ -62,7 +68,9 @@ export async function rejectOnStall(run: Run, prefix: string, settings: LessonSe
     await sleep(clock, POLL_MS);
     run.task.throwIfCancelled();
     // Starting a process can take any time on a busy machine.
-    if (!processes.all().some(({ workspace, state }) => workspace === 'scenario' && state === 'starting'))
+    if (
+      !processes.all().some(({ workspace, state }) => RUN_WORKSPACES.has(workspace) && state === 'starting')
+    )
       idleMs += POLL_MS;
   }
   throw new ScenarioFailure('The scenario cannot continue with these settings.');

@@ -40,7 +40,9 @@
 {#if view}
   {@const layout = layOutColumns(view, width)}
   {@const { appendedRecords, sentRecords, waitingRecords } = view.accumulator}
-  {@const firstMs = view.records[0]?.record.timestamp ?? 0}
+  {@const firstMs = Math.min(
+    ...view.records.map(({ record, batch }) => (batch.records[0] ?? record).monotonicMs),
+  )}
   <DiagramFrame label={text.t('batches.diagram')}>
     <div class="stages">
       <div class="stage">
@@ -56,7 +58,7 @@
         {#each view.records as { record, batch } (record.record)}
           <div class="record">
             <span title={text.t('batches.timeHint')}
-              >{text.t('batches.ms', { ms: record.timestamp - firstMs })}</span
+              >{text.t('batches.ms', { ms: Math.round(record.monotonicMs - firstMs) })}</span
             >
             <button
               type="button"

@@ -11,7 +11,7 @@
   import SequenceArrow from './SequenceArrow.svelte';
   import SequenceNote from './SequenceNote.svelte';
   import { describeItem, describeLifelines } from './sequence-labels.ts';
-  import { findSpans, type PlacedItem, placeItems } from './sequence-layout.ts';
+  import { findSpans, hasSpacer, type PlacedItem, placeItems } from './sequence-layout.ts';
 
   interface Props {
     readonly view: SequenceView;
@@ -79,6 +79,7 @@
 
 <div
   class="scroller"
+  data-lifelines={heads.length}
   style:--columns={columns}
   bind:this={scroller}
   bind:clientHeight={viewportHeight}
@@ -120,6 +121,9 @@
     {#each items as placed (placed.key)}
       {@const { item, shape, from, to, row } = placed}
       {@const label = describeItem(item, view, text.t)}
+      {#if hasSpacer(item)}
+        <div data-spacer style:grid-row={row - 1}></div>
+      {/if}
       {#if item.kind === 'request'}
         <span class="time mono" style:grid-row={row}
           >{text.t('sequence.time', { seconds: formatSeconds(item.atMs - view.startedAtMs, 2) })}</span
@@ -160,6 +164,7 @@
     {:else}
       <p class="empty">{text.t(view.isComplete ? 'sequence.empty' : 'sequence.evicted')}</p>
     {/each}
+    <div data-spacer style:grid-row={endRow}></div>
     {#if isLive &&
       view.openTransaction &&
       ticker.nowMs - view.openTransaction.startedAtMs > COUNTDOWN_AFTER_MS}
@@ -241,6 +246,10 @@
     margin-bottom: calc(-1 * var(--row-gap));
     background: var(--bg-well);
     box-shadow: inset 3px 0 var(--brand-dim);
+  }
+  [data-spacer] {
+    grid-column: 1;
+    align-self: start;
   }
   .lifeline {
     grid-row: 1 / -1;

@@ -33,6 +33,8 @@ export const sequenceEn = {
   'sequence.ack': 'ACK, offset {offsets}',
   'sequence.response': '{api} response',
   'sequence.noError': 'no error',
+  'sequence.coordinator': 'The coordinator is broker {coordinatorId}',
+  'sequence.markerRejected': 'WriteTxnMarkers rejected: no marker',
   'sequence.fetched': 'Record batches, {size}',
   'sequence.injected': 'injected fault',
   'sequence.verifyOnly': 'verify only',

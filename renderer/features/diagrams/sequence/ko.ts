@@ -35,6 +35,8 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.ack': 'ACK, 오프셋 {offsets}',
   'sequence.response': '{api} 응답',
   'sequence.noError': '오류 없음',
+  'sequence.coordinator': '코디네이터는 브로커 {coordinatorId}',
+  'sequence.markerRejected': 'WriteTxnMarkers 거부: 마커 없음',
   'sequence.fetched': '레코드 배치 {size}',
   'sequence.injected': '주입된 장애',
   'sequence.verifyOnly': '확인만',

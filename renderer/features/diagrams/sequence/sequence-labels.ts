@@ -69,8 +69,11 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
   switch (item.kind) {
     case 'request':
       return { ...describeRequest(item, t), remark: describeDelivery(item, t) };
-    case 'response':
-      return { ...describeResponse(item, t), remark: describeDelivery(item, t) };
+    case 'response': {
+      const label = describeResponse(item, t);
+      const subject = item.inReplyTo ? `${formatRecords(item.inReplyTo, 1, t).trimEnd()}: ` : '';
+      return { ...label, title: subject + label.title, remark: describeDelivery(item, t) };
+    }
     case 'verification':
       return {
         title: 'AddPartitionsToTxn',
@@ -82,6 +85,12 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
       return {
         title: `WriteTxnMarkers: ${item.marker}`,
         detail: t('sequence.marker', { ...item, partition: partitionName(item) }),
+      };
+    case 'markerRejected':
+      return {
+        title: t('sequence.markerRejected'),
+        detail: join(partitionName(item), formatErrorLabel(item.errorCode)),
+        glyph: 'rejected',
       };
     case 'appended': {
       const params = { offsets: formatOffsets(item.baseOffset, item.lastOffset) };
@@ -168,11 +177,12 @@ function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, 
 }
 
 function describeResponse(item: SequenceItem<'response'>, t: Translate): SequenceLabel {
-  const { api, errorCode, offsets, assigned, fetchedBytes } = item;
+  const { api, errorCode, offsets, assigned, fetchedBytes, coordinatorId } = item;
   if (errorCode)
     return { ...describeError(errorCode, t), detail: join(item.isInjected && t('sequence.injected')) };
   if (offsets.length > 0) return { title: t('sequence.ack', { offsets: offsets.join(' / ') }) };
   if (assigned) return { title: t('sequence.session', assigned) };
+  if (coordinatorId !== undefined) return { title: t('sequence.coordinator', { coordinatorId }) };
   if (fetchedBytes) return { title: t('sequence.fetched', { size: formatBytes(fetchedBytes) }) };
   return { title: t(errorCode === null ? 'sequence.response' : 'sequence.noError', { api }) };
 }

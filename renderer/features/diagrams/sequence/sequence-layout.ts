@@ -28,6 +28,11 @@ function findLifeline(item: SequenceItem): Lifeline {
   return item.kind === 'offsetCommitted' ? 'groupCoordinator' : 'leader';
 }
 
+/** Returns true if an empty row precedes the item, with which compared diagrams bring it to the same height. */
+export function hasSpacer(item: SequenceItem): boolean {
+  return item.kind === 'request' && (item.api === 'Produce' || item.api === 'EndTxn');
+}
+
 /** Gives each item its own row, except that the broker's reaction to a request stands beside it and its response. */
 export function placeItems({ clients, roles, items }: SequenceView): readonly PlacedItem[] {
   const toIndex = (lifeline: Lifeline) =>
@@ -41,7 +46,7 @@ export function placeItems({ clients, roles, items }: SequenceView): readonly Pl
     const from = toIndex('to' in item ? item.from : findLifeline(item));
     const to = 'to' in item ? toIndex(item.to) : from;
     const last = placed.at(-1);
-    let row = last?.endRow ?? 1;
+    let row = (last?.endRow ?? 1) + (hasSpacer(item) ? 1 : 0);
     const isEffect = shape === 'note' || (item.kind === 'verification' && to > from);
     if (isEffect && last?.shape === 'arrow' && last.to === from && last.from < from) row = last.row;
     if (last?.shape === 'note' && last.from === from && to < from) last.endRow = row + 1;

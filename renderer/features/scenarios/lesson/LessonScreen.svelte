@@ -66,7 +66,7 @@
       <!-- Some titles state the scripted result. -->
       {run.edits !== null || (scenario.hasQuestion && lesson.isResultHidden) ? '' : messages.title}
     </p>
-    <SettingsLine {run} defaults={scenario.lesson.settings} />
+    <SettingsLine {run} lesson={scenario.lesson} labels={messages.parameters} />
   </div>
   <div class="headline">
     <div class={page.kind} aria-live="polite">
@@ -110,11 +110,8 @@
     />
   </section>
 {/if}
-{#if run.clientFailure !== null}
-  <ErrorBlock isBar title={text.t('lesson.error')} {...formatFailureDetails(run.clientFailure, text)} />
-{:else if run.failure !== null && run.edits === null}
-  <!-- The script's own errors describe expectations that do not apply to edited settings. -->
-  <ErrorBlock isBar title={text.t('lesson.error')} machineText={run.failure} />
+{#if run.error !== null}
+  <ErrorBlock isBar title={text.t('lesson.error')} {...formatFailureDetails(run.error, text)} />
 {/if}
 {#if lesson.isDetailsOpen}
   <LessonDetails {run} {messages} />

@@ -6,6 +6,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Tabs from '../../../ui/controls/Tabs.svelte';
   import Panel from '../../../ui/Panel.svelte';
+  import { alignSequences } from '../../diagrams/sequence/align-sequences.ts';
   import BarChart from '../../experiments/BarChart.svelte';
   import DiagramPanel from './DiagramPanel.svelte';
   import { groupPanels, type LessonPage, listCharts, listPanels } from './lesson-pages.ts';
@@ -63,7 +64,7 @@
       />
     </div>
   {/if}
-  <div class="panels" class:stacked={diagram === 'lanes' && tab === 'lanes'}>
+  <div class="panels" class:stacked={diagram === 'lanes' && tab === 'lanes'} {@attach alignSequences}>
     {#each groups[frontIndex] ?? [] as panel (panel.id)}
       <!-- Selecting a mark opens the inspector, which can leave room for only this panel. -->
       <div class="panels" onfocusin={() => choose(panel.id)}>

@@ -2,29 +2,36 @@
   /** The settings that matter in a lesson, and the form that runs it with other values. */
   import SlidersHorizontal from '@lucide/svelte/icons/sliders-horizontal';
   import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-  import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
+  import type { LessonOutline } from '#core/lab-api/views/lesson-views.ts';
+  import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
+  import SegmentedControl from '../../../ui/controls/SegmentedControl.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import SettingsList from './SettingsList.svelte';
 
   interface Props {
     readonly run: ScenarioRunView;
-    readonly defaults: LessonSettings;
+    readonly lesson: LessonOutline;
+    readonly labels: ScenarioText['parameters'];
   }
 
-  const { run, defaults }: Props = $props();
+  const { run, lesson, labels }: Props = $props();
   const labWindow = useLabWindow();
   const { scenarios } = labWindow;
   const text = useText();
   /** Empty while the form is closed. */
   let fields: { readonly name: string; value: string }[] = $state([]);
   let failure: LabFailure | null = $state.raw(null);
+  const defaults = $derived({
+    ...lesson.settings,
+    ...Object.fromEntries(Object.entries(lesson.parameters ?? {}).map(([name, { value }]) => [name, value])),
+  });
   const isOpen = $derived(fields.length > 0);
 
   function toggle(): void {
@@ -48,26 +55,37 @@
   }
 </script>
 
-{#if Object.keys(defaults).length > 0}
-  <SettingsList settings={defaults} edits={run.edits} />
-  {#if run.edits !== null}
-    <Button kind="quiet" size="small" onclick={() => void labWindow.runScenario(run.scenario, run)}>
-      {text.t('lesson.trial.reset')}
-    </Button>
-  {/if}
-  <Button size="small" icon={SlidersHorizontal} aria-expanded={isOpen} onclick={toggle}>
-    {text.t('lesson.trial.open')}
+<SettingsList {labels} settings={defaults} edits={run.edits} />
+{#if run.edits !== null}
+  <Button kind="quiet" size="small" onclick={() => void labWindow.runScenario(run.scenario, run)}>
+    {text.t('lesson.trial.reset')}
   </Button>
 {/if}
+<Button size="small" icon={SlidersHorizontal} aria-expanded={isOpen} onclick={toggle}>
+  {text.t('lesson.trial.open')}
+</Button>
 {#if isOpen}
   <form
     aria-label={text.t('lesson.trial.open')}
     onsubmit={submit}
-    {@attach (form) => form.querySelector('input')?.focus()}
+    {@attach (form) => form.querySelector<HTMLElement>('input, [aria-checked=true]')?.focus()}
   >
     <div class="fields">
       {#each fields as field (field.name)}
-        <TextField label={field.name} isMono bind:value={field.value} />
+        {@const options = lesson.parameters?.[field.name]?.options}
+        {#if options}
+          {@const label = labels?.[field.name] ?? field.name}
+          <span class="label">{label}</span>
+          <SegmentedControl
+            {label}
+            isMono
+            options={options.map((value) => ({ value, label: value }))}
+            value={field.value}
+            onChange={(value) => (field.value = value)}
+          />
+        {:else}
+          <TextField label={field.name} isMono bind:value={field.value} />
+        {/if}
       {/each}
       <Button type="submit" disabled={run.endedAtMs === null}>{text.t('lesson.trial.run')}</Button>
     </div>
@@ -91,6 +109,9 @@
     border: 1px solid var(--line-strong);
     border-radius: var(--r-3);
     background: var(--bg-2);
+  }
+  .label {
+    align-self: center;
   }
   .fields {
     display: flex;

@@ -1,19 +1,24 @@
 <script lang="ts">
-  /** Producer settings as `name=value` pairs. */
+  /** Producer configs as `name=value`, and a lesson's parameters with their labels. */
   import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
+  import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 
   interface Props {
     readonly settings: LessonSettings;
     /** The user's values, which replace those in `settings` and are emphasised. */
     readonly edits: LessonSettings | null;
+    readonly labels?: ScenarioText['parameters'];
   }
 
-  const { settings, edits }: Props = $props();
+  const { settings, edits, labels }: Props = $props();
 </script>
 
-<span class="settings mono">
+<span class="settings">
   {#each Object.entries(settings) as [name, value] (name)}
-    <span class={{ edited: edits?.[name] !== undefined }}>{name}={edits?.[name] ?? value}</span>
+    {@const label = labels?.[name]}
+    <span class={{ mono: label === undefined, edited: edits?.[name] !== undefined }}
+      >{label === undefined ? `${name}=` : `${label}: `}{edits?.[name] ?? value}</span
+    >
   {/each}
 </span>
 

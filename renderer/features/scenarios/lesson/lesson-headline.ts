@@ -57,10 +57,13 @@ function formatResult({ run, messages, text }: LessonSource): Headline {
   };
 }
 
-function formatObservation({ run, text }: LessonSource): Headline {
+function formatObservation({ run, messages, text }: LessonSource): Headline {
   const topics = listPanels(run).flatMap((panel) => (panel.topics.length > 0 ? panel.topics : run.topics));
   return {
-    title: text.t('lesson.trial.result', sumTotals(run, topics)),
+    title:
+      run.state === 'done' && messages.observation !== undefined
+        ? formatScript(run, messages.observation)
+        : text.t('lesson.trial.result', sumTotals(run, topics)),
     detail: text.t(run.state === 'done' ? 'lesson.trial.note' : 'lesson.trial.stopped'),
   };
 }

@@ -4,7 +4,6 @@ import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { type RawProducer, startRawProducer } from '../raw-producer.ts';
 import { text } from './text.ts';
 
-const BATCHES = 6;
 const RECORDS = 2;
 
 /**
@@ -17,18 +16,23 @@ export const fiveBatches: Scenario = {
   claims: ['C24'],
   variants: [KAFKA_4_TV2],
   steps: ['write', 'fifth', 'sixth'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { batches: { value: '6', options: ['4', '5', '6', '7'] } },
+  },
   question: ['acknowledged', 'refused', 'stored'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  const batches = Number(context.getParameter('batches'));
   const topic = await context.createTopic('orders');
   const producer = await context.step('write', async () => {
     const started = await startRawProducer(context, topic);
     const responses: string[] = [];
-    for (let index = 0; index < BATCHES; index++) responses.push(await sendBatch(started, index));
+    for (let index = 0; index < batches; index++) responses.push(await sendBatch(started, index));
     context.check('six', {
       expected: 'NONE 0, NONE 2, NONE 4, NONE 6, NONE 8, NONE 10',
       observed: responses.join(', '),
@@ -38,17 +42,17 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('fifth', async () => {
     const mark = context.mark();
-    const response = await sendBatch(producer, BATCHES - 5);
+    const response = await sendBatch(producer, 1);
     const duplicates = context.events(mark).filter(({ type }) => type === 'log.duplicate');
     context.check('fifth', { expected: 'NONE 2', observed: response });
     context.check('recognised', { expected: 1, observed: duplicates.length });
   });
   context.askQuestion();
   await context.step('sixth', async () => {
-    const response = await sendBatch(producer, BATCHES - 6);
+    const response = await sendBatch(producer, 0);
     context.setCorrectAnswer('refused');
     context.check('sixth', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: response });
-    context.check('endOffset', { expected: BATCHES * RECORDS, observed: context.endOffset(topic) });
+    context.check('endOffset', { expected: batches * RECORDS, observed: context.endOffset(topic) });
   });
 }
 

@@ -20,7 +20,8 @@ const en = {
     'producer state',
     'max.in.flight.requests.per.connection',
   ],
-  stepLabels: { write: 'Write six batches', fifth: 'Resend batch 2', sixth: 'Resend batch 1' },
+  parameters: { batches: 'Batches written' },
+  stepLabels: { write: 'Write batches', fifth: 'Resend batch 2', sixth: 'Resend batch 1' },
   steps: {
     write: 'Six batches of two records are written.',
     fifth: 'The second batch (fifth from last) is resent.',
@@ -63,7 +64,8 @@ const ko: typeof en = {
   result: '중복은 최근 배치 5개까지만 감지됩니다.',
   cause: '리더는 PID마다 배치 5개만 추적합니다. 멱등성 프로듀서의 동시 요청이 5개로 제한되는 이유입니다.',
   keywords: ['배치 5개', '중복 감지', '프로듀서 상태', '동시 요청'],
-  stepLabels: { write: '배치 6개 전송', fifth: '배치 2 재전송', sixth: '배치 1 재전송' },
+  parameters: { batches: '기록할 배치 수' },
+  stepLabels: { write: '배치 기록', fifth: '배치 2 재전송', sixth: '배치 1 재전송' },
   steps: {
     write: '레코드 2개짜리 배치 6개를 씁니다.',
     fifth: '두 번째(끝에서 다섯 번째) 배치를 재전송합니다.',

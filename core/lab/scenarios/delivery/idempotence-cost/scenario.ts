@@ -23,13 +23,20 @@ export const idempotenceCost: Scenario = {
   claims: ['C25'],
   variants: [KAFKA_4_TV2],
   steps: ['pairs'],
-  lesson: { diagram: 'none', settings: {} },
+  lesson: {
+    diagram: 'none',
+    settings: {},
+    parameters: { batchSize: { value: '16384', options: ['1024', '16384', '262144'] } },
+  },
   text,
   run: (context) => context.step('pairs', () => measure(context)),
 };
 
 async function measure(context: ScenarioContext): Promise<void> {
-  const { pairs, costPercent, idempotent, plain } = await context.measure(measureIdempotenceCost, LOAD);
+  const { pairs, costPercent, idempotent, plain } = await context.measure(measureIdempotenceCost, {
+    ...LOAD,
+    batchSize: Number(context.getParameter('batchSize')),
+  });
   const allSucceeded = [idempotent, plain].every(
     ({ summary }) => summary.failed.max === 0 && summary.acknowledged.min > 0,
   );

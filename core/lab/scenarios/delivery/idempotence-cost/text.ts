@@ -22,6 +22,8 @@ const en = {
       bars: { plain: 'Idempotence off', idempotent: 'Idempotence on' },
     },
   },
+  parameters: { batchSize: 'batch.size' },
+  observation: 'The median throughput cost of idempotence was {costPercent} %.',
   stepLabels: { pairs: 'Measure' },
   steps: {
     pairs: 'Seven pairs of runs are measured.',
@@ -48,6 +50,8 @@ const ko: typeof en = {
   charts: {
     throughput: { title: '처리량', unit: '레코드/초', bars: { plain: '멱등성 끔', idempotent: '멱등성 켬' } },
   },
+  parameters: { batchSize: 'batch.size' },
+  observation: '멱등성으로 인한 처리량 감소율의 중앙값은 {costPercent} %입니다.',
   stepLabels: { pairs: '측정' },
   steps: {
     pairs: '7쌍을 측정합니다.',

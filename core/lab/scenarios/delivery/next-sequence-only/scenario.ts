@@ -14,7 +14,11 @@ export const nextSequenceOnly: Scenario = {
   claims: ['C21'],
   variants: [KAFKA_4_TV2],
   steps: ['next', 'gap', 'fill', 'unknown'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { sequence: { value: '4', options: ['1', '2', '3', '4', '100'] } },
+  },
   question: ['stored', 'refused', 'held'],
   text,
   run,
@@ -32,11 +36,13 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   await context.step('gap', async () => {
     const mark = context.mark();
-    const gap = await producer.produce(4, ['s4']);
+    const sequence = Number(context.getParameter('sequence'));
+    const gap = await producer.produce(sequence, [`s${sequence}`]);
     const [frame] = context.frames(mark, { clientId: producer.clientId, api: 'Produce' });
     context.setCorrectAnswer('refused');
     context.check('gap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: gap, responses: [frame] });
   });
+  context.endTrial();
   await context.step('fill', async () => {
     const next = await producer.produce(3, ['s3']);
     context.check('next', { expected: 'NONE 3', observed: next });

@@ -12,7 +12,11 @@ export const producerIdLife: Scenario = {
   claims: ['C28'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['start', 'plain', 'transactional'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { restarts: { value: '1', options: ['1', '2', '3'] } },
+  },
   question: ['newId', 'sameEpoch', 'nextEpoch'],
   text,
   run,
@@ -57,6 +61,7 @@ async function run(context: ScenarioContext): Promise<void> {
     const restartMark = await restart(context, transactional);
     const second = await waitForProducerId(context, restartMark, transactional);
     context.textParams['sameId'] = second.producerId;
+    context.textParams['epoch'] = second.producerEpoch;
     context.setCorrectAnswer('nextEpoch');
     context.check('sameId', {
       expected: first.producerId,
@@ -71,10 +76,13 @@ async function run(context: ScenarioContext): Promise<void> {
   });
 }
 
-/** Closes and restarts a producer, and returns a mark between its two sessions. */
+/** Closes and restarts a producer as often as the lesson specifies, and returns a mark before its last session. */
 async function restart(context: ScenarioContext, process: LabProcess): Promise<number> {
-  await process.command({ kind: 'close' });
-  const mark = context.mark();
-  await context.restartProducer(process);
+  let mark = context.mark();
+  for (let left = Number(context.getParameter('restarts')); left > 0; left--) {
+    await process.command({ kind: 'close' });
+    mark = context.mark();
+    await context.restartProducer(process);
+  }
   return mark;
 }

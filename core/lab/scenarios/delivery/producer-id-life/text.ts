@@ -14,6 +14,9 @@ const en = {
   cause: 'The coordinator stores the PID of each transactional.id and returns it with the next epoch.',
   keywords: ['producer ID', 'PID', 'InitProducerId', 'restart', 'epoch', 'transactional.id'],
   panels: { plain: { title: 'Without transactional.id' }, transactional: { title: 'With transactional.id' } },
+  parameters: { restarts: 'Restarts' },
+  observation:
+    'The PID went from {firstId} to {secondId}. With a transactional.id, it is {sameId} with epoch {epoch}.',
   stepLabels: { start: 'Start producers', plain: 'Restart without ID', transactional: 'Restart with ID' },
   steps: {
     start: 'Two producers start, and each receives a PID.',
@@ -59,6 +62,9 @@ const ko: typeof en = {
   cause: '코디네이터가 transactional.id별로 PID를 저장해 두었다가 에포크만 올려서 반환합니다.',
   keywords: ['프로듀서 ID', '프로듀서 아이디', '재시작', '재기동', '에포크'],
   panels: { plain: { title: 'transactional.id 없음' }, transactional: { title: 'transactional.id 있음' } },
+  parameters: { restarts: '재시작 횟수' },
+  observation:
+    'PID가 {firstId} → {secondId} 순으로 바뀌었습니다. transactional.id가 있으면 PID {sameId}, 에포크 {epoch}입니다.',
   stepLabels: { start: '프로듀서 시작', plain: 'ID 없이 재시작', transactional: '같은 ID로 재시작' },
   steps: {
     start: '프로듀서 2개가 시작하면서 각각 PID를 받습니다.',

@@ -14,6 +14,8 @@ const OVERLOAD_SHARE = 1.2 * EQUAL_SHARE;
 /** The minimum expected difference between the slow broker's share under the sticky and the built-in partitioner. */
 const SHARE_REDUCTION_MIN = 0.2;
 const BACKLOG_RECORDS = 4;
+/** Ends the example if the user allows so many requests in flight that no backlog forms. */
+const RECORDS_MAX = 60;
 
 /** Claim C08: measures how each partitioner treats a broker whose responses are delayed by 20 ms. */
 export const slowBroker: Scenario = {
@@ -23,7 +25,7 @@ export const slowBroker: Scenario = {
   variants: [KAFKA_4_TV2],
   sources: ['emulated-client', 'emulated-brokers'],
   steps: ['backlog', 'release', 'race', 'compare'],
-  lesson: { diagram: 'producer', settings: {} },
+  lesson: { diagram: 'producer', settings: { 'max.in.flight.requests.per.connection': '1' } },
   question: ['more', 'same', 'less'],
   text,
   run,
@@ -31,7 +33,7 @@ export const slowBroker: Scenario = {
 
 /** Holds the first request, and sends records until several have collected behind it. */
 async function showBacklog(context: ScenarioContext): Promise<void> {
-  const settings = { 'linger.ms': '0', 'max.in.flight.requests.per.connection': '1' };
+  const settings = { 'linger.ms': '0' };
   const example = await BatchingExample.start(context, ['backlog', 'release'], {
     sticky: { partitions: LOAD.brokers, emulatesBrokers: true, release: '3.2', settings },
   });
@@ -46,7 +48,8 @@ async function showBacklog(context: ScenarioContext): Promise<void> {
     const { exchange } = await context.waitForHeld(fault);
     const slow = requireNonNull(example.draw()[0]?.batches[0], 'a batch').partition;
     context.textParams['slowPartition'] = slow;
-    while (example.draw()[0]?.queues[slow]?.batch?.recordCount !== BACKLOG_RECORDS) {
+    for (let sent = 0; sent < RECORDS_MAX; sent++) {
+      if (example.draw()[0]?.queues[slow]?.batch?.recordCount === BACKLOG_RECORDS) break;
       await example.append();
       await example.settle(slow);
     }

@@ -15,7 +15,11 @@ export const beginIsLocal: Scenario = {
   claims: ['C32'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['init', 'begin', 'send'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { records: { value: '1', options: ['0', '1', '3'] } },
+  },
   question: ['none', 'one', 'two'],
   text,
   run,
@@ -54,7 +58,8 @@ async function begin(context: ScenarioContext, process: LabProcess): Promise<voi
 /** Checks that the first record, in contrast, moves the coordinator's state to Ongoing. */
 async function sendFirst(context: ScenarioContext, process: LabProcess): Promise<void> {
   const mark = context.mark();
-  await send(process, createOrders(0, 'o-1'));
+  for (let n = 1; n <= Number(context.getParameter('records')); n++)
+    await send(process, createOrders(0, `o-${n}`));
   const frames = context
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api === 'AddPartitionsToTxn' || api === 'Produce');

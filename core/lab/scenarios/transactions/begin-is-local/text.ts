@@ -13,6 +13,7 @@ const en = {
   cause:
     "Only the producer's local state changes. The coordinator's state stays Empty until the first record.",
   keywords: ['beginTransaction', 'start a transaction', 'Empty', 'Ongoing'],
+  parameters: { records: 'Records in the transaction' },
   stepLabels: { init: 'Initialise', begin: 'Begin', send: 'First record' },
   steps: {
     init: 'A producer starts and calls initTransactions().',
@@ -53,6 +54,7 @@ const ko: typeof en = {
   result: 'beginTransaction()은 요청을 보내지 않습니다.',
   cause: '프로듀서 내부 상태만 바뀝니다. 코디네이터의 상태는 첫 레코드를 보낼 때까지 Empty입니다.',
   keywords: ['트랜잭션 시작', '내부 상태', '로컬 상태'],
+  parameters: { records: '트랜잭션의 레코드 수' },
   stepLabels: { init: '초기화', begin: '트랜잭션 시작', send: '첫 레코드' },
   steps: {
     init: '프로듀서를 시작하고 initTransactions()를 호출합니다.',

@@ -8,7 +8,6 @@ import { ScenarioFailure } from '../../runner/scenario-run.ts';
 import { formatResponseCode, waitForCompletion } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
-const RECORDS_PER_ROUND = 2;
 const INPUT_KEYS = ['o-1', 'o-2', 'o-3', 'o-4', 'o-5', 'o-6'];
 /** The last single-group version of OffsetFetch. It supports requireStable. */
 const OFFSET_FETCH_VERSION = 7;
@@ -23,7 +22,11 @@ export const consumeProcessProduce: Scenario = {
   claims: ['C42'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['firstRound', 'crash', 'restart', 'without'],
-  lesson: { diagram: 'lanes', settings: {} },
+  lesson: {
+    diagram: 'lanes',
+    settings: {},
+    parameters: { recordsPerRound: { value: '2', options: ['1', '2', '3'] } },
+  },
   question: ['once', 'twice', 'never'],
   text,
   run,
@@ -34,6 +37,7 @@ interface Application {
   readonly input: string;
   readonly output: string;
   readonly groupId: string;
+  readonly recordsPerRound: number;
   readonly transactionalId: string | null;
 }
 
@@ -41,10 +45,18 @@ async function run(context: ScenarioContext): Promise<void> {
   const input = await context.createTopic('input');
   const output = await context.createTopic('output');
   const transactionalId = context.reserveTransactionalId('pipeline');
-  const application = { input, output, groupId: await context.reserveGroupId('pipeline'), transactionalId };
+  const recordsPerRound = Number(context.getParameter('recordsPerRound'));
+  const application = {
+    input,
+    recordsPerRound,
+    output,
+    groupId: await context.reserveGroupId('pipeline'),
+    transactionalId,
+  };
   Object.assign(context.textParams, { id: transactionalId, input, output });
   const plain = {
     input,
+    recordsPerRound,
     output: await context.createTopic('plain'),
     groupId: await context.reserveGroupId('pipeline-non-transactional'),
     transactionalId: null,
@@ -121,7 +133,7 @@ async function restart(
   context.check('aborted', { expected: 'ABORT', observed: aborted?.type, process });
   const replayed = await runRound(process, application, true);
   context.check('readAgain', { expected: 'o-3 o-4', observed: replayed.keys });
-  await runRound(process, application, true);
+  await processRemaining(process, application, replayed);
   await waitForCompletion(context, process);
   const committed = await consumeKeys(context, output, 'read_committed');
   const all = await consumeKeys(context, output, 'read_uncommitted');
@@ -142,8 +154,7 @@ async function restartWithoutTransaction(
   application: Application,
 ): Promise<void> {
   await context.restartProducer(process);
-  await runRound(process, application, true);
-  await runRound(process, application, true);
+  await processRemaining(process, application, await runRound(process, application, true));
   const keys = await consumeKeys(context, application.output, 'read_committed');
   context.check('duplicates', {
     expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6',
@@ -158,11 +169,25 @@ function start(context: ScenarioContext, { output, transactionalId }: Applicatio
 
 async function runRound(
   process: LabProcess,
-  { input, groupId }: Application,
+  { input, groupId, recordsPerRound }: Application,
   commits: boolean,
 ): Promise<PipelineResult> {
-  const plan = { input, groupId, count: RECORDS_PER_ROUND, commits };
+  const plan = { input, groupId, count: recordsPerRound, commits };
   return (await process.request({ kind: 'pipeline', plan })) as PipelineResult;
+}
+
+/** Commits the rounds that follow `last`, up to the end of the input. */
+async function processRemaining(
+  process: LabProcess,
+  application: Application,
+  last: PipelineResult,
+): Promise<void> {
+  for (
+    let offset = last.nextOffsets[0] ?? 0;
+    offset < INPUT_KEYS.length;
+    offset += application.recordsPerRound
+  )
+    await runRound(process, application, true);
 }
 
 /** Fetches a group's committed offset for partition 0. Set `requireStable` to fetch it as a consumer does. */

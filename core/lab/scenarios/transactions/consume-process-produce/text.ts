@@ -23,6 +23,7 @@ const en = {
     'sendOffsetsToTransaction',
   ],
   panels: { transactional: { title: 'With transactions' }, plain: { title: 'Without transactions' } },
+  parameters: { recordsPerRound: 'max.poll.records' },
   stepLabels: { firstRound: 'Process', crash: 'Crash', restart: 'Restart', without: 'Compare' },
   steps: {
     firstRound: 'Both applications process o-1 and o-2 and commit offset 2.',
@@ -81,6 +82,7 @@ const ko: typeof en = {
     '출력과 오프셋이 함께 커밋되거나 중단되기 때문입니다. 트랜잭션이 없으면 read_committed도 o-3, o-4를 두 번 받습니다.',
   keywords: ['컨슘-처리-프로듀스', '정확히 한 번 처리', '오프셋 커밋', '원자적 처리'],
   panels: { transactional: { title: '트랜잭션 사용' }, plain: { title: '트랜잭션 미사용' } },
+  parameters: { recordsPerRound: 'max.poll.records' },
   stepLabels: { firstRound: '처리', crash: '강제 종료', restart: '재시작', without: '비교' },
   steps: {
     firstRound: '두 애플리케이션이 o-1과 o-2를 처리하고 오프셋 2를 커밋합니다.',

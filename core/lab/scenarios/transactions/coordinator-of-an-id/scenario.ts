@@ -34,7 +34,13 @@ export const coordinatorOfAnId: Scenario = {
   claims: ['C30'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['find', 'hash', 'twin', 'topic'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: {
+      id: { value: 'c30-shop', options: ['c30-shop', 'c30-shop-a', 'c30-shop-b', 'c30-billing'] },
+    },
+  },
   question: ['any', 'same'],
   text,
   run,
@@ -42,7 +48,11 @@ export const coordinatorOfAnId: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('shop');
+  // The run's prefix would change the hash from one run to the next.
+  const transactionalId = context.lab.workspaces.reserveTransactionalId(
+    'scenario',
+    context.getParameter('id'),
+  );
   const process = await context.step('find', () => checkFindCoordinator(context, topic, transactionalId));
   context.addPanel('same', { clients: [process] });
   context.addPanel('other', { clients: [OTHER_CLIENT_ID] });

@@ -16,6 +16,8 @@ const en = {
   cause: 'The hash of {id} is {hash}, and its absolute value modulo {count} partitions is {partition}.',
   keywords: ['transaction coordinator', 'FindCoordinator', '__transaction_state', 'transactional.id', 'hash'],
   panels: { same: { title: 'One transactional.id' }, other: { title: 'Two other IDs' } },
+  parameters: { id: 'transactional.id' },
+  observation: 'The hash of {id} selects partition {partition} of __transaction_state.',
   stepLabels: { find: 'Find coordinator', hash: 'Other IDs', twin: 'Same ID', topic: 'Topic settings' },
   steps: {
     find: 'The hash of {id} selects partition {partition} of __transaction_state.',
@@ -60,6 +62,8 @@ const ko: typeof en = {
   cause: '{id}의 해시는 {hash}이고, 그 절댓값을 파티션 수({count})로 나눈 나머지가 {partition}입니다.',
   keywords: ['트랜잭션 코디네이터 찾기', '트랜잭션 로그', '내부 토픽', '해시'],
   panels: { same: { title: '같은 transactional.id' }, other: { title: '다른 ID 2개' } },
+  parameters: { id: 'transactional.id' },
+  observation: '{id}의 해시로 __transaction_state의 {partition}번 파티션이 선택됩니다.',
   stepLabels: { find: '코디네이터 찾기', hash: '다른 ID', twin: '같은 ID', topic: '토픽 설정' },
   steps: {
     find: '{id}의 해시로 __transaction_state의 {partition}번 파티션이 정해집니다.',

@@ -27,7 +27,11 @@ export const coordinatorSurvives: Scenario = {
   claims: ['C43'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['life', 'open', 'halfWay', 'kill', 'restart', 'resume', 'read'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { marker: { value: 'COMMIT', options: ['COMMIT', 'ABORT'] } },
+  },
   question: ['committed', 'aborted', 'lost'],
   text,
   run,
@@ -55,6 +59,7 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('kill', () => kill(context, setup));
   context.askQuestion();
   await step('restart', () => restart(context, setup));
+  context.endTrial();
   await step('resume', () => commitOpenTransaction(context, setup));
   await step('read', () => read(context, setup));
   context.setResultStep('restart');
@@ -89,9 +94,10 @@ async function commitNormally(context: ScenarioContext, broker: RecordedBroker):
 async function blockMarker(context: ScenarioContext, { disk, broker, prepared }: Setup): Promise<void> {
   await runTransaction(prepared, createOrders(0, 'o-3'), 'open');
   await setMaxMessageBytes(context, broker.process, 'set');
-  const commitResult = await awaitOutcome(prepared.command({ kind: 'commit' }));
+  const kind = context.getParameter('marker') === 'COMMIT' ? 'commit' : 'abort';
+  const endResult = await awaitOutcome(prepared.command({ kind }));
   await setMaxMessageBytes(context, broker.process, 'delete');
-  context.check('answered', { expected: 'NONE', observed: commitResult, process: prepared });
+  context.check('answered', { expected: 'NONE', observed: endResult, process: prepared });
   context.check('noMarker', { expected: 'o-1 COMMIT o-2 o-3', observed: await disk.readContents(TOPIC) });
 }
 
@@ -107,9 +113,11 @@ async function kill(context: ScenarioContext, { disk, broker }: Setup): Promise<
 /** Restarts the broker, whose coordinator completes the prepared commit on its own. */
 async function restart(context: ScenarioContext, { broker, disk }: Setup): Promise<void> {
   await broker.start();
-  const expectedStates = `${COMMIT_STATES} Ongoing PrepareCommit CompleteCommit`;
+  const end = context.getParameter('marker') === 'COMMIT' ? 'Commit' : 'Abort';
+  const expectedStates = `${COMMIT_STATES} Ongoing Prepare${end} Complete${end}`;
   await waitForStates(context, disk, PREPARED_ID, expectedStates);
   context.setCorrectAnswer('committed');
+  context.textParams['log'] = await disk.readContents(TOPIC);
   context.check('decidedAfter', { expected: expectedStates, observed: await disk.readStates(PREPARED_ID) });
   context.check('markerAfter', {
     expected: 'o-1 COMMIT o-2 o-3 COMMIT',

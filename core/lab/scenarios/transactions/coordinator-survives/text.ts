@@ -17,6 +17,8 @@ const en = {
     'The coordinator reloads __transaction_state, completes the prepared commit and keeps the other transaction open.',
   keywords: ['__transaction_state', 'transaction log', 'coordinator recovery', 'broker crash', 'kill -9'],
   panels: { broker: { title: 'A separate broker process' } },
+  parameters: { marker: 'Blocked marker' },
+  observation: 'After the restart, the log contains {log}.',
   stepLabels: {
     life: 'Normal commit',
     open: 'Leave open',
@@ -85,6 +87,8 @@ const ko: typeof en = {
     '코디네이터가 __transaction_state를 다시 읽어, PrepareCommit은 완료하고 Ongoing은 그대로 유지합니다.',
   keywords: ['트랜잭션 로그', '코디네이터 복구', '브로커 장애', '강제 종료'],
   panels: { broker: { title: '별도 프로세스의 브로커' } },
+  parameters: { marker: '차단할 마커' },
+  observation: '재시작 후 로그의 내용은 {log}입니다.',
   stepLabels: {
     life: '정상 커밋',
     open: '진행 중',

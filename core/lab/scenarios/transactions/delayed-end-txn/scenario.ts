@@ -6,10 +6,36 @@ import {
   listDataBatches,
   listMarkers,
 } from '../../log-contents.ts';
-import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario, usesKip890 } from '../../runner/scenario.ts';
+import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { checkResponse, completeOrders, createOrders, waitForCompletion } from '../transaction-helpers.ts';
 import { text } from './text.ts';
+
+/** A 3.x client keeps the protocol of transaction version 1, so one broker can serve both at once. */
+const PROTOCOLS = [
+  {
+    id: 'Tv1',
+    profile: '3.x',
+    expected: {
+      epochs: '0 0',
+      late: 'NONE',
+      abort: 'INVALID_TXN_STATE',
+      markers: 'COMMIT@1 COMMIT@3',
+      consumed: 'o-1 o-2',
+    },
+  },
+  {
+    id: 'Tv2',
+    profile: '4.x',
+    expected: {
+      epochs: '0 1',
+      late: 'PRODUCER_FENCED',
+      abort: 'NONE',
+      markers: 'COMMIT@1 ABORT@3',
+      consumed: 'o-1',
+    },
+  },
+] as const;
 
 /**
  * Claim C40: if consecutive transactions share an epoch, a delayed EndTxn of the first ends the second. KIP-890 gives each transaction
@@ -20,71 +46,99 @@ export const delayedEndTxn: Scenario = {
   id: 'delayed-end-txn',
   chapter: 'transactions',
   claims: ['C40'],
-  variants: [KAFKA_4_TV1, KAFKA_4_TV2],
+  variants: [KAFKA_4_TV2],
+  sources: ['measured', 'emulated-client'],
   steps: ['first', 'second', 'arrive', 'abort'],
-  lesson: { diagram: 'sequence', settings: {} },
-  question: ['commits', 'rejected'],
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { delayed: { value: 'COMMIT', options: ['COMMIT', 'ABORT'] } },
+  },
+  question: ['both', 'tv1', 'neither'],
   text,
   run,
 };
 
+type Side = Awaited<ReturnType<typeof delayFirstEnd>>;
+
 async function run(context: ScenarioContext): Promise<void> {
-  const isTv2 = usesKip890(context.variant);
-  const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('delayed');
-  const config = { 'request.timeout.ms': '2000' };
-  const process = await context.startReadyProducer({ name: 'producer', topic, transactionalId, config });
-  const { exchange } = await context.step('first', async () => {
-    const id = context.addFault({
-      match: { api: 'EndTxn', clientId: process.clientId },
-      action: { kind: 'hold' },
+  const sides = await context.step('first', () =>
+    Promise.all(PROTOCOLS.map((protocol) => delayFirstEnd(context, protocol))),
+  );
+  for (const { id, process, topic } of sides) context.addPanel(id, { clients: [process], topics: [topic] });
+  const step = (id: string, action: (context: ScenarioContext, side: Side) => Promise<void>) =>
+    context.step(id, async () => {
+      for (const side of sides) await action(context, side);
     });
-    await completeOrders(context, process, ['o-1']);
-    return context.waitForHeld(id);
-  });
-  await context.step('second', async () => {
-    await runTransaction(process, createOrders(0, 'o-2'), 'open');
-    const [firstEpoch = -1, secondEpoch = -1] = listDataBatches(context, topic, 0).map(
-      (batch) => batch.producerEpoch,
-    );
-    Object.assign(context.textParams, {
-      firstEpoch,
-      secondEpoch,
-      version: context.variant.transactionVersion,
-    });
-    context.check('epoch', {
-      expected: firstEpoch + (isTv2 ? 1 : 0),
-      observed: secondEpoch,
-      transactionalId,
-    });
-  });
+  await step('second', openSecond);
   context.askQuestion();
-  await context.step('arrive', async () => {
-    const mark = context.mark();
-    context.faults.release(exchange.frame, 'released');
-    const late = await context.eventually(
-      () => context.frames(mark).find(({ frame }) => frame === exchange.frame),
-      'The broker did not handle the delayed EndTxn request.',
-    );
-    const outcome = late.errorCode === 0 ? 'commits' : 'rejected';
-    context.textParams['outcome'] = outcome;
-    context.setCorrectAnswer(outcome);
-    checkResponse(context, 'late', late, isTv2 ? 'PRODUCER_FENCED' : 'NONE');
-    if (outcome === 'commits') await waitForCompletion(context, process);
+  await step('arrive', releaseEnd);
+  await step('abort', endSecond);
+  context.setCorrectAnswer('tv1');
+  context.setConclusion('C40', { kind: 'doesNotHold' });
+}
+
+/** Starts a producer and holds its first EndTxn, so that a retry ends the transaction. */
+async function delayFirstEnd(context: ScenarioContext, protocol: (typeof PROTOCOLS)[number]) {
+  const name = protocol.id.toLowerCase();
+  const topic = await context.createTopic(name);
+  const process = await context.startReadyProducer({
+    name: 'producer',
+    topic,
+    profile: protocol.profile,
+    transactionalId: context.reserveTransactionalId(name),
+    config: { 'request.timeout.ms': '2000' },
   });
-  await context.step('abort', async () => {
-    const error = await awaitOutcome(process.command({ kind: 'abort' }));
-    context.check('abort', { expected: isTv2 ? 'NONE' : 'INVALID_TXN_STATE', observed: error, process });
-    if (error === 'NONE') await waitForCompletion(context, process, 'CompleteAbort');
-    context.check('markers', {
-      expected: isTv2 ? 'COMMIT@1 ABORT@3' : 'COMMIT@1 COMMIT@3',
-      observed: formatMarkers(listMarkers(context, topic, 0)),
-      refs: listBatchRefs(context, topic),
-    });
-    context.check('consumed', {
-      expected: isTv2 ? 'o-1' : 'o-1 o-2',
-      observed: await consumeKeys(context, topic, 'read_committed'),
-    });
+  const isCommit = context.getParameter('delayed') === 'COMMIT';
+  const fault = context.addFault({
+    match: { api: 'EndTxn', clientId: process.clientId },
+    action: { kind: 'hold' },
   });
-  if (isTv2) context.setConclusion('C40', { kind: 'doesNotHold' });
+  await completeOrders(context, process, ['o-1'], isCommit ? 'commit' : 'abort');
+  const { exchange } = await context.waitForHeld(fault);
+  return { ...protocol, topic, process, isCommit, heldFrame: exchange.frame };
+}
+
+async function openSecond(context: ScenarioContext, { id, process, topic, expected }: Side): Promise<void> {
+  await runTransaction(process, createOrders(0, 'o-2'), 'open');
+  context.check(`epochs${id}`, {
+    expected: expected.epochs,
+    observed: listDataBatches(context, topic, 0).map((batch) => batch.producerEpoch),
+    process,
+  });
+}
+
+async function releaseEnd(
+  context: ScenarioContext,
+  { id, process, isCommit, heldFrame, expected }: Side,
+): Promise<void> {
+  const mark = context.mark();
+  context.faults.release(heldFrame, 'released');
+  const late = await context.eventually(
+    () => context.frames(mark).find(({ frame }) => frame === heldFrame),
+    'The broker did not handle the delayed EndTxn request.',
+  );
+  checkResponse(context, `late${id}`, late, expected.late);
+  if (late.errorCode === 0)
+    await waitForCompletion(context, process, isCommit ? 'CompleteCommit' : 'CompleteAbort');
+}
+
+/** Ends the second transaction in the opposite way to the first. */
+async function endSecond(
+  context: ScenarioContext,
+  { id, process, topic, isCommit, expected }: Side,
+): Promise<void> {
+  const error = await awaitOutcome(process.command({ kind: isCommit ? 'abort' : 'commit' }));
+  context.check(`abort${id}`, { expected: expected.abort, observed: error, process });
+  if (error === 'NONE')
+    await waitForCompletion(context, process, isCommit ? 'CompleteAbort' : 'CompleteCommit');
+  context.check(`markers${id}`, {
+    expected: expected.markers,
+    observed: formatMarkers(listMarkers(context, topic, 0)),
+    refs: listBatchRefs(context, topic),
+  });
+  context.check(`consumed${id}`, {
+    expected: expected.consumed,
+    observed: await consumeKeys(context, topic, 'read_committed'),
+  });
 }

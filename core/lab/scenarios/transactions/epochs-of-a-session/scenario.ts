@@ -16,8 +16,6 @@ import {
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
-const TRANSACTION_KEYS = ['o-1', 'o-2', 'o-3'];
-
 /**
  * Claim C40: how the producer ID and epoch change within and across sessions. With KIP-890, each transaction has its
  * own epoch.
@@ -28,13 +26,18 @@ export const epochsOfASession: Scenario = {
   claims: ['C40'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1, KAFKA_3_CLIENT],
   steps: ['init', 'first', 'session', 'again'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { transactions: { value: '3', options: ['2', '3', '4', '5'] } },
+  },
   question: ['same', 'rises'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  const keys = Array.from({ length: Number(context.getParameter('transactions')) }, (_, i) => `o-${i + 1}`);
   const topic = await context.createTopic('orders');
   const transactionalId = context.reserveTransactionalId('shop');
   context.textParams['id'] = transactionalId;
@@ -43,10 +46,10 @@ async function run(context: ScenarioContext): Promise<void> {
   );
   const initialState = process.reportedState;
   context.askQuestion();
-  await context.step('first', () => completeOrders(context, process, TRANSACTION_KEYS.slice(0, 1)));
+  await context.step('first', () => completeOrders(context, process, keys.slice(0, 1)));
   await context.step('session', async () => {
-    for (const key of TRANSACTION_KEYS.slice(1)) await completeOrders(context, process, [key]);
-    checkSession(context, topic, initialState);
+    for (const key of keys.slice(1)) await completeOrders(context, process, [key]);
+    checkSession(context, topic, keys, initialState);
   });
   await context.step('again', () => reinitialize(context, process));
   context.setResultStep('session');
@@ -55,6 +58,7 @@ async function run(context: ScenarioContext): Promise<void> {
 function checkSession(
   context: ScenarioContext,
   topic: string,
+  keys: readonly string[],
   initialState: LabProcess['reportedState'],
 ): void {
   const { producerId = -1, producerEpoch = -1 } = initialState ?? {};
@@ -64,19 +68,19 @@ function checkSession(
   const epochChange = bumpsEpoch ? 'rises' : 'same';
   context.setCorrectAnswer(epochChange);
   context.check('producerIds', {
-    expected: TRANSACTION_KEYS.map(() => producerId),
+    expected: keys.map(() => producerId),
     observed: batches.map((batch) => batch.producerId),
     refs,
   });
   const epochs = batches.map((batch) => batch.producerEpoch).join(' ');
   context.check('epochs', {
-    expected: TRANSACTION_KEYS.map((_, n) => producerEpoch + (bumpsEpoch ? n : 0)),
+    expected: keys.map((_, n) => producerEpoch + (bumpsEpoch ? n : 0)),
     observed: epochs,
     refs,
   });
   // Sequence numbers restart at 0 with each epoch.
   context.check('sequences', {
-    expected: TRANSACTION_KEYS.map((_, n) => (bumpsEpoch ? 0 : n)),
+    expected: keys.map((_, n) => (bumpsEpoch ? 0 : n)),
     observed: batches.map((batch) => batch.baseSequence),
     refs,
   });

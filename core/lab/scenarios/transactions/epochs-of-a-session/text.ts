@@ -17,7 +17,9 @@ const en = {
   cause:
     '{epochChange, select, rises {With KIP-890, every commit raises the epoch. One epoch per session, as in the course, applies to TV1.} other {Without KIP-890, a commit keeps the epoch. It increases when the producer initialises again.}}',
   keywords: ['epoch', 'PID', 'transactional.id', 'session', 'KIP-890', 'transaction.version'],
-  stepLabels: { init: 'Initialise', first: 'First commit', session: 'Two more', again: 'Restart' },
+  parameters: { transactions: 'Transactions' },
+  observation: 'The transactions of PID {producerId} used the epochs {epochs}.',
+  stepLabels: { init: 'Initialise', first: 'First commit', session: 'More commits', again: 'Restart' },
   steps: {
     init: 'The producer receives PID {producerId} and epoch 0.',
     first: 'The first commit {epochChange, select, rises {raises} other {keeps}} the epoch.',
@@ -62,7 +64,9 @@ const ko: typeof en = {
   cause:
     '{epochChange, select, rises {KIP-890에서는 커밋마다 에포크가 올라갑니다. 세션마다 에포크가 하나라는 강의의 설명은 TV1에 해당합니다.} other {KIP-890 이전 프로토콜에서는 커밋해도 에포크가 그대로이고, 다시 초기화할 때 올라갑니다.}}',
   keywords: ['에포크', '프로듀서 ID', '트랜잭션 ID', '세션', '트랜잭션 버전'],
-  stepLabels: { init: '초기화', first: '첫 커밋', session: '두 번 더 커밋', again: '재시작' },
+  parameters: { transactions: '트랜잭션 수' },
+  observation: 'PID {producerId}의 트랜잭션이 사용한 에포크는 {epochs}입니다.',
+  stepLabels: { init: '초기화', first: '첫 커밋', session: '추가 커밋', again: '재시작' },
   steps: {
     init: '프로듀서가 PID {producerId}, 에포크 0을 받습니다.',
     first:

@@ -13,7 +13,7 @@ import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { completeOrders, createOrders, waitForCompletion } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
-const PARTITIONS = 3;
+const ORDERS_BY_PARTITION = [createOrders(0, 'o-1', 'o-2'), createOrders(1, 'o-3'), createOrders(2, 'o-5')];
 
 /**
  * Claim C36: each partition in a transaction receives a marker, which occupies an offset but is never delivered to
@@ -25,18 +25,23 @@ export const markersTakeOffsets: Scenario = {
   claims: ['C36'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['write', 'markers', 'gap'],
-  lesson: { diagram: 'lanes', settings: {} },
+  lesson: {
+    diagram: 'lanes',
+    settings: {},
+    parameters: { partitions: { value: '2', options: ['1', '2', '3'] } },
+  },
   question: ['two', 'three', 'none'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = await context.createTopic('orders', { partitions: PARTITIONS });
+  const topic = await context.createTopic('orders', { partitions: ORDERS_BY_PARTITION.length });
   const transactionalId = context.reserveTransactionalId('markers');
   const process = await context.step('write', async () => {
     const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
-    await runTransaction(started, [...createOrders(0, 'o-1', 'o-2'), ...createOrders(1, 'o-3')], 'open');
+    const orders = ORDERS_BY_PARTITION.slice(0, Number(context.getParameter('partitions'))).flat();
+    await runTransaction(started, orders, 'open');
     return started;
   });
   context.askQuestion();

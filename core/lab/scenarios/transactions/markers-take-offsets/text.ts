@@ -15,6 +15,7 @@ const en = {
   result: 'The marker occupies offset {gap}, and no application receives it.',
   cause: 'Each partition in the transaction receives one marker. Consumers skip it at both isolation levels.',
   keywords: ['marker', 'control message', 'control record', 'WriteTxnMarkers', 'offset gap'],
+  parameters: { partitions: 'Partitions in the transaction' },
   stepLabels: { write: 'Send records', markers: 'Commit', gap: 'Offset gap' },
   steps: {
     write: 'A producer sends two records to partition 0 and one to partition 1.',
@@ -62,6 +63,7 @@ const ko: typeof en = {
   cause:
     '트랜잭션에 참여한 파티션마다 마커가 하나씩 기록되고, 컨슈머는 격리 수준과 관계없이 이를 건너뜁니다.',
   keywords: ['마커', '컨트롤 메시지', '컨트롤 레코드', '커밋 표시', '오프셋 증가'],
+  parameters: { partitions: '트랜잭션의 파티션 수' },
   stepLabels: { write: '레코드 전송', markers: '커밋', gap: '오프셋 건너뜀' },
   steps: {
     write: '파티션 0에 레코드 2개, 파티션 1에 1개를 보냅니다.',

@@ -24,7 +24,11 @@ export const olderEpochIsRejected: Scenario = {
   claims: ['C31'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['first', 'commit', 'second', 'late'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { secondId: { value: 'shop', options: ['shop', 'billing'] } },
+  },
   question: ['stored', 'rejected'],
   text,
   run,
@@ -35,7 +39,9 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('shop');
   const older = await context.step('first', () => startFirstInstance(context, topic, transactionalId));
   await context.step('commit', () => completeOrders(context, older, ['o-1']));
-  await context.step('second', () => startSecondInstance(context, older, transactionalId));
+  const name = context.getParameter('secondId');
+  const secondId = name === 'shop' ? transactionalId : context.reserveTransactionalId(name);
+  await context.step('second', () => startSecondInstance(context, older, secondId));
   context.askQuestion();
   await context.step('late', () => sendWithStaleEpoch(context, older));
 }
@@ -70,7 +76,7 @@ async function startSecondInstance(
   transactionalId: string,
 ): Promise<void> {
   const before = listStateRecords(context, transactionalId).at(-1)?.value;
-  const process = await context.startReadyProducer({ ...older.settings, name: 'newer' });
+  const process = await context.startReadyProducer({ ...older.settings, name: 'newer', transactionalId });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
   const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
   Object.assign(context.textParams, {

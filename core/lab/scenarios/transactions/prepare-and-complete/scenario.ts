@@ -16,8 +16,6 @@ import {
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
-const PARTITIONS = 2;
-
 /**
  * Claims C35 and C37: on EndTxn, the coordinator stores a Prepare state, writes the markers and then stores a Complete
  * state.
@@ -28,7 +26,11 @@ export const prepareAndComplete: Scenario = {
   claims: ['C35', 'C37'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['open', 'commit', 'markers', 'complete', 'abort'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { partitions: { value: '2', options: ['1', '2', '3'] } },
+  },
   question: ['markers', 'decision'],
   text,
   run,
@@ -37,11 +39,14 @@ export const prepareAndComplete: Scenario = {
 type EndAction = 'commit' | 'abort';
 
 async function run(context: ScenarioContext): Promise<void> {
-  const topic = await context.createTopic('orders', { partitions: PARTITIONS });
+  const partitions = Number(context.getParameter('partitions'));
+  const topic = await context.createTopic('orders', { partitions });
+  const createRecords = (first: number) =>
+    context.partitions(topic).flatMap((_, partition) => createOrders(partition, `o-${first + partition}`));
   const transactionalId = context.reserveTransactionalId('shop');
   const process = await context.step('open', async () => {
     const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
-    await runTransaction(started, [...createOrders(0, 'o-1'), ...createOrders(1, 'o-2')], 'open');
+    await runTransaction(started, createRecords(1), 'open');
     context.textParams['id'] = transactionalId;
     return started;
   });
@@ -59,7 +64,7 @@ async function run(context: ScenarioContext): Promise<void> {
   );
   await context.step('complete', () => waitForCompletion(context, process));
   await context.step('abort', async () => {
-    await runTransaction(process, [...createOrders(0, 'o-3'), ...createOrders(1, 'o-4')], 'open');
+    await runTransaction(process, createRecords(1 + partitions), 'open');
     await endTransaction(context, process, 'abort');
   });
   context.setResultStep('complete');
@@ -84,7 +89,7 @@ async function endTransaction(
   };
   check('C35', 'prepare', `Prepare${name}`, formatStates(records.slice(0, 1)));
   const { topic } = process.settings;
-  const touched = Array.from({ length: PARTITIONS }, (_, partition) => `${topic}-${partition}`);
+  const touched = context.partitions(topic).map((_, partition) => `${topic}-${partition}`);
   check('C35', 'partitions', touched.join(' '), prepare?.value?.partitions.join(' ') ?? 'null');
   context.check(`answered${name}`, {
     claim: 'C35',
@@ -96,7 +101,7 @@ async function endTransaction(
   });
   check('C37', 'complete', `Complete${name}`, formatStates(records.slice(1)));
   check('C37', 'left', '[]', complete?.value ? formatValue(complete.value.partitions) : 'null');
-  const markers = Array.from({ length: PARTITIONS }, () => action.toUpperCase()).join(' ');
+  const markers = touched.map(() => action.toUpperCase()).join(' ');
   check(
     'C37',
     'order',

@@ -27,6 +27,7 @@ const en = {
     'PrepareCommit',
     'CompleteCommit',
   ],
+  parameters: { partitions: 'Partitions in the transaction' },
   stepLabels: {
     open: 'Send records',
     commit: 'Phase 1',
@@ -88,6 +89,7 @@ const ko: typeof en = {
   result: '트랜잭션은 Prepare, 마커, Complete 순서로 끝납니다.',
   cause: 'Prepare 기록으로 결과가 확정되므로, 도중에 장애가 나도 모든 파티션에 같은 마커가 기록됩니다.',
   keywords: ['2단계 커밋', '트랜잭션 종료 요청', '트랜잭션 완료', '중단', '트랜잭션 로그'],
+  parameters: { partitions: '트랜잭션의 파티션 수' },
   stepLabels: { open: '레코드 전송', commit: '1단계', markers: '2단계', complete: '완료', abort: '중단' },
   steps: {
     open: '파티션 2개에 레코드를 하나씩 보냅니다.',

@@ -138,6 +138,7 @@ describe('claim outcomes', () => {
     const run = createRun();
     run.end({ state: 'failed', error: new TypeError('x is not a function') });
     expect(run.view().failure).toBe('TypeError: x is not a function');
+    expect(run.view().error?.localizable.message.key).toBe('lab.internalError');
   });
 });
 

@@ -30,6 +30,22 @@ describe('the scenario catalogue', () => {
     },
   );
 
+  test.each(CATALOGUE)(
+    'lets the user change a setting or a labelled parameter of $id',
+    ({ lesson, text }) => {
+      const { settings, parameters = {} } = lesson;
+      expect({ ...settings, ...parameters }).not.toEqual({});
+      expect(Object.keys(text.en.parameters ?? {})).toEqual(Object.keys(parameters));
+      for (const { value, options } of Object.values(parameters)) expect(options).toContain(value);
+    },
+  );
+
+  test('starts each claim with the scenario that defines it, in course order', () => {
+    const ids = CATALOGUE.map(({ id }) => id);
+    expect(ids[0]).toBe('one-record-one-partition');
+    expect(ids.indexOf('zombie-is-fenced')).toBeLessThan(ids.indexOf('killed-mid-transaction'));
+  });
+
   test.each([
     ['en', 'LSO', 'C38'],
     ['en', 'lost ACK', 'C17'],
