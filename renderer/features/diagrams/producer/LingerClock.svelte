@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The time for which a batch has been open, against linger.ms. It stops when the batch closes. */
+  /** The time for which a batch has been open, against linger.ms. It stops when the batch closes, which a busy sender can delay. */
   import type { ProducerBatchView } from '#core/lab-api/views/producer-diagram-views.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
 
@@ -15,7 +15,7 @@
   const text = useText();
   const isRunning = $derived(batch.state === 'open');
   const waitedMs = $derived(isRunning ? Math.max(0, nowMs - batch.createdAtMs) : batch.closed?.waitedMs);
-  const shownMs = $derived(Math.min(lingerMs, Math.round(waitedMs ?? 0)));
+  const shownMs = $derived(Math.round(waitedMs ?? 0));
 </script>
 
 <div class="clock" role="timer">
@@ -23,7 +23,7 @@
   <div class="dial" style:--elapsed="{lingerMs === 0 ? 1 : shownMs / lingerMs}turn">
     <strong>{waitedMs === undefined ? '–' : shownMs}</strong>/{lingerMs}
   </div>
-  <strong>{text.t(`batches.state.${isRunning && shownMs === lingerMs ? 'closed' : batch.state}`)}</strong>
+  <strong>{text.t(`batches.state.${isRunning && shownMs >= lingerMs ? 'closed' : batch.state}`)}</strong>
 </div>
 
 <style>
@@ -32,7 +32,7 @@
     align-self: end;
     justify-items: center;
     gap: 1px;
-    width: 70px;
+    width: 62px;
     margin-bottom: -0.2rem;
     background: var(--bg-well);
     color: var(--text-3);
