@@ -4,23 +4,18 @@
  *
  *   npx tsx test/bench/window-at-scale.ts [--records-mb 123] [--segment-mb 1024] [--jumps 30]
  */
-import { type ChildProcess, fork, spawn } from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { chromium, type Locator, type Page } from '@playwright/test';
-import { waitForUrl } from '../e2e/lab-fixture.ts';
+import type { Locator, Page } from '@playwright/test';
 import { SeededRandom } from '../support/fakes/seeded-random.ts';
-import { browserExecutable } from '../support/system/browser.ts';
 import { type LargeSegment, writeLargeSegment } from './large-segment.ts';
+import { type BenchLab, withBenchLab } from './window/bench-lab.ts';
 import { watchMemory } from './window/memory-watch.ts';
 import { measurePage, measureSeek, type PageMetrics, startWatching } from './window/page-watch.ts';
+import { formatLoadAverage, formatMs, print, quantile } from './window/report.ts';
 
-const CLI = fileURLToPath(new URL('../../dist/cli.cjs', import.meta.url));
-const PINGER = fileURLToPath(new URL('./window/pinger.ts', import.meta.url));
 const MB = 1024 * 1024;
 
 const { values: args } = parseArgs({
@@ -33,29 +28,6 @@ const { values: args } = parseArgs({
 });
 const random = new SeededRandom(7);
 
-function print(text: string): void {
-  process.stdout.write(`${text}\n`);
-}
-
-const ms = (value: number): string => `${value.toFixed(1)} ms`;
-
-function quantile(values: readonly number[], share: number): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
-}
-
-function formatLoadAverage(): string {
-  return os.loadavg()[0]?.toFixed(2) ?? '';
-}
-
-/** Formats the lab's response latencies since the previous call. */
-async function collectLatencies(pinger: ChildProcess): Promise<string> {
-  const response = once(pinger, 'message') as Promise<[readonly number[]]>;
-  pinger.send('take');
-  const [latencies] = await response;
-  return `lab latency p50 ${ms(quantile(latencies, 0.5))}, p99 ${ms(quantile(latencies, 0.99))}, slowest ${ms(Math.max(0, ...latencies))} (${latencies.length})`;
-}
-
 function report(
   label: string,
   { frames, longestFrameMs, lateFrames, longTasksMs, longestTaskCpuMs }: PageMetrics,
@@ -63,7 +35,7 @@ function report(
   const tasks =
     longTasksMs.length === 0 ? 'none' : longTasksMs.map((durationMs) => durationMs.toFixed(0)).join(' ');
   print(
-    `${label}: longest frame ${ms(longestFrameMs)} of ${frames}, ${lateFrames} above 50 ms; tasks above 50 ms: ${tasks}; longest task ${ms(longestTaskCpuMs)} of CPU time; load ${formatLoadAverage()}`,
+    `${label}: longest frame ${formatMs(longestFrameMs)} of ${frames}, ${lateFrames} above 50 ms; tasks above 50 ms: ${tasks}; longest task ${formatMs(longestTaskCpuMs)} of CPU time; load ${formatLoadAverage()}`,
   );
 }
 
@@ -116,7 +88,10 @@ async function measureSeeks(page: Page, { nextOffset, firstTimestamp }: LargeSeg
       byOffset.push(await measureSeek(page, String(offset), offset));
     }
   });
-  report(`jumps by offset, p50 ${ms(quantile(byOffset, 0.5))}, slowest ${ms(Math.max(...byOffset))}`, seen);
+  report(
+    `jumps by offset, p50 ${formatMs(quantile(byOffset, 0.5))}, slowest ${formatMs(Math.max(...byOffset))}`,
+    seen,
+  );
   const seenByTime = await measurePage(page, async () => {
     for (let i = 0; i < Number(args.jumps); i++) {
       // A block is 63 batches of 130 records plus one marker, and spans 64 × 130 ms. Seek to the start of a random
@@ -126,7 +101,10 @@ async function measureSeeks(page: Page, { nextOffset, firstTimestamp }: LargeSeg
       byTime.push(await measureSeek(page, `@${firstTimestamp + block * 64 * 130}`, offset));
     }
   });
-  report(`jumps by time, p50 ${ms(quantile(byTime, 0.5))}, slowest ${ms(Math.max(...byTime))}`, seenByTime);
+  report(
+    `jumps by time, p50 ${formatMs(quantile(byTime, 0.5))}, slowest ${formatMs(Math.max(...byTime))}`,
+    seenByTime,
+  );
 }
 
 async function measureOffsetSummary(page: Page): Promise<void> {
@@ -143,56 +121,41 @@ const parent = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-scale-'));
 const resolveFolder = (name: string): string => path.join(parent, name);
 const records = writeLargeSegment(resolveFolder('records'), Number(args['records-mb']) * MB);
 const segment = writeLargeSegment(resolveFolder('segment'), Number(args['segment-mb']) * MB);
-const data = ['--data', resolveFolder('lab')];
-const lab = spawn(process.execPath, [CLI, 'lab', '--no-open', '--port', '0', '--ui-port', '0', ...data], {
-  stdio: ['ignore', 'pipe', 'pipe'],
-});
-const url = await waitForUrl(lab, 30_000);
-const { host, hash } = new URL(url);
-const pinger = fork(PINGER, [`ws://${host}/socket?token=${encodeURIComponent(hash.slice(1))}`]);
-const executablePath = await browserExecutable();
-const browser = await chromium.launch({
-  args: ['--no-sandbox'],
-  // The benchmark drags the scrollbar.
-  ignoreDefaultArgs: ['--hide-scrollbars'],
-  ...(executablePath === undefined ? {} : { executablePath }),
-});
-try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en' });
-  // tsx wraps named functions in `__name`, so code evaluated in the page needs it.
-  await page.addInitScript('globalThis.__name = (fn) => fn');
-  await page.goto(url);
-  await page.getByRole('button', { name: 'Start producer A' }).waitFor();
+
+async function runBenchmark({ page, osPid, collectLatencies }: BenchLab): Promise<void> {
   await page.waitForTimeout(2_000);
-  const endMemory = watchMemory(lab.pid ?? 0);
+  const endMemory = watchMemory(osPid);
   print(
-    `node ${process.version}, ${os.cpus().length} CPUs, load ${formatLoadAverage()}; before: ${await collectLatencies(pinger)}`,
+    `node ${process.version}, ${os.cpus().length} CPUs, load ${formatLoadAverage()}; before: ${await collectLatencies()}`,
   );
   const grid = page.getByRole('grid', { name: 'Records of big-0' });
   print(
-    `${records.nextOffset} offsets: first screen after ${ms(await measureOpen(page, resolveFolder('records'), records))}`,
+    `${records.nextOffset} offsets: first screen after ${formatMs(await measureOpen(page, resolveFolder('records'), records))}`,
   );
   await startWatching(page);
   await page.waitForTimeout(1_000);
-  await collectLatencies(pinger);
+  await collectLatencies();
   await scrollThrough(page, grid, records.nextOffset);
-  print(`  meanwhile ${await collectLatencies(pinger)}`);
+  print(`  meanwhile ${await collectLatencies()}`);
   await measureSeeks(page, records);
-  print(`  meanwhile ${await collectLatencies(pinger)}`);
+  print(`  meanwhile ${await collectLatencies()}`);
   print(
-    `${args['segment-mb']} MiB: first screen after ${ms(await measureOpen(page, resolveFolder('segment'), segment))}`,
+    `${args['segment-mb']} MiB: first screen after ${formatMs(await measureOpen(page, resolveFolder('segment'), segment))}`,
   );
-  print(`  meanwhile ${await collectLatencies(pinger)}`);
+  print(`  meanwhile ${await collectLatencies()}`);
   await measureOffsetSummary(page);
-  print(`  meanwhile ${await collectLatencies(pinger)}`);
+  print(`  meanwhile ${await collectLatencies()}`);
   const { ownMb, treeMb } = endMemory();
   print(
     `peak lab memory ${ownMb.toFixed(0)} MB, with its processes ${treeMb.toFixed(0)} MB; load ${formatLoadAverage()}`,
   );
+}
+
+try {
+  await withBenchLab(
+    { dataDirectory: resolveFolder('lab'), viewport: { width: 1440, height: 900 } },
+    runBenchmark,
+  );
 } finally {
-  await browser.close();
-  pinger.disconnect();
-  lab.kill('SIGTERM');
-  await once(lab, 'exit');
   fs.rmSync(parent, { recursive: true, force: true });
 }

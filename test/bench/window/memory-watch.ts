@@ -19,7 +19,8 @@ export interface ProcessMemory {
   readonly treeMb: number;
 }
 
-function measureMemory(root: number): ProcessMemory {
+/** Returns the current memory use of a process. */
+export function measureMemory(root: number): ProcessMemory {
   const all = new Map<number, { readonly parent: number; readonly rssKb: number }>();
   for (const name of readdirSync('/proc')) {
     const pid = Number(name);

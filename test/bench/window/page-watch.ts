@@ -89,6 +89,28 @@ export async function measurePage(page: Page, act: () => Promise<void>): Promise
   return { ...seen, longestTaskCpuMs };
 }
 
+/** Returns the CPU time of the page's main thread and the frames drawn in a period. Unlike tracing, it adds no work. */
+export async function measurePageCpu(page: Page, durationMs: number) {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable');
+  const sample = async () => {
+    const frames = await page.evaluate(() => window.watch?.gaps.splice(0).length ?? 0);
+    const { metrics } = await session.send('Performance.getMetrics');
+    const read = (wanted: string) => metrics.find(({ name }) => name === wanted)?.value ?? Number.NaN;
+    return { frames, read };
+  };
+  const before = await sample();
+  await page.waitForTimeout(durationMs);
+  const { frames, read } = await sample();
+  await session.detach();
+  return {
+    frames,
+    cpuMs: (read('ThreadTime') - before.read('ThreadTime')) * 1000,
+    elapsedMs: (read('Timestamp') - before.read('Timestamp')) * 1000,
+    heapMb: read('JSHeapUsedSize') / 2 ** 20,
+  };
+}
+
 /** Enters a seek target and returns the milliseconds from pressing Enter until the row for `offset` is rendered. */
 export async function measureSeek(page: Page, to: string, offset: number): Promise<number> {
   const field = page.getByRole('searchbox', { name: 'Jump to an offset or a time' });
