@@ -67,6 +67,6 @@ export const TYPE_ONLY_IMPORTS = {
 /** Folders that may import Node's built-in modules. */
 export const NODE_FOLDERS = ['core/platform', 'core/host', 'core/cli', 'electron'];
 
-/** Files outside core/lab-api that the renderer may import: message catalogues, tasks, Kafka's names and errors. */
+/** Files outside core/lab-api that the renderer may import: utilities, message catalogues, Kafka's names and errors. */
 export const RENDERER_SHARED_FILES =
-  /^core\/(base\/(java-hash|message|task|topic-partition)|format\/file-names|protocol\/errors|.+-messages)\.ts$/;
+  /^core\/(base\/(bounded-map|find-first-index|java-hash|message|task|topic-partition)|format\/file-names|protocol\/errors|.+-messages)\.ts$/;

@@ -4,10 +4,13 @@ const INTERVAL_MIN_MS = 150;
 const INTERVAL_MAX_MS = 1000;
 /** An adaptive view waits this many times as long as its last load took, which limits its share of the broker's thread. */
 const IDLE_FACTOR = 25;
+/** The number of reloads in quick succession after which a view counts as busy. */
+const BURST_LOADS = 20;
 
 /**
  * A value loaded from the lab and reloaded when invalidated, at most once per `intervalMs`. Loads never overlap, and an
- * invalidation during a load schedules another.
+ * invalidation during a load schedules another. A view that is invalidated continuously, as in auto mode, slows down to
+ * one reload per `busyIntervalMs`.
  */
 export class LiveView<T> {
   value: T = $state.raw() as T;
@@ -16,24 +19,31 @@ export class LiveView<T> {
   intervalMs: number;
 
   readonly #load: () => Promise<T>;
+  readonly #busyIntervalMs: number;
+  /** The time at which the reloads so far would have ended at the busy rate. */
+  #busyUntilMs = 0;
   #isStale = false;
   #reading: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(initial: T, load: () => Promise<T>, intervalMs = 80) {
+  constructor(initial: T, load: () => Promise<T>, intervalMs = 80, busyIntervalMs = 400) {
     this.value = initial;
     this.#load = load;
     this.intervalMs = intervalMs;
+    this.#busyIntervalMs = busyIntervalMs;
   }
 
   /** Marks the value as stale and schedules a reload. */
   invalidate(): void {
     this.#isStale = true;
     if (this.#timer !== undefined || this.#reading !== undefined) return;
+    const nowMs = performance.now();
+    this.#busyUntilMs = Math.max(this.#busyUntilMs, nowMs) + this.#busyIntervalMs;
+    const delayMs = Math.max(this.intervalMs, this.#busyUntilMs - nowMs - BURST_LOADS * this.#busyIntervalMs);
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       void this.reload();
-    }, this.intervalMs);
+    }, delayMs);
   }
 
   /** Resolves when a read that began after this call is done. */

@@ -1,8 +1,12 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
+
 /** The animation for an appended record, an appended marker or a rejected write. */
 export type LaneAnimation = 'land' | 'drive' | 'reject';
 
 const BURST_RECORDS = 20;
 const BURST_MS = 1000;
+/** More than the batches of a lane. */
+const ATTACHMENTS_MAX = 1000;
 
 const ANIMATIONS: Readonly<
   Record<LaneAnimation, { readonly duration: string; readonly easing: string; readonly frames: Keyframe[] }>
@@ -44,7 +48,7 @@ export class LaneAnimator {
   #rejectionCount = 0;
   #hasNewRejection = false;
   #arrivals: { readonly atMs: number; readonly count: number }[] = [];
-  readonly #attachments = new Map<string, (node: Element) => void>();
+  readonly #attachments = new BoundedMap<string, (node: Element) => void>(ATTACHMENTS_MAX);
 
   /** Records the lane's state before each redraw. `nowMs` comes from any monotonic clock. */
   observe(lane: {

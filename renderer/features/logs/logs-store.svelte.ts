@@ -36,6 +36,7 @@ export interface StandaloneFileRef {
 export type LogsMode = 'records' | 'batches' | 'summary';
 
 const REFRESH_INTERVAL_MS = 200;
+const BUSY_INTERVAL_MS = 1000;
 
 /** State of the log explorer: the open partition, its table rows, and the bytes in the hex view. */
 export class LogsStore {
@@ -70,6 +71,7 @@ export class LogsStore {
       [],
       () => this.#readPartitions(),
       REFRESH_INTERVAL_MS,
+      BUSY_INTERVAL_MS,
     );
     const read = (query: BatchRangeQuery) => this.#readBatches(query);
     const range = () => this.#range;

@@ -8,7 +8,7 @@
   import TimelineHeader from './TimelineHeader.svelte';
   import TimelineList from './TimelineList.svelte';
   import { type AxisView, fitView, zoomView } from './timeline-axis.ts';
-  import { filterItems, scopeTimeline, type TimelineFilter } from './timeline-filter.ts';
+  import { filterItems, type LabResources, scopeTimeline, type TimelineFilter } from './timeline-filter.ts';
   import { buildTimelineRows, type TimelineProcess } from './timeline-rows.ts';
   import { findSelectedItem, toSelection } from './timeline-selection.ts';
 
@@ -20,21 +20,26 @@
 
   const isDemo = $derived(labWindow.area === 'lab' && labStore.mode === 'demo');
   const { workspace } = $derived(labWindow);
-  const owned = $derived(
-    labStore.processes.value.filter((candidate) => workspace === null || candidate.workspace === workspace),
+  /** Compared by value, because these views reload far more often than their IDs change and each change visits every item. */
+  const resourcesJson = $derived(
+    JSON.stringify({
+      ...labStore.ownership.value,
+      processes: labStore.processes.value
+        .filter((process) => workspace === null || process.workspace === workspace)
+        .map((process) => ({ id: process.id, workspace: process.workspace })),
+    } satisfies LabResources),
   );
-  const scoped = $derived(
-    scopeTimeline(timeline.items, { ...labStore.ownership.value, processes: owned }, workspace),
-  );
+  const resources: LabResources = $derived(JSON.parse(resourcesJson));
+  const scoped = $derived(scopeTimeline(timeline.items, resources, workspace));
   /** In the demo A and B have their rows before they start. */
-  const processes = $derived(isDemo ? [getDemoProcess('A'), getDemoProcess('B')] : owned);
+  const processes = $derived(isDemo ? [getDemoProcess('A'), getDemoProcess('B')] : resources.processes);
   const expectedIds = $derived(isDemo && demo.view ? [demo.view.values.transactionalId] : []);
   const items = $derived(isDemo ? scoped.filter(isDemoItem) : scoped);
   const filters = $derived(listTimelineFilters(labWindow));
   let chosen: TimelineFilter = $state.raw(EVERYTHING);
   /** Falls back to no filter if the selected one is no longer available. */
   const filter = $derived(
-    filters.find((candidate) => JSON.stringify(candidate) === JSON.stringify(chosen)) ?? EVERYTHING,
+    filters.some((candidate) => JSON.stringify(candidate) === JSON.stringify(chosen)) ? chosen : EVERYTHING,
   );
 
   function getDemoProcess(letter: 'A' | 'B'): TimelineProcess {
@@ -71,8 +76,12 @@
   const shown = $derived(filterItems(items, filter));
   const rows = $derived(buildTimelineRows(shown, processes, expectedIds));
   const momentMs = $derived(lookingAtMs ?? ticker.nowMs);
-  const view = $derived(zoomedView ?? fitView(ticker.nowMs - startedAtMs, SPAN_MIN_MS));
-  const selected = $derived(shown.find((item) => item.id === selectedId));
+  /** A number, so that a clock tick does not create a new view. */
+  const fittedEndMs = $derived(fitView(ticker.nowMs - startedAtMs, SPAN_MIN_MS).to);
+  const view = $derived(zoomedView ?? { from: 0, to: fittedEndMs });
+  const selected = $derived(
+    selectedId === null ? undefined : shown.findLast((item) => item.id === selectedId),
+  );
 
   let previousStartMs: number | undefined;
   $effect.pre(() => {

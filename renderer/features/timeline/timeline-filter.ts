@@ -62,7 +62,7 @@ function createFramePredicate(filter: TimelineFilter): (item: TimelineItem & { k
 }
 
 /** The resources that currently exist in the lab. */
-interface LabResources extends OwnershipView {
+export interface LabResources extends OwnershipView {
   readonly processes: readonly Pick<ProcessView, 'id' | 'workspace'>[];
 }
 

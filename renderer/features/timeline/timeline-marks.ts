@@ -1,3 +1,4 @@
+import { findFirstIndex } from '#core/base/find-first-index.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { getErrorColour } from '../../drawings/error-labels.ts';
@@ -67,18 +68,10 @@ export function sliceVisible<T extends { readonly atMs: number }>(
   items: readonly T[],
   view: { readonly fromMs: number; readonly toMs: number },
 ): readonly T[] {
-  return items.slice(findFirstAtOrAfter(items, view.fromMs), findFirstAtOrAfter(items, view.toMs + 1));
-}
-
-function findFirstAtOrAfter(items: readonly { readonly atMs: number }[], atMs: number): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((items[middle]?.atMs ?? 0) < atMs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return items.slice(
+    findFirstIndex(items, ({ atMs }) => atMs >= view.fromMs),
+    findFirstIndex(items, ({ atMs }) => atMs >= view.toMs + 1),
+  );
 }
 
 /** Returns a span's ends in pixels, clipped to the body, or undefined if it is out of view. */

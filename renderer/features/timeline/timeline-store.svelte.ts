@@ -1,26 +1,33 @@
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { refreshFailures } from '../../app/connection/refresh-failures.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
 
 /** Maximum items per response. After a full page, another is requested. */
 const PAGE_SIZE = 5000;
 /** Maximum items retained in the renderer. */
 const ITEMS_MAX = 20_000;
 const REFRESH_INTERVAL_MS = 80;
+const BUSY_INTERVAL_MS = 1000;
 
 /** Holds the timeline items, oldest first, and loads new ones incrementally. */
 export class TimelineStore {
-  items: readonly TimelineItem[] = $state.raw([]);
-  /** Sequence number of the newest event loaded. */
-  seq = 0;
-
   readonly #session: LabSession;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #isReading = false;
-  #isStale = false;
+  readonly #view: LiveView<readonly TimelineItem[]> = new LiveView(
+    [],
+    () => this.#load(),
+    REFRESH_INTERVAL_MS,
+    BUSY_INTERVAL_MS,
+  );
+  /** Sequence number of the newest event loaded. */
+  #seq = 0;
+  #isResetDue = false;
 
   constructor(session: LabSession) {
     this.#session = session;
+  }
+
+  get items(): readonly TimelineItem[] {
+    return this.#view.value;
   }
 
   /** Returns a completed request by its number, if the timeline still has it. */
@@ -44,41 +51,28 @@ export class TimelineStore {
   }
 
   invalidate(): void {
-    this.#isStale = true;
-    if (this.#timer !== undefined || this.#isReading) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      void this.#loadNewItems();
-    }, REFRESH_INTERVAL_MS);
+    this.#view.invalidate();
   }
 
   /** Reloads all items and returns the newest event's sequence number. */
   async reload(): Promise<number> {
-    this.seq = 0;
-    this.items = [];
-    await this.#loadNewItems();
-    return this.seq;
+    this.#isResetDue = true;
+    await this.#view.reload();
+    return this.#seq;
   }
 
-  async #loadNewItems(): Promise<void> {
-    if (this.#isReading) return;
-    this.#isReading = true;
-    this.#isStale = false;
-    try {
-      let hasMore = true;
-      while (hasMore) {
-        const response = await this.#session.call('timeline.read', { sinceSeq: this.seq });
-        hasMore = response.value.length >= PAGE_SIZE;
-        // After a full page, continue from its last item.
-        this.seq = hasMore ? (response.value.at(-1)?.seq ?? response.seq) : response.seq;
-        if (response.value.length > 0) this.items = [...this.items, ...response.value].slice(-ITEMS_MAX);
-      }
-      refreshFailures.delete(this);
-    } catch (error) {
-      refreshFailures.set(this, { error, retry: () => this.#loadNewItems() });
-    } finally {
-      this.#isReading = false;
+  async #load(): Promise<readonly TimelineItem[]> {
+    if (this.#isResetDue) this.#seq = 0;
+    this.#isResetDue = false;
+    let items = this.#seq === 0 ? [] : this.items;
+    let sinceSeq = this.#seq;
+    for (let hasMore = true; hasMore; ) {
+      const { seq, value } = await this.#session.call('timeline.read', { sinceSeq });
+      if (value.length > 0) items = items.concat(value).slice(-ITEMS_MAX);
+      hasMore = value.length >= PAGE_SIZE;
+      sinceSeq = seq;
     }
-    if (this.#isStale) this.invalidate();
+    this.#seq = sinceSeq;
+    return items;
   }
 }

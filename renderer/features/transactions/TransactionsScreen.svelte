@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The Transactions area: the coordinator's state diagram, transactional IDs and state records. */
-  import { untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -31,6 +31,8 @@
       untrack(() => selection.select({ kind: 'transaction', transactionalId: newest.transactionalId }));
     }
   });
+
+  onDestroy(() => transactions.hide());
 </script>
 
 <ScreenHeader

@@ -34,6 +34,11 @@ export class TransactionsStore {
       .find((entry) => entry.producerId === producerId && entry.epoch === epoch)?.fencing;
   }
 
+  /** Stops following the selected ID's records, because every reload scans its state partition. */
+  hide(): void {
+    this.shownId = null;
+  }
+
   /** Selects a transactional ID and loads its records. */
   async show(transactionalId: string): Promise<void> {
     if (this.shownId === transactionalId) return;

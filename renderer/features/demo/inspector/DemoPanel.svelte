@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import type { DemoSituation, DemoView } from '#core/lab-api/views/demo-views.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -57,6 +57,8 @@
     const id = transactionalId;
     if (!isReady) untrack(() => void labWindow.attempt(() => transactions.show(id)));
   });
+
+  onDestroy(() => transactions.hide());
 </script>
 
 <InspectorHeader
