@@ -1,5 +1,6 @@
 import { arch, cpus, homedir, platform, totalmem } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import type { Cancel } from '#core/base/clock.ts';
 import { describeError } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
@@ -139,6 +140,8 @@ export function getChosenDataDirectory(option: string | undefined): string | und
  * @throws If a port or directory that the user chose cannot be used.
  */
 export async function startUserLab(options: StartLabOptions): Promise<RunningLab> {
+  // Evicted events and frames are old-generation garbage, and by default V8 lets the heap quadruple before collecting it.
+  setFlagsFromString('--heap-growing-percent=50');
   if (options.data !== undefined) return startLab(options);
   const directory = getDefaultDataDirectory();
   try {

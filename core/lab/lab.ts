@@ -29,6 +29,7 @@ import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
 import { ProcessManager } from './producers/process-manager.ts';
 import type { LabContext } from './runs/lab-context.ts';
+import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
 import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
 import { StateStore } from './state-store.ts';
@@ -122,7 +123,7 @@ export class Lab implements LabContext {
       bus,
       directory,
       port,
-      config: {},
+      config: BROKER_DISK_LIMITS,
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     }).finally(unsubscribe);
     const lab = new Lab(options, { bus, journal, frames, cluster });
@@ -191,7 +192,8 @@ export class Lab implements LabContext {
       consumers: this.consumers,
       logs: this.logs,
     });
-    cluster.brokerEvents?.observe((exchange) => frames.add(exchange, createTopicResolver(cluster)));
+    const topicNames = createTopicResolver(cluster);
+    cluster.brokerEvents?.observe((exchange) => frames.add(exchange, topicNames));
     this.scope.add(bus.subscribe((event) => frames.record(event)));
     this.scope.add(
       bus.subscribe(({ type, data }) => {

@@ -191,7 +191,9 @@ function publishAppended(
 ): void {
   const { batch, marker } = params;
   state.environment.bus.publish('log.appended', {
-    ...state.topicPartition,
+    // With a leading spread, V8 gives each event its own hidden class, which slows down everything that reads the journal.
+    topic: state.topicPartition.topic,
+    partition: state.topicPartition.partition,
     frame: params.frame,
     segment: params.segment.baseOffset,
     position: params.position,

@@ -164,7 +164,7 @@ export class Dispatcher {
     const tookMs = this.#clock.monotonicMs() - exchange.startedMs;
     const lost = response === null ? exchange.handlerResponse : undefined;
     const lostResponseFrame = lost === undefined ? null : this.#encode(request, lost);
-    const completed = { ...exchange, response, responseFrame, lostResponseFrame, tookMs };
+    const completed = { response, responseFrame, lostResponseFrame, tookMs, ...exchange };
     this.#interceptor.notifyObservers(completed);
     if (this.#bus.isObserved) {
       this.#bus.publish('frame.exchanged', toExchangeEvent(completed, this.#services.topics));

@@ -183,9 +183,10 @@ export class LabConsumer {
     });
   }
 
-  #publish({ topicPartition, position, count }: Progress): void {
+  #publish({ topicPartition: { topic, partition }, position, count }: Progress): void {
     this.#options.bus.publish('log.delivered', {
-      ...topicPartition,
+      topic,
+      partition,
       isolation: this.isolation,
       position,
       deliveredCount: count,

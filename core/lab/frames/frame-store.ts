@@ -85,9 +85,9 @@ export class FrameStore {
       version,
       atMs: exchange.receivedAtMs,
       tookMs,
-      request: exchange.requestFrame,
-      response: exchange.responseFrame && Buffer.concat(exchange.responseFrame),
-      lostResponse: exchange.lostResponseFrame ? Buffer.concat(exchange.lostResponseFrame) : undefined,
+      request: copyUnpooled([exchange.requestFrame]),
+      response: exchange.responseFrame && copyUnpooled(exchange.responseFrame),
+      lostResponse: exchange.lostResponseFrame ? copyUnpooled(exchange.lostResponseFrame) : undefined,
       topics: listExchangeTopics(exchange, topicNames),
       expectsResponse: exchange.request['acks'] !== 0,
       isIdle,
@@ -138,6 +138,14 @@ class FramePool {
     if (stored !== undefined) this.#bytes -= countBytes(stored);
     this.frames.delete(frame);
   }
+}
+
+/** A small pooled buffer retains its whole 8 KiB slab, which the size limit would not count. */
+function copyUnpooled(chunks: readonly Buffer[]): Buffer {
+  const copy = Buffer.allocUnsafeSlow(chunks.reduce((size, chunk) => size + chunk.length, 0));
+  let position = 0;
+  for (const chunk of chunks) position += chunk.copy(copy, position);
+  return copy;
 }
 
 function countBytes({ request, response, lostResponse }: StoredFrame): number {

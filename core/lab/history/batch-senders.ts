@@ -1,3 +1,4 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 
@@ -7,8 +8,8 @@ const BATCHES_MAX = 10_000;
 export class BatchSenders {
   /** The Produce requests in progress, by frame number. */
   readonly #requests = new Map<number | undefined, string | null>();
-  /** In insertion order, for eviction. A recreated topic overwrites the entries of its predecessor. */
-  readonly #senders = new Map<string, string | null>();
+  /** A recreated topic overwrites the entries of its predecessor. */
+  readonly #senders = new BoundedMap<string, string | null>(BATCHES_MAX);
 
   /** Returns the client.id of the batch at `baseOffset`, or null if it was not recorded or has been evicted. */
   find(partition: TopicPartition, baseOffset: number): string | null {
@@ -22,8 +23,6 @@ export class BatchSenders {
     else if (type === 'broker.stopped') this.#requests.clear();
     else if (type === 'log.appended' && data.producerId < 0 && this.#requests.has(data.frame)) {
       this.#senders.set(`${partitionName(data)}@${data.baseOffset}`, this.#requests.get(data.frame) ?? null);
-      const [oldest] = this.#senders.keys();
-      if (this.#senders.size > BATCHES_MAX && oldest !== undefined) this.#senders.delete(oldest);
     }
   }
 }

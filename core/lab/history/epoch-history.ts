@@ -1,3 +1,4 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { Cancel } from '#core/base/clock.ts';
 import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
 import type { FencingView } from '#core/lab-api/views/client-views.ts';
@@ -29,7 +30,7 @@ export class EpochHistory {
   /** Epochs whose request has been seen. One from an external client must not be attributed to a later request. */
   readonly #attributed = new WeakSet<RecordedEpoch>();
   /** By the producer ID and epoch that ended, oldest first. These outlive the entries, which TV2 evicts quickly. */
-  readonly #fencings = new Map<string, FencingView>();
+  readonly #fencings = new BoundedMap<string, FencingView>(FENCINGS_MAX);
   readonly #findProcessId: (clientId: string | null) => string | null;
   readonly #unsubscribe: Cancel;
 
@@ -67,8 +68,6 @@ export class EpochHistory {
     // The epoch of a fencing abort belongs to no producer.
     if (ended?.process == null || ended.cause === 'fence') return;
     this.#fencings.set(`${ended.producerId} ${ended.epoch}`, { cause, fenced: ended.process, by });
-    const [oldest] = this.#fencings.keys();
-    if (this.#fencings.size > FENCINGS_MAX && oldest !== undefined) this.#fencings.delete(oldest);
   }
 
   #onEvent(event: AnyEvent): void {

@@ -1,3 +1,4 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
@@ -11,8 +12,8 @@ export class MarkerCauses {
   readonly #prepared = new Map<number, MarkerCause | null>();
   /** The producer ID of each decision, by transactional ID. Completing a transaction can rotate the producer ID. */
   readonly #preparedProducerIds = new Map<string, number>();
-  /** In insertion order, for eviction. A recreated topic overwrites the entries of its predecessor. */
-  readonly #causes = new Map<string, MarkerCause | null>();
+  /** A recreated topic overwrites the entries of its predecessor. */
+  readonly #causes = new BoundedMap<string, MarkerCause | null>(MARKERS_MAX);
 
   /** Returns the cause of the marker at `offset`, or null if it was not recorded or has been evicted. */
   find(partition: TopicPartition, offset: number): MarkerCause | null {
@@ -40,9 +41,6 @@ export class MarkerCauses {
     const decided = this.#prepared.get(append.producerId);
     // Apart from the coordinator, only a WriteTxnMarkers request can write a marker (KIP-664).
     this.#causes.set(toKey(append, append.baseOffset), decided === undefined ? 'admin' : decided);
-    if (this.#causes.size <= MARKERS_MAX) return;
-    const [oldest] = this.#causes.keys();
-    if (oldest !== undefined) this.#causes.delete(oldest);
   }
 }
 

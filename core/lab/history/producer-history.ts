@@ -1,3 +1,4 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { Cancel } from '#core/base/clock.ts';
 import {
   comparePartitions,
@@ -10,6 +11,7 @@ import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import { BatchSenders } from './batch-senders.ts';
+import { EpochOwners } from './epoch-owners.ts';
 import { MarkerCauses } from './marker-causes.ts';
 
 /** Producer IDs retained; the oldest are evicted. */
@@ -19,8 +21,7 @@ type EndMarker = NonNullable<ProducerStatusView['lastMarker']>;
 
 interface KnownProducer {
   transactionalId: string | null;
-  /** Process by epoch. */
-  readonly processes: Map<number, string>;
+  readonly owners: EpochOwners;
   /** Ordinal of the latest transaction that wrote records. */
   transaction: number;
   /** The data epoch for each partition that has no marker yet. The marker may carry a higher epoch. */
@@ -36,7 +37,7 @@ interface KnownProducer {
 export class ProducerHistory {
   readonly markerCauses = new MarkerCauses();
   readonly #senders = new BatchSenders();
-  readonly #producers = new Map<number, KnownProducer>();
+  readonly #producers = new BoundedMap<number, KnownProducer>(PRODUCERS_MAX);
   /** The latest frame number by client ID, API and error code (top-level or per partition). */
   readonly #lastFrames = new Map<string, number>();
   readonly #findProcessId: (clientId: string | null) => string | null;
@@ -66,7 +67,7 @@ export class ProducerHistory {
 
   /** Returns the ID of the lab process or external client that used a producer ID and epoch, or null. */
   findProcessId(producerId: number, epoch: number): string | null {
-    return this.#producers.get(producerId)?.processes.get(epoch) ?? null;
+    return this.#producers.get(producerId)?.owners.find(epoch) ?? null;
   }
 
   /** Like `findProcessId`, for a batch without a producer ID. */
@@ -156,9 +157,9 @@ export class ProducerHistory {
       openPartitions.set(partitionKey, producerEpoch);
       return;
     }
-    const process = producer.processes.get(openPartitions.get(partitionKey) ?? NONE);
+    const process = producer.owners.find(openPartitions.get(partitionKey) ?? NONE);
     openPartitions.delete(partitionKey);
-    if (process === undefined) return;
+    if (process === null) return;
     const { transaction } = producer;
     const existing = lastMarkers.get(process);
     const marker: EndMarker = {
@@ -187,10 +188,7 @@ export class ProducerHistory {
   /** Attributes an epoch to the first process seen using it. A zombie that uses it later is that same process. */
   #attribute(producerId: number, epoch: number, process: string): void {
     if (producerId < 0 || epoch < 0) return;
-    const { processes } = this.#getOrCreateProducer(producerId);
-    if (processes.has(epoch)) return;
-    processes.set(epoch, process);
-    this.#revision++;
+    if (this.#getOrCreateProducer(producerId).owners.add(epoch, process)) this.#revision++;
   }
 
   #getOrCreateProducer(producerId: number): KnownProducer {
@@ -198,14 +196,12 @@ export class ProducerHistory {
     if (existing === undefined) {
       existing = {
         transactionalId: null,
-        processes: new Map(),
+        owners: new EpochOwners(),
         transaction: 0,
         openPartitions: new Map(),
         lastMarkers: new Map(),
       };
       this.#producers.set(producerId, existing);
-      const [oldest] = this.#producers.keys();
-      if (this.#producers.size > PRODUCERS_MAX && oldest !== undefined) this.#producers.delete(oldest);
     }
     return existing;
   }

@@ -1,3 +1,4 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus, LabEvent } from '#core/events/event-bus.ts';
 import type { RejectedWriteDetails, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
@@ -14,7 +15,7 @@ export class RejectedWrites {
   readonly close: () => void;
   readonly #epochHistory: EpochHistory;
   /** Ordered by the time of the partition's latest rejection. */
-  readonly #byPartition = new Map<string, readonly RejectedWriteDetails[]>();
+  readonly #byPartition = new BoundedMap<string, readonly RejectedWriteDetails[]>(PARTITIONS_MAX);
 
   /** @param findProcess Returns the lab process that uses a client ID, or null. */
   constructor(
@@ -65,8 +66,6 @@ export class RejectedWrites {
     };
     this.#byPartition.delete(key);
     this.#byPartition.set(key, [...earlier, write].slice(-WRITES_PER_PARTITION_MAX));
-    const [oldest] = this.#byPartition.keys();
-    if (this.#byPartition.size > PARTITIONS_MAX && oldest !== undefined) this.#byPartition.delete(oldest);
   }
 
   #clearTopic(topic: string): void {

@@ -5,10 +5,8 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { createTopic } from '../lab-clients.ts';
+import { TOPIC_DISK_LIMITS } from './disk-limits.ts';
 
-const MIB = 1024 * 1024;
-/** Bounds the disk use of auto mode. Retention deletes whole segments, so they must be smaller than the limit. */
-const RETENTION = { 'retention.bytes': String(16 * MIB), 'segment.bytes': String(4 * MIB) };
 const DEFAULT_PARTITIONS = 2;
 
 /** @throws {LabError} BAD_INPUT for an internal topic, OTHER_WORKSPACE for a topic of a temporary workspace. */
@@ -22,7 +20,7 @@ export function checkSandboxTopic(lab: Lab, topic: string): void {
 /** Creates a topic with size-based retention. */
 export async function createSandboxTopic(lab: Lab, topic: string, partitions: number): Promise<void> {
   checkSandboxTopic(lab, topic);
-  await createTopic(lab, topic, partitions, RETENTION);
+  await createTopic(lab, topic, partitions, TOPIC_DISK_LIMITS);
 }
 
 /** Creates a sandbox topic for a new client, unless the topic exists. */

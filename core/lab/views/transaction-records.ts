@@ -1,4 +1,5 @@
 import type { YieldingTask } from '#core/base/task.ts';
+import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
 import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
@@ -29,14 +30,45 @@ export async function readTransactionRecords(
   const end = metadata.partition(log)?.logEndOffset;
   if (end === undefined) return [];
   const reader = await logs.openPartition(log);
-  const views: TransactionRecordView[] = [];
-  for await (const scanned of reader.scan(reader.logStartOffset, task).batches) {
-    const batch = await scanned.load();
-    if (!(batch instanceof RecordBatch)) continue;
-    for (const view of decodeTransactionBatch(log.partition, batch, await openRecordsAsync(batch)))
-      if (view.transactionalId === transactionalId) views.push(view);
-    if (views.length >= 2 * RECORDS_MAX) views.splice(0, views.length - RECORDS_MAX);
-    if (batch.lastOffset + 1 >= end) break;
+  let views: readonly TransactionRecordView[] = [];
+  // Reads backwards, so that an active ID costs the same however long the log is. The ranges grow to cross compacted offsets.
+  for (
+    let toOffset = end, span = RECORDS_MAX;
+    toOffset > reader.logStartOffset && views.length < RECORDS_MAX;
+    span *= 2
+  ) {
+    const fromOffset = Math.max(reader.logStartOffset, toOffset - span);
+    views = [
+      ...(await readRange(reader, { partition: log.partition, transactionalId, fromOffset, toOffset }, task)),
+      ...views,
+    ];
+    toOffset = fromOffset;
   }
   return views.slice(-RECORDS_MAX);
+}
+
+interface RecordRange {
+  readonly partition: number;
+  readonly transactionalId: string;
+  readonly fromOffset: number;
+  /** Exclusive. A batch belongs to the range that contains its last offset. */
+  readonly toOffset: number;
+}
+
+async function readRange(
+  reader: PartitionReader,
+  { partition, transactionalId, fromOffset, toOffset }: RecordRange,
+  task: YieldingTask,
+): Promise<readonly TransactionRecordView[]> {
+  const views: TransactionRecordView[] = [];
+  for await (const scanned of reader.scan(fromOffset, task).batches) {
+    const { lastOffset } = scanned.head;
+    const batch = fromOffset <= lastOffset && lastOffset < toOffset ? await scanned.load() : undefined;
+    if (batch instanceof RecordBatch)
+      for (const view of decodeTransactionBatch(partition, batch, await openRecordsAsync(batch)))
+        if (view.transactionalId === transactionalId) views.push(view);
+    if (views.length >= 2 * RECORDS_MAX) views.splice(0, views.length - RECORDS_MAX);
+    if (lastOffset + 1 >= toOffset) break;
+  }
+  return views;
 }

@@ -45,7 +45,6 @@ function listEpochEntries(
     process: null,
   } as const;
   return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
-    ...entry,
     fencing: epochHistory.findFencing(entry.producerId, entry.epoch - 1),
     holders: processes
       .filter(
@@ -53,6 +52,8 @@ function listEpochEntries(
           reportedState?.producerId === entry.producerId && reportedState.producerEpoch === entry.epoch,
       )
       .map(({ id }) => id),
+    // Last, because adding fields after a spread is many times slower.
+    ...entry,
   }));
 }
 

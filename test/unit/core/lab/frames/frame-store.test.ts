@@ -41,6 +41,13 @@ describe('FrameStore', () => {
     expect(frames.get(8)).toBeUndefined();
   });
 
+  it('retains no more memory than the bytes it counts', () => {
+    const frames = new FrameStore();
+    frames.add({ ...createExchange(1, 0), requestFrame: Buffer.from('pooled') }, TOPICS);
+    expect(frames.get(1)?.request.buffer.byteLength).toBe(6);
+    expect(frames.get(1)?.response?.buffer.byteLength).toBe(2);
+  });
+
   it('evicts the oldest frames when the size limit is exceeded', () => {
     const frames = new FrameStore(100);
     for (let frame = 1; frame <= 5; frame++) frames.add(createExchange(frame, 38), TOPICS);

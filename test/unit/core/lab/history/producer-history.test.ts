@@ -44,6 +44,19 @@ function publishAppend(
   });
 }
 
+describe('the owner of an epoch', () => {
+  it('is its first user, after any number of transactions', () => {
+    for (let epoch = 0; epoch < 5_000; epoch++) publishProducerState('A', epoch);
+    publishProducerState('A', 5_001);
+    publishProducerState('B', 5_002);
+    publishProducerState('B', 7);
+    const owners = [0, 7, 4_999, 5_000, 5_001, 5_002].map((epoch) =>
+      history.findProcessId(PRODUCER_ID, epoch),
+    );
+    expect(owners).toEqual(['A', 'A', 'A', null, 'A', 'B']);
+  });
+});
+
 describe('the last marker of a process', () => {
   it('comes from the lowest partition of its last transaction, regardless of write order', () => {
     publishProducerState('A', 0);

@@ -97,6 +97,17 @@ describe('reading the state records of a transactional ID', () => {
     expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 1_000 }, (_, i) => 1_600 + i));
   });
 
+  it('reads only as far back as necessary', async () => {
+    const cluster = toCluster(
+      createStateLog(['old', ...Array.from({ length: 4_000 }, (_, i) => twoIds[i % 2] ?? '')]),
+    );
+    const task = new FakeTask(1);
+    const views = await readTransactionRecords(cluster, 'a', task);
+    expect(views.map(({ offset }) => offset)).toEqual(Array.from({ length: 1_000 }, (_, i) => 2_001 + 2 * i));
+    expect(task.yieldCount).toBeLessThan(3_000);
+    expect(await readTransactionRecords(cluster, 'old', task)).toMatchObject([{ offset: 0 }]);
+  });
+
   it('excludes records appended after the read started', async () => {
     const log = createStateLog(twoIds);
     const { key, value } = encodeTransactionRecord({ transactionalId: 'a', metadata: null, version: 1 });
