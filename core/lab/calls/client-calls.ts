@@ -1,9 +1,8 @@
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
-import { ensureTopic } from '../sandbox/sandbox-topics.ts';
+import { checkSandboxTopic, ensureTopic } from '../sandbox/sandbox-topics.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 
@@ -23,9 +22,7 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
     'consumers.start': async ({ output, ...input }) => {
       const source = { topic: input.topic, transactionalId: null };
       for (const resources of [source, output ?? source]) {
-        const { topic } = resources;
-        if (isInternalTopic(topic))
-          throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
+        checkSandboxTopic(lab, resources.topic);
         lab.workspaces.checkAccess('sandbox', resources);
       }
       if (output !== null && findDownstreamTopics(lab, output.topic).has(input.topic))
@@ -38,8 +35,7 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
       const settings: ProducerSettings = {
         ...PROCESSOR_SETTINGS,
         ...(output ?? { ...source, config: {} }),
-        // The name becomes part of group.instance.id, which allows only these characters.
-        name: input.groupId.replace(/[^\w.-]/g, '_'),
+        name: input.groupId,
         consumer: { ...input, role: output === null ? 'consumer' : 'processor' },
       };
       return startProcess(lab, settings, 'sandbox');

@@ -33,7 +33,8 @@ export function createMemberConfig(
     ...createPipelineConsumerConfig({ groupId, count: POLL_RECORDS_MAX }, connection),
     'isolation.level': isolation,
     // A restarted static member gets its partitions back without waiting for its old session to expire (KIP-345).
-    'group.instance.id': connection.clientId,
+    // The ID allows fewer characters than client.id, whose final process label keeps it unique.
+    'group.instance.id': connection.clientId.replace(/^.*[^\w.-]/s, 'member'),
     'session.timeout.ms': '10000',
     'heartbeat.interval.ms': '2000',
     // New partitions and recreated topics are only discovered by a metadata refresh.
@@ -55,6 +56,7 @@ export class GroupMember {
   #committedKey = '[]';
   #statusKey = '';
   #hasJoined = false;
+  #mustRewind = false;
   #isClosed = false;
 
   constructor(options: GroupMemberOptions) {
@@ -86,6 +88,7 @@ export class GroupMember {
   accept(command: ProducerCommand): boolean {
     if (command.kind === 'setCommitMode') this.#commitMode = command.commitMode;
     else if (command.kind === 'commit' || command.kind === 'abort') this.#requested ??= command.kind;
+    else if (command.kind === 'rewind') this.#mustRewind = true;
     else return false;
     return true;
   }
@@ -99,13 +102,15 @@ export class GroupMember {
 
   async #poll(): Promise<void> {
     const { consumer, pipeline } = this.#options;
-    if (this.#requested === 'abort') await this.#rollBack();
+    if (this.#mustRewind) await this.#rewind();
+    else if (this.#requested === 'abort') await this.#rollBack();
     else if (this.#requested === 'commit') await this.#commit();
     this.#requested = undefined;
     const records = await consumer.poll(POLL_MS).catch((error: Error) => {
       // An error of the revocation callback, such as ProducerFencedException, arrives wrapped in a KafkaException.
       throw error.cause ?? error;
     });
+    if (this.#mustRewind) return;
     this.#report(records);
     for (const { partition, offset } of records) {
       if (!this.#uncommitted.has(partition)) this.#uncommitted.set(partition, offset);
@@ -145,6 +150,17 @@ export class GroupMember {
     this.#uncommitted.clear();
     this.#committedKey = '[]';
     await pipeline?.abort();
+  }
+
+  /** A Kafka consumer tracks positions by topic name, so it would skip the first records of a recreated topic. */
+  async #rewind(): Promise<void> {
+    const { consumer } = this.#options;
+    await this.#rollBack();
+    this.#mustRewind = false;
+    for (const assigned of consumer.assignment()) consumer.seek(assigned, 0);
+    // A commit would be retried for as long as the topic is missing.
+    this.#committedKey = JSON.stringify(consumer.consumedOffsets());
+    this.#print('input topic deleted: seek to offset 0');
   }
 
   #report(records: readonly ConsumerRecord[]): void {

@@ -55,8 +55,11 @@ export class ProcessManager {
     this.#options = options;
     this.close = options.bus.subscribe(({ type, data }) => {
       if (type !== 'topic.deleted') return;
-      for (const { settings, consumption } of this.all()) {
-        if (settings.consumer?.topic === data.topic) consumption.clear();
+      for (const process of this.all()) {
+        if (process.settings.consumer?.topic !== data.topic) continue;
+        process.consumption.clear();
+        // The command fails for a dead process, which has no positions.
+        process.command({ kind: 'rewind' }).catch(() => undefined);
       }
     });
   }

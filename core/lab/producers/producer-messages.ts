@@ -62,6 +62,8 @@ export type ProducerCommand =
   | { readonly kind: 'setAuto'; readonly id: number; readonly auto: AutoSettings }
   /** Writes the records of one more auto-mode transaction, leaves it open and stops auto mode. */
   | { readonly kind: 'haltInTransaction'; readonly id: number }
+  /** Makes a consumer or processor discard its positions, because its input topic was deleted. */
+  | { readonly kind: 'rewind'; readonly id: number }
   | {
       readonly kind: 'setCommitMode';
       readonly id: number;

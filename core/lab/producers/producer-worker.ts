@@ -142,7 +142,8 @@ export class ProducerWorker {
   }
 
   async #execute(command: ProducerCommand, acknowledged: AcknowledgedRecord[]): Promise<Json> {
-    if (this.#member?.accept(command) || command.kind === 'setCommitMode') return null;
+    if (this.#member?.accept(command) || command.kind === 'setCommitMode' || command.kind === 'rewind')
+      return null;
     if (command.kind === 'load') return this.#load(command.load);
     if (command.kind === 'pipeline') return this.#runPipeline(command.plan);
     if (command.kind === 'connectionCount') return this.#requireProducer().connectionCount;
@@ -151,7 +152,10 @@ export class ProducerWorker {
   }
 
   async #run(
-    command: Exclude<ProducerCommand, { kind: 'load' | 'pipeline' | 'connectionCount' | 'setCommitMode' }>,
+    command: Exclude<
+      ProducerCommand,
+      { kind: 'load' | 'pipeline' | 'connectionCount' | 'setCommitMode' | 'rewind' }
+    >,
     acknowledged: AcknowledgedRecord[],
   ): Promise<void> {
     switch (command.kind) {

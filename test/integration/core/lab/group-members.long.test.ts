@@ -112,7 +112,6 @@ test.each(['in', 'out'])(
     await consumer.receives('a');
     // Unlike an admin client, the sandbox also removes the processes that write to a deleted topic.
     await run(topic === 'in' ? calls['topics.delete']({ topic }) : lab.cluster.admin.deleteTopics([topic]));
-    // A consumer tracks positions by topic name, so it only starts over if it notices the deletion.
     await (topic === 'in' ? processor : consumer).reaches({
       output: expect.arrayContaining([expect.objectContaining({ text: 'assigned: no partitions' })]),
       consumption: { partitions: [], records: [] },
@@ -122,6 +121,23 @@ test.each(['in', 'out'])(
     await consumer.receives(...(topic === 'in' ? ['a', 'a', 'b'] : ['a', 'b']));
   },
 );
+
+test('a consumer reads a topic from its start if it is recreated between two metadata refreshes', async () => {
+  const { calls, run, start, write } = await setUp();
+  const consumer = await start();
+  await write('a');
+  await consumer.reaches({ consumption: { receivedCount: 1, lag: 0 } });
+  await run(calls['topics.delete']({ topic: 'in' }));
+  await run(calls['topics.create']({ topic: 'in', partitions: 2 }));
+  await write('b', 'c');
+  await consumer.receives('b', 'c');
+});
+
+test('a consumer keeps a Korean group.id in its client.id', async () => {
+  const { start } = await setUp();
+  const consumer = await start({ groupId: '정산 팀' });
+  await consumer.reaches({ clientId: '정산 팀-A', consumption: { hasJoined: true } });
+});
 
 test.each(['broker.stop', 'broker.crash'] as const)(
   'a commit requested after %s completes when the broker is back',
