@@ -30,6 +30,7 @@ export interface HeldMessage {
   readonly response: Message | undefined;
 }
 
+/** Dependencies of {@link FaultInjector}. */
 export interface FaultInjectorOptions {
   readonly interceptor: Pick<Interceptor, 'onRequest' | 'onResponse'>;
   readonly bus: EventBus;

@@ -41,6 +41,8 @@ export const drawingsEn = {
   'lane.bytesOnDisk': '{size} on disk',
   'lane.from': 'from {offset}',
   'lane.waitsAt': 'waits at LSO {offset}',
+  'lane.folded': '{count, number} more',
+  'lane.foldName': '{partition}, offsets {offset} are folded. Select to open the table.',
   'lane.skips': 'skips',
   'lane.notAppended': 'not appended',
   'lane.injectedFault': 'injected fault',

@@ -43,6 +43,8 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.bytesOnDisk': '{size} 저장됨',
   'lane.from': '오프셋 {offset}부터',
   'lane.waitsAt': 'LSO {offset}에서 대기',
+  'lane.folded': '{count, number}개 생략',
+  'lane.foldName': '{partition}, 오프셋 {offset} 생략됨. 선택하면 표를 엽니다.',
   'lane.skips': '건너뜀',
   'lane.notAppended': '기록되지 않음',
   'lane.injectedFault': '주입된 장애',

@@ -19,6 +19,7 @@ import type {
   FencingView,
   LaneMemberView,
 } from './client-views.ts';
+import type { Resend } from './sequence-views.ts';
 
 /** A query result with the sequence number of the latest event that it reflects. */
 export type Sequenced<T> = { readonly seq: number; readonly value: T };
@@ -205,6 +206,8 @@ export type LaneView = PartitionView & {
   readonly consumers: readonly ConsumerView[];
   /** The user's consumers of a sandbox topic. If there are any, they are drawn instead of `consumers`. */
   readonly members?: readonly LaneMemberView[];
+  /** The batches of a sandbox topic that a retry stored again, by base offset. */
+  readonly duplicates?: { readonly [baseOffset: string]: Resend };
 };
 
 /** One entry in the epoch history of a transactional ID. */

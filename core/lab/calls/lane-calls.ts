@@ -19,7 +19,11 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
             .map(async (log) => {
               const lane = await lab.lanes.read(log, recordsMax);
               if (lab.workspaces.findOwner(lane.topic) !== 'sandbox') return lane;
-              return { ...lane, members: listLaneMembers(log, lane.fromOffset, lab.processes.all(), groups) };
+              return {
+                ...lane,
+                members: listLaneMembers(log, lane.fromOffset, lab.processes.all(), groups),
+                duplicates: lab.history.duplicates.list(lane),
+              };
             }),
         );
       }),

@@ -1,16 +1,12 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { Cancel } from '#core/base/clock.ts';
-import {
-  comparePartitions,
-  parsePartitionName,
-  partitionName,
-  type TopicPartition,
-} from '#core/base/topic-partition.ts';
+import { comparePartitions, parsePartitionName, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, EventBus, LabEvent } from '#core/events/event-bus.ts';
 import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { ProducerStatusView } from '#core/lab-api/views/lab-views.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import { BatchSenders } from './batch-senders.ts';
+import { DuplicateBatches } from './duplicate-batches.ts';
 import { EpochOwners } from './epoch-owners.ts';
 import { MarkerCauses } from './marker-causes.ts';
 
@@ -35,6 +31,7 @@ interface KnownProducer {
  * processes report with observed requests and appends.
  */
 export class ProducerHistory {
+  readonly duplicates = new DuplicateBatches();
   readonly markerCauses = new MarkerCauses();
   readonly #senders = new BatchSenders();
   readonly #producers = new BoundedMap<number, KnownProducer>(PRODUCERS_MAX);
@@ -93,6 +90,7 @@ export class ProducerHistory {
   }
 
   #onEvent(event: AnyEvent): void {
+    this.duplicates.record(event);
     this.markerCauses.record(event);
     this.#senders.record(event);
     switch (event.type) {

@@ -47,10 +47,12 @@
   function select(cell: LaneCell): void {
     focusedKey = cell.key;
     if (cell.target) onSelect(cell.target);
+    else if (cell.isFold) onTable();
   }
 
   function open(cell: LaneCell): void {
     if (cell.target) onOpen(cell.target);
+    else if (cell.isFold) onTable();
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -102,6 +104,7 @@
           tabindex={index === focusIndex ? 0 : -1}
           aria-colindex={index + 1}
           aria-label={cell.name}
+          title={cell.isFold ? cell.name : undefined}
           aria-selected={isChosen}
           onclick={() => select(cell)}
           ondblclick={() => open(cell)}

@@ -1,4 +1,10 @@
 <script lang="ts">
+  /**
+   * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
+   * LSO, high watermark and LEO, consumer rows, and rejected writes to the right of the log end.
+   *
+   * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
+   */
   import { untrack } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
@@ -11,12 +17,6 @@
   import { LaneAnimator } from './lane-animator.ts';
   import type { LaneSize } from './lane-geometry.ts';
   import { layoutLane } from './lane-layout.ts';
-  /**
-   * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
-   * LSO, high watermark and LEO, consumer rows, and rejected writes to the right of the log end.
-   *
-   * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
-   */
   import { formatMemberName } from './lane-members.ts';
   import { getVisiblePart, type IncomingBatch, type LaneCell, type LaneTarget } from './lane-scene.ts';
 

@@ -37,6 +37,8 @@ export interface CellBox {
   readonly text: string | null;
   /** Drawn on a second line. */
   readonly value?: string;
+  /** Whether a retry stored the record again. The status `duplicate` is for a retry that was not stored. */
+  readonly isDuplicate?: boolean;
 }
 
 /** Draws a cell, including its key and glyph if they fit. */
@@ -57,6 +59,7 @@ export function drawCell(context: LaneContext, cell: CellBox): Mark[] {
       }),
       stroke: status === 'plain' ? 'line-strong' : GLYPH_COLOURS[status],
       ...style,
+      ...(cell.isDuplicate && { stroke: GLYPH_COLOURS.fails, fill: GLYPH_BACKGROUNDS.fails }),
     },
   ];
   if (context.cellWidth >= CELL_WIDTH_BAR) marks.push(...drawCellContent(context, cell));
@@ -86,7 +89,11 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
     return [
       ...drawKey(cell, { x: start, y: middle - 3, text: fitText(text, room, { size: 12 }), size: 12 }),
       ...drawKey(cell, { x: start, y: middle + 12, text: value, size: 10 }),
-      ...drawGlyph(cell.verdict, { x: glyphX, y: middle - 7 - glyphSize / 2, size: glyphSize }),
+      ...drawGlyph(cell.isDuplicate ? 'duplicate' : cell.verdict, {
+        x: glyphX,
+        y: middle - 7 - glyphSize / 2,
+        size: glyphSize,
+      }),
     ];
   }
   const sizes = isNarrow ? [11] : [geometry.keySize, 12, 11];
@@ -164,7 +171,7 @@ function createBlocks(
   for (let from = 0; from < run.length; from += PART_CELLS) {
     const count = Math.min(PART_CELLS, run.length - from);
     const bounds = {
-      key: from === 0 ? String(batch.baseOffset) : `${batch.baseOffset}+${from}`,
+      key: String(run[from]?.first),
       x: run[from]?.x ?? 0,
       width: count * context.cellWidth,
     };
@@ -181,6 +188,7 @@ function drawBatch(
   part: { readonly run: readonly LaneColumn[]; readonly from: number; readonly count: number },
 ): Mark[] {
   const { run, from, count } = part;
+  const isDuplicate = context.lane.duplicates?.[batch.baseOffset] !== undefined;
   const cells = run.slice(from, from + count).flatMap((column, at) => {
     const isFirst = from + at === 0;
     const isLast = from + at === run.length - 1;
@@ -191,6 +199,7 @@ function drawBatch(
       verdict: column.record === null ? 'gap' : batch.verdict,
       isFirst,
       isLast,
+      isDuplicate,
       text: column.record === null ? null : (column.record.key ?? column.record.value),
       ...(context.showsValues &&
         column.record !== null && {
@@ -199,27 +208,41 @@ function drawBatch(
         }),
     });
   });
-  return from === 0 && context.showsValues ? [...cells, ...drawProducerName(context, batch, run)] : cells;
+  return from === 0 && context.showsValues ? [...cells, ...drawBatchLabel(context, batch, run)] : cells;
 }
 
-/** Names the producer above a non-transactional batch. A transaction's span has its own label. */
-function drawProducerName(
-  context: LaneContext,
-  batch: LaneBlock['batch'],
-  run: readonly LaneColumn[],
-): Mark[] {
-  if (batch.verdict !== 'plain' || batch.process === null) return [];
+/** Labels a non-transactional batch with its producer, or as a duplicate. A transaction's span has its own label. */
+function drawBatchLabel(context: LaneContext, batch: LaneBlock['batch'], run: readonly LaneColumn[]): Mark[] {
   const style = { size: 11, font: 'ui' } as const;
+  const position = [(run[0]?.x ?? 0) + 6, context.geometry.labelY] as const;
+  const evidence = context.lane.duplicates?.[batch.baseOffset];
+  if (evidence !== undefined)
+    return [
+      drawText(context.t(`sequence.duplicate.${evidence}`), position, {
+        ...style,
+        fill: GLYPH_COLOURS.fails,
+      }),
+    ];
+  if (batch.verdict !== 'plain' || batch.process === null) return [];
   const writer = toProcessLabel(batch.process);
   const room = run.length * context.cellWidth - 10;
   const label =
     findFittingLabel([context.t('lane.fromProducer', { writer })], room, style) ??
     fitText(writer, room, style);
-  return [drawText(label, [(run[0]?.x ?? 0) + 6, context.geometry.labelY], { ...style, fill: 'text-2' })];
+  return [drawText(label, position, { ...style, fill: 'text-2' })];
 }
 
 function drawGap(context: LaneContext, column: LaneColumn): Mark[] {
   const count = column.last - column.first + 1;
+  if (column.isFold) {
+    const x = column.x + (context.cellWidth - BATCH_GAP) / 2;
+    const y = context.geometry.blockY + context.geometry.blockHeight / 2;
+    const style = { size: 11, font: 'ui', anchor: 'middle', fill: 'text-2' } as const;
+    return [
+      drawText('· · ·', [x, y - 3], { ...style, weight: 600 }),
+      drawText(context.t('lane.folded', { count }), [x, y + 12], style),
+    ];
+  }
   return drawCell(context, {
     x: column.x + 1,
     width: context.cellWidth - 1 - BATCH_GAP,

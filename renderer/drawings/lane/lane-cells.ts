@@ -21,10 +21,11 @@ export function layoutCells(context: LaneContext): LaneCell[] {
       width: Math.max(2, cellWidth - inset - (isLast ? BATCH_GAP : 0)),
       height: geometry.blockY + geometry.blockHeight - top + (isMarker ? 4 : 0),
       get name() {
-        return formatCellName(context.name, column, context.t);
+        return formatCellName(context, column);
       },
       target: batch === null ? null : { kind: 'batch', batch, offset: column.first },
       isMarker,
+      isFold: column.isFold,
     };
   });
   const box = getRejectedWriteBounds(context);

@@ -5,7 +5,7 @@ import { SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
 /** Runs of missing offsets longer than this take one column. */
 const EXPANDED_GAP_MAX = 8;
 
-/** A column for one offset or for a collapsed offset gap. */
+/** A column for one offset, a collapsed offset gap or a fold. */
 export interface LaneColumn {
   readonly first: number;
   readonly last: number;
@@ -17,7 +17,12 @@ export interface LaneColumn {
   readonly x: number;
   /** Whether a segment, other than the first one drawn, starts here. */
   readonly startsSegment: boolean;
+  /** Whether the column stands for records that are not drawn. It has no batch. */
+  readonly isFold?: boolean;
 }
+
+/** An inclusive range of offsets that is drawn as one column. */
+export type LaneFold = Pick<LaneColumn, 'first' | 'last'>;
 
 /** Maps offsets to x positions. Each offset has one column of equal width, but a long offset gap collapses into one. */
 export class LaneColumns {
@@ -31,6 +36,7 @@ export class LaneColumns {
     batches: readonly BatchView[],
     bounds: { readonly fromOffset: number; readonly logEndOffset: number },
     cellWidth: number,
+    fold?: LaneFold,
   ) {
     this.cellWidth = cellWidth;
     const columns: LaneColumn[] = [];
@@ -38,9 +44,16 @@ export class LaneColumns {
     let next = bounds.fromOffset;
     let segment: number | undefined;
     const push = (column: Omit<LaneColumn, 'x' | 'startsSegment'>, startsSegment = false) => {
-      columns.push({ ...column, x, startsSegment });
-      x += cellWidth;
       next = column.last + 1;
+      const isFold = fold !== undefined && column.first >= fold.first && column.first <= fold.last;
+      if (isFold && columns.at(-1)?.isFold) return;
+      if (startsSegment) x += SEGMENT_GAP;
+      columns.push({
+        ...(isFold ? { ...fold, batch: null, record: null, isFold } : column),
+        x,
+        startsSegment,
+      });
+      x += cellWidth;
     };
     const pushGaps = (until: number, batch: BatchView | null) => {
       if (until - next > EXPANDED_GAP_MAX) push({ first: next, last: until - 1, batch, record: null });
@@ -50,7 +63,6 @@ export class LaneColumns {
       const { from, to } = batch.slice ?? { from: batch.baseOffset, to: batch.lastOffset };
       pushGaps(from, null);
       const startsSegment = segment !== undefined && batch.segment !== segment;
-      if (startsSegment) x += SEGMENT_GAP;
       segment = batch.segment;
       for (const record of batch.records) {
         pushGaps(record.offset, batch);

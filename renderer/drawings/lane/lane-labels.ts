@@ -6,6 +6,7 @@ import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { formatFencing } from '../fencing-label.ts';
 import type { LaneColumn } from './lane-columns.ts';
+import type { LaneContext } from './lane-scene.ts';
 
 /** Returns the label of the client that wrote a batch, or its PID if the client is unknown. */
 export function formatProducer(
@@ -54,7 +55,7 @@ export function formatRejectionLabels(write: RejectedWriteView, t: Translate): s
 }
 
 /** Returns a cell's accessible name, such as `orders-0, offset 5, aborted, key o-20, A epoch 1`. */
-export function formatCellName(partition: string, column: LaneColumn, t: Translate): string {
+export function formatCellName({ name: partition, lane, t }: LaneContext, column: LaneColumn): string {
   const { batch, record } = column;
   if (batch?.marker) {
     return t('lane.markerName', {
@@ -67,10 +68,12 @@ export function formatCellName(partition: string, column: LaneColumn, t: Transla
     });
   }
   const offset = column.last > column.first ? `${column.first}..${column.last}` : column.first;
+  if (column.isFold) return t('lane.foldName', { partition, offset });
   if (batch === null || record === null) {
     return t('lane.cellName', { partition, offset, verdict: t('glyph.gap'), hasKey: 'no', hasWriter: 'no' });
   }
-  return t('lane.cellName', {
+  const evidence = lane.duplicates?.[batch.baseOffset];
+  const name = t('lane.cellName', {
     partition,
     offset,
     verdict: t(`glyph.${batch.verdict}`),
@@ -80,6 +83,7 @@ export function formatCellName(partition: string, column: LaneColumn, t: Transla
     writer: formatProducer(batch, t),
     epoch: batch.producerEpoch,
   });
+  return evidence === undefined ? name : `${name}, ${t(`sequence.duplicate.${evidence}`)}`;
 }
 
 /** Returns the accessible name of a rejected write. */

@@ -6,7 +6,7 @@ import { drawLine, drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { fitMiddle, measureText } from '../marks/text-width.ts';
 import { layoutBlocks } from './lane-blocks.ts';
 import { layoutCells } from './lane-cells.ts';
-import { LaneColumns } from './lane-columns.ts';
+import { LaneColumns, type LaneFold } from './lane-columns.ts';
 import { layoutFlags } from './lane-flags.ts';
 import {
   CELL_WIDTH_WITH_VALUE,
@@ -19,6 +19,7 @@ import {
   REJECTED_WRITE_CELLS,
   SEGMENT_BAR_HEIGHT,
   TRACK_END,
+  TRACK_START,
 } from './lane-geometry.ts';
 import { drawMemberLabels, drawMemberRows, getMemberY } from './lane-members.ts';
 import { drawBarrier, drawIncomingBatch, drawRejectedWrite } from './lane-rejected-writes.ts';
@@ -52,6 +53,17 @@ function countLaneCells(lane: LaneView, hasIncoming: boolean): number {
   return columns.columns.length + Math.max(beyond, hasIncoming ? 3.2 : 1);
 }
 
+/** Returns the offsets to fold so that the LSO is among the last `count` columns, or undefined if it already is. */
+function findFold({ columns }: LaneColumns, lastStableOffset: number, count: number): LaneFold | undefined {
+  const unstable = columns.filter(({ last }) => last >= lastStableOffset);
+  // The record at the LSO stays visible, unless it is older than the loaded records.
+  const headCount = (unstable[0]?.first ?? 0) <= lastStableOffset ? 1 : 0;
+  const tailCount = Math.max(1, count - headCount - 1);
+  const [first, ...others] = unstable.slice(headCount, -tailCount);
+  const last = others.at(-1);
+  return first && last && { first: headCount === 0 ? lastStableOffset : first.first, last: last.last };
+}
+
 /**
  * Converts a lane view to marks without using the DOM. The label column and the track are separate drawings, so that
  * the labels stay fixed while the track scrolls. Positions along the track come from `LaneColumns`.
@@ -68,8 +80,15 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     showsValues ? CELL_WIDTH_WITH_VALUE : 4,
     options.cellWidth ?? fitCellWidth({ trackWidth: visible, cells }),
   );
-  const columns = new LaneColumns(lane.batches, lane, cellWidth);
-  const needed = columns.endX + (cells - columns.columns.length) * cellWidth + TRACK_END;
+  const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
+  const endWidth = (cells - unfolded.columns.length) * cellWidth + TRACK_END;
+  const fittingCount = Math.floor((visible - TRACK_START - endWidth) / cellWidth);
+  const fold = showsValues ? findFold(unfolded, lane.lastStableOffset, fittingCount) : undefined;
+  const columns = fold ? new LaneColumns(lane.batches, lane, cellWidth, fold) : unfolded;
+  const needed = columns.endX + endWidth;
+  const transactions = groupTransactions(lane.batches, lane.logEndOffset).filter(
+    ({ firstOffset, closeOffset }) => !fold || firstOffset < fold.first || closeOffset > fold.last,
+  );
   const context: LaneContext = {
     lane,
     name: partitionName(lane),
@@ -92,7 +111,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     cellWidth,
     label: drawLabels(context, left),
     background: [...drawBackground(context), ...gaps],
-    spans: drawTransactionSpans(context, groupTransactions(lane.batches, lane.logEndOffset)),
+    spans: drawTransactionSpans(context, transactions),
     blocks,
     rows: [
       ...drawOffsets(context),

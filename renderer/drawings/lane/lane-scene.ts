@@ -68,6 +68,8 @@ export interface LaneCell {
   readonly name: string;
   readonly target: LaneTarget | null;
   readonly isMarker: boolean;
+  /** A fold opens the table, which lists its records. */
+  readonly isFold?: boolean | undefined;
 }
 
 export interface LaneScene {

@@ -124,10 +124,10 @@
   }
   .under {
     position: absolute;
-    bottom: -4px;
+    bottom: -8px;
     left: 50%;
     translate: -50%;
-    scale: 0.6;
+    scale: 0.5;
     line-height: 0;
   }
   .button[aria-busy="true"] {

@@ -70,6 +70,12 @@ export class SequenceLab {
     });
   }
 
+  /** Returns the duplicates that the first partition's lane marks. */
+  async readLaneDuplicates() {
+    const lanes = this.calls['lanes.list']({ topics: [TOPIC], recordsMax: 20 });
+    return (await this.sim.settle(Promise.resolve(lanes))).value[0]?.duplicates;
+  }
+
   /** Returns the kinds of the items and any unusual deliveries, such as `request appended response:lost`. */
   async outline(process: LabProcess): Promise<string> {
     const { items } = await this.view(process);

@@ -3,8 +3,9 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+import type { Attempt } from '../../history/batch-attempts.ts';
 import { findBrokerRole, type Participants } from './participants.ts';
-import { type Attempt, PartitionReplay } from './partition-replay.ts';
+import { PartitionReplay } from './partition-replay.ts';
 
 type Position = Pick<AnyEvent, 'seq' | 'atMs'>;
 

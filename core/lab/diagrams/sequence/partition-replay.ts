@@ -9,24 +9,10 @@ import type {
   SequenceLog,
 } from '#core/lab-api/views/sequence-views.ts';
 import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
+import { type Attempt, recordAppend, recordAttempt } from '../../history/batch-attempts.ts';
 
 const CELLS_MAX = 12;
 const PRODUCERS_MAX = 3;
-/** The number of a client's recent batches in which to look for the original of a resend. */
-const ATTEMPTS_MAX = 16;
-
-type Request = EventPayload<'frame.received'>;
-
-/** One transmission of a batch. */
-export interface Attempt {
-  readonly request: Request;
-  readonly batch: SentBatch;
-  readonly resend: Resend | null;
-  /** Shared by all attempts of a batch, because a delayed original can be appended after its retry. */
-  readonly stored: { readonly offsets: number[]; resend?: Resend };
-  /** Whether the client has no reason to send it again. */
-  isSettled: boolean;
-}
 
 /** Rebuilds the end of a partition's log and its producer state from events, and recognises resent batches. */
 export class PartitionReplay {
@@ -42,26 +28,16 @@ export class PartitionReplay {
   }
 
   /** Records that a client sent a batch. */
-  addAttempt(request: Request, batch: SentBatch): Attempt {
+  addAttempt(request: EventPayload<'frame.received'>, batch: SentBatch): Attempt {
     const attempts = this.#attemptsByClient.get(request.clientId) ?? [];
     this.#attemptsByClient.set(request.clientId, attempts);
-    const identical = attempts.findLast((earlier) => isSameBatch(earlier, request, batch));
-    const original = identical ?? attempts.findLast((earlier) => mayBeReencoded(earlier, request, batch));
-    const stored = original?.stored ?? { offsets: [] };
-    if (original !== undefined) {
-      original.isSettled = true;
-      stored.resend = identical === undefined ? 'likely' : (stored.resend ?? 'certain');
-    }
-    const attempt = { request, batch, resend: stored.resend ?? null, stored, isSettled: request.acks === 0 };
-    if (attempts.push(attempt) > ATTEMPTS_MAX) attempts.shift();
-    return attempt;
+    return recordAttempt(attempts, request, batch);
   }
 
   /** Applies an append. Returns the evidence that it duplicates a stored batch, if any. */
   append(data: EventPayload<'log.appended'>, attempt: Attempt | undefined): Resend | null {
     const { baseOffset, lastOffset, producerId, marker } = data;
-    const duplicate = attempt?.stored.offsets.length ? (attempt.stored.resend ?? null) : null;
-    attempt?.stored.offsets.push(baseOffset);
+    const duplicate = attempt === undefined ? null : recordAppend(attempt, baseOffset);
     if (producerId !== NONE) this.#updateProducer(data);
     let status: LogCell['status'] = data.isTransactional ? 'open' : 'plain';
     if (marker !== '') {
@@ -131,31 +107,4 @@ export class PartitionReplay {
     const lastSequence = marker === '' ? addSequence(baseSequence, recordCount - 1) : NONE;
     this.#producers.set(producerId, { producerId, producerEpoch, lastSequence });
   }
-}
-
-function isSameBatch(earlier: Attempt, request: Request, batch: SentBatch): boolean {
-  if (request.producerId === NONE) return !earlier.isSettled && earlier.batch.crc === batch.crc;
-  return (
-    earlier.batch.baseSequence === batch.baseSequence &&
-    isSameSession(earlier.request, request) &&
-    (earlier.batch.crc === batch.crc || hasSameRecords(earlier.batch, batch))
-  );
-}
-
-/** Within a producer session the sequence number decides, and each transaction has its own records. */
-function mayBeReencoded(earlier: Attempt, request: Request, batch: SentBatch): boolean {
-  if (earlier.isSettled || request.transactionalId !== null) return false;
-  return !isSameSession(earlier.request, request) && hasSameRecords(earlier.batch, batch);
-}
-
-function isSameSession(a: Request, b: Request): boolean {
-  return a.producerId !== NONE && a.producerId === b.producerId && a.producerEpoch === b.producerEpoch;
-}
-
-function hasSameRecords(a: SentBatch, b: SentBatch): boolean {
-  return (
-    a.recordCount === b.recordCount &&
-    a.records.length > 0 &&
-    a.records.every(({ key, value }, i) => key === b.records[i]?.key && value === b.records[i]?.value)
-  );
 }

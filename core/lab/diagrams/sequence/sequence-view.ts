@@ -16,7 +16,7 @@ const LOGS_MAX = 3;
 interface SequenceContext {
   readonly findProcessId: (clientId: string) => string | null;
   readonly epochHistory: EpochHistory;
-  /** The start of the lab, which is the origin of times once the first item has been evicted. */
+  /** The start of the lab, which is the origin of times, except that a complete run starts at its first item. */
   readonly startedAtMs: number;
 }
 
@@ -48,7 +48,7 @@ export function buildSequenceView(
     })),
     omittedClients: participants.omittedClients,
     roles: listRoles(participants, items),
-    startedAtMs: (isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
+    startedAtMs: (query.run !== null && isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
     // Live rows would jump, because a producer's reports arrive after the broker's.
     items: query.run === null ? items : orderPipelinedResponses(items, events),
     isComplete: items.length === folded.length && isComplete,

@@ -3,7 +3,7 @@
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
   import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatSeconds } from '../../../i18n/format-units.ts';
+  import { formatRunTime, formatSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
@@ -68,6 +68,13 @@
     return lifeline < view.clients.length ? 'minmax(8rem, 1.1fr)' : 'minmax(8rem, 1fr)';
   }
 
+  /** Live times match the request list and the process output. A lesson lasts only seconds. */
+  function formatTime(ms: number): string {
+    return scope.run === null
+      ? formatRunTime(ms)
+      : text.t('sequence.time', { seconds: formatSeconds(ms, 2) });
+  }
+
   function toColumn({ shape, from, to }: PlacedItem): string {
     if (shape === 'band') return '1 / -1';
     return `${Math.min(from, to) + FIRST_LINE} / ${shape === 'note' ? -1 : Math.max(from, to) + FIRST_LINE}`;
@@ -125,9 +132,7 @@
         <div data-spacer style:grid-row={row - 1}></div>
       {/if}
       {#if item.kind === 'request'}
-        <span class="time mono" style:grid-row={row}
-          >{text.t('sequence.time', { seconds: formatSeconds(item.atMs - view.startedAtMs, 2) })}</span
-        >
+        <span class="time mono" style:grid-row={row}>{formatTime(item.atMs - view.startedAtMs)}</span>
       {/if}
       <div
         class="item {shape}"

@@ -1,8 +1,8 @@
 <script lang="ts">
+  /** A button that runs a process command and is busy until it completes. */
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  /** A button that runs a process command and is busy until it completes. */
   import Button from '../../../ui/controls/Button.svelte';
   import type { Icon } from '../../../ui/icon.ts';
   import type { ProcessAction } from '../lab-store.svelte.ts';

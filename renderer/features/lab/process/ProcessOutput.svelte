@@ -4,7 +4,7 @@
    * share one tab stop and are navigated with the arrow keys.
    */
   import type { OutputLine } from '#core/lab-api/views/lab-views.ts';
-  import { formatSeconds } from '../../../i18n/format-units.ts';
+  import { formatRunTime } from '../../../i18n/format-units.ts';
 
   interface Props {
     readonly label: string;
@@ -58,7 +58,7 @@
   <ol bind:this={list} aria-label={label}>
     {#each shown as { line, key } (key)}
       <li class={line.tone}>
-        <time>{formatSeconds(line.atMs - startedAtMs, 2)}</time>
+        <time>{formatRunTime(line.atMs - startedAtMs)}</time>
         {#if line.frame !== null}
           {@const frame = line.frame}
           <button
@@ -123,7 +123,7 @@
   }
   time {
     flex: none;
-    width: 5.4ch;
+    min-width: 8ch;
     color: var(--text-3);
     text-align: right;
   }

@@ -27,6 +27,7 @@ describe('sequence view', () => {
       expect(view.logs[0]?.cells.map(({ duplicate }) => duplicate)).toEqual(
         outcome === 'duplicated' ? [null, 'certain'] : [null],
       );
+      expect(await lab.readLaneDuplicates()).toEqual(outcome === 'duplicated' ? { 1: 'certain' } : {});
     },
   );
 
@@ -36,6 +37,7 @@ describe('sequence view', () => {
     for (let i = 0; i < 6; i++) await lab.send(producer, 'A');
     const { items, logs } = await lab.view(producer);
     expect(logs[0]?.cells.filter(({ duplicate }) => duplicate !== null)).toEqual([]);
+    expect(await lab.readLaneDuplicates()).toEqual({});
     const folds = items.filter((item) => item.kind === 'fold');
     expect(folds.map(({ counts }) => counts)).toEqual([{ Produce: 4 }]);
     expect((await lab.view(producer, { expanded: folds.map(({ range }) => range) })).items).toHaveLength(18);
@@ -89,6 +91,13 @@ describe('sequence view', () => {
     expect((await lab.view(producer)).logs[0]?.outcome).toBeNull();
   });
 
+  it('counts live times from the start of the lab, like the request list', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({ config: NO_IDEMPOTENCE });
+    await lab.send(producer, 'A');
+    expect((await lab.view(producer)).startedAtMs).toBe(lab.sim.lab.startedAtMs);
+  });
+
   it('reports evicted events', async () => {
     const lab = await SequenceLab.start();
     const producer = await lab.startProducer({});
@@ -107,6 +116,7 @@ describe('sequence view', () => {
     await lab.calls['faults.release']({ frame, outcome: 'released' });
     await lab.send(producer, 'B');
     expect(await lab.outline(producer)).toContain('request:released appended response:lost');
+    expect(await lab.readLaneDuplicates()).toEqual({ 1: 'certain' });
     expect(await lab.view(producer)).toMatchObject({
       heldFrames: [],
       logs: [{ outcome: { kind: 'duplicated', offset: 1, originalOffset: 0 } }],

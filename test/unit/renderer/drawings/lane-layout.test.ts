@@ -72,6 +72,28 @@ describe('a sandbox lane', () => {
     );
     expect(collectTexts(scene.label).slice(-2)).toEqual(['Consumer D', 'read_committed']);
   });
+
+  it('marks a duplicate', () => {
+    const scene = layoutLane(
+      lane([batch(0), batch(1)], { members: [], duplicates: { 1: 'certain' } }),
+      OPTIONS,
+    );
+    expect(collectTexts(collectMarks(scene))).toContain('duplicate');
+    expect(scene.cells.map(({ name }) => name.endsWith(', duplicate'))).toEqual([false, true]);
+  });
+
+  it.each([5, 100, 120])(
+    'folds its middle so that LSO %i is visible together with the log end',
+    (lastStableOffset) => {
+      const records = Array.from({ length: 60 }, (_, i) => record(100 + i, 'k'));
+      const long = batch(100, { records, recordCount: 60, lastOffset: 159 });
+      const scene = layoutLane(lane([long], { members: [], fromOffset: 100, lastStableOffset }), OPTIONS);
+      expect(scene.flags[0]?.x).toBeGreaterThan(scene.trackWidth - (OPTIONS.width - scene.labelWidth));
+      expect(scene.cells.filter(({ name }) => name.includes('folded'))).toHaveLength(1);
+      expect(scene.cells.at(-1)?.name).toContain('offset 159,');
+      expect(new Set(scene.blocks.map(({ key }) => key)).size).toBe(scene.blocks.length);
+    },
+  );
 });
 
 describe('lane dimensions', () => {

@@ -1,0 +1,66 @@
+import type { EventPayload } from '#core/events/events.ts';
+import type { SentBatch } from '#core/events/sent-batch.ts';
+import type { Resend } from '#core/lab-api/views/sequence-views.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
+
+/** The number of a client's recent batches in which to look for the original of a resend. */
+const ATTEMPTS_MAX = 16;
+
+type Request = EventPayload<'frame.received'>;
+
+/** One transmission of a batch. */
+export interface Attempt {
+  readonly request: Request;
+  readonly batch: SentBatch;
+  readonly resend: Resend | null;
+  /** Shared by all attempts of a batch, because a delayed original can be appended after its retry. */
+  readonly stored: { readonly offsets: number[]; resend?: Resend };
+  /** Whether the client has no reason to send it again. */
+  isSettled: boolean;
+}
+
+/** Adds a transmission to one client's recent `attempts` on one partition, and links it to the batch that it repeats. */
+export function recordAttempt(attempts: Attempt[], request: Request, batch: SentBatch): Attempt {
+  const identical = attempts.findLast((earlier) => isSameBatch(earlier, request, batch));
+  const original = identical ?? attempts.findLast((earlier) => mayBeReencoded(earlier, request, batch));
+  const stored = original?.stored ?? { offsets: [] };
+  if (original !== undefined) {
+    original.isSettled = true;
+    stored.resend = identical === undefined ? 'likely' : (stored.resend ?? 'certain');
+  }
+  const attempt = { request, batch, resend: stored.resend ?? null, stored, isSettled: request.acks === 0 };
+  if (attempts.push(attempt) > ATTEMPTS_MAX) attempts.shift();
+  return attempt;
+}
+
+/** Records that an attempt was appended. Returns the evidence that it duplicates a stored batch, if any. */
+export function recordAppend({ stored }: Attempt, baseOffset: number): Resend | null {
+  return stored.offsets.push(baseOffset) > 1 ? (stored.resend ?? null) : null;
+}
+
+function isSameBatch(earlier: Attempt, request: Request, batch: SentBatch): boolean {
+  if (request.producerId === NONE) return !earlier.isSettled && earlier.batch.crc === batch.crc;
+  return (
+    earlier.batch.baseSequence === batch.baseSequence &&
+    isSameSession(earlier.request, request) &&
+    (earlier.batch.crc === batch.crc || hasSameRecords(earlier.batch, batch))
+  );
+}
+
+/** Within a producer session the sequence number decides, and each transaction has its own records. */
+function mayBeReencoded(earlier: Attempt, request: Request, batch: SentBatch): boolean {
+  if (earlier.isSettled || request.transactionalId !== null) return false;
+  return !isSameSession(earlier.request, request) && hasSameRecords(earlier.batch, batch);
+}
+
+function isSameSession(a: Request, b: Request): boolean {
+  return a.producerId !== NONE && a.producerId === b.producerId && a.producerEpoch === b.producerEpoch;
+}
+
+function hasSameRecords(a: SentBatch, b: SentBatch): boolean {
+  return (
+    a.recordCount === b.recordCount &&
+    a.records.length > 0 &&
+    a.records.every(({ key, value }, i) => key === b.records[i]?.key && value === b.records[i]?.value)
+  );
+}
