@@ -1,8 +1,26 @@
-import { test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import kafkajs from 'kafkajs';
 import { defineExternalClientTests } from './external-client-tests.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
 
 test.describe('kafkajs', { tag: '@long' }, () => {
+  test('keeps the shown topic when an admin client creates another', async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    const admin = new kafkajs.Kafka({
+      brokers: [await ui.readBootstrap()],
+      connectionTimeout: 30_000,
+    }).admin();
+    await admin.createTopics({ topics: [{ topic: 'orders' }] });
+    await page.getByRole('combobox', { name: 'Topic' }).click();
+    await admin.createTopics({ topics: [{ topic: 'audit' }] });
+    await admin.disconnect();
+    await expect(page.getByRole('option', { name: 'audit' })).toBeVisible();
+    await expect(ui.lane('orders-0')).toBeAttached();
+  });
+
   // kafkajs sends ApiVersions v2, which has no software name.
   defineExternalClientTests(
     'not reported by the client',

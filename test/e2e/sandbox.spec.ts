@@ -146,6 +146,12 @@ test.describe('the sandbox', () => {
     await ui.openSandbox();
     await ui.addProducer();
     await expect(page.getByText(/retention.bytes: 16/)).toBeVisible();
+    await ui.button('Add topic').click();
+    const name = page.getByRole('dialog').getByLabel('name');
+    await name.fill('payments');
+    await ui.button('Create topic').click();
+    await expect(name).toHaveAccessibleDescription(/already exists/);
+    await ui.button('Cancel').click();
     await ui.button('Edit topic').click();
     await page.getByRole('dialog').getByLabel('partitions').fill('6');
     await ui.button('Add partitions').click();

@@ -12,12 +12,12 @@
     readonly clientId: string;
     readonly isTransactional: boolean;
     /** False for a consumer, to which no one-click fault applies. */
-    readonly isProducer?: boolean;
+    readonly isProducer: boolean;
     /** False with acks=0. */
     readonly expectsAcks?: boolean;
   }
 
-  const { clientId, isTransactional, isProducer = true, expectsAcks = true }: Props = $props();
+  const { clientId, isTransactional, isProducer, expectsAcks = true }: Props = $props();
   const labWindow = useLabWindow();
   const { session } = labWindow;
   const { t } = useText();

@@ -2,7 +2,7 @@
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { FaultChoicesView, FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { Translator } from '../../i18n/use-text.svelte.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
 
 type Rule = InputOf<'faults.add'>;
 type Fault = FaultsView['rules'][number];
@@ -26,7 +26,7 @@ export function findPreset({
 }
 
 /** Describes an active rule in one line. */
-export function describeFault(fault: Fault, t: Translator['t']): string {
+export function describeFault(fault: Fault, t: Translate): string {
   const { match, action, when = { kind: 'once' } } = fault.rule;
   const preset = findPreset(fault);
   if (preset !== undefined) return t(`fault.pending.${preset.kind}`, { client: match.clientId ?? '' });

@@ -92,12 +92,7 @@
   {/if}
 </Panel>
 {#if adding !== null}
-  <AddConsumerDialog
-    bind:open={() => true, () => (adding = null)}
-    kind={adding}
-    topic={sandbox.topic?.name}
-    onstarted={(process) => sandbox.selectClient(process)}
-  />
+  <AddConsumerDialog kind={adding} onClose={() => (adding = null)} />
 {/if}
 
 <style>

@@ -1,8 +1,8 @@
 <script lang="ts">
+  /** The partitions and diagrams of the selected client, above its latest output. */
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  /** The partitions and diagrams of the selected client, above its latest output. */
   import Button from '../../ui/controls/Button.svelte';
   import Tabs from '../../ui/controls/Tabs.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -10,7 +10,7 @@
   import SequenceDiagram from '../diagrams/sequence/SequenceDiagram.svelte';
   import ProcessOutput from '../lab/process/ProcessOutput.svelte';
   import Suggestions from './Suggestions.svelte';
-  import { TABS, useSandbox } from './sandbox-store.svelte.ts';
+  import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
   import TopicPartitions from './topics/TopicPartitions.svelte';
   import TopicTools from './topics/TopicTools.svelte';
 
@@ -19,7 +19,6 @@
   const sandbox = useSandbox();
   const text = useText();
   const { process, clientId, topic, tab } = $derived(sandbox);
-  const scopedTo = (clientIds: string[]) => ({ scope: { run: null, clientIds, topics: [], untilSeq: null } });
 </script>
 
 <section aria-label={text.t('sandbox.views')}>
@@ -44,9 +43,9 @@
         <Suggestions />
       </div>
     {:else if tab === 'sequence'}
-      <SequenceDiagram {...scopedTo([clientId])} highlightAfterSeq={null} />
+      <SequenceDiagram {...{ scope: createClientScope(clientId) }} />
     {:else if process && process.role !== 'consumer'}
-      <ProducerDiagram {...scopedTo([clientId])} />
+      <ProducerDiagram {...{ scope: createClientScope(clientId) }} />
     {:else}
       <EmptyState title={text.t('sandbox.noBatches')} text={text.t('sandbox.noBatches.body')} />
     {/if}

@@ -21,12 +21,11 @@ interface ClientRow {
 export function toProcessRow(process: ProcessView, t: Translate): ClientRow {
   const { clientId, name, settings, role, state } = process;
   const detail = settings.consumer
-    ? t('sandbox.group', { group: settings.consumer.groupId })
+    ? settings.consumer.isolation
     : t(`guarantee.${classifyGuarantee(settings)}`);
   return {
     clientId,
-    // A consumer's process name is its group.id reduced to ASCII.
-    name: settings.consumer?.groupId ?? name,
+    name,
     badge: toProcessLabel(process.id),
     facts: [t(`sandbox.role.${role}`), detail],
     isAlive: state !== 'dead',

@@ -99,7 +99,6 @@ export const sandboxEn = {
   'sandbox.role.producer': 'Producer',
   'sandbox.role.consumer': 'Consumer',
   'sandbox.role.processor': 'Processor',
-  'sandbox.group': 'group {group}',
   'sandbox.lag': 'lag {lag, number}',
   'sandbox.autoRate': 'auto {rate}/s',
   'sandbox.stopAll': 'Stop all auto modes',
@@ -220,11 +219,28 @@ export const sandboxEn = {
   'status.lag': 'The group of {client} has a lag of {lag, number}.',
   'status.lag.detail':
     'Lag is the high watermark minus the committed offset. It includes markers and aborted records.',
+  'status.notConsuming':
+    '{subject} {reason, select, joining {is joining its group} findingOffsets {is waiting for its group’s offsets} other {has no partition to read}}.',
+  'status.notConsuming.detail':
+    '{reason, select, noTopic {Create the topic {topic} to continue.} unassigned {Each partition of {topic} is assigned to only one member of the group.} other {It reads {topic} once it has its partitions and their committed offsets.}}',
   'status.consuming': '{subject} has received {count, plural, one {# record} other {# records}}.',
   'status.consuming.detail': 'It reads {topic}. Send records to that topic with a producer.',
   'status.held': 'The {api} {phase, select, request {request from} other {response to}} {client} is held.',
   'status.held.detail':
     'Release or drop it in the banner above. The client stops waiting for it after request.timeout.ms.',
+  'status.overtaken':
+    '{subject} retried EndTxn, which ended its transaction. The first request is still held.',
+  'status.overtaken.detail':
+    'Release it during the next transaction: under TV1 it ends that one too, and under TV2 its old epoch is rejected.',
+  'status.lateIgnored': 'The delayed EndTxn from {client} changed nothing.',
+  'status.lateIgnored.detail':
+    'The transaction had already ended with the same result, so no further marker was written.',
+  'status.lateApplied': 'The delayed EndTxn ended a later transaction of {client}.',
+  'status.lateApplied.detail':
+    'Under TV1 consecutive transactions share an epoch, so the coordinator cannot distinguish their requests.',
+  'status.lateRejected': 'The coordinator rejected the delayed EndTxn from {client}.',
+  'status.lateRejected.detail':
+    'It belongs to an earlier transaction and returned {error}. No marker was written.',
   'status.brokerDown':
     'The broker {state, select, crashed {has crashed} starting {is starting} stopping {is shutting down} other {is stopped}}.',
   'status.brokerDown.detail':

@@ -100,7 +100,6 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'sandbox.role.producer': '프로듀서',
   'sandbox.role.consumer': '컨슈머',
   'sandbox.role.processor': '프로세서',
-  'sandbox.group': '그룹 {group}',
   'sandbox.lag': '랙 {lag, number}',
   'sandbox.autoRate': '자동 {rate}회/초',
   'sandbox.stopAll': '자동 전송 모두 중지',
@@ -218,11 +217,27 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.auto.detail': '목표 속도는 모두 합해 초당 레코드 {rate, number}개입니다.',
   'status.lag': '{client:이/가} 속한 그룹의 랙은 {lag, number}입니다.',
   'status.lag.detail': '랙은 하이 워터마크에서 커밋된 오프셋을 뺀 값이며, 마커와 중단된 레코드도 포함합니다.',
+  'status.notConsuming':
+    '{subject:이/가} {reason, select, joining {그룹에 참여하는 중입니다} findingOffsets {그룹의 오프셋을 기다립니다} other {읽을 파티션이 없습니다}}.',
+  'status.notConsuming.detail':
+    '{reason, select, noTopic {{topic} 토픽을 만들면 이어서 읽습니다.} unassigned {{topic} 토픽의 각 파티션은 그룹의 한 멤버에게만 할당됩니다.} other {파티션과 커밋된 오프셋을 받은 뒤 {topic} 토픽을 읽습니다.}}',
   'status.consuming': '{subject:이/가} 레코드 {count, number}개를 받았습니다.',
   'status.consuming.detail': '{topic} 토픽을 읽습니다. 프로듀서로 이 토픽에 레코드를 보내 보세요.',
   'status.held': '{client}의 {api} {phase, select, request {요청} other {응답}}이 보류되었습니다.',
   'status.held.detail':
     '위 배너에서 전달하거나 폐기하세요. 클라이언트는 request.timeout.ms까지만 기다립니다.',
+  'status.overtaken':
+    '{subject:이/가} EndTxn을 재전송해 트랜잭션을 끝냈습니다. 첫 요청은 아직 보류 중입니다.',
+  'status.overtaken.detail':
+    '다음 트랜잭션 도중에 전달해 보세요. TV1에서는 그 트랜잭션까지 끝나고, TV2에서는 이전 에포크라서 거부됩니다.',
+  'status.lateIgnored': '늦게 도착한 {client}의 EndTxn은 아무것도 바꾸지 않았습니다.',
+  'status.lateIgnored.detail': '트랜잭션이 이미 같은 결과로 끝났으므로 마커를 더 쓰지 않았습니다.',
+  'status.lateApplied': '늦게 도착한 EndTxn이 {client}의 이후 트랜잭션을 끝냈습니다.',
+  'status.lateApplied.detail':
+    'TV1에서는 연속된 트랜잭션의 에포크가 같아서 코디네이터가 요청을 구분하지 못합니다.',
+  'status.lateRejected': '코디네이터가 늦게 도착한 {client}의 EndTxn을 거부했습니다.',
+  'status.lateRejected.detail':
+    '이전 트랜잭션의 요청이므로 {error} 오류를 반환했습니다. 마커는 쓰지 않았습니다.',
   'status.brokerDown':
     '브로커가 {state, select, crashed {비정상 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} other {중지되었습니다}}.',
   'status.brokerDown.detail':

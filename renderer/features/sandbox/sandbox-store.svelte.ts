@@ -1,5 +1,6 @@
 import { createContext } from 'svelte';
 import type { InputOf } from '#core/lab-api/contract.ts';
+import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { createAdaptiveView, LiveView } from '../../app/connection/live-view.svelte.ts';
@@ -11,6 +12,11 @@ import type { Status } from './status/status.ts';
 
 /** The tabs of the main panel. */
 export const TABS = ['partitions', 'sequence', 'batches'] as const;
+
+/** Returns the diagram scope of one client's live events. */
+export function createClientScope(clientId: string): DiagramScope {
+  return { run: null, clientIds: [clientId], topics: [], untilSeq: null };
+}
 
 /** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */
 export class SandboxStore {
@@ -34,6 +40,7 @@ export class SandboxStore {
   );
   readonly #drafts = new Map<string, RecordDraft>();
   readonly #labWindow: LabWindow;
+  #lastShownTopic: string | undefined;
 
   constructor(labWindow: LabWindow) {
     this.#labWindow = labWindow;
@@ -58,13 +65,14 @@ export class SandboxStore {
 
   readonly clientId = $derived((this.process ?? this.external)?.clientId);
 
-  /** The topic shown: the chosen one, or else the selected client's. */
+  /** The topic shown: the chosen one, or else the selected client's, or else the one shown before. */
   readonly topic = $derived.by(() => {
     const topics = this.#labWindow.labStore.sandboxTopics.value;
     const find = (wanted: string | null | undefined) => topics.find(({ name }) => name === wanted);
-    return (
-      find(this.chosenTopic) ?? find(this.process?.settings.topic ?? this.external?.topics[0]) ?? topics[0]
-    );
+    const clientTopic = this.process?.settings.topic ?? this.external?.topics[0];
+    const topic = find(this.chosenTopic) ?? find(clientTopic) ?? find(this.#lastShownTopic) ?? topics[0];
+    this.#lastShownTopic = topic?.name;
+    return topic;
   });
 
   /** The live producers that are in auto mode. */
@@ -117,12 +125,7 @@ export class SandboxStore {
       process?.settings.transactionsPerSecond
     )
       return null;
-    const { items } = await session.call('diagrams.sequence', {
-      run: null,
-      clientIds: [clientId],
-      topics: [],
-      untilSeq: null,
-    });
+    const { items } = await session.call('diagrams.sequence', createClientScope(clientId));
     return { clientId, status: describeLastWrite(items) };
   }
 

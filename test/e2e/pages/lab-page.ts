@@ -22,9 +22,11 @@ export interface ProducerFormValues {
   readonly recordCount?: number;
   readonly timeoutMs?: number;
   readonly requestTimeoutMs?: number;
+  /** Lines of `key=value`. */
+  readonly properties?: string;
 }
 
-/** Page object for a producer's card in the demo, or its panel in the sandbox while it is selected. */
+/** Page object for a producer's card in the demo, or a process's panel in the sandbox while it is selected. */
 export class ProcessCard {
   /** The producer's label, such as `A` or `B`. */
   readonly id: string;
@@ -36,7 +38,7 @@ export class ProcessCard {
   }
 
   get region(): Locator {
-    return this.#page.getByRole('region', { name: new RegExp(`^Producer ${this.id},`) });
+    return this.#page.getByRole('region', { name: new RegExp(`^(Producer|Consumer) ${this.id},`) });
   }
 
   button(name: string): Locator {
@@ -51,7 +53,7 @@ export class ProcessCard {
   }
 
   async expectState(state: string): Promise<void> {
-    await expect(this.#page.getByRole('region', { name: `Producer ${this.id}, ${state}` })).toBeVisible();
+    await expect(this.region).toHaveAccessibleName(new RegExp(`, ${state}`));
   }
 }
 
@@ -108,6 +110,12 @@ export class LabPage {
     await expect(this.button('Add producer')).toBeVisible();
   }
 
+  /** Returns the broker address in the title bar. */
+  async readBootstrap(): Promise<string> {
+    const address = this.page.getByRole('banner').getByText(/^127\.0\.0\.1:\d+$/);
+    return (await address.textContent())?.trim() ?? '';
+  }
+
   /** The sandbox's state sentence. */
   get status(): Locator {
     return this.page.getByRole('status', { name: 'Sandbox state' });
@@ -137,6 +145,8 @@ export class LabPage {
       await form.getByLabel('transaction.timeout.ms').fill(String(values.timeoutMs));
     if (values.requestTimeoutMs !== undefined)
       await form.getByLabel('request.timeout.ms').fill(String(values.requestTimeoutMs));
+    if (values.properties !== undefined)
+      await form.getByLabel('more producer.properties').fill(values.properties);
     await form.getByRole('button', { name: 'Start the producer' }).click();
     await expect(form).toBeHidden();
     if (values.recordCount !== undefined)

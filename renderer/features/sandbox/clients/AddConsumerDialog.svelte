@@ -1,61 +1,53 @@
 <script lang="ts">
+  /** The dialog that starts a consumer or a processor. */
   import { untrack } from 'svelte';
   import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
-  import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import Select from '../../../ui/controls/Select.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
-  /** The dialog that starts a consumer or a processor. */
   import { TOPIC_NAME } from '../parse-fields.ts';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
 
   interface Props {
-    open: boolean;
-    readonly kind?: ConsumerSettings['role'];
-    /** The suggested input topic. */
-    readonly topic?: string | null | undefined;
-    readonly onstarted?: (process: ProcessView) => void;
+    readonly kind: ConsumerSettings['role'];
+    readonly onClose: () => void;
   }
 
-  let { open = $bindable(), kind = 'consumer', topic, onstarted }: Props = $props();
+  const { kind, onClose }: Props = $props();
+  const sandbox = useSandbox();
   const labWindow = useLabWindow();
   const { labStore, session } = labWindow;
   const text = useText();
   const formId = $props.id();
   const GROUP_CHARACTERS_MAX = 200;
 
-  let input = $state('');
-  let output = $state('');
-  let groupId = $state('');
+  const isProcessor = untrack(() => kind === 'processor');
+  const shownTopic = sandbox.topic?.name ?? 'events';
+  let input = $state(shownTopic);
+  let output = $state(`${shownTopic}-out`);
+  let groupId = $state(suggestGroupId(isProcessor ? 'enricher' : 'billing'));
   let isolation = $state<ConsumerSettings['isolation']>('read_committed');
-  let commitMode = $state<ConsumerSettings['commitMode']>('auto');
+  let commitMode = $state<ConsumerSettings['commitMode']>(isProcessor ? 'manual' : 'auto');
   let guarantee = $state<'exactlyOnce' | 'atLeastOnce'>('exactlyOnce');
   let isBusy = $state(false);
 
-  const isProcessor = $derived(kind === 'processor');
   const inputError = $derived(findTopicError(input));
   const outputError = $derived(output === input ? text.t('member.sameTopic') : findTopicError(output));
   const isGroupValid = $derived(groupId !== '' && groupId.length <= GROUP_CHARACTERS_MAX);
   const isValid = $derived(isGroupValid && !inputError && !(isProcessor && outputError));
 
-  $effect.pre(() => {
-    if (open) untrack(suggestValues);
-  });
-
-  function suggestValues(): void {
-    input = topic ?? 'events';
-    output = `${input}-out`;
-    commitMode = isProcessor ? 'manual' : 'auto';
+  function suggestGroupId(name: string): string {
     const used = new Set(labStore.processes.value.map(({ settings }) => settings.consumer?.groupId));
-    const name = isProcessor ? 'enricher' : 'billing';
-    groupId = name;
-    for (let number = 2; used.has(groupId); number++) groupId = `${name}-${number}`;
+    let free = name;
+    for (let number = 2; used.has(free); number++) free = `${name}-${number}`;
+    return free;
   }
 
   function findTopicError(name: string): string | undefined {
-    return TOPIC_NAME.test(name) ? undefined : text.t('member.invalidTopic');
+    return TOPIC_NAME.test(name) ? undefined : text.t('producer.problem.topic');
   }
 
   function findTopicHint(name: string): string | undefined {
@@ -78,15 +70,16 @@
         output: isProcessor ? { topic: output, transactionalId } : null,
       });
       await labStore.processes.reload();
-      open = false;
-      onstarted?.(process);
+      sandbox.selectClient(process);
+      onClose();
     });
     isBusy = false;
   }
 </script>
 
 <Dialog
-  bind:isOpen={open}
+  isOpen
+  {onClose}
   title={text.t(`member.add.${kind}`)}
   description={text.t(`member.about.${kind}`)}
   width={520}
@@ -142,7 +135,7 @@
     <p class="faint">{text.t('member.commitHint')}</p>
   </form>
   {#snippet actions()}
-    <Button onclick={() => (open = false)}>{text.t('action.cancel')}</Button>
+    <Button onclick={onClose}>{text.t('action.cancel')}</Button>
     <Button kind="primary" disabled={!isValid} {isBusy} type="submit" form={formId}
       >{text.t('member.start')}</Button
     >

@@ -10,7 +10,6 @@ export const clientsEn = {
   'member.input': 'Input topic',
   'member.output': 'Output topic',
   'member.newTopic': 'This topic will be created.',
-  'member.invalidTopic': 'Use letters, digits, dots, hyphens and underscores.',
   'member.sameTopic': 'Choose a topic other than the input.',
   'member.invalidGroup': 'Enter 1 to 200 characters.',
   'member.guarantee': 'Delivery',

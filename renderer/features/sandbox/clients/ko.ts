@@ -11,7 +11,6 @@ export const clientsKo: Record<keyof typeof clientsEn, string> = {
   'member.input': '입력 토픽',
   'member.output': '출력 토픽',
   'member.newTopic': '이 토픽은 새로 만들어집니다.',
-  'member.invalidTopic': '영문자, 숫자, 점, 하이픈, 밑줄만 사용하세요.',
   'member.sameTopic': '입력 토픽과 다른 토픽을 지정하세요.',
   'member.invalidGroup': '1~200자로 입력하세요.',
   'member.guarantee': '전송 방식',

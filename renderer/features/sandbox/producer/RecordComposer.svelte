@@ -1,6 +1,6 @@
 <script lang="ts">
-  import CircleStop from '@lucide/svelte/icons/circle-stop';
   /** The record fields, producer API calls and auto mode of a producer. */
+  import CircleStop from '@lucide/svelte/icons/circle-stop';
   import Play from '@lucide/svelte/icons/play';
   import { untrack } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';

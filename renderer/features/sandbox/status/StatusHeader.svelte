@@ -1,4 +1,5 @@
 <script lang="ts">
+  /** The sentence that describes the sandbox, and the countdown of an open transaction. */
   import { untrack } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -6,7 +7,6 @@
   import TermText from '../../../ui/terms/TermText.svelte';
   import { useFaults } from '../../faults/feature.ts';
   import { useSandbox } from '../sandbox-store.svelte.ts';
-  /** The sentence that describes the sandbox, and the countdown of an open transaction. */
   import Countdown from './Countdown.svelte';
   import { describeSandbox, listLastingTransactions } from './describe-sandbox.ts';
 

@@ -3,6 +3,7 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ExternalClientView, FencingView } from '#core/lab-api/views/client-views.ts';
 import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
 import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import { classifyMember } from '../clients/member-status.ts';
 import type { Status } from './status.ts';
 
 /** Transactions that end without the user are shown only from this age, so that the sentence does not flicker. */
@@ -78,9 +79,15 @@ function isAutomatic({ state, settings }: ProcessView): boolean {
   );
 }
 
-function describeOutage({ brokerState, held: [held], processes }: SandboxState): Status | undefined {
+function describeOutage({
+  brokerState,
+  held: [held],
+  processes,
+  lastWrite,
+}: SandboxState): Status | undefined {
   if (brokerState !== 'running') return { name: 'brokerDown', params: { state: brokerState } };
   if (held === undefined) return undefined;
+  if (lastWrite?.name === 'overtaken') return lastWrite;
   const sender = processes.find(({ clientId }) => clientId === held.clientId);
   const client = sender ? toProcessLabel(sender.id) : (held.clientId ?? '?');
   return { name: 'held', params: { client, api: held.api, phase: held.phase } };
@@ -142,6 +149,9 @@ function describeActivity({ process, external, processes, lastWrite }: SandboxSt
   const { consumption, settings } = process;
   if (consumption) {
     const params = { count: consumption.receivedCount, topic: settings.consumer?.topic ?? '' };
+    const reason = classifyMember(process, true);
+    if (['noTopic', 'joining', 'unassigned', 'findingOffsets'].includes(reason))
+      return { name: 'notConsuming', params: { ...params, reason } };
     return consumption.lag
       ? { name: 'lag', params: { lag: consumption.lag } }
       : { name: 'consuming', params };

@@ -5,6 +5,31 @@ import type { Status } from './status.ts';
 
 /** Describes the result of a client's latest Produce request or transaction, given its sequence diagram items, oldest first. */
 export function describeLastWrite(items: readonly SequenceItem[]): Status | undefined {
+  return describeLateEndTxn(items) ?? describeLastResult(items);
+}
+
+/** Describes a held EndTxn request that the client's retry overtook, until the first activity after its release. */
+function describeLateEndTxn(items: readonly SequenceItem[]): Status | undefined {
+  const held = items
+    .filter((item) => item.kind === 'request')
+    .findLast(({ api, delivery }) => api === 'EndTxn' && delivery === 'held');
+  if (held === undefined) return undefined;
+  const later = items.slice(items.indexOf(held) + 1);
+  const releaseIndex = later.findIndex((item) => item.kind === 'request' && item.frame === held.frame);
+  const effects = releaseIndex < 0 ? undefined : later.splice(releaseIndex + 1);
+  if (!later.some((item) => item.kind === 'response' && item.api === 'EndTxn' && item.errorCode === 0))
+    return undefined;
+  if (effects === undefined) return { name: 'overtaken' };
+  const causes = effects.flatMap((item) => (item.kind === 'state' ? item.change.cause : []));
+  const response = effects.find((item) => item.kind === 'response');
+  const isSuperseded =
+    effects.some(({ kind }) => kind === 'request' || kind === 'process') || causes.includes('timeout');
+  if (response === undefined || isSuperseded) return undefined;
+  if (response.errorCode) return { ...describeError(response), name: 'lateRejected' };
+  return { name: causes.includes('endTxn') ? 'lateApplied' : 'lateIgnored' };
+}
+
+function describeLastResult(items: readonly SequenceItem[]): Status | undefined {
   const last = items.findLast(
     (item) =>
       item.kind === 'marker' ||

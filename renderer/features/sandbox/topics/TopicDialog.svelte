@@ -1,10 +1,12 @@
 <script lang="ts">
+  /** The dialog that creates a topic, or grows or deletes an existing one. */
   import { untrack } from 'svelte';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
+  import { toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFailure } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  /** The dialog that creates a topic, or grows or deletes an existing one. */
   import Button from '../../../ui/controls/Button.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
   import Dialog from '../../../ui/overlays/Dialog.svelte';
@@ -20,8 +22,7 @@
   const PARTITIONS_MAX = 50;
 
   const { topic, onClose }: Props = $props();
-  const labWindow = useLabWindow();
-  const { session, labStore } = labWindow;
+  const { session, labStore, toasts } = useLabWindow();
   const sandbox = useSandbox();
   const text = useText();
   const formId = $props.id();
@@ -31,6 +32,8 @@
   let name = $state(existing?.name ?? '');
   let count = $state(String(Math.max(2, min)));
   let isBusy = $state(false);
+  /** The reason why the topic was not created, until the name changes. */
+  let rejection = $state<string>();
   const partitions = $derived(parseInteger(count, min, PARTITIONS_MAX));
   const isNameValid = $derived(TOPIC_NAME.test(name));
   const clients = $derived(
@@ -43,12 +46,17 @@
     event.preventDefault();
     if (isBusy) return;
     isBusy = true;
-    await labWindow.attempt(async () => {
+    try {
       if (action === 'delete') await session.call('topics.delete', { topic: name });
       else if (partitions !== null) await session.call(`topics.${action}`, { topic: name, partitions });
       sandbox.chosenTopic = name;
       onClose();
-    });
+    } catch (error) {
+      const failure = toLabFailure(error);
+      const { title, text: hint = '' } = formatFailure(failure, text);
+      if (action === 'create') rejection = `${title} ${hint}`;
+      else toasts.addFailure(failure);
+    }
     isBusy = false;
   }
 </script>
@@ -60,7 +68,8 @@
         label={text.t('topic.name')}
         isMono
         bind:value={name}
-        error={name === '' || isNameValid ? undefined : text.t('producer.problem.topic')}
+        onInput={() => (rejection = undefined)}
+        error={name === '' || isNameValid ? rejection : text.t('producer.problem.topic')}
       />
     {/if}
     {#if action !== 'delete'}

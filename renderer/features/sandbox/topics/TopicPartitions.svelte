@@ -1,11 +1,11 @@
 <script lang="ts">
+  /** The lanes of a topic. With many partitions, one lane is drawn and all have a summary row. */
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { LaneView, SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import LegendList from '../../../drawings/glyphs/LegendList.svelte';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  /** The lanes of a topic. With many partitions, one lane is drawn and all have a summary row. */
   import Chip from '../../../ui/Chip.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
   import Lanes from '../../lab/Lanes.svelte';

@@ -21,6 +21,8 @@ const lane = { topic: 'orders', partition: 0, lastStableOffset: 3, openTransacti
 const settings = { ...DEFAULT_SETTINGS, transactionalId: 'tx' };
 const fencing = { cause: 'newInstance', fenced: 'A', by: 'B' } as const;
 const timeoutAbort = { name: 'aborted', params: { cause: 'timeout' } } as const;
+const held = [{ frame: 1, clientId: 'pay-A', api: 'EndTxn', phase: 'request' }] as const;
+const joining = { hasJoined: false, partitions: [{}] } as unknown as ProcessView['consumption'];
 const createProcess = (overrides: Partial<ProcessView>) =>
   ({ id: 'A', state: 'running', settings, openTransaction: transaction, ...overrides }) as ProcessView;
 
@@ -30,6 +32,9 @@ it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['ackLost', { pendingRecords: 1 }, { lastWrite: { name: 'ackLost' } }],
   ['pending', { pendingRecords: 1 }, { lastWrite: { name: 'duplicated' } }],
   ['open', {}, { lastWrite: { name: 'committed' } }],
+  ['held', { clientId: 'pay-A' }, { held }],
+  ['overtaken', { clientId: 'pay-A' }, { held, lastWrite: { name: 'overtaken' } }],
+  ['notConsuming', { consumption: joining }, { open: [] }],
   ['zombie', { fencing }, {}],
   ['dead', { fencing, state: 'dead' }, { open: [] }],
   ['aborted', { state: 'dead' }, { open: [], lastWrite: timeoutAbort }],

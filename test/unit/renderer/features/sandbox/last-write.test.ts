@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { describeLastWrite } from '../../../../../renderer/features/sandbox/status/last-write.ts';
+import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
+
+it.each([
+  [1, false, 'lateIgnored'],
+  [2, false, 'lateIgnored'],
+  [1, true, 'lateApplied'],
+  [2, true, 'lateRejected'],
+] as const)(
+  'describes an EndTxn released after its retry under TV%i (next transaction open: %s) as %s',
+  async (version, beginsNext, name) => {
+    const lab = await SequenceLab.start(version);
+    const producer = await lab.startProducer({ transactionalId: 'pay' });
+    const readStatus = async () => describeLastWrite((await lab.view(producer)).items)?.name;
+    await lab.addFault('EndTxn', { kind: 'hold' });
+    await lab.run(producer, 'begin');
+    await lab.send(producer, 'A');
+    await lab.run(producer, 'commit');
+    if (beginsNext) {
+      await lab.run(producer, 'begin');
+      await lab.send(producer, 'B');
+    }
+    expect(await readStatus()).toBe('overtaken');
+    const [frame = 0] = (await lab.view(producer)).heldFrames;
+    await lab.calls['faults.release']({ frame, outcome: 'released' });
+    await lab.sim.waitFor(async () => expect(await readStatus()).toBe(name));
+  },
+);
