@@ -1,26 +1,14 @@
-/** The actions of the model-based test. Each one operates the page or an external client and updates the ledger. */
+/** Lists and chooses the actions of the model-based test. */
 import { expect } from '@playwright/test';
 import type { SeededRandom } from '../../support/fakes/seeded-random.ts';
-import { type LabPage, ProcessCard } from '../pages/lab-page.ts';
 import { LessonPage } from '../pages/lesson-page.ts';
-import type { Ledger, LedgerProducer } from './ledger.ts';
-import type { ReferenceClient } from './reference-client.ts';
+import { expectAgreement } from './compare.ts';
+import type { ModelAction, ModelContext } from './context.ts';
+import type { LedgerConsumer, LedgerProducer } from './ledger.ts';
+import { canStartProducer, listProcessActions, startBroker } from './process-actions.ts';
 
-export interface ModelContext {
-  readonly ui: LabPage;
-  readonly client: ReferenceClient;
-  readonly ledger: Ledger;
-  readonly random: SeededRandom;
-}
-
-export interface ModelAction {
-  readonly name: string;
-  /** Relative probability; 0 if the action is not possible in the current state. */
-  readonly weight: number;
-  readonly run: () => Promise<void>;
-}
-
-const LIVE_PRODUCERS_MAX = 5;
+/** Longer than a test, so that no client timeout expires on a slow machine. */
+const CLIENT_TIMEOUT_MS = 900_000;
 const AREAS = [
   'Logs',
   'Transactions',
@@ -35,36 +23,67 @@ const CLAIMS = ['C04', 'C17', 'C20', 'C32', 'C35', 'C39'];
 
 /** Returns the actions that are possible in the ledger's current state. */
 export function listActions(context: ModelContext): ModelAction[] {
-  const { ui, ledger, random } = context;
-  const liveCount = ledger.producers.filter(({ state }) => state !== 'dead').length;
-  const canStart = liveCount < LIVE_PRODUCERS_MAX;
-  const actions: ModelAction[] = [
-    { name: 'add a topic', weight: 2, run: () => addTopic(context) },
-    {
-      name: 'add a transactional producer',
-      weight: canStart ? Math.ceil(8 / (liveCount + 1)) : 0,
-      run: () => addProducer(context, `payments-${random.nextInt(3)}`),
-    },
-    { name: 'add a plain producer', weight: canStart ? 1 : 0, run: () => addProducer(context, null) },
-    { name: 'switch the protocol', weight: 2, run: () => switchProtocol(context) },
-    { name: 'run a scenario', weight: 1, run: () => runScenario(context) },
+  const { ui, ledger } = context;
+  return [
     { name: 'change the area', weight: 2, run: () => visitArea(context) },
-    { name: 'reload', weight: 2, run: async () => void (await ui.page.reload()) },
+    { name: 'reload', weight: 1, run: async () => void (await ui.page.reload()) },
+    ...(ledger.brokerState === 'running'
+      ? listOnlineActions(context)
+      : [{ name: 'Start broker', weight: 12, run: () => startBroker(context) }]),
+    ...ledger.processes.flatMap((process) => listProcessActions(context, process)),
+  ].filter(({ weight }) => weight);
+}
+
+/** Returns the actions that need a running broker. */
+function listOnlineActions(context: ModelContext): ModelAction[] {
+  const { ledger } = context;
+  const canStart = canStartProducer(ledger);
+  const isHeld = ledger.held !== undefined;
+  const transactional = ledger.producers.filter(
+    ({ state, transactionalId }) => state !== 'dead' && transactionalId,
+  );
+  return [
+    { name: 'add a topic', weight: 1, run: () => addTopic(context) },
+    ...(['Transactional', 'Idempotent', 'At least once', 'At most once'] as const).map((guarantee) => ({
+      name: `add a producer: ${guarantee}`,
+      weight: canStart && (guarantee === 'Transactional' ? Math.ceil(12 / 3 ** transactional.length) : 1),
+      run: () => addProducer(context, guarantee),
+    })),
+    ...(['read_committed', 'read_uncommitted'] as const).map((isolation) => ({
+      name: `add a consumer: ${isolation}`,
+      weight: ledger.consumers.every((consumer) => consumer.isolation !== isolation) && 3,
+      run: () => addConsumer(context, isolation),
+    })),
+    // A scenario also switches the protocol, and the ledger does not model a request that spans a switch.
+    { name: 'switch the protocol', weight: !isHeld && 2, run: () => switchProtocol(context) },
+    { name: 'run a scenario', weight: !isHeld && 1, run: () => runScenario(context) },
     ...(['commit', 'abort', 'fence'] as const).map((ending) => ({
       name: `kafkajs: ${ending}`,
       weight: 1,
       run: () => runExternalTransaction(context, ending),
     })),
-    ...ledger.producers.flatMap((producer) => listProducerActions(context, producer, canStart)),
+    ...['Stop broker', 'Crash broker'].map((name) => ({
+      name,
+      weight: 1,
+      run: () => stopBroker(context, name),
+    })),
+    ...['Release', 'Drop'].map((name) => ({
+      name,
+      weight: isHeld && 6,
+      run: () =>
+        context.ui
+          .button(name)
+          .click()
+          .then(() => completeHeld(context)),
+    })),
   ];
-  return actions.filter(({ weight }) => weight > 0);
 }
 
 /** Chooses a possible action at random, in proportion to its weight. */
 export function chooseAction(context: ModelContext): ModelAction {
   return pick(
     context.random,
-    listActions(context).flatMap((action) => Array<ModelAction>(action.weight).fill(action)),
+    listActions(context).flatMap((action) => Array<ModelAction>(Number(action.weight)).fill(action)),
   );
 }
 
@@ -74,85 +93,10 @@ function pick<T>(random: SeededRandom, items: readonly T[]): T {
 
 /** Chooses among a few topics, so that transactions interleave in the same partitions. */
 function pickTopic({ ledger: { topics }, random }: ModelContext): string {
-  return pick(random, [...topics.slice(0, 2), ...topics.slice(-1)]);
-}
-
-function listProducerActions(
-  { ui, ledger }: ModelContext,
-  producer: LedgerProducer,
-  canStart: boolean,
-): ModelAction[] {
-  const { label, state, transaction, transactionalId, isStale } = producer;
-  const card = new ProcessCard(ui.page, label);
-  const onPanel = (name: string, weight: number | false, run: () => Promise<void>): ModelAction => ({
-    name: `${label}: ${name}`,
-    weight: weight || 0,
-    run: async () => {
-      await ui.selectClient(label);
-      await run();
-    },
-  });
-  const press = (button: string, weight: number | false, update: () => unknown): ModelAction =>
-    onPanel(button, weight, async () => {
-      await card.press(button);
-      await update();
-    });
-  const end = (result: 'commit' | 'abort') => (): void => {
-    if (isStale) producer.state = 'fenced';
-    else ledger.endTransaction(transactionalId, result);
-    producer.transaction = 'none';
-  };
-  const isRunning = state === 'running';
-  const isTransactional = transactionalId !== null;
-  const isOpen = transaction === 'empty' || transaction === 'written';
-  const expiresFirst = !isStale && [...ledger.openIds][0] === transactionalId;
-  // Two outcomes of a zombie's EndTxn depend on its own protocol version, which the ledger does not track: an empty
-  // transaction may end without a request, and under TV2 a request with the previous epoch can count as a retry (KIP-890).
-  const endWeight = transaction === 'empty' ? !isStale && 1 : producer.epochLag !== 1 && 4;
-  return [
-    press(
-      'Begin',
-      isRunning && isTransactional && transaction === 'none' && 16,
-      () => (producer.transaction = 'empty'),
-    ),
-    onPanel('Send', isRunning && (isTransactional ? isOpen && 14 : 4), () => send(ui, ledger, producer)),
-    press('Commit', isRunning && isOpen && endWeight, end('commit')),
-    press('Abort', isRunning && transaction !== 'none' && endWeight, end('abort')),
-    press('Pause', isRunning && 2, () => (producer.state = 'paused')),
-    press('Resume', state === 'paused' && 8, () => (producer.state = 'running')),
-    press('Kill', state !== 'dead' && (transaction === 'written' ? 3 : 1), () => (producer.state = 'dead')),
-    press('Restart', state === 'dead' && canStart && 4, async () => {
-      await card.expectState('running');
-      ledger.startProducer(producer);
-    }),
-    onPanel('Skip to the timeout', state === 'dead' && expiresFirst && 4, async () => {
-      await ui.button('Skip to the timeout').click();
-      ledger.fence(transactionalId);
-    }),
-    onPanel('Second instance', canStart && transaction === 'written' && 3, async () =>
-      ledger.startProducer({ ...producer, label: (await ui.startSecondInstance(card)).id }),
-    ),
-  ];
-}
-
-async function send(ui: LabPage, ledger: Ledger, producer: LedgerProducer): Promise<void> {
-  const card = new ProcessCard(ui.page, producer.label);
-  const key = `o-${++producer.sentCount}`;
-  await card.region.getByLabel('Key', { exact: true }).fill(key);
-  await card.press('Send');
-  if (!producer.isStale) {
-    // Send returns before the ACK arrives.
-    await card.press('Flush');
-    ledger.append(producer.topic, key, producer.transactionalId);
-    if (producer.transactionalId !== null) producer.transaction = 'written';
-    return;
-  }
-  // A TV1 zombie can be fenced at AddPartitionsToTxn, before it sends the batch. The client's own state shows which happened.
-  await ui.button('Output and details').click();
-  await expect(ui.inspector).toContainText(/ABORTABLE_ERROR|FATAL_ERROR/);
-  producer.transaction = 'failed';
-  if ((await ui.inspector.textContent())?.includes('FATAL_ERROR')) producer.state = 'fenced';
-  else ledger.reject(producer.topic, key);
+  return pick(
+    random,
+    [0, 0, 1, -1].flatMap((index) => topics.at(index) ?? []),
+  );
 }
 
 async function addTopic({ ui, ledger, random }: ModelContext): Promise<void> {
@@ -168,16 +112,55 @@ async function addTopic({ ui, ledger, random }: ModelContext): Promise<void> {
   ledger.addTopic(topic, partitionCount);
 }
 
-async function addProducer(context: ModelContext, transactionalId: string | null): Promise<void> {
+async function addProducer(context: ModelContext, guarantee: LedgerProducer['guarantee']): Promise<void> {
   const topic = pickTopic(context);
-  // One record per send and long timeouts keep the outcome independent of batching and of the machine's speed.
+  const transactionalId = guarantee === 'Transactional' ? `payments-${context.random.nextInt(3)}` : null;
   const card = await context.ui.addProducer({
     topic,
-    ...(transactionalId === null ? { guarantee: 'Idempotent' } : { transactionalId, timeoutMs: 900_000 }),
-    recordCount: 1,
-    requestTimeoutMs: 30_000,
+    guarantee,
+    ...(transactionalId !== null && { transactionalId, timeoutMs: CLIENT_TIMEOUT_MS }),
+    // A lost message is still retried, because the broker closes its connection.
+    requestTimeoutMs: CLIENT_TIMEOUT_MS,
+    properties: `max.block.ms=${CLIENT_TIMEOUT_MS}`,
   });
-  context.ledger.startProducer({ label: card.id, topic, transactionalId });
+  context.ledger.startProducer({ label: card.id, topic, transactionalId, guarantee });
+}
+
+async function addConsumer(context: ModelContext, isolation: LedgerConsumer['isolation']): Promise<void> {
+  const { ui, ledger, random } = context;
+  const topic = ledger.producers.length > 0 ? pick(random, ledger.producers).topic : pickTopic(context);
+  const label = String.fromCharCode('A'.charCodeAt(0) + ledger.processes.length);
+  await ui.button('Add consumer').click();
+  const form = ui.page.getByRole('dialog');
+  await form.getByLabel('Input topic').fill(topic);
+  await form.getByLabel('group.id').fill(`group-${label}`);
+  await form.getByLabel('isolation.level').click();
+  await ui.page.getByRole('option', { name: isolation }).click();
+  await ui.button('Start').click();
+  await expect(form).toBeHidden();
+  ledger.consumers.push({ label, topic, isolation, state: 'running', offsets: [] });
+}
+
+async function stopBroker(context: ModelContext, button: string): Promise<void> {
+  const { ui, client, ledger } = context;
+  await client.disconnect();
+  await ui.button(button).click();
+  ledger.brokerState = button === 'Stop broker' ? 'stopped' : 'crashed';
+  if (ledger.held === undefined) return;
+  // The outage drops the held request.
+  await startBroker(context);
+  await completeHeld(context);
+}
+
+/** Waits for the end of a transaction whose EndTxn was released, or was dropped and is retried. */
+async function completeHeld({ ui, ledger }: ModelContext): Promise<void> {
+  if (ledger.held === undefined) return;
+  const { producer, result } = ledger.held;
+  await ui.selectClient(producer.label);
+  await expect(ui.button('Begin')).toBeEnabled();
+  ledger.endTransaction(producer.transactionalId, result);
+  producer.transaction = 'none';
+  ledger.held = undefined;
 }
 
 async function switchProtocol({ ui, ledger }: ModelContext): Promise<void> {
@@ -207,10 +190,10 @@ async function runExternalTransaction(
   context: ModelContext,
   ending: 'commit' | 'abort' | 'fence',
 ): Promise<void> {
-  const { client, ledger, random } = context;
+  const { client, ledger } = context;
   const transactionalId = 'external';
   const topic = pickTopic(context);
-  const key = `k-${random.nextInt(100)}`;
+  const key = ledger.nextKey();
   const request = { topic, messages: [{ key, value: 'from kafkajs' }] };
   const transaction = await client.beginTransaction(transactionalId);
   await transaction.send(request);
@@ -218,6 +201,8 @@ async function runExternalTransaction(
   ledger.endTransaction(transactionalId, ending === 'commit' ? 'commit' : 'abort');
   if (ending !== 'fence') return transaction[ending]();
   await client.beginTransaction(transactionalId);
+  // The page settles first, so that only the rejection itself can cause the next update.
+  await expectAgreement(context);
   await expect(transaction.send(request)).rejects.toThrow(/old epoch/);
   ledger.reject(topic, key);
 }

@@ -7,8 +7,9 @@ import { expect } from '@playwright/test';
 import { SeededRandom } from '../../support/fakes/seeded-random.ts';
 import { test as labTest } from '../lab-fixture.ts';
 import { LabPage } from '../pages/lab-page.ts';
-import { chooseAction, listActions, type ModelAction, type ModelContext } from './actions.ts';
+import { chooseAction, listActions } from './actions.ts';
 import { expectAgreement } from './compare.ts';
+import type { ModelAction, ModelContext } from './context.ts';
 import { Ledger } from './ledger.ts';
 import { ReferenceClient } from './reference-client.ts';
 
@@ -23,22 +24,26 @@ const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
-    const address = page.getByRole('banner').getByText(/^127\.0\.0\.1:\d+$/);
-    const client = new ReferenceClient((await address.textContent())?.trim() ?? '');
+    const client = new ReferenceClient(await ui.readBootstrap());
     const ledger = new Ledger();
-    for (let i = 0; i < INITIAL_TOPIC_COUNT; i++) {
-      const partitionCount = i === 0 ? 2 : 1;
-      await client.createTopic(`topic${i}`, partitionCount);
-      ledger.addTopic(`topic${i}`, partitionCount);
-    }
+    const topics = Array.from({ length: INITIAL_TOPIC_COUNT }, (_, i) => ({
+      topic: `topic${i}`,
+      numPartitions: i === 0 ? 2 : 1,
+    }));
+    await client.createTopics(topics);
+    for (const { topic, numPartitions } of topics) ledger.addTopic(topic, numPartitions);
     await use({ ui, client, ledger });
-    await client.close();
+    await client.disconnect();
     expect(pageErrors).toEqual([]);
   },
 });
 
 // A lane renders only the offsets that fit, so the window must be wide enough for the longest partition.
-test.use({ viewport: { width: 1920, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
+test.use({
+  viewport: { width: 3600, height: 900 },
+  deviceScaleFactor: 0.5,
+  contextOptions: { reducedMotion: 'reduce' },
+});
 
 function perform(context: ModelContext, action: ModelAction, step: number): Promise<void> {
   return test.step(`${step}. ${action.name}`, async () => {
@@ -47,10 +52,19 @@ function perform(context: ModelContext, action: ModelAction, step: number): Prom
   });
 }
 
-test('shows fencing, a kill and kafkajs transactions correctly among twelve topics', async ({ sandbox }) => {
+async function performAll(sandbox: Omit<ModelContext, 'random'>, names: readonly string[]): Promise<void> {
   const context = { ...sandbox, random: new SeededRandom(1) };
-  const names = [
-    'add a transactional producer',
+  for (const [index, name] of names.entries()) {
+    const action = listActions(context).find((candidate) => candidate.name === name);
+    if (action === undefined) throw new Error(`"${name}" is not possible at step ${index + 1}`);
+    await perform(context, action, index + 1);
+  }
+  await expectAgreement(context, context.ledger.topics);
+}
+
+test('shows fencing, a kill and kafkajs transactions correctly among twelve topics', async ({ sandbox }) => {
+  await performAll(sandbox, [
+    'add a producer: Transactional',
     'A: Begin',
     'A: Send',
     'A: Pause',
@@ -63,12 +77,24 @@ test('shows fencing, a kill and kafkajs transactions correctly among twelve topi
     'kafkajs: commit',
     'B: Skip to the timeout',
     'kafkajs: fence',
-  ];
-  for (const [index, name] of names.entries()) {
-    const action = listActions(context).find((candidate) => candidate.name === name);
-    if (action === undefined) throw new Error(`"${name}" is not possible at step ${index + 1}`);
-    await perform(context, action, index + 1);
-  }
+  ]);
+});
+
+test('shows consumers correctly through every fault and a broker crash', { tag: '@long' }, async ({
+  sandbox,
+}) => {
+  test.slow();
+  await performAll(sandbox, [
+    ...[
+      'add a producer: Transactional',
+      'add a consumer: read_committed',
+      'add a consumer: read_uncommitted',
+    ],
+    ...['A: Begin', 'A: Lose next ACK', 'A: Send', 'B: Pause', 'C: Kill', 'A: Commit, held', 'Release'],
+    ...['A: Begin', 'Stop broker', 'B: Resume', 'A: Send', 'C: Restart', 'A: Abort, held', 'Crash broker'],
+    ...['add a producer: At least once', 'D: Lose next ACK', 'D: Send'],
+    ...['add a producer: At most once', 'E: Lose next request', 'E: Send', 'E: Send'],
+  ]);
 });
 
 for (let seed = firstSeed; seed <= lastSeed; seed++) {
@@ -76,5 +102,6 @@ for (let seed = firstSeed; seed <= lastSeed; seed++) {
     test.slow();
     const context = { ...sandbox, random: new SeededRandom(seed) };
     for (let step = 1; step <= ACTIONS_PER_SEED; step++) await perform(context, chooseAction(context), step);
+    await expectAgreement(context, context.ledger.topics);
   });
 }

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Returns the state that the sandbox shows. With scope `all`, selects every topic and producer in turn.
+ * Returns the state that the sandbox shows. Unless `topics` is null, selects each of them and every process in turn.
  *
  * Dispatches DOM events, because Playwright's input actions are too slow to repeat that often after every action.
  */
-export function readPage(page: Page, scope: 'current' | 'all') {
-  return page.evaluate(async (scope) => {
+export function readPage(page: Page, topics: readonly string[] | null) {
+  return page.evaluate(async (topics) => {
     const find = (selector: string) => document.querySelector(selector);
     const findAll = (selector: string, root: ParentNode = document) => [...root.querySelectorAll(selector)];
     const listNames = (selector: string, root?: ParentNode) =>
@@ -22,32 +22,28 @@ export function readPage(page: Page, scope: 'current' | 'all') {
         grid.ariaLabel,
         {
           offsets: readText(document.getElementById(grid.getAttribute('aria-describedby') ?? '')),
-          consumers: listNames(`[aria-label^="${grid.ariaLabel}, lab consumer"]`),
+          consumers: listNames(`[role="img"][aria-label^="${grid.ariaLabel}, "]`),
           cells: listNames('[role="gridcell"]', grid),
         },
       ]);
-    const readAllLanes = async () => {
-      const lanes = [];
-      for (let index = 0, count = 1; index < count; index++) {
-        await dispatch(
-          find('[aria-label="Views"] [role="combobox"]'),
-          new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
-        );
-        const options = findAll('[data-select-item]');
-        count = options.length;
-        await dispatch(options[index], new PointerEvent('pointerup', { bubbles: true }));
-        lanes.push(...readLanes());
-      }
-      return lanes;
+    const selectTopic = async (topic: string) => {
+      const select = find('[aria-label="Views"] [role="combobox"]');
+      await dispatch(select, new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+      const option = findAll('[data-select-item]').find((item) => readText(item) === topic);
+      await dispatch(option, new PointerEvent('pointerup', { bubbles: true }));
     };
-    const readProducer = async (row: Element) => {
-      await dispatch(row, new MouseEvent('click', { bubbles: true }));
+    const readReceived = () =>
+      findAll('main table:has(caption) tbody tr').map((row) =>
+        findAll('td', row).slice(0, 3).map(readText).join(' '),
+      );
+    const readProducer = async () => {
       const details = findAll('main button').find((button) => readText(button) === 'Output and details');
       await dispatch(details, new MouseEvent('click', { bubbles: true }));
       const panel = find('main section[aria-label^="Producer "]');
       return {
         name: panel?.ariaLabel,
         panel: readText(panel),
+        fault: readText(find('[aria-label="Faults"] [aria-pressed="true"]')),
         // The inspector lists the producer's PID and epoch, then the coordinator's.
         identities: findAll('aside dd')
           .map(readText)
@@ -60,17 +56,23 @@ export function readPage(page: Page, scope: 'current' | 'all') {
     const rows = findAll('[aria-label="Clients"] li button').filter(
       (row) => !readText(row).includes('External'),
     );
-    const lanes = scope === 'all' ? await readAllLanes() : readLanes();
+    const lanes = topics === null ? readLanes() : [];
+    for (const topic of topics ?? []) lanes.push(...(await selectTopic(topic).then(readLanes)));
     const producers = [];
-    if (scope === 'all') for (const row of rows) producers.push(await readProducer(row));
-    return {
+    const received = [];
+    for (const row of topics === null ? [] : rows) {
+      await dispatch(row, new MouseEvent('click', { bubbles: true }));
+      if (readText(row).includes('Consumer')) received.push(readReceived());
+      else producers.push(await readProducer());
+    }
+    const overview = {
       protocol: findAll('[role="radio"][aria-checked="true"]')
         .map(readText)
         .find((text) => text.startsWith('TV')),
       clients: rows.map(readText),
       countdown: readText(find('[role="timer"] span')),
-      lanes: Object.fromEntries(lanes),
-      producers,
+      banner: findAll('[aria-label="Active faults"] p').map(readText),
     };
-  }, scope);
+    return { overview, lanes: Object.fromEntries(lanes), producers, received };
+  }, topics);
 }

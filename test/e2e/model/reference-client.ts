@@ -56,10 +56,10 @@ export class ReferenceClient {
     });
   }
 
-  async createTopic(topic: string, numPartitions: number): Promise<void> {
+  async createTopics(topics: { topic: string; numPartitions: number }[]): Promise<void> {
     const admin = this.#kafka.admin();
     await admin.connect();
-    await admin.createTopics({ topics: [{ topic, numPartitions }], waitForLeaders: false });
+    await admin.createTopics({ topics, waitForLeaders: false });
     await admin.disconnect();
   }
 
@@ -107,8 +107,21 @@ export class ReferenceClient {
     return identities;
   }
 
-  async close(): Promise<void> {
-    await Promise.all([this.#cluster, ...this.#producers].map((client) => client.disconnect()));
+  /** Returns a group's committed offsets in partition order. The group must read only one topic. */
+  async readCommittedOffsets(groupId: string): Promise<number[]> {
+    const { responses } = await (await this.#cluster.findControllerBroker()).offsetFetch({
+      groupId,
+      topics: [],
+    });
+    const partitions = responses
+      .flatMap((topic) => topic.partitions)
+      .sort((a, b) => a.partition - b.partition);
+    return partitions.map(({ offset }) => Number(offset));
+  }
+
+  /** Closes all connections. The next read reconnects. */
+  async disconnect(): Promise<void> {
+    await Promise.all([this.#cluster, ...this.#producers.splice(0)].map((client) => client.disconnect()));
   }
 
   async #fetch(names: string[], isolationLevel: number): Promise<Map<string, FetchedPartition>> {

@@ -1,0 +1,20 @@
+import type { SeededRandom } from '../../support/fakes/seeded-random.ts';
+import type { LabPage } from '../pages/lab-page.ts';
+import type { Ledger } from './ledger.ts';
+import type { ReferenceClient } from './reference-client.ts';
+
+/** The state of one run. */
+export interface ModelContext {
+  readonly ui: LabPage;
+  readonly client: ReferenceClient;
+  readonly ledger: Ledger;
+  readonly random: SeededRandom;
+}
+
+/** A step that operates the page or an external client and updates the ledger. */
+export interface ModelAction {
+  readonly name: string;
+  /** Relative probability; false if the action is not possible in the current state. */
+  readonly weight: number | false;
+  readonly run: () => Promise<void>;
+}

@@ -1,0 +1,147 @@
+/** The actions on the panel of a producer or consumer. */
+import { expect } from '@playwright/test';
+import { ProcessCard } from '../pages/lab-page.ts';
+import type { ModelAction, ModelContext } from './context.ts';
+import type { Ledger, LedgerConsumer, LedgerProducer } from './ledger.ts';
+
+const LIVE_PRODUCERS_MAX = 4;
+
+/** Returns whether another producer may be started. It could fence the sender of a held request. */
+export function canStartProducer({ producers, held }: Ledger): boolean {
+  return held === undefined && producers.filter(({ state }) => state !== 'dead').length < LIVE_PRODUCERS_MAX;
+}
+
+/** Returns the actions on one process. */
+export function listProcessActions(
+  context: ModelContext,
+  process: LedgerProducer | LedgerConsumer,
+): ModelAction[] {
+  const { ui, ledger } = context;
+  if (ledger.held?.producer === process) return [];
+  const { label, state } = process;
+  const card = new ProcessCard(ui.page, label);
+  const isProducer = 'guarantee' in process;
+  const canRestart = ledger.brokerState === 'running' && (!isProducer || canStartProducer(ledger));
+  const killWeight = isProducer && process.transaction === 'written' ? 3 : 1;
+  const actions = [
+    press(card, 'Pause', state === 'running' && 2, () => (process.state = 'paused')),
+    press(card, 'Resume', state === 'paused' && 8, () => (process.state = 'running')),
+    press(card, 'Kill', state !== 'dead' && killWeight, () => (process.state = 'dead')),
+    press(card, 'Restart', state === 'dead' && canRestart && 5, async () => {
+      await card.expectState('running');
+      if (isProducer) ledger.startProducer(process);
+      else process.state = 'running';
+    }),
+    ...(isProducer ? listSendActions(context, card, process) : []),
+    ...(isProducer ? listTransactionActions(context, card, process) : []),
+  ];
+  return actions.map(({ name, weight, run }) => ({
+    name: `${label}: ${name}`,
+    weight,
+    run: () => ui.selectClient(label).then(run),
+  }));
+}
+
+/** Starts the stopped or crashed broker. */
+export async function startBroker({ ui, ledger }: ModelContext): Promise<void> {
+  await ui.button('Start broker').click();
+  await expect(ui.button('Stop broker')).toBeEnabled();
+  ledger.brokerState = 'running';
+}
+
+function press(card: ProcessCard, name: string, weight: number | false, update: () => unknown): ModelAction {
+  return { name, weight, run: async () => void (await card.press(name).then(update)) };
+}
+
+function listSendActions(context: ModelContext, card: ProcessCard, producer: LedgerProducer): ModelAction[] {
+  const { state, guarantee, transaction, isStale, fault } = producer;
+  const isOpen = transaction === 'empty' || transaction === 'written';
+  const expectsAcks = guarantee !== 'At most once';
+  const canSend =
+    state === 'running' &&
+    (isOpen || guarantee !== 'Transactional') &&
+    // A zombie may be fenced before it sends the request that uses up its fault.
+    !(isStale && fault) &&
+    // With acks=0, a record is lost or not depending on when the client detects the outage.
+    (expectsAcks || context.ledger.brokerState === 'running');
+  const faults = ['Lose next request', ...(expectsAcks ? (['Lose next ACK'] as const) : [])] as const;
+  return [
+    { name: 'Send', weight: canSend && (isOpen || fault ? 14 : 4), run: () => send(context, card, producer) },
+    ...faults.map((name) =>
+      fault === name
+        ? press(card, name, 1, () => (producer.fault = undefined))
+        : press(card, name, canSend && !isStale && !fault && 3, () => (producer.fault = name)),
+    ),
+  ];
+}
+
+/** Sends one record. If the broker is down, the record waits in the buffer and the broker is then started. */
+async function send(context: ModelContext, card: ProcessCard, producer: LedgerProducer): Promise<void> {
+  const { ui, ledger } = context;
+  const key = ledger.nextKey();
+  await card.region.getByLabel('Key', { exact: true }).fill(key);
+  await card.press('Send');
+  if (ledger.brokerState !== 'running') await startBroker(context);
+  if (!producer.isStale) {
+    // Send returns before the ACK arrives.
+    await card.press('Flush');
+    ledger.send(producer, key);
+    return;
+  }
+  // A TV1 zombie can be fenced at AddPartitionsToTxn, before it sends the batch. The client's own state shows which happened.
+  await ui.button('Output and details').click();
+  await expect(ui.inspector).toContainText(/ABORTABLE_ERROR|FATAL_ERROR/);
+  producer.transaction = 'failed';
+  if ((await ui.inspector.textContent())?.includes('FATAL_ERROR')) producer.state = 'fenced';
+  else ledger.reject(producer.topic, key);
+}
+
+function listTransactionActions(
+  { ui, ledger }: ModelContext,
+  card: ProcessCard,
+  producer: LedgerProducer,
+): ModelAction[] {
+  const { state, transaction, transactionalId, isStale } = producer;
+  if (transactionalId === null || ledger.brokerState !== 'running') return [];
+  const isRunning = state === 'running';
+  const isWritten = transaction === 'written';
+  const epochLag = (producer.coordinator?.epoch ?? 0) - (producer.identity?.epoch ?? 0);
+  // Two outcomes of a zombie's EndTxn depend on its own protocol version, which the ledger does not track: an empty
+  // transaction may end without a request, and under TV2 a request with the previous epoch can count as a retry (KIP-890).
+  const endWeight = transaction === 'empty' ? !isStale && 1 : epochLag !== 1 && 4;
+  const listEndings = (button: string, result: 'commit' | 'abort', canEnd: boolean): ModelAction[] => [
+    press(card, button, isRunning && canEnd && endWeight, () => {
+      if (isStale) producer.state = 'fenced';
+      else ledger.endTransaction(transactionalId, result);
+      producer.transaction = 'none';
+    }),
+    {
+      name: `${button}, held`,
+      weight: isRunning && isWritten && !isStale && !ledger.held && 3,
+      run: async () => {
+        await card.press('Hold next EndTxn');
+        await expect(card.button('Hold next EndTxn')).toHaveAttribute('aria-pressed', 'true');
+        await card.button(button).click();
+        ledger.held = { producer, result };
+      },
+    },
+  ];
+  return [
+    press(card, 'Begin', isRunning && transaction === 'none' && 16, () => (producer.transaction = 'empty')),
+    ...listEndings('Commit', 'commit', isWritten || transaction === 'empty'),
+    ...listEndings('Abort', 'abort', transaction !== 'none'),
+    {
+      name: 'Skip to the timeout',
+      weight: state === 'dead' && !isStale && [...ledger.openIds][0] === transactionalId && 4,
+      run: async () => {
+        await ui.button('Skip to the timeout').click();
+        ledger.fence(transactionalId);
+      },
+    },
+    {
+      name: 'Second instance',
+      weight: canStartProducer(ledger) && isWritten && 3,
+      run: async () => ledger.startProducer({ ...producer, label: (await ui.startSecondInstance(card)).id }),
+    },
+  ];
+}
