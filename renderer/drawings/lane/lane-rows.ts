@@ -63,7 +63,7 @@ export function drawConsumerRow(
   }
   const { columns } = context.columns;
   columns.forEach((column, index) => {
-    if (waitsAt !== null && column.first >= waitsAt) return;
+    if (column.isFold || (waitsAt !== null && column.first >= waitsAt)) return;
     const cell: ConsumerCell = {
       y,
       column,

@@ -74,7 +74,8 @@ function assignLevels(transactions: readonly Omit<LaneTransaction, 'level'>[]): 
 }
 
 const RAIL_DISTANCE = 4.5;
-const RAISED_BY = 15;
+/** Height of the lowest raised line above the baseline of the labels that it passes. */
+const RAISED_BY = 13;
 const LEVEL_STEP = 5;
 const OPEN_DASH = '5 4';
 const COLOURS = { open: 'status-open', committed: 'status-committed', aborted: 'status-aborted' } as const;
@@ -96,7 +97,7 @@ export function drawTransactionSpans(
   const first = hidden[0];
   if (first !== undefined) {
     const x = context.columns.getX(first.ownEnd) + 4;
-    const y = context.geometry.railY - RAISED_BY - (LEVELS_MAX - 1) * LEVEL_STEP - 2;
+    const y = context.geometry.labelY - RAISED_BY - (LEVELS_MAX - 1) * LEVEL_STEP;
     const text = context.t('lane.moreLines', { count: hidden.length });
     groups.push({
       key: 'more',
@@ -131,7 +132,7 @@ function drawSpan(
     if (transaction.verdict === 'aborted') marks.push(...drawSlashes(x1, x2, geometry.railY));
   }
   if (level !== null && level < LEVELS_MAX) {
-    const y = geometry.railY - RAISED_BY - level * LEVEL_STEP;
+    const y = geometry.labelY - RAISED_BY - level * LEVEL_STEP;
     const down = marker ? `V${geometry.railY}` : '';
     marks.push({
       kind: 'path',
@@ -159,7 +160,7 @@ function drawSlashes(x1: number, x2: number, railY: number): Mark[] {
     const x = x1 + ((x2 - x1) * third) / 3;
     return [
       drawLine([x - 4, railY + 8], [x + 4, railY - 4], { stroke: 'bg-2', width: 5 }),
-      drawLine([x - 3.5, railY + 7], [x + 3.5, railY - 3], { stroke: 'status-aborted', width: 1.5 }),
+      drawLine([x - 3.5, railY + 7], [x + 3.5, railY - 1.5], { stroke: 'status-aborted', width: 1.5 }),
     ];
   });
 }
@@ -177,7 +178,7 @@ function drawLabel(
   const markerEdge =
     transaction.marker && transaction.level === null ? bounds.x2 - 14 : Number.POSITIVE_INFINITY;
   const lineX =
-    transaction.level !== null && transaction.level < LEVELS_MAX ? bounds.x2 - 2 : Number.POSITIVE_INFINITY;
+    transaction.level !== null && transaction.level < LEVELS_MAX ? bounds.x2 - 6 : Number.POSITIVE_INFINITY;
   // The label of an open transaction must not cross the log end flag.
   const poleX =
     transaction.verdict === 'open'

@@ -206,7 +206,7 @@ export const sandboxEn = {
   'status.fenced.detail': '{client} used its old epoch and received {error}. Nothing was written.',
   'status.timedOut': 'The transaction of {client} timed out and was aborted.',
   'status.timedOut.detail':
-    'The coordinator raised the epoch, so {client} can no longer commit it. Abort, or kill and restart {client}.',
+    'The coordinator raised the epoch, so {client} can no longer commit it. Abort if it has no fatal error yet, or kill and restart {client}.',
   'status.paused': '{subject} is paused.',
   'status.paused.detail': 'It sends no requests until you resume it, as in a long garbage collection pause.',
   'status.fatal': '{subject} received a fatal error.',
@@ -228,10 +228,9 @@ export const sandboxEn = {
   'status.held': 'The {api} {phase, select, request {request from} other {response to}} {client} is held.',
   'status.held.detail':
     'Release or drop it in the banner above. The client stops waiting for it after request.timeout.ms.',
-  'status.overtaken':
-    '{subject} retried EndTxn, which ended its transaction. The first request is still held.',
+  'status.overtaken': '{subject} ended its transaction with a retry of EndTxn.',
   'status.overtaken.detail':
-    'Release it during the next transaction: under TV1 it ends that one too, and under TV2 its old epoch is rejected.',
+    'The first request is still held. Released during the next transaction, it ends that one too, unless the epoch has changed as in TV2.',
   'status.lateIgnored': 'The delayed EndTxn from {client} changed nothing.',
   'status.lateIgnored.detail':
     'The transaction had already ended with the same result, so no further marker was written.',

@@ -205,7 +205,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '{client:은/는} 이전 에포크를 사용해 {error} 오류를 받았습니다. 아무것도 기록되지 않았습니다.',
   'status.timedOut': '{client}의 트랜잭션이 타임아웃되어 중단되었습니다.',
   'status.timedOut.detail':
-    '코디네이터가 에포크를 올렸으므로 커밋할 수 없습니다. 중단하거나 {client:을/를} 강제 종료하고 재시작하세요.',
+    '코디네이터가 에포크를 올렸으므로 커밋할 수 없습니다. 치명적 오류가 나기 전이면 중단하고, 아니면 {client:을/를} 강제 종료하고 재시작하세요.',
   'status.paused': '{subject:이/가} 일시 정지되었습니다.',
   'status.paused.detail': '긴 GC 정지 때처럼 재개할 때까지 요청을 보내지 않습니다.',
   'status.fatal': '{subject}에 치명적 오류가 발생했습니다.',
@@ -226,10 +226,9 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.held': '{client}의 {api} {phase, select, request {요청} other {응답}}이 보류되었습니다.',
   'status.held.detail':
     '위 배너에서 전달하거나 폐기하세요. 클라이언트는 request.timeout.ms까지만 기다립니다.',
-  'status.overtaken':
-    '{subject:이/가} EndTxn을 재전송해 트랜잭션을 끝냈습니다. 첫 요청은 아직 보류 중입니다.',
+  'status.overtaken': '{subject:이/가} EndTxn을 재전송해 트랜잭션을 끝냈습니다.',
   'status.overtaken.detail':
-    '다음 트랜잭션 도중에 전달해 보세요. TV1에서는 그 트랜잭션까지 끝나고, TV2에서는 이전 에포크라서 거부됩니다.',
+    '첫 요청은 아직 보류 중입니다. 다음 트랜잭션 도중에 전달하면 그 트랜잭션도 끝납니다. TV2처럼 에포크가 바뀌었다면 거부됩니다.',
   'status.lateIgnored': '늦게 도착한 {client}의 EndTxn은 아무것도 바꾸지 않았습니다.',
   'status.lateIgnored.detail': '트랜잭션이 이미 같은 결과로 끝났으므로 마커를 더 쓰지 않았습니다.',
   'status.lateApplied': '늦게 도착한 EndTxn이 {client}의 이후 트랜잭션을 끝냈습니다.',
