@@ -14,13 +14,14 @@ import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import WebSocket from 'ws';
-import type { InputOf } from '#core/lab-api/contract.ts';
+import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { type BenchLab, withBenchLab } from './window/bench-lab.ts';
 import { measureMemory } from './window/memory-watch.ts';
 import { measurePageCpu, startWatching } from './window/page-watch.ts';
 import { formatLoadAverage, formatMs, print } from './window/report.ts';
 
 const PRODUCERS = 8;
+const TOPIC = 'payments';
 const TABS = ['Partitions', 'Sequence', 'Batches'];
 
 const { values: args } = parseArgs({
@@ -38,10 +39,10 @@ const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-soak-'));
 
 async function startProducers(socketUrl: string): Promise<void> {
   const input: InputOf<'sandbox.load'> = {
-    topics: [{ name: 'payments', partitions: 3 }],
+    topics: [{ name: TOPIC, partitions: 3 }],
     producers: Array.from({ length: PRODUCERS }, (_, index) => ({
       name: 'order-service',
-      topic: 'payments',
+      topic: TOPIC,
       transactionalId: `soak-${index}`,
       transactionTimeoutMs: 60_000,
       recordsPerTransaction: Number(args.records),
@@ -49,12 +50,29 @@ async function startProducers(socketUrl: string): Promise<void> {
       config: {},
     })),
   };
+  await callLab(socketUrl, 'sandbox.load', input);
+}
+
+async function callLab<N extends CallName>(
+  socketUrl: string,
+  name: N,
+  input: InputOf<N>,
+): Promise<OutputOf<N>> {
   const socket = new WebSocket(socketUrl);
   await once(socket, 'open');
-  socket.send(JSON.stringify({ kind: 'call', id: 1, name: 'sandbox.load', input }));
-  const response = String(await once(socket, 'message').then(([data]) => data));
+  socket.send(JSON.stringify({ kind: 'call', id: 1, name, input }));
+  const [data] = await once(socket, 'message');
   socket.close();
-  if (!JSON.parse(response).ok) throw new Error(`The producers did not start: ${response}`);
+  const response = JSON.parse(String(data));
+  if (!response.ok) throw new Error(`${name} failed: ${data}`);
+  return response.value;
+}
+
+/** Counts the transactions that a consumer has received. On a loaded machine, producers fall below their rate. */
+async function countTransactions(socketUrl: string): Promise<number> {
+  const { value: lanes } = await callLab(socketUrl, 'lanes.list', { topics: [TOPIC], recordsMax: 1 });
+  const records = lanes.reduce((sum, { consumers }) => sum + Number(consumers[0]?.deliveredCount), 0);
+  return Math.round(records / Number(args.records));
 }
 
 /** Returns the CPU time that a process's main thread has used. */
@@ -72,7 +90,7 @@ function measureDiskMb(): number {
 
 const formatShare = (share: number): string => `${(share * 100).toFixed(0)} % CPU`;
 
-async function reportMinute({ page, osPid, collectLatencies }: BenchLab): Promise<void> {
+async function reportMinute({ page, osPid, socketUrl, collectLatencies }: BenchLab): Promise<void> {
   const start = { atMs: performance.now(), cpuMs: readCpuMs(osPid) };
   for (const tab of TABS) {
     await page.getByRole('tab', { name: tab }).click();
@@ -86,7 +104,9 @@ async function reportMinute({ page, osPid, collectLatencies }: BenchLab): Promis
   print(
     `  lab: ${ownMb.toFixed(0)} MB, with its processes ${treeMb.toFixed(0)} MB, ${formatShare(share)}, disk ${measureDiskMb().toFixed(1)} MB`,
   );
-  print(`  ${await collectLatencies()}; load ${formatLoadAverage()}`);
+  print(
+    `  ${await collectLatencies()}; ${await countTransactions(socketUrl)} transactions so far; load ${formatLoadAverage()}`,
+  );
 }
 
 try {

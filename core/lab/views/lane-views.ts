@@ -2,7 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { readBatchRange } from '#core/inspect/pages/read-page.ts';
-import type { BatchView } from '#core/inspect/views/log-views.ts';
+import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterPartition } from '../cluster/cluster.ts';
 import type { ConsumerPool } from '../consumers/consumer-pool.ts';
@@ -55,7 +55,7 @@ export class LaneViews {
     return {
       ...view,
       fromOffset: first,
-      batches,
+      batches: batches.map((batch) => ignoreLaterMarker(batch, view)),
       rejectedWrites: rejectedWrites.list(topic, partition),
       consumers: consumers.views(log, first),
     };
@@ -91,6 +91,14 @@ export class LaneViews {
     batches.catch(() => cache.delete(partition));
     return batches;
   }
+}
+
+/** Keeps a transaction open if its marker was appended during the read, so that it agrees with the lane's offsets. */
+function ignoreLaterMarker(batch: BatchView, { openTransactions }: PartitionView): BatchView {
+  const wasOpen = openTransactions.some(
+    ({ producerId, firstOffset }) => producerId === batch.producerId && firstOffset <= batch.baseOffset,
+  );
+  return wasOpen ? { ...batch, verdict: 'open', markerOffset: null } : batch;
 }
 
 /** Omits deleted records: DeleteRecords can move the log start offset into the middle of a batch. */

@@ -1,6 +1,7 @@
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { evictItems } from './evict-items.ts';
 
 /** Maximum items per response. After a full page, another is requested. */
 const PAGE_SIZE = 5000;
@@ -68,7 +69,7 @@ export class TimelineStore {
     let sinceSeq = this.#seq;
     for (let hasMore = true; hasMore; ) {
       const { seq, value } = await this.#session.call('timeline.read', { sinceSeq });
-      if (value.length > 0) items = items.concat(value).slice(-ITEMS_MAX);
+      if (value.length > 0) items = evictItems(items.concat(value), ITEMS_MAX);
       hasMore = value.length >= PAGE_SIZE;
       sinceSeq = seq;
     }

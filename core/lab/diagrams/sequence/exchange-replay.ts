@@ -140,7 +140,7 @@ export class ExchangeReplay {
       exchange.isDisconnected ? 'lost' : exchange.responseDelivery,
     );
     const errorCode = data.errorCode || (partitionErrors[0]?.errorCode ?? 0);
-    this.#items.push({ ...response, errorCode, assigned, fetchedBytes, coordinatorId });
+    this.#items.push(Object.assign(response, { errorCode, assigned, fetchedBytes, coordinatorId }));
   }
 
   #onFault(event: LabEvent<'fault.applied'>): void {

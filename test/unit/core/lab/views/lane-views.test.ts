@@ -1,0 +1,23 @@
+import { expect, it, vi } from 'vitest';
+import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
+
+it('shows a transaction as open if it commits while the lane is being read', async () => {
+  const lab = await SequenceLab.start();
+  const producer = await lab.startProducer({ transactionalId: 'pay' });
+  await lab.run(producer, 'begin');
+  await lab.send(producer, 'A');
+  const { logs } = lab.sim.lab;
+  vi.spyOn(logs, 'openPartition').mockImplementationOnce(async (partition) => {
+    await producer.command({ kind: 'commit' });
+    while (logs.describePartition(partition).logEndOffset < 2) await lab.waitForEvent('log.appended');
+    return logs.openPartition(partition);
+  });
+  const readLanes = async () =>
+    (await lab.calls['lanes.list']({ topics: ['payments'], recordsMax: 10 })).value;
+  expect(await lab.sim.settle(readLanes())).toMatchObject([
+    { lastStableOffset: 0, batches: [{ verdict: 'open' }] },
+  ]);
+  expect(await lab.sim.settle(readLanes())).toMatchObject([
+    { lastStableOffset: 2, batches: [{ verdict: 'committed' }, { verdict: 'marker-commit' }] },
+  ]);
+});
