@@ -1,3 +1,4 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
@@ -11,7 +12,7 @@ const DUPLICATES_MAX = 1_000;
 /** Records the recent batches that were stored again because a client retried. Transactions cannot cause any. */
 export class DuplicateBatches {
   /** By partition and client.id. */
-  readonly #recent = new Map<string, Attempt[]>();
+  readonly #recent = new BoundedMap<string, Attempt[]>(SENDERS_MAX);
   /** The requests in progress, by frame number. */
   readonly #open = new Map<number | undefined, { connection: number | null; readonly attempts: Attempt[] }>();
   #duplicates: (TopicPartition & { readonly baseOffset: number; readonly evidence: Resend })[] = [];
@@ -47,8 +48,6 @@ export class DuplicateBatches {
       const key = `${partitionName(batch)} ${request.clientId}`;
       const recent = this.#recent.get(key) ?? [];
       this.#recent.set(key, recent);
-      const [oldest] = this.#recent.keys();
-      if (this.#recent.size > SENDERS_MAX && oldest !== undefined) this.#recent.delete(oldest);
       return recordAttempt(recent, request, batch);
     });
     this.#open.set(request.frame, { connection: request.connection, attempts });
