@@ -77,7 +77,7 @@ export const labMessage = defineMessages({
   'hint.resume': 'Resume the producer first.',
   'hint.reopen': 'Open it again.',
   'hint.captureLimit':
-    'A request is captured when it completes. Only the latest 20,000 are retained, up to 32 MB.',
+    'A request is captured when it completes. Only the latest 10,000 are retained, up to 32 MB.',
   'hint.waitOrCancel': 'Wait for it to finish, or cancel it.',
   'hint.selectAnother': 'Select a different one.',
   'hint.useEmbeddedBroker': 'Use the built-in broker.',

@@ -8,7 +8,8 @@ import { isLabConsumer } from '../consumers/consumer-client-id.ts';
 import { isIdleExchange } from './idle-exchange.ts';
 
 const BYTES_MAX = 32 * 1024 * 1024;
-const FRAMES_MAX = 20_000;
+/** Small frames take far more memory than their bytes, so their number is limited too. */
+const FRAMES_MAX = 10_000;
 const IDLE_BYTES_MAX = 1024 * 1024;
 /** Number of heartbeats and empty fetches that are retained. */
 export const IDLE_FRAMES_MAX = 1_000;

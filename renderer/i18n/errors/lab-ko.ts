@@ -77,7 +77,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.deleted': '목록을 불러온 뒤 삭제되었을 수 있습니다.',
   'hint.resume': '먼저 프로듀서를 재개하세요.',
   'hint.reopen': '다시 여세요.',
-  'hint.captureLimit': '요청은 처리가 끝날 때 기록되며, 최근 20,000건(최대 32 MB)만 보관합니다.',
+  'hint.captureLimit': '요청은 처리가 끝날 때 기록되며, 최근 10,000건(최대 32 MB)만 보관합니다.',
   'hint.waitOrCancel': '끝날 때까지 기다리거나 취소하세요.',
   'hint.selectAnother': '다른 항목을 선택하세요.',
   'hint.useEmbeddedBroker': '내장 브로커를 사용하세요.',
