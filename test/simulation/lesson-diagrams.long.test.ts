@@ -49,6 +49,7 @@ test.each([
     ['order-1: none', 'order-1: none'],
     ['order-1 order-1: duplicated', 'order-1: deduplicated'],
   ],
+  ['five-batches', [expect.stringMatching(/6b: deduplicated$/)], [expect.stringMatching(/6b: none$/)]],
   ['order-kept', ['B0: rejected'], ['B0 B1 B2: retried']],
   ['order-lost', ['B0: rejected', 'B0: rejected'], ['B0 B2 B1: reordered', 'B0 B1 B2: none']],
 ])('%s draws its outcome only after the prediction', async (id, before, after) => {

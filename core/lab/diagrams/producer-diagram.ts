@@ -11,7 +11,8 @@ import { AccumulatorReplay, isIncomplete } from './accumulator-replay.ts';
 
 const RECORDS_MAX = 5;
 const PARTITIONS_MAX = 12;
-const REQUESTS_MAX = 3;
+/** Each sent batch takes a line. With more, only the latest request is shown. */
+const REQUEST_LINES_MAX = 3;
 const BATCHES_MAX = 100;
 const NO_TOTALS = { reservedBytes: 0, appendedRecords: 0, waitingRecords: 0, sentRecords: 0 };
 
@@ -49,7 +50,10 @@ export function buildProducerDiagram(
     records: replay.records.slice(-RECORDS_MAX),
     queues: listQueues(replay, partitionCount),
     partitionCount,
-    requests: requests.length > REQUESTS_MAX ? requests.slice(-1) : requests,
+    requests:
+      requests.flatMap((request) => request.batches).length > REQUEST_LINES_MAX
+        ? requests.slice(-1)
+        : requests,
     requestCount: requests.length,
     reasons: countReasons(batches),
     batches: batches.slice(-BATCHES_MAX).map((batch) => ({ ...batch, records: [] })),

@@ -306,6 +306,8 @@ export class ExchangeReplay {
     if (log === undefined || this.#findClient(data.clientId) < 0) return;
     const attempt = this.#completedAttempts.find(({ batch }) => isSamePartition(batch, data));
     if (attempt?.stored.offsets.length === 0) log.outcome = { kind: 'rejected', batch: attempt.batch };
+    // An earlier match would be read as the result of this retry.
+    else if (log.outcome?.kind === 'deduplicated') log.outcome = null;
     const check = data.checks.find(({ outcome }) => outcome === 'failed')?.check ?? null;
     const item = {
       kind: 'rejected' as const,

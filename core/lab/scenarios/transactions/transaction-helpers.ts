@@ -116,12 +116,24 @@ export function formatProducer(
   return `PID=${producer?.producerId}, epoch=${producer?.producerEpoch}`;
 }
 
+/** The lesson parameter with which the user gives a second producer the first one's transactional ID, or another. */
+export const SECOND_ID = { secondId: { value: 'shop', options: ['shop', 'billing'] } };
+
+/** Returns the transactional ID that the `SECOND_ID` parameter selects. */
+export function chooseSecondId(context: ScenarioContext, first: LabProcess): string {
+  const name = context.getParameter('secondId');
+  return name === SECOND_ID.secondId.value ? getTransactionalId(first) : context.reserveTransactionalId(name);
+}
+
 /** Starts a second instance and checks that its initTransactions() aborts the two records that `first` left open. */
 export async function checkTakeover(context: ScenarioContext, first: LabProcess): Promise<LabProcess> {
   const { topic } = first.settings;
   const mark = context.mark();
   const openEpoch = listDataBatches(context, topic, 0).at(-1)?.producerEpoch ?? -1;
-  const successor = await context.startReadyProducer(first.settings);
+  const successor = await context.startReadyProducer({
+    ...first.settings,
+    transactionalId: chooseSecondId(context, first),
+  });
   const responses = context.frames(mark, { clientId: successor.clientId, api: 'InitProducerId' });
   const rejected = responses.find((frame) => frame.errorCode !== 0);
   checkResponse(context, 'waited', rejected, 'CONCURRENT_TRANSACTIONS');

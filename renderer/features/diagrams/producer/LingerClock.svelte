@@ -32,7 +32,8 @@
     align-self: end;
     justify-items: center;
     gap: 1px;
-    width: 62px;
+    width: max-content;
+    max-width: 70px;
     margin-bottom: -0.2rem;
     background: var(--bg-well);
     color: var(--text-3);

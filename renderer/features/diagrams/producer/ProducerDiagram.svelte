@@ -66,7 +66,7 @@
               onclick={() => selectBatch(batch, record.recordIndex)}
             >
               {#if record.key !== null}
-                <span>{record.key || '""'}</span>
+                <span>{record.key.trim() === '' ? `"${record.key}"` : record.key}</span>
               {/if}
               <span>{record.value ?? 'null'}</span>
             </button>

@@ -82,7 +82,7 @@
   .rejected .title {
     font-weight: var(--fw-strong);
   }
-  .response.lost .title {
+  .response.lost:not(.rejected) .title {
     color: var(--text-3);
     font-weight: var(--fw-normal);
     text-decoration: line-through;
@@ -90,7 +90,7 @@
   .detail {
     color: var(--text-2);
     font-size: var(--detail-size);
-    white-space: pre-line;
+    white-space-collapse: preserve-breaks;
   }
   .track,
   .fault {

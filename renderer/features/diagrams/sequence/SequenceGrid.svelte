@@ -31,7 +31,7 @@
   const labWindow = useLabWindow();
   const { ticker, session } = labWindow;
   let isFollowing = $state(true);
-  let lastScroll = { scrollTop: 0, range: 0 };
+  let lastScroll = $state.raw({ scrollTop: 0, range: 0 });
   let scroller: HTMLElement | undefined = $state();
   let contentHeight = $state(0);
   let viewportHeight = $state(0);
@@ -93,7 +93,7 @@
   onscroll={({ currentTarget }) => onScroll(currentTarget)}
   class:roomy={heads.length <= 2}
 >
-  <div class="heads">
+  <div class="heads" class:scrolled={lastScroll.scrollTop > 0}>
     {#each heads as { title, detail }, index (index)}
       <div
         class="head"
@@ -219,6 +219,12 @@
     padding-top: 6px;
     background: var(--bg-2);
   }
+  /* Shows that earlier rows continue under the heads. */
+  .heads.scrolled {
+    box-shadow:
+      0 1px var(--line-strong),
+      0 6px 8px 2px var(--bg-2);
+  }
   .head {
     display: flex;
     flex-direction: column;
@@ -312,6 +318,7 @@
     line-height: 1.3;
     overflow-wrap: anywhere;
     align-items: stretch;
+    text-wrap: balance;
   }
   .arrow .mark,
   .band .mark {

@@ -20,6 +20,7 @@ export const sequenceEn = {
   'sequence.role.groupCoordinator': 'Group coordinator',
   'sequence.broker': 'Broker',
   'sequence.partitions': '{count, number} partitions',
+  'sequence.ids': '{count, number} IDs',
   'sequence.noPid': 'no PID',
 
   'sequence.retry': 'Retry',

@@ -22,6 +22,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.role.groupCoordinator': '그룹 코디네이터',
   'sequence.broker': '브로커',
   'sequence.partitions': '파티션 {count, number}개',
+  'sequence.ids': 'ID {count, number}개',
   'sequence.noPid': 'PID 없음',
 
   'sequence.retry': '재전송',

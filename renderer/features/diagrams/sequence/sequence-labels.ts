@@ -56,7 +56,12 @@ export function describeLifelines({ clients, roles }: SequenceView, t: Translate
     }),
     ...roles.map(({ role, subjects }) => ({
       title: t(role === 'leader' && subjects.length === 0 ? 'sequence.broker' : `sequence.role.${role}`),
-      detail: role === 'leader' ? formatPartitions(subjects, t) : join(...subjects),
+      detail:
+        role === 'leader'
+          ? formatPartitions(subjects, t)
+          : subjects.length > 1
+            ? t('sequence.ids', { count: subjects.length })
+            : join(...subjects),
     })),
   ];
 }

@@ -33,6 +33,10 @@ export function hasSpacer(item: SequenceItem): boolean {
   return item.kind === 'request' && (item.api === 'Produce' || item.api === 'EndTxn');
 }
 
+function isOtherExchange(a: SequenceItem, b: SequenceItem): boolean {
+  return 'frame' in a && 'frame' in b && a.frame !== b.frame;
+}
+
 /** Gives each item its own row, except that the broker's reaction to a request stands beside it and its response. */
 export function placeItems({ clients, roles, items }: SequenceView): readonly PlacedItem[] {
   const toIndex = (lifeline: Lifeline) =>
@@ -49,7 +53,8 @@ export function placeItems({ clients, roles, items }: SequenceView): readonly Pl
     let row = (last?.endRow ?? 1) + (hasSpacer(item) ? 1 : 0);
     const isEffect = shape === 'note' || (item.kind === 'verification' && to > from);
     if (isEffect && last?.shape === 'arrow' && last.to === from && last.from < from) row = last.row;
-    if (last?.shape === 'note' && last.from === from && to < from) last.endRow = row + 1;
+    if (last?.shape === 'note' && last.from === from && to < from && !isOtherExchange(last.item, item))
+      last.endRow = row + 1;
     placed.push({ key: `${item.kind} ${item.seq}`, item, shape, from, to, row, endRow: row + 1 });
   }
   return placed;

@@ -35,7 +35,8 @@
   const scope = $derived({ run: run.run, clientIds, topics, untilSeq });
   const recorded = useDiagrams().watch(
     () => scope,
-    () => session.call('scenarios.lanes', { run: run.run, step: page.step?.id ?? '' }),
+    async () =>
+      diagram === 'lanes' ? session.call('scenarios.lanes', { run: run.run, step: page.step?.id ?? '' }) : [],
   );
   const lanes = $derived(
     recorded.value?.filter(({ topic }) => topics.length === 0 || topics.includes(topic)) ?? [],

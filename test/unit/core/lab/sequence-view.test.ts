@@ -31,6 +31,16 @@ describe('sequence view', () => {
     },
   );
 
+  it('draws a closed connection before the failed send(), even if the producer reports first', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({ config: { ...NO_IDEMPOTENCE, retries: '0' } });
+    await lab.addFault('Produce', { kind: 'loseRequest' });
+    const closed = lab.waitForEvent('connection.closed');
+    await expect(lab.send(producer, 'A')).rejects.toThrow();
+    await lab.sim.settle(closed);
+    expect(await lab.outline(producer)).toBe('request:lost noResponse sendFailed');
+  });
+
   it('folds acknowledged equal records and does not mark them as duplicates', async () => {
     const lab = await SequenceLab.start();
     const producer = await lab.startProducer({ config: NO_IDEMPOTENCE });

@@ -55,6 +55,7 @@ async function run(context: ScenarioContext): Promise<void> {
     context.setCorrectAnswer('exception');
     return attempts.filter(({ observed }) => observed !== 'NONE').map(({ process }) => process);
   });
+  context.textParams['rejected'] = rejected.length;
   await context.step('ended', async () => {
     await context.eventually(
       () => rejected.every(({ state }) => state === 'dead'),

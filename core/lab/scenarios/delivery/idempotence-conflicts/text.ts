@@ -20,6 +20,7 @@ const en = {
     'retries',
     'max.in.flight.requests.per.connection',
   ],
+  observation: '{rejected} of the four producers failed to start.',
   stepLabels: { agree: 'Valid settings', conflict: 'Conflicts', ended: 'Requests' },
   steps: {
     agree: 'A producer starts with acks=all and five requests in flight.',
@@ -64,6 +65,7 @@ const ko: typeof en = {
   result: '멱등성과 충돌하는 설정은 모두 ConfigException을 일으킵니다.',
   cause: '멱등성에는 acks=all, 1 이상의 retries, 5개 이하의 동시 요청이 필요합니다.',
   keywords: ['설정 충돌', '설정 오류', '멱등성', '중복 없는 전송 설정'],
+  observation: '프로듀서 4개 중 시작에 실패한 것은 {rejected}개입니다.',
   stepLabels: { agree: '올바른 설정', conflict: '설정 충돌', ended: '요청 수' },
   steps: {
     agree: 'acks=all, 동시 요청 5개로 프로듀서를 시작합니다.',

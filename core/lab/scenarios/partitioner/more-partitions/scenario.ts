@@ -2,14 +2,13 @@ import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.t
 import { send } from '../../../runs/producer-actions.ts';
 import { BatchingExample } from '../../batching-example.ts';
 import { createFirstBatchRef, readStoredRecords, type StoredTextRecord } from '../../log-contents.ts';
-import { BATCH_SETTINGS, createKeyedRecords, createKeys } from '../../producer-helpers.ts';
+import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { MOVED_FROM_3_TO_5 } from '../recorded-partitions.ts';
 import { text } from './text.ts';
 
 const PARTITIONS_BEFORE = 3;
-const PARTITIONS_AFTER = 5;
 const KEYS = 1_000;
 
 /** Claim C03: adding partitions changes the partition of most keys. */
@@ -19,13 +18,18 @@ export const morePartitions: Scenario = {
   claims: ['C03'],
   variants: [KAFKA_4_TV2],
   steps: ['before', 'add', 'after', 'example'],
-  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
+  lesson: {
+    diagram: 'producer',
+    settings: {},
+    parameters: { partitions: { value: '5', options: ['4', '5', '6', '12'] } },
+  },
   question: ['none', 'some', 'most'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
+  const partitionsAfter = Number(context.getParameter('partitions'));
   const topic = await context.createTopic('orders', { partitions: PARTITIONS_BEFORE });
   const sendAll = async (value: string): Promise<void> => {
     const process = await context.startReadyProducer({ name: value, topic });
@@ -34,20 +38,21 @@ async function run(context: ScenarioContext): Promise<void> {
   };
   await context.step('before', () => sendAll('before'));
   await context.step('add', async () => {
-    const topics = [{ name: topic, count: PARTITIONS_AFTER, assignments: null }];
+    const topics = [{ name: topic, count: partitionsAfter, assignments: null }];
     await context.sendRequest(CreatePartitions, 3, { topics, timeoutMs: 10_000, validateOnly: false });
     const { length } = context.partitions(topic);
-    context.check('count', { expected: PARTITIONS_AFTER, observed: length });
+    context.check('count', { expected: partitionsAfter, observed: length });
   });
   context.askQuestion();
   await context.step('after', async () => {
     await sendAll('after');
     compare(context, topic);
   });
+  context.endTrial();
   await context.step('example', async () => {
     const example = await BatchingExample.start(context, ['example'], {
       three: { partitions: PARTITIONS_BEFORE },
-      five: { partitions: PARTITIONS_AFTER },
+      five: { partitions: partitionsAfter },
     });
     await example.send({ count: 5, key: 'order-{n}' });
     await example.finish();

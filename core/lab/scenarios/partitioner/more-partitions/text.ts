@@ -20,6 +20,8 @@ const en = {
     three: { title: '3 partitions', subtitle: 'five keys' },
     five: { title: '5 partitions', subtitle: 'the same five keys' },
   },
+  parameters: { partitions: 'New partition count' },
+  observation: 'Adding partitions moved {moved} of 1,000 keys.',
   stepLabels: { before: '1,000 keys', add: 'Add partitions', after: 'Same keys again', example: 'Five keys' },
   steps: {
     before: 'A producer sends 1,000 keys to 3 partitions.',
@@ -70,6 +72,8 @@ const ko: typeof en = {
     three: { title: '파티션 3개', subtitle: '키 5개' },
     five: { title: '파티션 5개', subtitle: '같은 키 5개' },
   },
+  parameters: { partitions: '늘린 뒤의 파티션 수' },
+  observation: '키 1,000개 중 {moved}개의 파티션이 바뀌었습니다.',
   stepLabels: { before: '키 1,000개', add: '파티션 추가', after: '같은 키 반복', example: '키 5개' },
   steps: {
     before: '키 1,000개를 파티션 3개에 보냅니다.',

@@ -74,6 +74,7 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   await step('arrive', releaseEnd);
   await step('abort', endSecond);
+  context.setResultStep('arrive');
   context.setCorrectAnswer('tv1');
   context.setConclusion('C40', { kind: 'doesNotHold' });
 }

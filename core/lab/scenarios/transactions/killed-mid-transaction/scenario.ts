@@ -11,6 +11,7 @@ import {
   formatStates,
   getTransactionalId,
   listStateRecords,
+  SECOND_ID,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -21,7 +22,7 @@ export const killedMidTransaction: Scenario = {
   claims: ['C39'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['kill', 'restart', 'again'],
-  lesson: { diagram: 'lanes', settings: { 'transaction.timeout.ms': '60000' } },
+  lesson: { diagram: 'lanes', settings: {}, parameters: SECOND_ID },
   question: ['resumed', 'aborted', 'timeout'],
   text,
   run,
@@ -29,7 +30,7 @@ export const killedMidTransaction: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('killed');
+  const transactionalId = context.reserveTransactionalId('shop');
   context.textParams['id'] = transactionalId;
   const dead = await context.step('kill', () => kill(context, topic, transactionalId));
   context.askQuestion();

@@ -7,6 +7,7 @@ const en = {
   cause:
     'initTransactions() ends the previous transaction of its transactional.id without waiting for the timeout.',
   keywords: ['killed', 'kill -9', 'crash', 'restart', 'open transaction', 'LSO'],
+  parameters: { secondId: 'Suffix of the second transactional.id' },
   stepLabels: { kill: 'Kill', restart: 'Restart', again: 'Send again' },
   steps: {
     kill: 'The producer sends two records and is killed. Its transaction stays open.',
@@ -49,6 +50,7 @@ const ko: typeof en = {
   result: '재시작하면 남은 트랜잭션이 중단되고, 주문은 한 번씩만 커밋됩니다.',
   cause: 'initTransactions()는 타임아웃을 기다리지 않고 같은 transactional.id의 이전 트랜잭션을 끝냅니다.',
   keywords: ['강제 종료', '비정상 종료', '프로듀서 장애', '재시작', '트랜잭션 중단'],
+  parameters: { secondId: '두 번째 transactional.id의 접미사' },
   stepLabels: { kill: '강제 종료', restart: '재시작', again: '다시 전송' },
   steps: {
     kill: '프로듀서가 레코드 2개를 보내고 강제 종료됩니다. 트랜잭션은 진행 중으로 남습니다.',

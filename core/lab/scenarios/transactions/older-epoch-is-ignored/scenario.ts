@@ -5,12 +5,14 @@ import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.t
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import {
   checkResponse,
+  chooseSecondId,
   completeOrders,
   createOrders,
   findLastFrame,
   formatProducer,
   formatStates,
   listStateRecords,
+  SECOND_ID,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -27,7 +29,7 @@ export const olderEpochIsRejected: Scenario = {
   lesson: {
     diagram: 'sequence',
     settings: {},
-    parameters: { secondId: { value: 'shop', options: ['shop', 'billing'] } },
+    parameters: SECOND_ID,
   },
   question: ['stored', 'rejected'],
   text,
@@ -39,9 +41,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('shop');
   const older = await context.step('first', () => startFirstInstance(context, topic, transactionalId));
   await context.step('commit', () => completeOrders(context, older, ['o-1']));
-  const name = context.getParameter('secondId');
-  const secondId = name === 'shop' ? transactionalId : context.reserveTransactionalId(name);
-  await context.step('second', () => startSecondInstance(context, older, secondId));
+  await context.step('second', () => startSecondInstance(context, older, chooseSecondId(context, older)));
   context.askQuestion();
   await context.step('late', () => sendWithStaleEpoch(context, older));
 }

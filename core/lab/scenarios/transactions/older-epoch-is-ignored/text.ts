@@ -15,7 +15,7 @@ const en = {
   result: 'Once epoch {newEpoch} is assigned, a write with epoch {oldEpoch} is rejected.',
   cause: 'initTransactions() keeps the PID and logs a higher epoch, so only the newest instance can write.',
   keywords: ['initTransactions', 'InitProducerId', 'epoch', 'fencing', 'ProducerFencedException'],
-  parameters: { secondId: 'End of the second transactional.id' },
+  parameters: { secondId: 'Suffix of the second transactional.id' },
   stepLabels: { first: 'Initialise', commit: 'Commit', second: 'Second instance', late: 'First sends again' },
   steps: {
     first: 'initTransactions() logs the transactional.id with PID {producerId} and epoch 0.',
@@ -60,7 +60,7 @@ const ko: typeof en = {
   cause:
     'initTransactions()는 PID를 유지한 채 에포크를 올려 기록하므로 가장 최근의 프로듀서만 쓸 수 있습니다.',
   keywords: ['프로듀서 초기화', '트랜잭션 초기화', '에포크', '펜싱', 'PID 매핑'],
-  parameters: { secondId: '두 번째 transactional.id의 끝부분' },
+  parameters: { secondId: '두 번째 transactional.id의 접미사' },
   stepLabels: { first: '초기화', commit: '커밋', second: '새 프로듀서', late: '다시 전송' },
   steps: {
     first: 'initTransactions()가 transactional.id와 PID {producerId}, 에포크 0을 기록합니다.',

@@ -22,7 +22,11 @@ export const readersSideBySide: Scenario = {
   claims: ['C38'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['commit', 'abort', 'decided', 'begin', 'open', 'end'],
-  lesson: { diagram: 'lanes', settings: { 'transaction.timeout.ms': '60000' } },
+  lesson: {
+    diagram: 'lanes',
+    settings: {},
+    parameters: { end: { value: 'COMMIT', options: ['COMMIT', 'ABORT'] } },
+  },
   question: ['waits', 'skips', 'delivers'],
   text,
   run,
@@ -42,7 +46,7 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   await context.step('begin', () => runTransaction(setup.first, createOrders(0, 'o-1'), 'open'));
   await context.step('open', () => writeAfterOpenTransaction(context, setup));
-  await context.step('end', () => commitOpenTransaction(context, setup));
+  await context.step('end', () => endOpenTransaction(context, setup));
   context.setResultStep('open');
 }
 
@@ -105,10 +109,11 @@ async function writeAfterOpenTransaction(context: ScenarioContext, { topic, seco
   context.check('highWatermark', { expected: context.endOffset(topic), observed: highWatermark });
 }
 
-/** Commits the open transaction and checks that the blocked records are delivered. */
-async function commitOpenTransaction(context: ScenarioContext, { topic, first }: Setup): Promise<void> {
-  await first.command({ kind: 'commit' });
-  await waitForCompletion(context, first);
+/** Ends the open transaction and checks that the blocked records are delivered. */
+async function endOpenTransaction(context: ScenarioContext, { topic, first }: Setup): Promise<void> {
+  const isCommit = context.getParameter('end') === 'COMMIT';
+  await first.command({ kind: isCommit ? 'commit' : 'abort' });
+  await waitForCompletion(context, first, isCommit ? 'CompleteCommit' : 'CompleteAbort');
   await compare(context, {
     topic,
     id: 'end',

@@ -24,6 +24,7 @@ const en = {
     'high watermark',
   ],
   panels: { partition: { title: 'One partition, two isolation levels' } },
+  parameters: { end: 'End of the open transaction' },
   stepLabels: {
     commit: 'Commit',
     abort: 'Abort',
@@ -90,6 +91,7 @@ const ko: typeof en = {
     '트랜잭션이 끝날 때까지 LSO는 {heldAt}번 오프셋에 머물렀습니다. read_uncommitted는 모든 레코드를 바로 받았습니다.',
   keywords: ['격리 수준', '트랜잭션 컨슈머', '마지막 안정 오프셋', '하이 워터마크'],
   panels: { partition: { title: '같은 파티션, 두 격리 수준' } },
+  parameters: { end: '열린 트랜잭션의 종료 방식' },
   stepLabels: {
     commit: '커밋',
     abort: '중단',

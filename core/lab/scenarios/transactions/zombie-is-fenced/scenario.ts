@@ -14,6 +14,7 @@ import {
   findLastFrame,
   formatResponseCode,
   getTransactionalId,
+  SECOND_ID,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -28,7 +29,7 @@ export const zombieIsFenced: Scenario = {
   claims: ['C39'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['freeze', 'twin', 'rewrite', 'thaw', 'read', 'before27'],
-  lesson: { diagram: 'lanes', settings: { 'transaction.timeout.ms': '60000' } },
+  lesson: { diagram: 'lanes', settings: {}, parameters: SECOND_ID },
   question: ['both', 'zombie', 'twin'],
   text,
   run,
@@ -36,7 +37,7 @@ export const zombieIsFenced: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('zombie');
+  const transactionalId = context.reserveTransactionalId('shop');
   context.textParams['id'] = transactionalId;
   const zombie = await context.step('freeze', () => pauseMidTransaction(context, topic, transactionalId));
   const successor = await context.step('twin', () => checkTakeover(context, zombie));
@@ -44,6 +45,7 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   await context.step('thaw', () => resumeZombie(context, zombie));
   await context.step('read', () => checkRewrittenOrders(context, topic));
+  context.endTrial();
   await context.step('before27', () => checkOldRequestVersions(context, zombie, successor));
   context.setResultStep('read');
 }

@@ -16,6 +16,7 @@ const en = {
   cause:
     "The second instance raised the epoch, so the leader and the coordinator both reject the zombie's requests.",
   keywords: ['zombie', 'fencing', 'epoch', 'ProducerFencedException', 'InvalidProducerEpochException'],
+  parameters: { secondId: 'Suffix of the second transactional.id' },
   stepLabels: {
     freeze: 'Pause',
     twin: 'Second instance',
@@ -81,6 +82,7 @@ const ko: typeof en = {
   result: '좀비는 펜싱되고, 주문은 한 번씩만 커밋됩니다.',
   cause: '새 프로듀서가 에포크를 올렸으므로 리더와 코디네이터 모두 좀비의 요청을 거부합니다.',
   keywords: ['좀비 프로듀서', '좀비 펜싱', '에포크', '일시 정지'],
+  parameters: { secondId: '두 번째 transactional.id의 접미사' },
   stepLabels: {
     freeze: '일시 정지',
     twin: '새 프로듀서',
