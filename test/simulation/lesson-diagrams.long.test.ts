@@ -86,8 +86,8 @@ test('a FindCoordinator response names the coordinator', async () => {
   expect(draw('predict')[0]?.items).toContainEqual(expect.objectContaining({ coordinatorId: 1 }));
 });
 
-/** These need real time or a broker process, so `lesson.spec.ts` runs them. */
-const NOT_SIMULATED = ['idempotence-cost', 'coordinator-survives'];
+/** These need real time or OS processes, so `lesson.spec.ts` runs them. */
+const NOT_SIMULATED = ['idempotence-cost', 'coordinator-survives', 'zombie-is-fenced'];
 const CHOICES = CATALOGUE.filter(({ id }) => !NOT_SIMULATED.includes(id)).flatMap(
   ({ id, variants, lesson }) =>
     Object.entries(lesson.parameters ?? {}).flatMap(([name, { value, options }]) =>
