@@ -108,6 +108,11 @@ export class ScenarioContext {
     return { ...this.#options.scenario.lesson.settings, ...this.#configEdits };
   }
 
+  /** True if the user has edited a producer config. Unlike a parameter, it can keep the script from finishing. */
+  get hasConfigEdits(): boolean {
+    return Object.keys(this.#configEdits).length > 0;
+  }
+
   get #configEdits(): LessonSettings {
     const { scenario, scenarioRun } = this.#options;
     return Object.fromEntries(
@@ -158,7 +163,7 @@ export class ScenarioContext {
    * producer configs do not reach an experiment, so a run that has any ends here.
    */
   measure<O, R>(experiment: (run: Run, options: O) => Promise<R>, options: NoInfer<O>): Promise<R> {
-    if (Object.keys(this.#configEdits).length > 0) this.endTrial();
+    if (this.hasConfigEdits) this.endTrial();
     const run = new Run(this.lab, 'experiment');
     this.#run.onStop(() => run.stop());
     return experiment(run, options);

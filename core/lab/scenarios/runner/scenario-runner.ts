@@ -219,7 +219,7 @@ export class ScenarioRunner {
         requireCapability(lab.cluster, 'control').setTransactionVersion(variant.transactionVersion);
       }
       const endings = [scenario.run(context)];
-      if (scenarioRun.edits !== null) endings.push(rejectOnStall(run, context.settings));
+      if (context.hasConfigEdits) endings.push(rejectOnStall(run, prefix, context.settings));
       // A fault or a paused process can block a cancelled scenario indefinitely, so it is not awaited.
       await run.task.race(Promise.race(endings));
       if (hasOtherVersion()) {

@@ -9,7 +9,6 @@ import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
 import { ScenarioFailure } from './scenario-run.ts';
 
-const RUN_WORKSPACES = new Set(['scenario', 'experiment']);
 const POLL_MS = 250;
 const STALL_MS = 5000;
 /** A trial does not wait for a linger.ms or a timeout that is longer than this. */
@@ -45,11 +44,12 @@ export function resolveEdits(
 
 /**
  * Rejects once a trial stops advancing, because its script may wait for something that the user's settings prevent.
+ * @param prefix The prefix of the run's topic names.
  * @throws {ScenarioFailure} If the trial stalls.
  * @throws {TaskCancelledError} When the run stops.
  */
-export async function rejectOnStall(run: Run, settings: LessonSettings): Promise<never> {
-  const { bus, clock, processes, workspaces } = run.lab;
+export async function rejectOnStall(run: Run, prefix: string, settings: LessonSettings): Promise<never> {
+  const { bus, clock, processes } = run.lab;
   const delaysMs = Object.entries(settings)
     .filter(([key, value]) => key.endsWith('.ms') && Number(value) <= DELAY_MAX_MS)
     .map(([key, value]) => Number(value) + (key === 'transaction.timeout.ms' ? EXPIRY_CHECK_MS : 0));
@@ -57,10 +57,7 @@ export async function rejectOnStall(run: Run, settings: LessonSettings): Promise
   let idleMs = 0;
   run.onStop(
     bus.subscribe(({ type, data }) => {
-      if (
-        type === 'scenario.changed' ||
-        (type === 'log.appended' && RUN_WORKSPACES.has(workspaces.findOwner(data.topic)))
-      )
+      if (type === 'scenario.changed' || (type === 'log.appended' && data.topic.startsWith(prefix)))
         idleMs = 0;
     }),
   );
@@ -68,9 +65,7 @@ export async function rejectOnStall(run: Run, settings: LessonSettings): Promise
     await sleep(clock, POLL_MS);
     run.task.throwIfCancelled();
     // Starting a process can take any time on a busy machine.
-    if (
-      !processes.all().some(({ workspace, state }) => RUN_WORKSPACES.has(workspace) && state === 'starting')
-    )
+    if (!processes.all().some(({ workspace, state }) => workspace === 'scenario' && state === 'starting'))
       idleMs += POLL_MS;
   }
   throw new ScenarioFailure('The scenario cannot continue with these settings.');
