@@ -35,6 +35,7 @@ import { ProcessManager } from './producers/process-manager.ts';
 import { followPolls } from './remote/follow-polls.ts';
 import { RemoteConnection } from './remote/remote-connection.ts';
 import type { LabContext } from './runs/lab-context.ts';
+import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
 import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
 import { StateStore } from './state-store.ts';
@@ -135,7 +136,7 @@ export class Lab implements LabContext {
       bus,
       directory,
       port,
-      config: options.brokerConfig ?? {},
+      config: { ...BROKER_DISK_LIMITS, ...options.brokerConfig },
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     }).finally(unsubscribe);
     const lab = new Lab(options, { bus, journal, frames, cluster });
@@ -232,7 +233,8 @@ export class Lab implements LabContext {
 
   #subscribe(): void {
     const { cluster, bus, frames } = this;
-    cluster.brokerEvents?.observe((exchange) => frames.add(exchange, createTopicResolver(cluster)));
+    const topicNames = createTopicResolver(cluster);
+    cluster.brokerEvents?.observe((exchange) => frames.add(exchange, topicNames));
     this.scope.add(bus.subscribe((event) => frames.record(event)));
     this.scope.add(
       bus.subscribe(({ type, data }) => {

@@ -5,10 +5,8 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { createTopic } from '../lab-clients.ts';
+import { TOPIC_DISK_LIMITS } from './disk-limits.ts';
 
-const MIB = 1024 * 1024;
-/** Bounds the disk use of auto mode. Retention deletes whole segments, so they must be smaller than the limit. */
-const RETENTION = { 'retention.bytes': String(16 * MIB), 'segment.bytes': String(4 * MIB) };
 const DEFAULT_PARTITIONS = 2;
 
 /**
@@ -28,8 +26,12 @@ export async function checkSandboxTopic(lab: Lab, topic: string): Promise<void> 
 export async function createSandboxTopic(lab: Lab, topic: string, partitions: number): Promise<void> {
   await checkSandboxTopic(lab, topic);
   if (lab.workspaces.isShared)
-    await lab.workspaces.createClaimedTopic('sandbox', { name: topic, partitions, overrides: RETENTION });
-  else await createTopic(lab, topic, partitions, RETENTION);
+    await lab.workspaces.createClaimedTopic('sandbox', {
+      name: topic,
+      partitions,
+      overrides: TOPIC_DISK_LIMITS,
+    });
+  else await createTopic(lab, topic, partitions, TOPIC_DISK_LIMITS);
 }
 
 /** Creates a sandbox topic for a new client, unless the topic exists. */

@@ -43,18 +43,22 @@ export async function readTransactionRecords(
   const last = fetcher && lastSearches.get(fetcher);
   const known = last?.transactionalId === transactionalId && last.end <= end ? last : { views: [], end: 0 };
   if (known.end === end) return known.views;
-  const found = [...known.views];
-  for await (const { batch, ...view } of scanTransactionLog(
-    await logs.openPartition(log),
-    log.partition,
-    known.end,
-    task,
-  )) {
-    if (view.offset < end && view.transactionalId === transactionalId) found.push(view);
-    if (found.length >= 2 * RECORDS_MAX) found.splice(0, RECORDS_MAX);
-    if (view.offset + 1 >= end) break;
+  const reader = await logs.openPartition(log);
+  const start = Math.max(reader.logStartOffset, known.end);
+  const found: TransactionRecordView[] = [];
+  // Reads backwards, so that an active ID costs the same however long the log is. The ranges grow to cross compacted offsets.
+  for (let to = end, span = RECORDS_MAX; to > start && found.length < RECORDS_MAX; to -= span, span *= 2) {
+    const from = Math.max(start, to - span);
+    const range: TransactionRecordView[] = [];
+    for await (const { batch, ...view } of scanTransactionLog(reader, log.partition, from, task)) {
+      if (from <= view.offset && view.offset < to && view.transactionalId === transactionalId)
+        range.push(view);
+      if (range.length >= 2 * RECORDS_MAX) range.splice(0, RECORDS_MAX);
+      if (view.offset + 1 >= to) break;
+    }
+    found.unshift(...range);
   }
-  const views = found.slice(-RECORDS_MAX);
+  const views = [...known.views, ...found].slice(-RECORDS_MAX);
   if (fetcher) lastSearches.set(fetcher, { transactionalId, views, end });
   return views;
 }

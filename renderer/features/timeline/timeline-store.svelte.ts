@@ -1,29 +1,43 @@
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { refreshFailures } from '../../app/connection/refresh-failures.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
+import { evictItems } from './evict-items.ts';
 
 /** Maximum items per response. After a full page, another is requested. */
 const PAGE_SIZE = 5000;
 /** Maximum items retained in the renderer. */
 const ITEMS_MAX = 20_000;
 const REFRESH_INTERVAL_MS = 80;
+const BUSY_INTERVAL_MS = 1000;
 
 /** Holds the timeline items, oldest first, and loads new ones incrementally. */
 export class TimelineStore {
-  items: readonly TimelineItem[] = $state.raw([]);
-  /** Sequence number of the newest event loaded. */
-  seq = 0;
-
   readonly #session: LabSession;
+<<<<<<< main
   readonly #source: SourceStore;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isReading = false;
   #isStale = false;
+=======
+  readonly #view: LiveView<readonly TimelineItem[]> = new LiveView(
+    [],
+    () => this.#load(),
+    REFRESH_INTERVAL_MS,
+    BUSY_INTERVAL_MS,
+  );
+  /** Sequence number of the newest event loaded. */
+  #seq = 0;
+  #isResetDue = false;
+>>>>>>> mine
 
   constructor(session: LabSession, source: SourceStore) {
     this.#source = source;
     this.#session = session;
+  }
+
+  get items(): readonly TimelineItem[] {
+    return this.#view.value;
   }
 
   /** Returns a completed request by its number, if the timeline still has it. */
@@ -47,6 +61,7 @@ export class TimelineStore {
   }
 
   invalidate(): void {
+<<<<<<< main
     if (!this.#source.isLive) return;
     this.#isStale = true;
     if (this.#timer !== undefined || this.#isReading) return;
@@ -54,10 +69,14 @@ export class TimelineStore {
       this.#timer = undefined;
       void this.#loadNewItems();
     }, REFRESH_INTERVAL_MS);
+=======
+    this.#view.invalidate();
+>>>>>>> mine
   }
 
   /** Reloads all items and returns the newest event's sequence number. */
   async reload(): Promise<number> {
+<<<<<<< main
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.seq = 0;
@@ -90,7 +109,25 @@ export class TimelineStore {
       refreshFailures.set(this, { error, retry: () => this.#loadNewItems() });
     } finally {
       this.#isReading = false;
+=======
+    this.#isResetDue = true;
+    await this.#view.reload();
+    return this.#seq;
+  }
+
+  async #load(): Promise<readonly TimelineItem[]> {
+    if (this.#isResetDue) this.#seq = 0;
+    this.#isResetDue = false;
+    let items = this.#seq === 0 ? [] : this.items;
+    let sinceSeq = this.#seq;
+    for (let hasMore = true; hasMore; ) {
+      const { seq, value } = await this.#session.call('timeline.read', { sinceSeq });
+      if (value.length > 0) items = evictItems(items.concat(value), ITEMS_MAX);
+      hasMore = value.length >= PAGE_SIZE;
+      sinceSeq = seq;
+>>>>>>> mine
     }
-    if (this.#isStale) this.invalidate();
+    this.#seq = sinceSeq;
+    return items;
   }
 }

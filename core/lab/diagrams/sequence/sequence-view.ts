@@ -8,6 +8,7 @@ import { ExchangeReplay } from './exchange-replay.ts';
 import { foldItems } from './fold-items.ts';
 import { LifecycleReplay } from './lifecycle-replay.ts';
 import { findParticipants, type Participants } from './participants.ts';
+import { orderPipelinedResponses } from './pipelined-responses.ts';
 
 const ITEMS_MAX = 200;
 const LOGS_MAX = 3;
@@ -15,7 +16,7 @@ const LOGS_MAX = 3;
 interface SequenceContext {
   readonly findProcessId: (clientId: string) => string | null;
   readonly epochHistory: EpochHistory;
-  /** The start of the lab, which is the origin of times once the first item has been evicted. */
+  /** The start of the lab, which is the origin of times, except that a complete run starts at its first item. */
   readonly startedAtMs: number;
 }
 
@@ -47,8 +48,9 @@ export function buildSequenceView(
     })),
     omittedClients: participants.omittedClients,
     roles: listRoles(participants, items),
-    startedAtMs: (isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
-    items,
+    startedAtMs: (query.run !== null && isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
+    // Live rows would jump, because a producer's reports arrive after the broker's.
+    items: query.run === null ? items : orderPipelinedResponses(items, events),
     isComplete: items.length === folded.length && isComplete,
     hasBytes: !isSeparateBroker,
     heldFrames: exchanges.heldFrames,

@@ -3,7 +3,7 @@
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { LessonSettings, TopicTotals } from '#core/lab-api/views/lesson-views.ts';
+import type { LessonOutline, LessonSettings, TopicTotals } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
@@ -22,16 +22,19 @@ export class TrialComplete extends Error {
 }
 
 /**
- * Returns the requested values that differ from a lesson's settings, or null if there are none.
+ * Returns the requested values that differ from a lesson's, or null if there are none. Ignores unknown names and options.
  * @throws {ConfigException} If the producer rejects them.
  */
 export function resolveEdits(
   { platform, cluster }: LabContext,
   { profile }: ScenarioVariant,
-  settings: LessonSettings,
+  { settings, parameters = {} }: LessonOutline,
   requested: LessonSettings,
 ): LessonSettings | null {
-  const changed = Object.entries(requested).filter(([key, value]) => (settings[key] ?? value) !== value);
+  const changed = Object.entries(requested).filter(([key, value]) => {
+    const scripted = parameters[key]?.options.includes(value) ? parameters[key].value : settings[key];
+    return scripted !== undefined && scripted !== value;
+  });
   if (changed.length === 0) return null;
   const edits = Object.fromEntries(changed);
   const config = { ...settings, ...edits, 'bootstrap.servers': cluster.bootstrap };

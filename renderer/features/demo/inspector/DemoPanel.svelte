@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import type { DemoSituation, DemoView } from '#core/lab-api/views/demo-views.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -58,6 +58,8 @@
     // A production cluster's __transaction_state is large and often not readable.
     if (!isReady && !session.isRemote) untrack(() => void labWindow.attempt(() => transactions.show(id)));
   });
+
+  onDestroy(() => transactions.hide());
 </script>
 
 <InspectorHeader

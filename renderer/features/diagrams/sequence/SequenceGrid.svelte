@@ -3,7 +3,7 @@
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
   import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatSeconds } from '../../../i18n/format-units.ts';
+  import { formatRunTime, formatSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
@@ -11,7 +11,7 @@
   import SequenceArrow from './SequenceArrow.svelte';
   import SequenceNote from './SequenceNote.svelte';
   import { describeItem, describeLifelines } from './sequence-labels.ts';
-  import { findSpans, type PlacedItem, placeItems } from './sequence-layout.ts';
+  import { findSpans, hasSpacer, type PlacedItem, placeItems } from './sequence-layout.ts';
 
   interface Props {
     readonly view: SequenceView;
@@ -31,7 +31,7 @@
   const labWindow = useLabWindow();
   const { ticker, session } = labWindow;
   let isFollowing = $state(true);
-  let lastScroll = { scrollTop: 0, range: 0 };
+  let lastScroll = $state.raw({ scrollTop: 0, range: 0 });
   let scroller: HTMLElement | undefined = $state();
   let contentHeight = $state(0);
   let viewportHeight = $state(0);
@@ -68,6 +68,13 @@
     return lifeline < view.clients.length ? 'minmax(8rem, 1.1fr)' : 'minmax(8rem, 1fr)';
   }
 
+  /** Live times match the request list and the process output. A lesson lasts only seconds. */
+  function formatTime(ms: number): string {
+    return scope.run === null
+      ? formatRunTime(ms)
+      : text.t('sequence.time', { seconds: formatSeconds(ms, 2) });
+  }
+
   function toColumn({ shape, from, to }: PlacedItem): string {
     if (shape === 'band') return '1 / -1';
     return `${Math.min(from, to) + FIRST_LINE} / ${shape === 'note' ? -1 : Math.max(from, to) + FIRST_LINE}`;
@@ -79,13 +86,14 @@
 
 <div
   class="scroller"
+  data-lifelines={heads.length}
   style:--columns={columns}
   bind:this={scroller}
   bind:clientHeight={viewportHeight}
   onscroll={({ currentTarget }) => onScroll(currentTarget)}
   class:roomy={heads.length <= 2}
 >
-  <div class="heads">
+  <div class="heads" class:scrolled={lastScroll.scrollTop > 0}>
     {#each heads as { title, detail }, index (index)}
       <div
         class="head"
@@ -120,10 +128,11 @@
     {#each items as placed (placed.key)}
       {@const { item, shape, from, to, row } = placed}
       {@const label = describeItem(item, view, text.t)}
+      {#if hasSpacer(item)}
+        <div data-spacer style:grid-row={row - 1}></div>
+      {/if}
       {#if item.kind === 'request'}
-        <span class="time mono" style:grid-row={row}
-          >{text.t('sequence.time', { seconds: formatSeconds(item.atMs - view.startedAtMs, 2) })}</span
-        >
+        <span class="time mono" style:grid-row={row}>{formatTime(item.atMs - view.startedAtMs)}</span>
       {/if}
       <div
         class="item {shape}"
@@ -160,6 +169,7 @@
     {:else}
       <p class="empty">{text.t(view.isComplete ? 'sequence.empty' : 'sequence.evicted')}</p>
     {/each}
+    <div data-spacer style:grid-row={endRow}></div>
     {#if isLive &&
       view.openTransaction &&
       ticker.nowMs - view.openTransaction.startedAtMs > COUNTDOWN_AFTER_MS}
@@ -209,6 +219,12 @@
     padding-top: 6px;
     background: var(--bg-2);
   }
+  /* Shows that earlier rows continue under the heads. */
+  .heads.scrolled {
+    box-shadow:
+      0 1px var(--line-strong),
+      0 6px 8px 2px var(--bg-2);
+  }
   .head {
     display: flex;
     flex-direction: column;
@@ -241,6 +257,10 @@
     margin-bottom: calc(-1 * var(--row-gap));
     background: var(--bg-well);
     box-shadow: inset 3px 0 var(--brand-dim);
+  }
+  [data-spacer] {
+    grid-column: 1;
+    align-self: start;
   }
   .lifeline {
     grid-row: 1 / -1;
@@ -298,6 +318,7 @@
     line-height: 1.3;
     overflow-wrap: anywhere;
     align-items: stretch;
+    text-wrap: balance;
   }
   .arrow .mark,
   .band .mark {

@@ -20,6 +20,7 @@ export const sequenceEn = {
   'sequence.role.groupCoordinator': 'Group coordinator',
   'sequence.broker': 'Broker',
   'sequence.partitions': '{count, number} partitions',
+  'sequence.ids': '{count, number} IDs',
   'sequence.noPid': 'no PID',
 
   'sequence.retry': 'Retry',
@@ -33,6 +34,8 @@ export const sequenceEn = {
   'sequence.ack': 'ACK, offset {offsets}',
   'sequence.response': '{api} response',
   'sequence.noError': 'no error',
+  'sequence.coordinator': 'The coordinator is broker {coordinatorId}',
+  'sequence.markerRejected': 'WriteTxnMarkers rejected: no marker',
   'sequence.fetched': 'Record batches, {size}',
   'sequence.injected': 'injected fault',
   'sequence.verifyOnly': 'verify only',

@@ -5,12 +5,14 @@ import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.t
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import {
   checkResponse,
+  chooseSecondId,
   completeOrders,
   createOrders,
   findLastFrame,
   formatProducer,
   formatStates,
   listStateRecords,
+  SECOND_ID,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -24,7 +26,11 @@ export const olderEpochIsRejected: Scenario = {
   claims: ['C31'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['first', 'commit', 'second', 'late'],
-  lesson: { diagram: 'sequence', settings: {} },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: SECOND_ID,
+  },
   question: ['stored', 'rejected'],
   text,
   run,
@@ -35,7 +41,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('shop');
   const older = await context.step('first', () => startFirstInstance(context, topic, transactionalId));
   await context.step('commit', () => completeOrders(context, older, ['o-1']));
-  await context.step('second', () => startSecondInstance(context, older, transactionalId));
+  await context.step('second', () => startSecondInstance(context, older, chooseSecondId(context, older)));
   context.askQuestion();
   await context.step('late', () => sendWithStaleEpoch(context, older));
 }
@@ -70,7 +76,7 @@ async function startSecondInstance(
   transactionalId: string,
 ): Promise<void> {
   const before = listStateRecords(context, transactionalId).at(-1)?.value;
-  const process = await context.startReadyProducer({ ...older.settings, name: 'newer' });
+  const process = await context.startReadyProducer({ ...older.settings, name: 'newer', transactionalId });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
   const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
   Object.assign(context.textParams, {
