@@ -54,7 +54,7 @@ export interface Feature {
     /** True if the view reads the selected source. It is cleared when that changes, and invalidated when its files do. */
     readonly followsSource?: boolean;
     /** Restricts loading to the time that this area is shown. Its screen must reload the view when it is mounted. */
-    readonly area?: Area;
+    readonly area?: Area | undefined;
     readonly invalidatedBy?: readonly EventCategory[];
   }[];
   /** Called after every connection, once the views of all features have loaded. */

@@ -205,6 +205,9 @@ export class LabWindow {
     const target = toTraceTarget(selected, {
       batch: this.inspected.batch?.batch ?? null,
       findTransaction: (id) => this.transactions.find(id),
+      fallbackVersion:
+        this.transactions.records.value.at(-1)?.value?.clientTransactionVersion ??
+        this.session.lab?.transactionVersion,
     });
     if (target === null) return;
     this.#selectionBeforeTrace = selected;

@@ -20,7 +20,12 @@ export const createGroupsFeature: FeatureFactory = ({ session, source }, { t }) 
     views: [
       {
         view: store.live,
-        area: 'groups',
+
+        // An unavailable area has no screen that would reload the view.
+        get area() {
+          return store.live.value.isLogMissing ? undefined : 'groups';
+        },
+
         followsSource: true,
         invalidatedBy: ['group', 'log', 'topic', 'frame'],
       },

@@ -28,7 +28,9 @@
     if (selected?.kind === 'batch') {
       untrack(() => void labWindow.attempt(() => logs.follow(selected)));
     } else if (logs.open === null && logs.standaloneFile === null) {
-      const first = logs.partitions.value.find((item) => !item.isInternal) ?? logs.partitions.value[0];
+      const first =
+        logs.partitions.value.find((item) => !item.isInternal || item.logEndOffset > 0) ??
+        logs.partitions.value[0];
       const file = logs.partitions.isLoaded ? source.view?.files[0] : undefined;
       if (first !== undefined) untrack(() => void labWindow.attempt(() => logs.openPartition(first)));
       else if (file) untrack(() => void labWindow.attempt(() => logs.openStandaloneFile(file.name)));

@@ -135,7 +135,7 @@ export const logsEn = {
   'opened.notChecked': 'check incomplete',
   'opened.nothing': 'No readable logs',
   'opened.empty': 'This log is empty',
-  'opened.empty.body': 'This read-only log has no records. Its log end offset is {offset}.',
+  'opened.empty.body': 'This log has no records. Its log end offset is {offset}.',
 
   'corruption.title': 'Parsing stopped at byte {byte}. The last valid byte is {last}.',
   'corruption.titleFirst': 'Parsing stopped at byte 0, the start of the file.',

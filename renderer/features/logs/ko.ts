@@ -131,7 +131,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'opened.notChecked': '검사 미완료',
   'opened.nothing': '읽을 수 있는 로그가 없습니다',
   'opened.empty': '빈 로그입니다',
-  'opened.empty.body': '레코드가 없는 읽기 전용 로그입니다. 로그 끝 오프셋은 {offset}입니다.',
+  'opened.empty.body': '레코드가 없는 로그입니다. 로그 끝 오프셋은 {offset}입니다.',
 
   'corruption.title': '{byte}번 바이트에서 해석을 멈췄습니다. 마지막 정상 바이트는 {last}입니다.',
   'corruption.titleFirst': '파일의 시작인 0번 바이트에서 해석을 멈췄습니다.',

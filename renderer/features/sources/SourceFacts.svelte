@@ -108,6 +108,9 @@
     border-left: 1px solid var(--line);
     white-space: nowrap;
   }
+  li :global(.chip) {
+    box-shadow: inset 0 0 0 1px var(--line-strong);
+  }
   i {
     width: 7px;
     height: 7px;

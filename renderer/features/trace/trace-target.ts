@@ -8,12 +8,14 @@ interface TraceTargetContext {
   /** The selected batch, if any. */
   readonly batch: BatchView | null;
   readonly findTransaction: (transactionalId: string) => TransactionView | null;
+  /** The transaction version to assume if the coordinator does not report it, as on a remote cluster. */
+  readonly fallbackVersion?: number | undefined;
 }
 
 /** Returns the record or transaction to trace for a selection, or null if it has neither. */
 export function toTraceTarget(
   selected: SelectedItem | null,
-  { batch, findTransaction }: TraceTargetContext,
+  { batch, findTransaction, fallbackVersion = 0 }: TraceTargetContext,
 ): TraceTarget | null {
   switch (selected?.kind) {
     case 'batch': {
@@ -31,7 +33,7 @@ export function toTraceTarget(
     }
     case 'transaction': {
       const transaction = findTransaction(selected.transactionalId);
-      return transaction === null ? null : toTransactionTarget(transaction);
+      return transaction === null ? null : toTransactionTarget(transaction, fallbackVersion);
     }
     default:
       return null;
@@ -39,9 +41,10 @@ export function toTraceTarget(
 }
 
 /** With transaction.version 2, ending a transaction bumps the epoch, so its records have the previous epoch. */
-function toTransactionTarget(transaction: TransactionView): TraceTarget {
+function toTransactionTarget(transaction: TransactionView, fallbackVersion: number): TraceTarget {
   const { transactionalId, producerId, producerEpoch, state, clientTransactionVersion } = transaction;
-  const wasBumped = clientTransactionVersion >= 2 && /^(Prepare|Complete)/.test(state);
+  const version = clientTransactionVersion < 0 ? fallbackVersion : clientTransactionVersion;
+  const wasBumped = version >= 2 && /^(Prepare|Complete)/.test(state);
   const epoch = wasBumped ? Math.max(0, producerEpoch - 1) : producerEpoch;
   return { kind: 'transaction', transactionalId, producerId, epoch };
 }

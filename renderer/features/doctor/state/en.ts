@@ -5,7 +5,7 @@ export const findingsEn = {
   'findings.title': 'State diagnosis',
   'findings.list': 'Findings',
   'findings.checkedAt': 'Checked at {time}',
-  'findings.lastWrite': 'As of the last write, {time}',
+  'findings.lastWrite': 'As of the end of the data, {time}',
   'findings.run': 'Check again',
   'findings.verify': 'Verify all files',
   'findings.cancelled': 'The diagnosis was cancelled',

@@ -89,7 +89,9 @@
         {@const size = part.bytes === undefined || part.bytes < 0 ? '' : formatBytes(part.bytes)}
         <li>
           <label class={{ out: !isIncluded }} for="{id}-{part.id}">
-            <Switch id="{id}-{part.id}" isOn={isIncluded} onTurn={() => snapshots.togglePart(part.id)} />
+            {#if parts.length > 1}
+              <Switch id="{id}-{part.id}" isOn={isIncluded} onTurn={() => snapshots.togglePart(part.id)} />
+            {/if}
             <span class="part">
               <b>{text.t(`snapshots.part.${part.id}`)}</b>
               <span class="detail">{part.detail}</span>
