@@ -9,7 +9,12 @@ test('encrypts secrets with a keyring, but never with the basic_text backend', {
   const useBackend = (name: 'basic_text' | 'gnome_libsecret') =>
     app.evaluate(({ safeStorage }, backend) => {
       // The test machine may have no keyring.
-      safeStorage.setUsePlainTextEncryption(true);
+      safeStorage.isEncryptionAvailable = () => true;
+      safeStorage.encryptString = (text) => Buffer.from(text).reverse();
+      safeStorage.decryptString = (bytes) => {
+        if (bytes.includes(0)) throw new Error('Wrong key');
+        return bytes.reverse().toString();
+      };
       safeStorage.getSelectedStorageBackend = () => backend;
     }, name);
   const encrypt = () => page.evaluate(() => window.fencepost?.encrypt('hunter2'));
