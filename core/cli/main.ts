@@ -400,15 +400,17 @@ function restoreWorkingDirectory(): void {
 }
 
 /** Prints the error that ended a command and returns the exit status. */
-function reportError(error: unknown): number {
+async function reportError(error: unknown): Promise<number> {
   // Commander prints its own errors. It also throws after printing `--help`, which is not an error.
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT_OK : EXIT_USAGE;
   if (error instanceof CommandError) {
     printError(commandName, error.message);
     return error.status;
   }
-  if (error instanceof LabError) {
-    const { message, hint } = error.failure;
+  const { KafkaError } = await import('#core/protocol/kafka-error.ts');
+  if (error instanceof LabError || error instanceof KafkaError) {
+    const { describeFailure } = await import('#core/lab/describe-failure.ts');
+    const { message, hint } = describeFailure(error);
     printError(commandName, hint === null ? message : `${message} ${hint}`);
     return EXIT_FAILED;
   }
@@ -427,4 +429,4 @@ fencepost.hook('preAction', (_, command) => {
 });
 fencepost
   .parseAsync(stripHelpForUnknownCommand(fencepost, process.argv.slice(2)), { from: 'user' })
-  .catch((error: unknown) => flushAndExit(reportError(error)));
+  .catch(async (error: unknown) => flushAndExit(await reportError(error)));

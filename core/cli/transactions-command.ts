@@ -5,7 +5,6 @@ import { comparePartitions, partitionName, type TopicPartition } from '#core/bas
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { checkConnection } from '#core/client/check-connection.ts';
 import type { PartitionInfo } from '#core/client/network/cluster.ts';
-import { describeFailure } from '#core/lab/describe-failure.ts';
 import {
   type AbortTarget,
   abortTransaction,
@@ -16,9 +15,7 @@ import {
   describeTransactionalId,
   findHangingTransactions,
 } from '#core/lab/transactions/find-transactions.ts';
-import { LabError } from '#core/lab-api/lab-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { CommandError, printLine, UsageError } from './command.ts';
 import { type ClusterArguments, loadClusterSettings } from './source-options.ts';
 
@@ -186,18 +183,14 @@ async function confirmAbort(
 }
 
 async function withAdmin(args: CommonArguments, action: (admin: KafkaAdmin) => Promise<void>): Promise<void> {
-  try {
-    const { bootstrap, ...security } = await loadClusterSettings(platform.disk, args);
-    const clientPlatform = { ...platform, security, isReadOnly: () => !args.yes };
-    await checkConnection(clientPlatform, bootstrap);
-    const admin = new KafkaAdmin({
-      platform: clientPlatform,
-      config: { ...ADMIN_SETTINGS, 'bootstrap.servers': bootstrap },
-    });
-    await action(admin).finally(() => admin.close());
-  } catch (error) {
-    throw error instanceof KafkaError ? new LabError(describeFailure(error)) : error;
-  }
+  const { bootstrap, ...security } = await loadClusterSettings(platform.disk, args);
+  const clientPlatform = { ...platform, security, isReadOnly: () => !args.yes };
+  await checkConnection(clientPlatform, bootstrap);
+  const admin = new KafkaAdmin({
+    platform: clientPlatform,
+    config: { ...ADMIN_SETTINGS, 'bootstrap.servers': bootstrap },
+  });
+  await action(admin).finally(() => admin.close());
 }
 
 /** Returns the matching partitions. A filter that matches none is an error, so that a typo cannot look like a healthy result. */
