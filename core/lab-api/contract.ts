@@ -159,7 +159,10 @@ export const labContract = {
   ...snapshotContract,
   'lab.describe': query(noInput).returns<LabView>(),
   'lab.ownership': query(noInput).returns<OwnershipView>(),
-  /** Deletes all of the lab's data, including the user's; on a remote cluster, only what the lab created. The caller must have obtained confirmation. */
+  /**
+   * Deletes all of the lab's data, including the user's; on a remote cluster, only what the lab created. The caller must have
+   * obtained confirmation.
+   */
   'lab.reset': command(object({ includeProgress: boolean() })).returns<null>(),
   /** Stores the given settings and leaves the others unchanged. */
   'lab.updateWindowSettings': command(WINDOW_SETTINGS).returns<null>(),
