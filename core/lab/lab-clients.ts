@@ -74,6 +74,7 @@ export async function writePlain(
   });
   try {
     await Promise.all(records.map((record) => producer.send({ topic, ...record })));
+    await cluster.refresh?.();
   } finally {
     await producer.close();
   }

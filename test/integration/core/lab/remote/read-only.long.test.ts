@@ -102,10 +102,10 @@ test('the password reaches the broker, but no response, event, command line or f
   const archive = path.join(fs.mkdtempSync(`${local.directory}-export`), 'remote.fence');
   onTestFinished(() => fs.rmSync(path.dirname(archive), { recursive: true }));
   await client.call('snapshots.export', { ...SELECTION, topics: [topic], path: archive, scenario: null });
-  const { archiveId } = await client.call('snapshots.open', { path: archive, upload: null });
+  const { directory } = await client.call('snapshots.open', { path: archive, upload: null });
 
   const visible = [await queryAll(client, topic), local.recordedEvents(null), remote.recordedEvents(null)];
-  const files = [local.directory, local.opened.getArchive(archiveId).folder]
+  const files = [local.directory, path.dirname(directory)]
     .flatMap((root) => fs.readdirSync(root, { recursive: true }).map((name) => path.join(root, String(name))))
     .filter((file) => fs.statSync(file).isFile())
     .concat(process.platform === 'linux' ? [`/proc/${osPid}/cmdline`, `/proc/${osPid}/environ`] : []);

@@ -1,0 +1,49 @@
+import { expect } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+import { SourceMenu } from './pages/source-menu.ts';
+
+test('runs the demo and the sandbox on a remote cluster once writing is enabled', { tag: '@long' }, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const dialog = page.getByRole('dialog');
+  await ui.open(lab.url);
+  // The lab's own broker serves as the remote cluster, and its demo as another application.
+  await ui.step('Start producer A').click();
+  await expect(ui.step('Pause A')).toBeEnabled();
+  const bootstrap = await page.getByRole('banner').getByText(/:\d+$/).innerText();
+  await new SourceMenu(page).choose('Connect to a remote cluster');
+  await dialog.getByLabel('bootstrap.servers').fill(bootstrap);
+  await dialog.getByLabel('bootstrap.servers').press('Enter');
+  await expect(page.getByRole('switch', { name: 'Allow writing' })).toBeVisible();
+  await ui.area('Lab').click();
+  await ui.button('Enable writing…').click();
+  await expectNoViolations(page, 'confirmation');
+  await ui.button('Enable writing').click();
+
+  await ui.playDemo();
+  await expect(ui.inspector).toContainText('47 INVALID_PRODUCER_EPOCH');
+
+  await ui.openSandbox();
+  await ui.button('Add producer').click();
+  await dialog.getByRole('radio', { name: 'Transactional' }).click();
+  await dialog.getByLabel('transactional.id', { exact: true }).fill('demo-order-service');
+  await expect(dialog).toContainText('Using it fences its current producer');
+  await expect(ui.button('Start the producer')).toBeDisabled();
+  await dialog.getByRole('checkbox').check();
+  await expect(ui.button('Start the producer')).toBeEnabled();
+  await expectNoViolations(page, 'fencing warning');
+  await ui.button('Cancel').click();
+
+  const producer = await ui.addProducer();
+  await producer.press('Begin');
+  await producer.press('Send');
+  await expect(ui.status).toContainText('blocks the LSO');
+  await expect(ui.button('Lose next ACK')).toBeDisabled();
+  await expect(page.getByRole('button', { name: /^Skip/ })).toBeDisabled();
+  await expectNoViolations(page, 'sandbox');
+  await producer.press('Commit');
+  await ui.button('Add consumer').click();
+  await dialog.getByRole('button', { name: /^Start/ }).click();
+  await expect(ui.status).toContainText('1 record');
+});
