@@ -45,6 +45,7 @@ export const demoEn = {
   'demo.epochHistory': 'Epoch history',
   'demo.lanes': '{partitions, plural, one {# partition} other {# partitions}}, leader epoch {epoch}',
   'demo.row.state': 'Transaction',
+  'demo.row.partition': 'Partition 0',
   'demo.row.abort': 'ABORT marker',
   'demo.row.commit': 'COMMIT marker',
   'demo.row.marker': 'offset {offset}, epoch {epoch}',

@@ -115,6 +115,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.epochHistory': '에포크 이력',
   'demo.lanes': '파티션 {partitions, number}개, 리더 에포크 {epoch}',
   'demo.row.state': '트랜잭션',
+  'demo.row.partition': '파티션 0',
   'demo.row.abort': 'ABORT 마커',
   'demo.row.commit': 'COMMIT 마커',
   'demo.row.marker': '오프셋 {offset}, 에포크 {epoch}',

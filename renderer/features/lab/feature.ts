@@ -55,7 +55,7 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       // An external write to the demo's topic transfers it to the sandbox.
       { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },
-      { view: labStore.sandboxTopics, invalidatedBy: ['topic', 'demo', 'scenario'] },
+      { view: labStore.sandboxTopics, invalidatedBy: ['topic', 'demo', 'scenario', 'process'] },
       { view: labStore.processes, invalidatedBy: ['topic', 'group', 'log', 'txn', 'process', 'producer'] },
       { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },

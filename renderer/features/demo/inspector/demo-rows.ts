@@ -35,7 +35,7 @@ export function listStateRows(
         text.t('inspector.pidEpoch', { pid: transaction.producerId, epoch: transaction.producerEpoch }),
     ],
     [text.t('demo.row.state'), transaction?.state],
-    [values.partition, lane && `LSO ${lane.lastStableOffset}, LEO ${lane.logEndOffset}`],
+    [text.t('demo.row.partition'), lane && `LSO ${lane.lastStableOffset}, LEO ${lane.logEndOffset}`],
     [text.t('demo.row.abort'), formatMarker(values.abortOffset, values.abortEpoch)],
     [text.t('demo.row.commit'), formatMarker(values.commitOffset, values.commitEpoch)],
   ];
