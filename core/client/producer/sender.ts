@@ -166,8 +166,7 @@ export class Sender {
         const canSend = client.ready(node);
         drainer.updateNodeLatencyStats(node, canSend, nowMs);
         if (!canSend) {
-          const delayMs = client.connectionDelayMs(node);
-          if (delayMs > 0) nextMs = Math.min(nextMs, delayMs);
+          nextMs = Math.min(nextMs, this.#handleUnreadyNode(node));
           continue;
         }
         const batches = drainer.drain(node, nowMs);
@@ -178,6 +177,15 @@ export class Sender {
       this.#expire(nowMs);
       if (!hasSent) return Math.min(nextMs, this.#nextExpiryDelayMs(nowMs));
     }
+  }
+
+  /** Returns the time until a node can be reconnected, in ms; infinite if it is connecting or busy. */
+  #handleUnreadyNode(node: Node): number {
+    const delayMs = this.#deps.client.connectionDelayMs(node);
+    if (delayMs === 0) return Number.POSITIVE_INFINITY;
+    // A dead leader returns no NOT_LEADER_OR_FOLLOWER, so only a refresh finds its successor.
+    this.#deps.metadata.requestUpdate();
+    return delayMs;
   }
 
   #expire(nowMs: number): void {
