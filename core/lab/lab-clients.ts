@@ -2,7 +2,7 @@
 
 import { KafkaAdmin, type NewTopic } from '#core/client/admin/kafka-admin.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { type Cluster, requireRunningBroker } from './cluster/cluster.ts';
+import { type Cluster, getClientBootstrap, requireRunningBroker } from './cluster/cluster.ts';
 
 /** The client ID of `writePlain`. */
 export const SEED_CLIENT_ID = 'fencepost-seed';
@@ -45,7 +45,7 @@ export async function withAdmin<T>(
   requireRunningBroker(cluster);
   const admin = new KafkaAdmin({
     platform: cluster.clientPlatform,
-    config: { 'bootstrap.servers': cluster.bootstrap, 'client.id': ADMIN_CLIENT_ID },
+    config: { 'bootstrap.servers': getClientBootstrap(cluster), 'client.id': ADMIN_CLIENT_ID },
   });
   try {
     const result = await run(admin);
@@ -66,7 +66,7 @@ export async function writePlain(
   const producer = new KafkaProducer({
     platform: cluster.clientPlatform,
     config: {
-      'bootstrap.servers': cluster.bootstrap,
+      'bootstrap.servers': getClientBootstrap(cluster),
       'client.id': SEED_CLIENT_ID,
       'enable.idempotence': 'false',
       acks: 'all',

@@ -11,7 +11,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
-import { type Cluster, createTopicResolver, isBrokerRunning } from './cluster/cluster.ts';
+import { type Cluster, createTopicResolver, getClientBootstrap, isBrokerRunning } from './cluster/cluster.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
@@ -159,7 +159,8 @@ export class Lab implements LabContext {
   ) {
     const { platform, launcher, directory, snapshotPlatform } = options;
     const { clock, disk } = platform;
-    const { bootstrap, clientPlatform } = cluster;
+    const { clientPlatform } = cluster;
+    const bootstrap = getClientBootstrap(cluster);
     const findProcessId = (clientId: string | null): string | null => this.findProcessId(clientId);
     this.platform = platform;
     this.clock = clock;

@@ -4,14 +4,17 @@ import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-test('runs the demo and the sandbox on a remote cluster once writing is enabled', { tag: '@long' }, async ({ page, lab }) => {
+test('runs the demo and the sandbox on a remote cluster once writing is enabled', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   const dialog = page.getByRole('dialog');
   await ui.open(lab.url);
   // The lab's own broker serves as the remote cluster, and its demo as another application.
   await ui.step('Start producer A').click();
   await expect(ui.step('Pause A')).toBeEnabled();
-  const bootstrap = await page.getByRole('banner').getByText(/:\d+$/).innerText();
+  const bootstrap = (await page.getByRole('banner').getByText(/:\d+$/).textContent()) ?? '';
   await new SourceMenu(page).choose('Connect to a remote cluster');
   await dialog.getByLabel('bootstrap.servers').fill(bootstrap);
   await dialog.getByLabel('bootstrap.servers').press('Enter');

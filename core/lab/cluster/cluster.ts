@@ -17,6 +17,8 @@ import type { ClusterTransaction } from './cluster-transaction.ts';
 export interface Cluster extends Partial<ClusterCapabilities> {
   /** The value of `bootstrap.servers`. */
   readonly bootstrap: string;
+  /** The advertised `host:port` of every broker, if there can be several. */
+  readonly brokerAddresses?: readonly string[];
   /** The port of the bootstrap broker. */
   readonly port: number;
   /** The platform for every client of this cluster. It carries the credentials and enforces a read-only connection. */
@@ -169,6 +171,11 @@ export function requireCapability<Name extends keyof ClusterCapabilities>(
     labMessage('lab.missingCapability', { bootstrap: cluster.bootstrap, capability: name }),
     'hint.useEmbeddedBroker',
   );
+}
+
+/** Returns `bootstrap.servers` for a new client, which must be able to start after the bootstrap broker has failed. */
+export function getClientBootstrap({ bootstrap, brokerAddresses = [] }: Cluster): string {
+  return [...new Set([...bootstrap.split(/\s*,\s*/), ...brokerAddresses])].join(',');
 }
 
 /** Returns false while the user has the broker stopped. */

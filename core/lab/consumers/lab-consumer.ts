@@ -9,7 +9,7 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import type { Cluster, ClusterPartition } from '../cluster/cluster.ts';
+import { type Cluster, type ClusterPartition, getClientBootstrap } from '../cluster/cluster.ts';
 import { getLabConsumerClientId } from './consumer-client-id.ts';
 
 /** A value of `isolation.level`. */
@@ -212,7 +212,7 @@ export class LabConsumer {
     return new KafkaConsumer({
       platform: this.#options.platform,
       config: {
-        'bootstrap.servers': this.#options.cluster.bootstrap,
+        'bootstrap.servers': getClientBootstrap(this.#options.cluster),
         'client.id': getLabConsumerClientId(this.isolation),
         'isolation.level': this.isolation,
         'enable.auto.commit': 'false',

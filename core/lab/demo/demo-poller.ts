@@ -50,7 +50,8 @@ export class DemoPoller {
       -1,
       ...producers.map(({ process }) => process.reportedState?.producerEpoch ?? -1),
     );
-    const isBehind = heldEpoch > (coordinator?.producerEpoch ?? -1) || (coordinator !== undefined && this.#isLogStale());
+    const isBehind =
+      heldEpoch > (coordinator?.producerEpoch ?? -1) || (coordinator !== undefined && this.#isLogStale());
     if (coordinator === undefined) return { transactions: [], isIdTaken: false, isStale: isBehind };
     const transactions = this.#listTransactions(coordinator);
     const { state, producerId, producerEpoch: epoch } = coordinator;

@@ -1,4 +1,4 @@
-import type { TopicInfo } from '#core/client/network/cluster.ts';
+import type { Node, TopicInfo } from '#core/client/network/cluster.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import type { ClusterTransaction } from '../cluster-transaction.ts';
@@ -16,6 +16,7 @@ export interface CoordinatorState<Item> {
 /** The last known state of a remote cluster. */
 export interface RemoteState {
   readonly clusterId: string;
+  readonly brokers: readonly Node[];
   readonly topics: ReadonlyMap<string, TopicInfo>;
   /** By `partitionName`. A partition is absent until its leader has reported its offsets. */
   readonly partitions: ReadonlyMap<string, PartitionView>;
@@ -26,6 +27,7 @@ export interface RemoteState {
 /** The state before the first poll. */
 export const INITIAL_STATE: RemoteState = {
   clusterId: '',
+  brokers: [],
   topics: new Map(),
   partitions: new Map(),
   transactions: { byId: new Map(), isKnown: false },

@@ -57,6 +57,7 @@ export async function pollCluster(
   return {
     state: {
       clusterId: clusterId ?? '',
+      brokers,
       topics,
       partitions,
       transactions: merge(previous.transactions, [...transactions, ...offline], (each) => [

@@ -5,6 +5,7 @@ import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { checkConnection } from '#core/client/check-connection.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { ConnectionError } from '#core/client/connection-error.ts';
+import { formatAddress } from '#core/client/network/cluster.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
@@ -117,6 +118,10 @@ export class RemoteCluster implements Cluster {
   /** The reason why the last poll left some or all of the state out of date, or null. */
   get failure(): LabFailure | null {
     return this.#failure;
+  }
+
+  get brokerAddresses(): readonly string[] {
+    return this.#state.brokers.map(formatAddress);
   }
 
   /** Allows or forbids requests that change the cluster, for all clients on `clientPlatform`. */

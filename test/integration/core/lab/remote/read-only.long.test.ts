@@ -16,7 +16,8 @@ const SELECTION = { transactionalIds: [], fromMs: null, toMs: null, path: null }
 
 /** Returns an input with the fields of all queries. The server ignores those that a call does not declare. */
 function createInput(name: string, topic: string): unknown {
-  const fill = (fields: string, value: unknown) => Object.fromEntries(fields.split(' ').map((field) => [field, value]));
+  const fill = (fields: string, value: unknown) =>
+    Object.fromEntries(fields.split(' ').map((field) => [field, value]));
   return {
     ...createProducerSettings({ topic, transactionalId: `${topic}-1`, profile: '4.x' }),
     ...SELECTION,
@@ -72,25 +73,30 @@ async function connect(server: SandboxLab) {
   return { local: running.lab, client, requests };
 }
 
-test.for(['empty', 'used'])('no query sends a mutating request to a read-only cluster (%s)', async (state) => {
-  const server = await SandboxLab.start();
-  if (state === 'used') await (await server.openTransaction('sandbox', 'theirs', 'theirs-1')).kill();
-  const topics = server.lab.cluster.metadata.topics();
-  const { client, requests } = await connect(server);
+test.for(['empty', 'used'])(
+  'no query sends a mutating request to a read-only cluster (%s)',
+  async (state) => {
+    const server = await SandboxLab.start();
+    if (state === 'used') await (await server.openTransaction('sandbox', 'theirs', 'theirs-1')).kill();
+    const topics = server.lab.cluster.metadata.topics();
+    const { client, requests } = await connect(server);
 
-  for (const topic of ['theirs', 'missing']) await queryAll(client, topic);
-  await client.call('remote.disconnect', null);
+    for (const topic of ['theirs', 'missing']) await queryAll(client, topic);
+    await client.call('remote.disconnect', null);
 
-  const mutating = requests.filter(({ api, request }) => {
-    // Looking up a coordinator creates its topic if that is missing.
-    if (api.name === 'FindCoordinator') return state === 'empty';
-    const named = request['topics'] as unknown[] | null;
-    return !READ_API.test(api.name) || (request['allowAutoTopicCreation'] === true && Boolean(named?.length));
-  });
-  expect(mutating.map(({ api }) => api.name)).toEqual([]);
-  expect(requests.some(({ api }) => api.name === 'Fetch')).toBe(state === 'used');
-  expect(server.lab.cluster.metadata.topics()).toEqual(topics);
-});
+    const mutating = requests.filter(({ api, request }) => {
+      // Looking up a coordinator creates its topic if that is missing.
+      if (api.name === 'FindCoordinator') return state === 'empty';
+      const named = request['topics'] as unknown[] | null;
+      return (
+        !READ_API.test(api.name) || (request['allowAutoTopicCreation'] === true && Boolean(named?.length))
+      );
+    });
+    expect(mutating.map(({ api }) => api.name)).toEqual([]);
+    expect(requests.some(({ api }) => api.name === 'Fetch')).toBe(state === 'used');
+    expect(server.lab.cluster.metadata.topics()).toEqual(topics);
+  },
+);
 
 test('the password reaches the broker, but no response, event, command line or file', async () => {
   const { local, client, requests } = await connect(await SandboxLab.start());
