@@ -14,12 +14,7 @@ const BUSY_INTERVAL_MS = 1000;
 /** Holds the timeline items, oldest first, and loads new ones incrementally. */
 export class TimelineStore {
   readonly #session: LabSession;
-<<<<<<< main
   readonly #source: SourceStore;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  #isReading = false;
-  #isStale = false;
-=======
   readonly #view: LiveView<readonly TimelineItem[]> = new LiveView(
     [],
     () => this.#load(),
@@ -29,7 +24,6 @@ export class TimelineStore {
   /** Sequence number of the newest event loaded. */
   #seq = 0;
   #isResetDue = false;
->>>>>>> mine
 
   constructor(session: LabSession, source: SourceStore) {
     this.#source = source;
@@ -61,55 +55,11 @@ export class TimelineStore {
   }
 
   invalidate(): void {
-<<<<<<< main
-    if (!this.#source.isLive) return;
-    this.#isStale = true;
-    if (this.#timer !== undefined || this.#isReading) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      void this.#loadNewItems();
-    }, REFRESH_INTERVAL_MS);
-=======
-    this.#view.invalidate();
->>>>>>> mine
+    if (this.#source.isLive) this.#view.invalidate();
   }
 
   /** Reloads all items and returns the newest event's sequence number. */
   async reload(): Promise<number> {
-<<<<<<< main
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-    this.seq = 0;
-    this.items = [];
-    await this.#loadNewItems();
-    return this.seq;
-  }
-
-  async #loadNewItems(): Promise<void> {
-    if (this.#isReading) return;
-    this.#isReading = true;
-    this.#isStale = false;
-    try {
-      let hasMore = true;
-      while (hasMore) {
-        const { items } = this;
-        const response = await this.#session.call('timeline.read', {
-          ...this.#source.ref,
-          sinceSeq: this.seq,
-        });
-        // `reload` was called in the meantime.
-        if (items !== this.items) continue;
-        hasMore = response.value.length >= PAGE_SIZE;
-        // After a full page, continue from its last item.
-        this.seq = hasMore ? (response.value.at(-1)?.seq ?? response.seq) : response.seq;
-        if (response.value.length > 0) this.items = [...this.items, ...response.value].slice(-ITEMS_MAX);
-      }
-      refreshFailures.delete(this);
-    } catch (error) {
-      refreshFailures.set(this, { error, retry: () => this.#loadNewItems() });
-    } finally {
-      this.#isReading = false;
-=======
     this.#isResetDue = true;
     await this.#view.reload();
     return this.#seq;
@@ -119,13 +69,13 @@ export class TimelineStore {
     if (this.#isResetDue) this.#seq = 0;
     this.#isResetDue = false;
     let items = this.#seq === 0 ? [] : this.items;
+    const { ref } = this.#source;
     let sinceSeq = this.#seq;
     for (let hasMore = true; hasMore; ) {
-      const { seq, value } = await this.#session.call('timeline.read', { sinceSeq });
+      const { seq, value } = await this.#session.call('timeline.read', { ...ref, sinceSeq });
       if (value.length > 0) items = evictItems(items.concat(value), ITEMS_MAX);
       hasMore = value.length >= PAGE_SIZE;
       sinceSeq = seq;
->>>>>>> mine
     }
     this.#seq = sinceSeq;
     return items;
