@@ -6,7 +6,7 @@ import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
 test.describe('an opened directory', () => {
-  test.use({ paths: [path.resolve('test/fixtures/log-dirs/txn-basic/data')] });
+  test.use({ paths: [path.resolve('test/fixtures/log-dirs/txn-basic')] });
 
   test('marks the blocked partition, names its transaction and links to the record', {
     tag: '@long',
@@ -24,6 +24,7 @@ test.describe('an opened directory', () => {
     await expectNoViolations(page, 'Doctor');
     await ui.button('First record: orders-2 @4').click();
     await expect(ui.inspector).toContainText('tx-open');
+    await expect(page.getByRole('row', { selected: true })).toBeInViewport();
   });
 });
 

@@ -4,6 +4,7 @@ import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
+import { tryListDirectory, tryStat } from '#core/inspect/read/file-access.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { pathMessage } from '#core/inspect/read/path-messages.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
@@ -51,7 +52,7 @@ export class LogSourceRegistry {
   }
 
   /**
-   * Opens a path, or returns its source if it is already open.
+   * Opens a path, or returns its source if it is already open. The parent of a single log directory opens that directory.
    * @throws {LabError} If the path is unreadable or contains no Kafka files.
    */
   open(path: string): Promise<DirectoryLogSource> {
@@ -61,8 +62,21 @@ export class LogSourceRegistry {
       if (existing !== undefined) return existing;
       const opening = this.#opening.get(normalizedPath) ?? this.#openNow(this.reserveId(), normalizedPath);
       this.#opening.set(normalizedPath, opening);
-      return opening.finally(() => this.#opening.delete(normalizedPath));
+      return opening
+        .finally(() => this.#opening.delete(normalizedPath))
+        .catch((error: unknown) => {
+          const [nested, another] = error instanceof NotALogError ? this.#listNested(normalizedPath) : [];
+          if (nested === undefined || another !== undefined) throw error;
+          return this.open(nested);
+        });
     });
+  }
+
+  #listNested(parent: string): readonly string[] {
+    const { disk } = this.#options;
+    return tryListDirectory(disk, parent)
+      .map(({ name }) => `${parent}/${name}`)
+      .filter((path) => tryStat(disk, `${path}/meta.properties`)?.isFile);
   }
 
   /** Returns an unused source ID. */

@@ -16,7 +16,7 @@ async function start() {
 }
 
 it.each(['txn-basic', 'txn-tv1'])('names the blocked LSO and both fenced producers in %s', async (name) => {
-  const diagnosis = await (await start())(`log-dirs/${name}/data`);
+  const diagnosis = await (await start())(`log-dirs/${name}`);
   expect(diagnosis.findings.filter(({ severity }) => severity !== 'info')).toMatchObject([
     { code: 'lso-blocked', topic: 'orders', partition: 2, transactionalId: 'tx-open' },
     { code: 'producer-fenced', transactionalId: 'tx-timeout', cause: 'timeout' },
