@@ -2,31 +2,26 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { tryStat } from '#core/inspect/read/file-access.ts';
 import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { LogSourceRegistry } from '#core/lab/opened/log-source-registry.ts';
 import type { DiagnosisView } from '#core/lab-api/views/diagnosis-views.ts';
-import { NodePacking } from '#core/platform/node/node-packing.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { ARCHIVE_FILES } from '#core/snapshot/archive/manifest.ts';
-import { openArchive } from '#core/snapshot/archive/read-archive.ts';
-import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import {
   CommandError,
   EXIT_INTERRUPTED,
   EXIT_OK,
   printLine,
-  resolvePath,
   runInterruptibly,
   UsageError,
 } from './command.ts';
 import { formatDiagnosisJson, formatDiagnosisText } from './format-diagnosis.ts';
 import { ReadProgress } from './progress-line.ts';
 import { resolveSource, type SourceArguments } from './source-options.ts';
+import { withLogDirectory } from './with-log-directory.ts';
 
 const platform = createNodePlatform();
 const { disk, clock } = platform;
@@ -48,8 +43,7 @@ export async function runDoctor(path: string | undefined, args: DoctorArguments)
     const control = { signal, onProgress: progress.show };
     try {
       if (source.kind === 'remote') return await diagnoseCluster(source.settings, control);
-      const isSnapshot = /\.fence$/i.test(source.path) && tryStat(disk, source.path)?.isFile;
-      return await (isSnapshot ? diagnoseSnapshot : diagnoseDirectory)(source.path, control);
+      return await diagnosePath(source.path, control);
     } catch (error) {
       throw signal.aborted ? new CommandError('interrupted', EXIT_INTERRUPTED) : error;
     } finally {
@@ -79,25 +73,15 @@ async function diagnoseDirectory(path: string, control: TaskControl): Promise<Di
   }
 }
 
-async function diagnoseSnapshot(path: string, control: TaskControl): Promise<DiagnosisView> {
-  const folder = resolvePath(createTemporaryDirectory('pack'));
-  try {
-    await openArchive(
-      { disk, packing: new NodePacking(), path, task: new Task({ ...control, clock }) },
-      folder,
-    );
-    const diagnosis = await diagnoseDirectory(`${folder}/${ARCHIVE_FILES.logs}`, control);
-    // The folder is temporary, so commands name files relative to the extracted snapshot.
+function diagnosePath(path: string, control: TaskControl): Promise<DiagnosisView> {
+  return withLogDirectory(disk, path, new Task({ ...control, clock }), async (directory) => {
+    const diagnosis = await diagnoseDirectory(directory, control);
+    if (directory === path) return diagnosis;
+    // The directory is temporary, so commands name files relative to the extracted snapshot.
     const findings = diagnosis.findings.map((finding) => ({
       ...finding,
-      command: finding.command?.replace(folder, '.') ?? null,
+      command: finding.command?.replace(directory, ARCHIVE_FILES.logs) ?? null,
     }));
     return { ...diagnosis, findings };
-  } catch (error) {
-    if (error instanceof InvalidSnapshotError)
-      throw new CommandError(`${path} cannot be opened: ${error.message}`);
-    throw error;
-  } finally {
-    disk.removeDirectory(folder);
-  }
+  });
 }
