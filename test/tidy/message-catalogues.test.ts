@@ -1,6 +1,8 @@
 /** Checks the properties of core's message catalogues that the compiler cannot. */
+
 import { expect, it } from 'vitest';
 import { startMessagesKo } from '#core/host/start-failure-messages.ts';
+import { doctorKo } from '../../renderer/features/doctor/ko.ts';
 import { errorsKo } from '../../renderer/i18n/errors/ko.ts';
 import { readTrackedFiles } from './tracked-files.ts';
 
@@ -13,7 +15,7 @@ const modules: { readonly [name: string]: { readonly templates?: { readonly [key
 const english = modules
   .flatMap((module) => Object.values(module))
   .flatMap(({ templates = {} }) => Object.entries(templates));
-const korean: typeof errorsKo = { ...errorsKo, ...startMessagesKo };
+const korean: typeof errorsKo = { ...errorsKo, ...startMessagesKo, ...doctorKo };
 
 function findPlaceholders(template = '{untranslated}'): Set<string> {
   return new Set(template.match(/(?<=\{)\w+/g));
