@@ -128,7 +128,7 @@ export const labEn = {
   'writes.reset.topics':
     'The topics that this lab created on {bootstrap}. Other topics and the built-in broker are unaffected',
   'writes.reset.clients': 'The lab’s processes on that cluster, and the groups that they created',
-  'remoteLab.stale': 'The cluster could not be refreshed. Its last known state is shown.',
+  'remoteLab.stale': 'The last refresh of the cluster was incomplete. Some values may be out of date.',
   'remoteLab.noControl': 'The lab cannot stop the brokers of a remote cluster.',
   'remoteLab.foreignTopic': 'The lab changes only the topics that it created.',
   'remoteLab.noFaults': 'Fault injection needs the built-in broker.',

@@ -126,7 +126,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'writes.accept': '다른 애플리케이션에 미치는 영향을 확인했습니다',
   'writes.reset.topics': '이 실습이 {bootstrap}에 만든 토픽(다른 토픽과 내장 브로커는 그대로 유지)',
   'writes.reset.clients': '해당 클러스터에 연결한 실습 프로세스와 이들이 만든 그룹',
-  'remoteLab.stale': '클러스터 상태를 갱신하지 못해 마지막으로 확인한 상태를 표시합니다.',
+  'remoteLab.stale': '클러스터 상태 갱신을 마치지 못했습니다. 일부 값은 최신이 아닐 수 있습니다.',
   'remoteLab.noControl': '원격 클러스터의 브로커는 중지할 수 없습니다.',
   'remoteLab.foreignTopic': '이 실습에서 만든 토픽만 변경할 수 있습니다.',
   'remoteLab.noFaults': '장애 주입은 내장 브로커에서만 쓸 수 있습니다.',

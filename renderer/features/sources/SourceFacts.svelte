@@ -54,6 +54,7 @@
     <li>
       <Chip
         glyph={isWritable ? 'depends' : null}
+        isFlat={isWritable}
         label={text.t(isWritable ? 'source.writable' : 'source.readOnly')}
       />
       <Switch {id} isOn={isWritable} onTurn={toggleWriting} />
