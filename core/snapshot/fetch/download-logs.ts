@@ -74,12 +74,13 @@ async function copyAll(
 ): Promise<void> {
   const queue = endOffsets.entries();
   const errors: unknown[] = [];
+  const hasFailed = (): boolean => errors.length > 0;
   const work = async (): Promise<void> => {
     for (const [download, endOffset] of queue) {
-      if (errors.length > 0) return;
-      await download.copyUntil(endOffset, options).catch((error: unknown) => errors.push(error));
+      if (hasFailed()) return;
+      await download.copyUntil(endOffset, hasFailed, options).catch((error: unknown) => errors.push(error));
     }
   };
   await Promise.all(Array.from({ length: CONCURRENT_DOWNLOADS }, work));
-  if (errors.length > 0) throw errors[0];
+  if (hasFailed()) throw errors[0];
 }

@@ -55,7 +55,11 @@ export class PartitionDownload {
   }
 
   /** Continues the copy up to `toOffset` (exclusive), or with `stopsWhenSettled` only until no transaction is prepared. */
-  async copyUntil(toOffset: number, { stopsWhenSettled = false } = {}): Promise<void> {
+  async copyUntil(
+    toOffset: number,
+    isAbandoned: () => boolean,
+    { stopsWhenSettled = false } = {},
+  ): Promise<void> {
     const { fetcher, task } = this.#context;
     const range = { fromOffset: this.endOffset, toOffset };
     for await (const { batches, logStartOffset } of fetcher.fetch(this.topicPartition, range, task)) {
@@ -64,7 +68,7 @@ export class PartitionDownload {
       const isStateLog = isTransactionStateLog(this.topicPartition);
       this.#append(isStateLog ? await this.#trackStates(batches, stopsWhenSettled) : batches);
       await task.yieldIfDue();
-      if (stopsWhenSettled && this.prepared.size === 0) return;
+      if (isAbandoned() || (stopsWhenSettled && this.prepared.size === 0)) return;
     }
   }
 
