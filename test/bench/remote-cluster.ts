@@ -1,5 +1,5 @@
 /**
- * Measures two things on a running plaintext cluster: the time to connect and load the data of the first Logs screen, and the speed
+ * Measures, on a running plaintext cluster, the time to connect and load the data of the first Logs screen, and the speed
  * of `fencepost export` relative to `kafka-consumer-perf-test`. It creates two topics and deletes them afterwards.
  *
  *   npx tsx test/bench/remote-cluster.ts --bootstrap HOST:PORT [--partitions N] [--mib N] [--runs N]
