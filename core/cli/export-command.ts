@@ -136,7 +136,7 @@ function findUsageError({
   if (from !== undefined && to !== undefined && from > to) return '--from must not be later than --to';
   // Only a running lab has a timeline, frames and scenario results.
   if (part.length > 0 && !part.includes('logs'))
-    return `--part ${part.join(', ')}: only the logs part can be exported from a directory or cluster`;
+    return `--part ${part.join(', ')}: only the logs part can be exported from a ${data === undefined ? 'cluster' : 'directory'}`;
   if (segment !== undefined && data === undefined) return '--segment requires a log directory';
   if (segment !== undefined && (from !== undefined || to !== undefined))
     return '--segment cannot be combined with --from or --to';
