@@ -40,7 +40,7 @@ import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
 import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
 import { StateStore } from './state-store.ts';
 import { LaneViews } from './views/lane-views.ts';
-import { Workspaces } from './workspaces.ts';
+import { SHARED_NAME_PREFIX, Workspaces } from './workspaces.ts';
 
 export interface LabOptions {
   readonly platform: Platform;
@@ -200,7 +200,7 @@ export class Lab implements LabContext {
         this.workspaces.admit(workspace, settings);
       },
     });
-    const namePrefix = local && `fencepost-${platform.random.nextBytes(3).toString('hex')}-`;
+    const namePrefix = local && `${SHARED_NAME_PREFIX}${platform.random.nextBytes(3).toString('hex')}-`;
     this.workspaces = new Workspaces({ cluster, processes: this.processes, state: this.state, namePrefix });
     this.externalClients = new ExternalClients(bus, cluster, (id) => this.workspaces.isLabClient(id));
     this.consumers = new ConsumerPool({ platform: clientPlatform, bus, cluster });

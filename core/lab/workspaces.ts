@@ -19,6 +19,9 @@ const TEMPORARY_WORKSPACES = ['demo', 'scenario', 'experiment'] as const;
 const WORKSPACES = [...TEMPORARY_WORKSPACES, 'sandbox'] as const;
 const STATE_KEY = 'workspaces';
 
+/** The start of the name prefix of every connection to a shared cluster. */
+export const SHARED_NAME_PREFIX = 'fencepost-';
+
 const OWNERSHIP_CLAIM = v.object({
   workspace: v.picklist(WORKSPACES),
   kind: v.picklist(['topicId', 'transactionalId', 'groupId']),
@@ -65,7 +68,11 @@ export class Workspaces {
     this.isShared = options.namePrefix !== undefined;
     this.namePrefix = options.namePrefix ?? '';
     this.#stateKey = this.isShared ? `${STATE_KEY}:${options.cluster.metadata.clusterId()}` : STATE_KEY;
-    this.#claims = options.state.read(this.#stateKey, v.array(OWNERSHIP_CLAIM)) ?? [];
+    const stored = options.state.read(this.#stateKey, v.array(OWNERSHIP_CLAIM)) ?? [];
+    // Since the last connection, an application may have adopted a transactional ID or group that the user named.
+    this.#claims = stored.filter(
+      ({ kind, id }) => !this.isShared || kind === 'topicId' || id.startsWith(SHARED_NAME_PREFIX),
+    );
     options.cluster.brokerEvents?.observeArrival((exchange) => this.#recordExternalUse(exchange));
   }
 

@@ -2,7 +2,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
-import { checkSandboxTopic } from '../sandbox/sandbox-topics.ts';
+import { rejectInternalTopic } from '../sandbox/sandbox-topics.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 
@@ -22,7 +22,7 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
     'consumers.start': async ({ output, ...input }) => {
       const source = { topic: input.topic, transactionalId: null };
       for (const resources of [source, output ?? source]) {
-        checkSandboxTopic(lab, resources.topic);
+        rejectInternalTopic(resources.topic);
         lab.workspaces.checkAccess('sandbox', resources);
       }
       if (output !== null && findDownstreamTopics(lab, output.topic).has(input.topic))

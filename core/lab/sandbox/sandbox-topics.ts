@@ -9,15 +9,20 @@ import { TOPIC_DISK_LIMITS } from './disk-limits.ts';
 
 const DEFAULT_PARTITIONS = 2;
 
+/** @throws {LabError} BAD_INPUT if the topic belongs to a coordinator. */
+export function rejectInternalTopic(topic: string): void {
+  if (isInternalTopic(topic)) {
+    throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
+  }
+}
+
 /**
  * Checks that the sandbox may create, change or delete a topic.
  * @throws {LabError} READ_ONLY, NOT_OWNED, BAD_INPUT for an internal topic, or OTHER_WORKSPACE for a temporary workspace's.
  */
 export async function checkSandboxTopic(lab: Lab, topic: string): Promise<void> {
   lab.requireWritable();
-  if (isInternalTopic(topic)) {
-    throw labError('BAD_INPUT', labMessage('lab.internalTopic', { topic }), 'hint.differentName');
-  }
+  rejectInternalTopic(topic);
   await lab.cluster.refresh?.();
   lab.workspaces.checkProcess('sandbox', { topic, transactionalId: null });
 }

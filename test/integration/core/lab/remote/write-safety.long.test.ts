@@ -98,3 +98,28 @@ test('aborts its transactions on disconnecting, and still owns its topics after 
   expect(reconnected.topicNames()).toEqual(['orders']);
   expect(reconnected.remote.view()?.isWritable).toBe(false);
 });
+
+test('lets a consumer read a foreign topic, but not an internal one', async () => {
+  const { lab, calls } = await startRemoteLab();
+  await lab.remote.setWritable(true);
+  const consumer = { ...CONSUMER, groupId: 'mine' };
+  await calls['consumers.start'](consumer);
+  await expectFailure(calls['consumers.start']({ ...consumer, topic: '__transaction_state' }), 'BAD_INPUT');
+});
+
+test('does not fence an application that adopted an ID from an earlier connection', async () => {
+  const { server, lab } = await startRemoteLab();
+  const { metadata, bootstrap } = server.lab.cluster;
+  const prefixed = `${lab.workspaces.namePrefix}1`;
+  for (const transactionalId of ['adopted', prefixed])
+    lab.workspaces.admit('sandbox', { topic: 'mine', transactionalId });
+  await lab.remote.disconnect();
+  await server.openTransaction('sandbox', 'theirs', 'adopted');
+
+  const { workspaces } = await lab.remote.connect({ bootstrap });
+  await lab.remote.setWritable(true);
+  await lab.remote.disconnect();
+
+  expect(metadata.transaction('adopted')?.state).toBe('Ongoing');
+  expect(workspaces.isForeign('transactionalId', prefixed)).toBe(false);
+});
