@@ -75,6 +75,8 @@ function parseLiteral(source: string): JavaValue | undefined {
   if (/^-?\d[\d_]*L?$/i.test(source))
     return { type: /L$/i.test(source) ? 'Long' : 'Integer', text: source.replaceAll(/[_L]/gi, '') };
   if (!/^"(?:[^"\\]|\\["'\\n])*"$/.test(source)) return undefined;
+  // A placeholder or a Kotlin string template.
+  if (/\$\{|\W\$[a-z]/.test(source)) return undefined;
   return {
     type: 'String',
     text: source.slice(1, -1).replaceAll(/\\(.)/g, (_, char) => (char === 'n' ? '\n' : char)),

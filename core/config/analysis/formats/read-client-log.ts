@@ -6,6 +6,9 @@ import { hasKey } from '../unknown-key.ts';
 import type { AnalyzedClientType, PastedConfig } from './pasted-config.ts';
 
 const HEADER = /(Producer|Consumer)Config values:/;
+const OTHER_HEADER = /\wConfig values:/;
+/** An empty line or an ellipsis, as in a log that was copied from a web page or shortened. */
+const GAP = /^[\s.…]*$/;
 /** Allows a prefix, such as the container name that Docker Compose adds. */
 const SETTING = /(?:^|\s)([a-z][a-z0-9.]*) =(?: (.*))?$/;
 /** Recognises an excerpt without the header by Java's notation for lists and classes. */
@@ -20,6 +23,7 @@ const COMPLETE_KEYS_MIN = 50;
 export function readClientLog(text: string, selected: ClientProfile): readonly PastedConfig[] {
   const lines = text.split(/\r?\n/);
   const starts = lines.flatMap((line, index) => (HEADER.test(line) ? [index + 1] : []));
+  if (starts.length === 0 && OTHER_HEADER.test(text)) return [{ format: 'unsupported', entries: [] }];
   if (starts.length === 0 && LOGGED_VALUE.test(text))
     starts.push(lines.findIndex((line) => SETTING.test(line)));
   const major = /Kafka version ?: (\d)\./.exec(text)?.[1];
@@ -45,12 +49,19 @@ export function readClientLog(text: string, selected: ClientProfile): readonly P
 
 function readBlock(lines: readonly string[], start: number): readonly PropertyEntry[] {
   const entries: PropertyEntry[] = [];
-  for (let index = start; ; index++) {
+  let hasGap = false;
+  for (let index = start; index < lines.length; index++) {
+    if (GAP.test(lines[index] ?? '')) {
+      hasGap = true;
+      continue;
+    }
     const [, key, logged = ''] = SETTING.exec(lines[index]?.trimEnd() ?? '') ?? [];
-    if (key === undefined) return entries;
+    // The client sorts its keys, so an earlier key after a gap belongs to another log message.
+    if (key === undefined || (hasGap && key <= (entries.at(-1)?.key ?? ''))) break;
     const items = /^\[(.*)\]$/.exec(logged)?.[1]?.split(', ') ?? [logged];
     entries.push({ key, value: items.map((item) => item.replace(/^class /, '')).join(','), line: index + 1 });
   }
+  return entries;
 }
 
 /** Returns the profile whose keys best match the logged ones, preferring the selected one. */

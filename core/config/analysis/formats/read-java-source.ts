@@ -6,7 +6,8 @@ import type { PastedConfig, UnresolvedSetting } from './pasted-config.ts';
 
 /** Comments, string and character literals, qualified names and numbers, line ends, and single symbols. */
 const TOKEN = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|"(?:[^"\\\n]|\\.)*"?|'\\?.'|[\w$.]+|\n|\S/g;
-const MAP_CALL = /^([\w$.]*)\.(put|setProperty|putAll|putIfAbsent|load|remove)$/;
+/** The receiver is omitted in an initializer block, as in `new Properties() {{ put(…); }}`. */
+const MAP_CALL = /^(?:([\w$.]*)\.|(?=put$|setProperty$))(put|setProperty|putAll|putIfAbsent|load|remove)$/;
 const BRANCH_KEYWORDS = new Set(['if', 'else', 'switch', 'for', 'while', 'catch']);
 
 interface Statement {
@@ -28,20 +29,30 @@ export function readJavaSource(text: string): readonly PastedConfig[] {
   const mapsByVariable = new Map<string, ConfigMap>();
   const maps = new Set<ConfigMap>();
   const evaluate = (tokens: readonly string[]) => evaluateJava(tokens, (name) => variables.get(name));
+  const getMap = (name: string): ConfigMap => {
+    const map = mapsByVariable.get(name) ?? { entries: [], unresolved: [] };
+    mapsByVariable.set(name, map);
+    return map;
+  };
+  let lastAssigned = '';
   for (const { tokens, line, isConditional } of splitStatements(text)) {
+    for (const name of listPossiblyModified(tokens)) {
+      getMap(name).unresolved.push({ key: null, line });
+    }
     const callAt = tokens.findIndex((token, index) => MAP_CALL.test(token) && tokens[index + 1] === '(');
-    const [, variable, method] = MAP_CALL.exec(tokens[callAt] ?? '') ?? [];
-    if (variable === undefined) {
+    const [, variable = lastAssigned, method] = MAP_CALL.exec(tokens[callAt] ?? '') ?? [];
+    if (method === undefined) {
       const [target = [], value] = splitTokens(tokens, '=');
-      const name = target.at(-1);
+      const name = target.findLast((token) => /\w/.test(token));
       if (value === undefined || name === undefined) continue;
-      variables.set(name, isConditional ? undefined : evaluate(value));
+      lastAssigned = name;
+      const isCompound = name !== target.at(-1);
+      variables.set(name, isConditional || isCompound ? undefined : evaluate(value));
       const isEmptyMap = /^new[^(]+\(\d*\)$/.test(value.join(''));
       mapsByVariable.set(name, { entries: [], unresolved: isEmptyMap ? [] : [{ key: null, line }] });
       continue;
     }
-    const map = mapsByVariable.get(variable) ?? { entries: [], unresolved: [] };
-    mapsByVariable.set(variable, map);
+    const map = getMap(variable);
     const [key, value] = splitTokens(tokens.slice(callAt + 2), ',').map(evaluate);
     if (key && findDefinition(key.text)) maps.add(map);
     if (key && value && !isConditional && method !== 'putIfAbsent')
@@ -54,6 +65,13 @@ export function readJavaSource(text: string): readonly PastedConfig[] {
     unresolved,
     error: findTypeError(entries),
   }));
+}
+
+/** Returns the names that a statement may modify without a map call: as in `configure(props)`, or Kotlin's `props[key] = value`. */
+function listPossiblyModified(tokens: readonly string[]): readonly string[] {
+  const [first = '', second] = tokens;
+  const isHelperCall = /^(?!try$)[a-z]\w*$/.test(first) && second === '(' && !BRANCH_KEYWORDS.has(first);
+  return tokens.filter((_, index) => isHelperCall || tokens[index + 1] === '[');
 }
 
 function* splitStatements(text: string): Generator<Statement> {

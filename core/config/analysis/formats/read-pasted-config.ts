@@ -9,9 +9,11 @@ import { readClientLog } from './read-client-log.ts';
 import { readJavaSource } from './read-java-source.ts';
 import { readSpringConfig } from './read-spring-config.ts';
 
-/** Keys that identify librdkafka, Kafka Streams or a broker, which have other defaults and rules. */
+/** Keys that identify librdkafka, Kafka Streams, Kafka Connect, a topic or a broker, which have other defaults and rules. */
 const FOREIGN_KEY =
-  /^(?:queue\.buffering\.|queued\.m|message\.(?:timeout|send)\.|batch\.num\.|request\.required\.|metadata\.broker\.|compression\.codec|sasl\.(?:mechanisms|username)|ssl\.ca\.|enable\.(?:partition|gapless|auto\.offset)\.|application\.id|process\.roles|log\.dirs)/;
+  /^(?:queue\.buffering\.|queued\.m|message\.(?:timeout|send)\.|batch\.num\.|request\.required\.|metadata\.broker\.|compression\.codec|sasl\.(?:mechanisms|username)|ssl\.ca\.|enable\.(?:partition|gapless|auto\.offset)\.|application\.id|process\.roles|log\.dirs|statistics\.interval\.|socket\.keepalive\.|(?:key|value)\.converter|connector\.class|cleanup\.policy)/;
+/** A line of a YAML fragment that a properties parser would misread: a Spring name, a quoted value or a trailing comment. */
+const YAML_LINE = /^[ \t]*(?:\w+-[\w-]+: |[\w.]+: +(?:["']|\S+ +#))/m;
 
 /**
  * Detects the notation of a text and returns the settings of one client.
@@ -32,7 +34,7 @@ export function readPastedConfig(
     client: config.client ?? inferClient(config.entries) ?? client,
   }));
   const config = configs.find((candidate) => candidate.client === client) ?? configs[0];
-  if (config === undefined || config.format === 'unsupported')
+  if (config === undefined || config.format === 'unsupported' || isForeignSource(config))
     return { format: 'unsupported', client, entries: [] };
   const count = configs.filter((candidate) => candidate.client === config.client).length;
   if (count === 1) return config;
@@ -46,10 +48,14 @@ export function readPastedConfig(
   return { ...config, findings: [finding] };
 }
 
+function isForeignSource({ format, entries }: PastedConfig): boolean {
+  return format === 'java' && entries.some(({ key }) => FOREIGN_KEY.test(key));
+}
+
 function readProperties(text: string): PastedConfig {
   const { entries, malformedLine } = parseProperties(text);
   const hasClientKey = entries.some(({ key }) => findDefinition(stripBom(key)));
-  if (entries.some(isForeign) || (!hasClientKey && malformedLine === null))
+  if (entries.some(isForeign) || YAML_LINE.test(text) || (!hasClientKey && malformedLine === null))
     return { format: 'unsupported', entries: [] };
   const exception = new ConfigException('Malformed \\uxxxx encoding.', undefined, {
     javaClass: 'java.lang.IllegalArgumentException',

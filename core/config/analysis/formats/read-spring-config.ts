@@ -73,7 +73,8 @@ const normalizeName = (name: string): string => name.toLowerCase().replaceAll(/[
 /** Returns the configuration of each client that an application.properties or application.yml configures. */
 export function readSpringConfig(text: string): readonly PastedConfig[] {
   if (!/^[ \t]*spring[.:]/m.test(text)) return [];
-  const yaml = flattenYaml(text);
+  // Maven replaces `@name@`, which is not valid YAML, at build time.
+  const yaml = flattenYaml(text.replaceAll(/: @([\w.-]+)@/g, (_, name) => `: \${${name}}`));
   const isYaml = yaml.flat().some(({ key }) => key.startsWith(PREFIX));
   const properties = mergeDocuments(isYaml ? yaml : parsePropertyDocuments(text));
   const hasPrefix = (prefix: string) => properties.some(({ key }) => key.startsWith(prefix));
