@@ -16,7 +16,7 @@ import {
   findHangingTransactions,
 } from '#core/lab/transactions/find-transactions.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { CommandError, printLine, UsageError } from './command.ts';
+import { CommandError, printError, printLine, UsageError } from './command.ts';
 import { type ClusterArguments, loadClusterSettings } from './source-options.ts';
 
 const MINUTE_MS = 60_000;
@@ -121,6 +121,11 @@ export function runFindHanging(
       partitions,
       nowMs - args.maxTransactionTimeout * MINUTE_MS,
     );
+    if (hanging.length > 0)
+      printError(
+        'transactions',
+        'warning: a live transaction is also listed if you lack Describe permission for its transactional ID',
+      );
     const transactions = hanging.map((open) => ({
       ...open,
       idleMinutes: Math.floor((nowMs - open.lastTimestamp) / MINUTE_MS),

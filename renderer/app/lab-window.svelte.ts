@@ -1,5 +1,6 @@
 import { createContext } from 'svelte';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { CommandTarget } from '#core/lab-api/kafka-commands.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -104,6 +105,13 @@ export class LabWindow {
   /** The bootstrap address of the selected cluster, or a placeholder for files. */
   get bootstrap(): string {
     return (this.source.isLive && this.session.lab?.bootstrap) || 'localhost:9092';
+  }
+
+  /** The cluster that suggested Apache Kafka commands connect to. */
+  get commandTarget(): CommandTarget {
+    const remote = this.source.isLive ? this.session.lab?.remote : null;
+    const isSecured = remote?.isSelected === true && remote.securityProtocol !== 'PLAINTEXT';
+    return { bootstrap: this.bootstrap, isSecured };
   }
 
   /** Runs a user action and shows a toast if it fails. Returns whether it succeeded. */

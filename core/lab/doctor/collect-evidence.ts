@@ -38,7 +38,7 @@ export interface DiagnosisOptions extends TaskControl {
   readonly source: LogSource;
   readonly clock: Clock;
   /** The cluster that the source reads. Omitted for files. */
-  readonly cluster?: Pick<Cluster, 'bootstrap' | 'refresh' | 'failure'> | undefined;
+  readonly cluster?: Pick<Cluster, 'bootstrap' | 'clientPlatform' | 'refresh' | 'failure'> | undefined;
   /** The epoch bumps that the lab observed on this source. */
   readonly epochHistory?: EpochHistory | undefined;
   /** If given, verifies every batch. Otherwise only the corruption that the source has already found is reported. */
@@ -63,9 +63,10 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
   // Taken before the state is read, so that a slow diagnosis does not make transactions appear older.
   const nowMs = clock.nowMs();
   const state = await readTransactions(context, partitions);
+  const { tls, sasl } = cluster?.clientPlatform.security ?? {};
   const evidence = {
     ...state,
-    bootstrap: cluster?.bootstrap ?? 'localhost:9092',
+    target: { bootstrap: cluster?.bootstrap ?? 'localhost:9092', isSecured: Boolean(tls ?? sasl) },
     histories: await readHistories(context, partitions, state.transactions?.length !== 0),
     lags: await readLags(context),
     samples: await readSamples(context, partitions),

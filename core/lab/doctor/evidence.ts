@@ -2,6 +2,7 @@ import type { Message } from '#core/base/message.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { StoredTransaction } from '#core/inspect/transactions/transaction-log.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import type { CommandTarget } from '#core/lab-api/kafka-commands.ts';
 import type { LagCounts } from '#core/lab-api/views/group-views.ts';
 import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
@@ -12,8 +13,8 @@ export interface Evidence {
   readonly origin: 'cluster' | 'changing-files' | 'final-files';
   /** Now in a cluster; the newest timestamp in files, or −1 if there is none. */
   readonly observedAtMs: number;
-  /** The address to use in commands. */
-  readonly bootstrap: string;
+  /** The cluster to name in commands. */
+  readonly target: CommandTarget;
   readonly openTransactions: readonly OpenTransactionEvidence[];
   /** Null if the source has no coordinator state. */
   readonly transactions: readonly ClusterTransaction[] | null;

@@ -15,6 +15,8 @@ export const abortMessage = defineMessages({
     'No coordinator reports this transaction. Kafka omits the transactional IDs that you lack Describe permission for, so check that its producer has stopped.',
   'abort.coordinator':
     'The coordinator aborts the open transaction of {transactionalId} in {partitions}. This cannot be undone.',
+  'abort.coordinatorOffline':
+    'Cannot determine whether a transaction is hanging: a partition of __transaction_state has no leader.',
   'abort.fence': 'Its producer (PID {producerId}, epoch {producerEpoch}) is fenced and must be restarted.',
   'abort.notOpen':
     '{partition} has no matching open transaction. It may have ended; check the producers of the partition again.',
@@ -38,6 +40,8 @@ export const abortMessagesKo: Translation<typeof abortMessage> = {
     '어느 코디네이터에서도 이 트랜잭션이 조회되지 않습니다. Describe 권한이 없는 트랜잭션 ID도 조회되지 않으므로 프로듀서가 종료되었는지 확인하세요.',
   'abort.coordinator':
     '코디네이터가 {partitions}에 열려 있는 {transactionalId}의 트랜잭션을 중단합니다. 되돌릴 수 없습니다.',
+  'abort.coordinatorOffline':
+    '__transaction_state의 일부 파티션에 리더가 없어 코디네이터가 관리하는 트랜잭션인지 확인할 수 없습니다.',
   'abort.fence': '프로듀서(PID {producerId}, 에포크 {producerEpoch})는 펜싱되므로 다시 시작해야 합니다.',
   'abort.notOpen':
     '{partition}에 일치하는 열린 트랜잭션이 없습니다. 이미 끝났을 수 있으니 파티션의 프로듀서를 다시 확인하세요.',

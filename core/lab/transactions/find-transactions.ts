@@ -1,9 +1,12 @@
 /** Queries that compare the state of partition leaders and transaction coordinators (KIP-664). */
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { settle } from '#core/client/admin/admin-result.ts';
 import type { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ProducerState } from '#core/client/admin/partition-requests.ts';
 import type { TransactionDescription } from '#core/client/admin/transaction-queries.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { isHanging } from '../doctor/is-hanging.ts';
 import { abortMessage } from './abort-messages.ts';
 
@@ -24,7 +27,10 @@ export async function findOpenTransactions(
   );
 }
 
-/** Returns the coordinators' state by producer ID. Kafka omits transactional IDs that the user may not describe. */
+/**
+ * Returns the coordinators' state by producer ID. Kafka omits transactional IDs that the user may not describe.
+ * @throws {LabError} FAILED if a missing producer ID may belong to an offline coordinator.
+ */
 export async function findOwners(
   admin: KafkaAdmin,
   open: readonly PartitionTransaction[],
@@ -33,7 +39,18 @@ export async function findOwners(
   if (open.length === 0) return new Map();
   const listed = await admin.listTransactions({ producerIds: open.map(({ producerId }) => producerId) });
   const owners = await admin.describeTransactions(listed.map(({ transactionalId }) => transactionalId));
-  return new Map(owners.map((owner) => [owner.producerId, owner]));
+  const byProducerId = new Map(owners.map((owner) => [owner.producerId, owner]));
+  if (open.some(({ producerId }) => !byProducerId.has(producerId))) await requireCoordinators(admin);
+  return byProducerId;
+}
+
+/** ListTransactions silently omits the IDs of an offline partition, although their commit may already be decided. */
+async function requireCoordinators(admin: KafkaAdmin): Promise<void> {
+  const topics = await settle(admin.describeTopics([TRANSACTION_STATE]));
+  // Many users may not describe this topic.
+  if (topics instanceof KafkaError) return;
+  if (topics.some(({ partitions, available }) => available.length < partitions.length))
+    throw labError('FAILED', abortMessage('abort.coordinatorOffline'), 'hint.checkBrokers');
 }
 
 /**

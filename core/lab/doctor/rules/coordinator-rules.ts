@@ -18,7 +18,7 @@ const INIT_LOOP = { countMin: 5, windowMs: 60_000 };
 const LISTED_MAX = 5;
 
 /** Reports transactions whose outcome is decided but whose markers are overdue. */
-export const findStuckInPrepare: Rule = ({ transactions, histories, origin, observedAtMs, bootstrap }) =>
+export const findStuckInPrepare: Rule = ({ transactions, histories, origin, observedAtMs, target }) =>
   (transactions ?? []).flatMap((transaction) => {
     const { transactionalId, producerId, state, startedAtMs, lastUpdateMs, timeoutMs } = transaction;
     if (state !== 'PrepareCommit' && state !== 'PrepareAbort') return [];
@@ -45,7 +45,7 @@ export const findStuckInPrepare: Rule = ({ transactions, histories, origin, obse
         partitions: names.join(', ') || TRANSACTION_STATE,
       }),
       evidence: prepared ? [toStateLink(prepared)] : [],
-      command: formatDescribeCommand(bootstrap, transactionalId),
+      command: formatDescribeCommand(target, transactionalId),
     };
   });
 
@@ -95,7 +95,7 @@ function findFencingBurst(fencings: readonly Fencing[]) {
 }
 
 /** Reports each ID's latest fencing of each cause, unless it is part of a loop. */
-export const findFencedProducers: Rule = ({ histories, observedAtMs, bootstrap }) =>
+export const findFencedProducers: Rule = ({ histories, observedAtMs, target }) =>
   [...histories].flatMap(([transactionalId, history]) => {
     const fencings = listFencings(history);
     const loop = findFencingBurst(fencings);
@@ -115,13 +115,13 @@ export const findFencedProducers: Rule = ({ histories, observedAtMs, bootstrap }
           observation: diagnosisMessage(isInferred ? 'diagnosis.fenced.inferred' : key, params),
           advice: diagnosisMessage(`${key}.advice`),
           evidence: [ongoing, abort].map(toStateLink),
-          command: formatDescribeCommand(bootstrap, transactionalId),
+          command: formatDescribeCommand(target, transactionalId),
         };
       });
   });
 
 /** Reports IDs that are taken over repeatedly. Between transactions, this cannot be distinguished from clean restarts. */
-export const findFencingLoops: Rule = ({ histories, observedAtMs, bootstrap }) =>
+export const findFencingLoops: Rule = ({ histories, observedAtMs, target }) =>
   [...histories].flatMap(([transactionalId, history]) => {
     const fenced = findFencingBurst(listFencings(history));
     const inits = history.filter(({ state }) => state === 'Empty');
@@ -140,6 +140,6 @@ export const findFencingLoops: Rule = ({ histories, observedAtMs, bootstrap }) =
       }),
       advice: diagnosisMessage('diagnosis.loop.advice'),
       evidence: records.slice(-LISTED_MAX).map(toStateLink),
-      command: formatDescribeCommand(bootstrap, transactionalId),
+      command: formatDescribeCommand(target, transactionalId),
     };
   });

@@ -14,7 +14,7 @@ const TIMEOUT_MAX_MS = 900_000;
 
 /** Joins each open transaction with its coordinator's state, and derives the values that the rules share. */
 function assess(evidence: Evidence) {
-  const { openTransactions, transactions, isStale, histories, origin, observedAtMs, bootstrap } = evidence;
+  const { openTransactions, transactions, isStale, histories, origin, observedAtMs, target } = evidence;
   const owners = new Map(transactions?.map((owner) => [owner.producerId, owner]));
   // ACLs filter ListTransactions silently, so a missing owner counts only if the state log is readable too.
   const seesCoordinators = transactions !== null && histories.size > 0;
@@ -52,7 +52,7 @@ function assess(evidence: Evidence) {
         { label: diagnosisMessage('diagnosis.link.firstRecord'), topic, partition, offset: firstOffset },
         ...history.slice(-1).map(toStateLink),
       ],
-      command: formatDescribeProducersCommand(bootstrap, topic, partition),
+      command: formatDescribeProducersCommand(target, topic, partition),
     } as const;
     return { open, owner, hangs, isYoung: ageMs !== undefined && !isStalled, params, finding };
   });
@@ -83,7 +83,7 @@ export const findHangingTransactions: Rule = (evidence) =>
         ? diagnosisMessage('diagnosis.hanging', { ...params, state: owner.state })
         : diagnosisMessage('diagnosis.hanging.noOwner', params),
       advice: diagnosisMessage('diagnosis.hanging.advice'),
-      command: formatFindHangingCommand(evidence.bootstrap, open.topic, open.partition),
+      command: formatFindHangingCommand(evidence.target, open.topic, open.partition),
     }));
 
 /** Reports offsets that were sent with TxnOffsetCommit in a transaction that is still open. */

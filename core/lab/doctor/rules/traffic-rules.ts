@@ -22,7 +22,7 @@ const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
 const toPercent = (part: number, whole: number) => Math.floor((100 * part) / whole);
 
 /** Reports lag that consists only of markers and aborted records. */
-export const findLagWithoutRecords: Rule = ({ lags, bootstrap }) =>
+export const findLagWithoutRecords: Rule = ({ lags, target }) =>
   lags
     .filter(({ lag, counts }) => counts.markers + counts.aborted === lag)
     .map(({ groupId, committedOffset: offset, lag, counts, ...location }) => ({
@@ -37,11 +37,11 @@ export const findLagWithoutRecords: Rule = ({ lags, bootstrap }) =>
       }),
       advice: diagnosisMessage('diagnosis.lag.advice'),
       evidence: [{ label: diagnosisMessage('diagnosis.link.committedOffset'), ...location, offset }],
-      command: formatDescribeGroupCommand(bootstrap, groupId),
+      command: formatDescribeGroupCommand(target, groupId),
     }));
 
 /** Reports topics in which a frequent key makes one partition much larger than the others. */
-export const findKeySkew: Rule = ({ samples, bootstrap }) =>
+export const findKeySkew: Rule = ({ samples, target }) =>
   samples.flatMap(({ topic, partition, offsetCounts, topKey, keysRead }) => {
     const [largest = 0, ...others] = offsetCounts;
     if (topKey === undefined || topKey.count < 2 || others.length === 0) return [];
@@ -63,7 +63,7 @@ export const findKeySkew: Rule = ({ samples, bootstrap }) =>
       evidence: [
         { label: diagnosisMessage('diagnosis.link.example'), topic, partition, offset: topKey.offset },
       ],
-      command: formatGetOffsetsCommand(bootstrap, topic),
+      command: formatGetOffsetsCommand(target, topic),
     };
   });
 

@@ -144,8 +144,8 @@
       <InspectorSection title={text.t('inspector.kafkaCommand')}>
         <CommandBlock
           command={write.transactionalId === null
-            ? formatDescribeProducersCommand(labWindow.bootstrap, write.topic, write.partition)
-            : formatDescribeCommand(labWindow.bootstrap, write.transactionalId)}
+            ? formatDescribeProducersCommand(labWindow.commandTarget, write.topic, write.partition)
+            : formatDescribeCommand(labWindow.commandTarget, write.transactionalId)}
           changeable={labWindow.bootstrap}
         />
       </InspectorSection>

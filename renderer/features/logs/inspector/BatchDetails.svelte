@@ -197,7 +197,7 @@
     <InspectorSection title={text.t('inspector.abortCommand')}>
       <CommandBlock
         command={formatAbortCommand({
-          bootstrap: labWindow.bootstrap,
+          target: labWindow.commandTarget,
           topic: selected.topic,
           partition: selected.partition,
           startOffset: batch.transactionFirstOffset,

@@ -106,7 +106,7 @@
   </InspectorSection>
   <InspectorSection title={text.t('inspector.kafkaCommand')}>
     <CommandBlock
-      command={formatDescribeCommand(labWindow.bootstrap, transactionalId)}
+      command={formatDescribeCommand(labWindow.commandTarget, transactionalId)}
       changeable={labWindow.bootstrap}
     />
   </InspectorSection>

@@ -70,9 +70,9 @@ describe('transactions', { timeout: 120_000 }, () => {
       out: expect.stringContaining('LSO stays at offset 0'),
       err: expect.stringContaining('--yes'),
     });
-    expect((await query('find-hanging --max-transaction-timeout 0')).transactions).toMatchObject([
-      { producerId: 4242 },
-    ]);
+    const { out, err } = await run('find-hanging --max-transaction-timeout 0 --json');
+    expect(JSON.parse(out).transactions).toMatchObject([{ producerId: 4242 }]);
+    expect(err).toContain('Describe permission');
     expect((await query('find-hanging --max-transaction-timeout 600')).transactions).toEqual([]);
     expect(await query(`${abort} --yes`)).toMatchObject({ aborted: true, isHanging: true });
     expect((await query('find-hanging')).transactions).toEqual([]);

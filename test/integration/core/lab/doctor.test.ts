@@ -1,5 +1,5 @@
 /** Produces each finding and a near miss on the broker, in simulated time. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
@@ -7,7 +7,9 @@ import { createDoctorCalls } from '#core/lab/calls/doctor-calls.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import type { DiagnosisOptions } from '#core/lab/doctor/collect-evidence.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import { planAbort } from '#core/lab/doctor/plan-abort.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import { withAdmin } from '#core/lab/lab-clients.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -97,12 +99,33 @@ simulate('finds and aborts a transaction that completed without its marker', asy
   expect(await list({ cluster, source: toLogSource(cluster) })).toEqual(await list());
   await cluster.close();
   const { failure } = labError('BROKER_DOWN', labMessage('lab.brokerDown'));
-  expect(await list({ cluster: { bootstrap, failure } })).toEqual(['warning lso-blocked']);
+  expect(await list({ cluster: { bootstrap, failure, clientPlatform: lab.platform } })).toEqual([
+    'warning lso-blocked',
+  ]);
 
   const calls = createDoctorCalls(lab);
   expect(await calls['doctor.planAbort'](TARGET)).toMatchObject({ method: 'marker' });
   await calls['doctor.abort']({ ...TARGET, method: 'marker' });
   expect(await list()).toEqual([]);
+});
+
+simulate('does not offer a marker while a coordinator is offline', async ({ lab, begin }) => {
+  await begin();
+  await withAdmin(lab, async (admin) => {
+    const topics = await admin.describeTopics(['__transaction_state']);
+    vi.spyOn(admin, 'listTransactions').mockResolvedValue([]);
+    expect((await planAbort(admin, TARGET)).view.method).toBe('marker');
+    vi.spyOn(admin, 'describeTopics').mockResolvedValue(topics.map((topic) => ({ ...topic, available: [] })));
+    await expect(planAbort(admin, TARGET)).rejects.toThrow('has no leader');
+  });
+});
+
+simulate('suggests --command-config only on a secured cluster', async ({ lab, begin, run }) => {
+  await begin();
+  const clientPlatform = { ...lab.platform, security: { tls: { verifiesHostName: true } } };
+  const secured = await run({ cluster: { bootstrap: 'kafka:9093', clientPlatform } });
+  expect(secured.findings[0]?.command).toContain('kafka:9093 --command-config client.properties');
+  expect((await run({ cluster: lab.cluster })).findings[0]?.command).not.toContain('--command-config');
 });
 
 simulate('aborts a tracked transaction only through its coordinator', async ({ lab, begin, list }) => {
