@@ -384,7 +384,6 @@ export const labContract = {
   /** Returns a group's partitions with the composition of their lag; none if the group does not exist. */
   'groups.lag': query(object({ ...sourceRef, groupId: string() })).returns<readonly PartitionLagView[]>(),
 
-  /** Null if the source lacks `__transaction_state`. */
   /** Runs the Doctor's checks. With `verifiesFiles`, it also reads every batch that is not yet verified. Cancellable. */
   'doctor.diagnose': query(object({ ...sourceRef, verifiesFiles: boolean() })).returns<DiagnosisView>(),
   /** Previews the abort of an open transaction in the cluster. */
@@ -400,6 +399,7 @@ export const labContract = {
     }),
   ).returns<null>(),
 
+  /** Null if the source lacks `__transaction_state`. */
   'transactions.list': query(object(sourceRef)).returns<Sequenced<readonly TransactionView[] | null>>(),
   /** Times out one open transaction now. The clock and other transactions are unaffected. */
   'transactions.skipToTimeout': command(object({ transactionalId })).returns<null>(),

@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { readBatchRange } from '#core/inspect/pages/read-page.ts';
+import { findStart } from '#core/inspect/pages/transaction-outcome.ts';
 import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterPartition } from '../cluster/cluster.ts';
@@ -95,10 +96,7 @@ export class LaneViews {
 
 /** Keeps a transaction open if its marker was appended during the read, so that it agrees with the lane's offsets. */
 function ignoreLaterMarker(batch: BatchView, { openTransactions }: PartitionView): BatchView {
-  const wasOpen = openTransactions.some(
-    ({ producerId, firstOffset }) => producerId === batch.producerId && firstOffset <= batch.baseOffset,
-  );
-  return wasOpen ? { ...batch, verdict: 'open', markerOffset: null } : batch;
+  return findStart(openTransactions, batch) ? { ...batch, verdict: 'open', markerOffset: null } : batch;
 }
 
 /** Omits deleted records: DeleteRecords can move the log start offset into the middle of a batch. */
