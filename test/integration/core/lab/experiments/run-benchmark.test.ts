@@ -72,8 +72,8 @@ test('measures the cost of idempotence in paired runs that differ only in enable
     load,
   );
   expect([idempotent.config, plain.config]).toEqual([
-    { acks: 'all', 'enable.idempotence': 'true' },
-    { acks: 'all', 'enable.idempotence': 'false' },
+    { acks: 'all', 'batch.size': '16384', 'enable.idempotence': 'true' },
+    { acks: 'all', 'batch.size': '16384', 'enable.idempotence': 'false' },
   ]);
   expect([idempotent.runs.length, plain.runs.length, pairs.length]).toEqual([6, 6, 3]);
   const [, middle] = pairs.toSorted((a, b) => a - b);
