@@ -147,7 +147,7 @@ async function printPartitions(target: string, context: PrintContext): Promise<b
   let isCorrupt = false;
   let count = 0;
   let isPartition = false;
-  for await (const report of inspect(disk, target, task, select)) {
+  for await (const report of inspect(disk, target, task, { select, decodes: !json })) {
     progress.clear();
     isPartition = partitionName(report) === baseName(target);
     if (json) output.print(`${count === 0 ? '{"partitions":[\n' : ',\n'}${JSON.stringify(report)}`);

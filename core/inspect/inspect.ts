@@ -19,7 +19,7 @@ const NO_OP_TASK = { yieldIfDue: () => undefined, setRemaining: () => undefined 
 
 /**
  * Yields a report for each partition at `path`, without writing or locking anything. For a directory, auxiliary files
- * are validated too. An unreadable file is noted in its partition's report.
+ * are validated too. An unreadable file is noted in its partition's report. `decodes` adds `RecordReport.decoded`.
  * @throws {NotALogError} If the path is unreadable or contains no Kafka files.
  * @throws {TaskCancelledError}
  */
@@ -27,15 +27,18 @@ export async function* inspect(
   disk: Disk,
   path: string,
   task: Pick<Task, 'yieldIfDue' | 'setRemaining'> = NO_OP_TASK,
-  select: SelectPartitions = (all) => all,
+  {
+    select = (all) => all,
+    decodes = false,
+  }: { readonly select?: SelectPartitions; readonly decodes?: boolean } = {},
 ): AsyncGenerator<PartitionReport, void> {
   const all = findPartitions(disk, path);
   const partitions = select(all);
-  const schemas = await loadSchemas(disk, all, task);
+  const decoding = decodes ? { schemas: await loadSchemas(disk, all, task) } : undefined;
   task.setRemaining(sumSegmentBytes(partitions));
   const checksAuxiliaryFiles = disk.stat(path)?.isDirectory === true;
   for (const files of partitions)
-    yield await reportPartition(disk, files, task, { checksAuxiliaryFiles, schemas });
+    yield await reportPartition(disk, files, task, { checksAuxiliaryFiles, decoding });
 }
 
 /** Runs `searchRecords` on the files at `path`. @throws The errors of `inspect`. */

@@ -118,7 +118,11 @@ async function readAfterCorruption(
     from,
     task,
     context,
-  }: { readonly from: LogPosition; readonly context: PayloadContext; readonly task: YieldingTask },
+  }: {
+    readonly from: LogPosition;
+    readonly context: PayloadContext | undefined;
+    readonly task: YieldingTask;
+  },
 ): Promise<RecordsAfterCorruption | undefined> {
   const batches: InspectedBatch[] = [];
   for await (const { segment, scanner } of walkBatches(disk, files, { from, depth: 'contents', task })) {
@@ -149,11 +153,14 @@ export async function reportPartition(
   task: YieldingTask,
   {
     checksAuxiliaryFiles,
-    schemas,
-  }: { readonly checksAuxiliaryFiles?: boolean } & Pick<PayloadContext, 'schemas'> = {},
+    decoding,
+  }: {
+    readonly checksAuxiliaryFiles?: boolean;
+    readonly decoding?: Pick<PayloadContext, 'schemas'> | undefined;
+  } = {},
 ): Promise<PartitionReport> {
   const { directory, fault } = files;
-  const context = { topic: files.topic, schemas };
+  const context = decoding && { topic: files.topic, ...decoding };
   const { batches, failure, reachedBase } = await readContents(disk, files, task);
   const resumed = failure && (await readAfterCorruption(disk, files, { from: failure, task, context }));
   const sideFiles = checksAuxiliaryFiles ? findOtherCorruptFiles(disk, files, failure?.segment) : [];
@@ -205,9 +212,9 @@ function reportRecord(
   batch: InspectedBatch,
   record: InspectedRecord,
   transaction: ScannedTransaction | undefined,
-  context: PayloadContext,
+  context: PayloadContext | undefined,
 ): RecordReport {
-  const decoded = batch.control ? undefined : decodeRecord(record, context);
+  const decoded = batch.control ? undefined : context && decodeRecord(record, context);
   const control = readControlStatus(batch);
   return {
     offset: record.offset,

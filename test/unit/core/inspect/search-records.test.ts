@@ -17,7 +17,9 @@ function search(fixture: string, text: string, matchesMax = 10_000, signal?: Abo
 
 async function render(fixture: string): Promise<string> {
   let text = '';
-  for await (const report of inspect(disk, fixturePath(`kafka-directories/${fixture}`)))
+  for await (const report of inspect(disk, fixturePath(`kafka-directories/${fixture}`), undefined, {
+    decodes: true,
+  }))
     text += renderPartition(report);
   return text;
 }
