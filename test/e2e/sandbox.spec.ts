@@ -79,10 +79,9 @@ test.describe('the sandbox', () => {
     await expect(ui.inspector).toContainText('A fenced its previous instance');
   });
 
-  test('times out the transaction of a removed producer, survives a reload and resets after confirmation', async ({
-    page,
-    lab,
-  }) => {
+  test('times out the transaction of a removed producer, survives a reload and resets after confirmation', {
+    tag: '@long',
+  }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();

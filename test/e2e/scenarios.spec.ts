@@ -69,7 +69,7 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-test('cancels a scenario that is running', async ({ page, lab }) => {
+test('cancels a scenario that is running', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.area('Scenarios').click();

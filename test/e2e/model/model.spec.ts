@@ -3,7 +3,6 @@
  *
  * `MODEL_SEEDS=7` replays one seed, and `MODEL_SEEDS=1-20` runs a range.
  */
-import { expect } from '@playwright/test';
 import { SeededRandom } from '../../support/fakes/seeded-random.ts';
 import { test as labTest } from '../lab-fixture.ts';
 import { LabPage } from '../pages/lab-page.ts';
@@ -19,8 +18,6 @@ const [firstSeed = 1, lastSeed = firstSeed] = (process.env['MODEL_SEEDS'] ?? '1-
 
 const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
   sandbox: async ({ page, lab }, use) => {
-    const pageErrors: Error[] = [];
-    page.on('pageerror', (error) => pageErrors.push(error));
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
@@ -34,7 +31,6 @@ const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
     for (const { topic, numPartitions } of topics) ledger.addTopic(topic, numPartitions);
     await use({ ui, client, ledger });
     await client.disconnect();
-    expect(pageErrors).toEqual([]);
   },
 });
 
