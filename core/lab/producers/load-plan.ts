@@ -10,8 +10,8 @@ export type LoadPlan = {
   readonly warmupCount?: number;
   /** Size of each record value in bytes. */
   readonly valueSize: number;
-  /** `json`: realistically compressible orders. `repeated`: one repeated letter. */
-  readonly valueKind: 'json' | 'repeated';
+  /** `json`: realistically compressible orders. `padded`: the value's size, followed by spaces. */
+  readonly valueKind: 'json' | 'padded';
   /** Records per second; 0 means unthrottled. */
   readonly ratePerSecond: number;
   /** Maximum number of unacknowledged records. */

@@ -5,7 +5,6 @@ const POOL_MAX = 4_096;
 const POOL_BYTES_MAX = 8 * 1024 * 1024;
 const CITIES = ['Berlin', 'Seoul', 'Oslo', 'Lima', 'Nairobi', 'Osaka', 'Porto', 'Quito'] as const;
 const STATES = ['created', 'paid', 'packed', 'sent', 'delivered', 'returned'] as const;
-const REPEATED = 'x';
 
 export type LoadRandom = Pick<Random, 'nextInt'>;
 
@@ -16,8 +15,8 @@ export class LoadValues {
 
   constructor(random: LoadRandom, kind: LoadPlan['valueKind'], size: number) {
     const length = Math.max(1, Math.min(POOL_MAX, Math.floor(POOL_BYTES_MAX / Math.max(size, 1))));
-    this.#pool = Array.from({ length: kind === 'repeated' ? 1 : length }, (_, index) =>
-      kind === 'repeated' ? Buffer.alloc(size, REPEATED) : Buffer.from(createJsonValue(random, size, index)),
+    this.#pool = Array.from({ length: kind === 'padded' ? 1 : length }, (_, index) =>
+      Buffer.from(kind === 'padded' ? createPaddedValue(size) : createJsonValue(random, size, index)),
     );
   }
 
@@ -26,6 +25,11 @@ export class LoadValues {
     this.#next = (this.#next + 1) % this.#pool.length;
     return value;
   }
+}
+
+/** Returns `size` ASCII characters that a diagram shows as the value's size: `5,000 B`, followed by spaces. */
+export function createPaddedValue(size: number): string {
+  return `${size.toLocaleString('en-US')} B`.padEnd(size).slice(0, size);
 }
 
 /** Returns JSON orders truncated to exactly `size` ASCII characters. The result is usually not valid JSON. */

@@ -21,7 +21,7 @@ const FITTING_RECORDS = Math.floor(BUFFER_MEMORY / (VALUE_SIZE + 100));
 const RECORDS = FITTING_RECORDS + 1;
 const MAX_BLOCK_MS = 500;
 
-const LOAD: Load = { count: RECORDS, valueSize: VALUE_SIZE, valueKind: 'repeated', inFlightMax: RECORDS };
+const LOAD: Load = { count: RECORDS, valueSize: VALUE_SIZE, valueKind: 'padded', inFlightMax: RECORDS };
 
 /** Claim C09: unsent records occupy buffer memory. When it is exhausted, send() blocks for up to max.block.ms. */
 export const bufferMemory: Scenario = {

@@ -1,4 +1,5 @@
 import type { LabProcess } from '../../../producers/lab-process.ts';
+import { createPaddedValue } from '../../../producers/load-values.ts';
 import { catchFailure, send } from '../../../runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
@@ -87,7 +88,7 @@ async function checkBrokerLimit(context: ScenarioContext, topic: string): Promis
   context.check('brokerException', { expected: 'RecordTooLargeException', observed: rejection.exception });
   context.check('nothingStored', { expected: 0, observed: context.endOffset(topic) });
   // The limit applies to the batch, not the record. A batch of exactly that size is accepted.
-  await send(process, [{ partition: null, key: null, value: 'x'.repeat(BATCH_MAX - BATCH_OVERHEAD) }]);
+  await send(process, [{ partition: null, key: null, value: createPaddedValue(BATCH_MAX - BATCH_OVERHEAD) }]);
   const [stored] = context.batches(topic, 0);
   context.check('largestStored', {
     expected: BATCH_MAX,
@@ -127,7 +128,7 @@ async function trySend(
   size: number,
 ): Promise<{ readonly exception: string; readonly message: string }> {
   const failure = await catchFailure(
-    send(process, [{ partition: null, key: null, value: 'x'.repeat(size) }]),
+    send(process, [{ partition: null, key: null, value: createPaddedValue(size) }]),
   );
   return { exception: failure?.exception ?? 'NONE', message: failure?.exceptionMessage ?? '' };
 }

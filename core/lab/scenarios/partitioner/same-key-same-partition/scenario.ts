@@ -20,20 +20,21 @@ const EXAMPLE_KEYS = ['alice', 'dave', 'carol'];
 const CRC32_MATCHES = 156;
 /** Keys and their partitions (out of 3), taken from the Java client and its tests. */
 const JAVA_TEST_VECTORS: readonly (readonly [key: string, partition: number])[] = [
+  // The diagram shows the last keys, and not every system has an emoji font.
+  ['😀', 0],
+  ['', 0],
   ['21', 0],
   ['foobar', 0],
   ['a-little-bit-long-string', 2],
   ['a-little-bit-longer-string', 2],
   ['lkjh234lh9fiuh90y23oiuhsafujhadof229phr9h19h89h8', 2],
   ['abc', 0],
-  ['', 0],
   ['a', 1],
   ['key', 1],
   ['key-0', 1],
   ['key-1', 0],
   ['user-42', 1],
   ['order-1001', 0],
-  ['😀', 0],
 ];
 
 /** Claim C02: the hash of the key determines the partition, and the hash function depends on the client. */
