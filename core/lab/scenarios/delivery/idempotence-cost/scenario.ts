@@ -1,4 +1,5 @@
 import { measureIdempotenceCost } from '../../../experiments/idempotence-cost.ts';
+import { createBar } from '../../benchmark-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
@@ -45,9 +46,10 @@ async function measure(context: ScenarioContext): Promise<void> {
   const value = `${formatPercent(median)} % (${formatPercent(min)}..${formatPercent(max)})`;
   context.textParams['costPercent'] = Math.round(median * 10) / 10;
   context.textParams['slowerPairs'] = pairs.filter((cost) => cost > 0).length;
+  // The bars compare within pairs, as the headline does. Overall medians can rank the variants the other way.
   context.addChart('throughput', [
-    { label: 'plain', spread: plain.summary.recordsPerSecond },
-    { label: 'idempotent', spread: idempotent.summary.recordsPerSecond },
+    createBar('plain', 100),
+    { label: 'idempotent', spread: { median: 100 - median, min: 100 - max, max: 100 - min } },
   ]);
   // Use the median, because noise can make a single pair show a higher cost or even a gain.
   context.observe('cost', {
