@@ -6,6 +6,7 @@ import type { ProducedBatch } from '../../produce-frames.ts';
 import { ORDER } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { rejectProduce } from '../faults.ts';
 import { sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
@@ -15,6 +16,8 @@ const SETTINGS = [
   { acks: '1', check: 'answers1', responses: '1', panel: null },
   { acks: 'all', check: 'answersAll', responses: '1', panel: 'acksAll' },
 ] as const;
+
+const RETRIABLE_ERROR = 'NOT_LEADER_OR_FOLLOWER';
 
 /** A small load, so that all runs finish within seconds. */
 const LOAD = { rounds: 3, count: 10_000, runMsMax: 120, ratePerSecond: 500, durationMs: 200 } as const;
@@ -26,7 +29,11 @@ export const acksZero: Scenario = {
   claims: ['C19'],
   variants: [KAFKA_4_TV2],
   steps: ['frames', 'load'],
-  lesson: { diagram: 'sequence', settings: { 'enable.idempotence': 'false' } },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { error: { value: 'NONE', options: ['NONE', RETRIABLE_ERROR] } },
+  },
   question: ['offset', 'empty', 'nothing'],
   text,
   run,
@@ -67,8 +74,10 @@ async function sendOne(
   const process = await context.startReadyProducer({
     name: 'producer',
     topic,
-    config: { ...context.settings, acks },
+    config: { 'enable.idempotence': 'false', acks },
   });
+  if (context.getParameter('error') === RETRIABLE_ERROR)
+    rejectProduce(context, process.clientId, { number: 1, error: RETRIABLE_ERROR });
   const { requests } = await sendRecord(context, process, ORDER);
   return { process, requests, keys: formatStoredKeys(context, topic) };
 }

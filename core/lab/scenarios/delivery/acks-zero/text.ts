@@ -19,6 +19,7 @@ const en = {
     throughput: { title: 'Throughput', unit: 'records/s' },
     latency: { title: 'Median latency', unit: 'ms' },
   },
+  parameters: { error: 'Error on the first request' },
   stepLabels: { frames: 'Send one record', load: 'Measure' },
   steps: {
     frames: 'Both records are stored, but acks=0 gets no response.',
@@ -67,6 +68,7 @@ const ko: typeof en = {
     throughput: { title: '처리량', unit: '레코드/초' },
     latency: { title: '지연 시간 중앙값', unit: 'ms' },
   },
+  parameters: { error: '첫 요청의 오류' },
   stepLabels: { frames: '레코드 전송', load: '측정' },
   steps: {
     frames: '둘 다 저장되지만 acks=0에는 응답이 없습니다.',

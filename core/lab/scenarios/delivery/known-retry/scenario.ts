@@ -20,7 +20,11 @@ export const knownRetry: Scenario = {
   claims: ['C20'],
   variants: [KAFKA_4_TV2],
   steps: ['start', 'write', 'lostAck', 'again'],
-  lesson: { diagram: 'sequence', settings: { acks: 'all', retries: '2147483647' } },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { lostAcks: { value: '1', options: ['1', '2', '3'] } },
+  },
   question: ['stored', 'refused', 'acknowledged'],
   text,
   run,
@@ -31,6 +35,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const { topic } = idempotent.settings;
   const [plainSent, sent] = await context.step('write', () => {
     loseNextAck(context, plain.clientId);
+    loseRetryAcks(context, plain);
     return Promise.all([sendRecord(context, plain, ORDER), sendAndCheckState(context, idempotent)]);
   });
   await context.step('lostAck', () => {
@@ -82,6 +87,7 @@ async function sendAndCheckState(
     lostOffset = baseOffset;
     state = await describeProducers(context, process.settings.topic);
   });
+  loseRetryAcks(context, process);
   const sent = await sendRecord(context, process, ORDER);
   const { producerId } = await waitForProducerId(context, mark, process);
   const expectedState = `PID=${producerId}, epoch=0, sequence=0`;
@@ -89,6 +95,11 @@ async function sendAndCheckState(
   context.check('firstAnswer', { expected: 0, observed: lostOffset });
   context.check('afterWrite', { expected: expectedState, observed: state });
   return { ...sent, expectedState };
+}
+
+/** Loses the ACKs after the first, if the user chose more than one. */
+function loseRetryAcks(context: ScenarioContext, { clientId }: LabProcess): void {
+  for (let lost = 1; lost < Number(context.getParameter('lostAcks')); lost++) loseNextAck(context, clientId);
 }
 
 /** Shows the append and the loss of its ACK as two steps. */

@@ -27,6 +27,7 @@ const en = {
     plain: { title: 'Idempotence off', subtitle: 'at least once' },
     idempotent: { title: 'Idempotence on', subtitle: 'idempotent delivery' },
   },
+  parameters: { lostAcks: 'Lost ACKs' },
   stepLabels: { start: 'Start producers', write: 'Send the record', lostAck: 'Lose the ACK', again: 'Retry' },
   steps: {
     start: 'Two producers start, one without idempotence and one with it.',
@@ -82,6 +83,7 @@ const ko: typeof en = {
     plain: { title: '멱등성 끔', subtitle: '적어도 한 번 전송' },
     idempotent: { title: '멱등성 켬', subtitle: '중복 없는 전송' },
   },
+  parameters: { lostAcks: 'ACK 유실 횟수' },
   stepLabels: { start: '프로듀서 시작', write: '레코드 전송', lostAck: 'ACK 유실', again: '재전송' },
   steps: {
     start: '멱등성을 끈 프로듀서와 켠 프로듀서를 시작합니다.',

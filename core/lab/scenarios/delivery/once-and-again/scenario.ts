@@ -17,7 +17,11 @@ export const onceAndAgain: Scenario = {
   claims: ['C29'],
   variants: [KAFKA_4_TV2],
   steps: ['idempotent', 'restart', 'transaction', 'abort', 'restartInTransaction'],
-  lesson: { diagram: 'sequence', settings: { 'enable.idempotence': 'true' } },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { crashes: { value: '1', options: ['1', '2', '3'] } },
+  },
   question: ['one', 'two', 'refused'],
   text,
   run,
@@ -29,10 +33,11 @@ async function run(context: ScenarioContext): Promise<void> {
     transaction: await context.createTopic('orders'),
   };
   const transactionalId = context.reserveTransactionalId('shop');
+  const crashes = Number(context.getParameter('crashes'));
   const idempotent = await context.step('idempotent', async () => {
     const process = await context.startReadyProducer({ name: 'producer', topic: topics.idempotent });
     context.addPanel('idempotent', { clients: [process], topics: [topics.idempotent] });
-    await crashBeforeAck(context, process);
+    await crashBeforeAck(context, process, crashes);
     context.check('stored', {
       expected: 'order-1',
       observed: await consumeKeys(context, topics.idempotent, 'read_uncommitted'),
@@ -69,16 +74,16 @@ async function run(context: ScenarioContext): Promise<void> {
       topics: [topics.transaction],
       settings: { 'transactional.id': transactionalId },
     });
-    await process.command({ kind: 'begin' });
-    await crashBeforeAck(context, process);
+    await crashBeforeAck(context, process, crashes);
     return process;
   });
   await context.step('abort', () => context.restartProducer(transactional));
   await context.step('restartInTransaction', async () => {
     await runTransaction(transactional, [ORDER], 'commit');
     await context.eventually(
-      () => context.batches(topics.transaction, 0).filter(({ isControl }) => isControl).length === 2,
-      'The markers of the two transactions were not written.',
+      () =>
+        context.batches(topics.transaction, 0).filter(({ isControl }) => isControl).length === crashes + 1,
+      'The markers of the transactions were not written.',
     );
     context.check('bothOnDisk', {
       expected: 'order-1 order-1',
@@ -93,8 +98,12 @@ async function run(context: ScenarioContext): Promise<void> {
   });
 }
 
-/** Sends a record and kills the process after the append, before the response reaches it. */
-async function crashBeforeAck(context: ScenarioContext, process: LabProcess): Promise<void> {
-  loseNextAck(context, process.clientId, () => process.kill());
-  await catchFailure(send(process, [ORDER]));
+/** Sends a record and kills the process after the append, before the response reaches it. Restarts it to repeat this. */
+async function crashBeforeAck(context: ScenarioContext, process: LabProcess, times: number): Promise<void> {
+  for (let i = 0; i < times; i++) {
+    if (i > 0) await context.restartProducer(process);
+    if (process.settings.transactionalId) await process.command({ kind: 'begin' });
+    loseNextAck(context, process.clientId, () => process.kill());
+    await catchFailure(send(process, [ORDER]));
+  }
 }

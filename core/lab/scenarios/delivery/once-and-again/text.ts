@@ -17,6 +17,7 @@ const en = {
     'A new PID bypasses duplicate detection. With a transactional.id, the first copy is aborted and read_committed skips it.',
   keywords: ['exactly once', 'EOS', 'idempotence', 'transaction', 'crash', 'duplicate'],
   panels: { idempotent: { title: 'Idempotence only' }, transactional: { title: 'Transactions' } },
+  parameters: { crashes: 'Crashes before the ACK' },
   stepLabels: {
     idempotent: 'Crash',
     restart: 'Resend',
@@ -71,6 +72,7 @@ const ko: typeof en = {
     'PID가 바뀌면 중복을 감지하지 못합니다. 트랜잭션을 쓰면 첫 레코드가 중단되어 read_committed 컨슈머가 건너뜁니다.',
   keywords: ['정확히 한 번 전송', '중복 없는 전송', '멱등성', '트랜잭션', '재시작'],
   panels: { idempotent: { title: '멱등성만 사용' }, transactional: { title: '트랜잭션 사용' } },
+  parameters: { crashes: 'ACK 전 강제 종료 횟수' },
   stepLabels: {
     idempotent: '강제 종료',
     restart: '재전송',

@@ -16,7 +16,11 @@ export const whatProduceCarries: Scenario = {
   claims: ['C41'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['produce', 'frame', 'batch'],
-  lesson: { diagram: 'sequence', settings: { 'compression.type': 'none' } },
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { id: { value: 'shop', options: ['shop', 'shop-checkout-seoul'] } },
+  },
   question: ['neither', 'request', 'both'],
   text,
   run,
@@ -24,7 +28,7 @@ export const whatProduceCarries: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.reserveTransactionalId(context.getParameter('id'));
   context.askQuestion();
   const sent = await context.step('produce', () => produce(context, topic, transactionalId));
   await context.step('frame', () => checkRequest(context, sent, transactionalId));
@@ -57,7 +61,7 @@ async function produce(
 function checkRequest(context: ScenarioContext, sent: ProducedBatch, transactionalId: string): void {
   const at = sent.bytes.indexOf(transactionalId);
   const batchAt = sent.bytes.indexOf(sent.batch.batchBytes);
-  Object.assign(context.textParams, { id: transactionalId, at, batchAt });
+  Object.assign(context.textParams, { id: transactionalId, at, batchAt, requestBytes: sent.bytes.length });
   context.check('field', { expected: transactionalId, observed: sent.transactionalId, requests: [sent] });
   // The transactional ID field precedes the batches.
   context.check('place', {
@@ -79,6 +83,7 @@ function checkStoredBatch(
   const assigned = listStateRecords(context, transactionalId)[0]?.value;
   const [stored] = listDataBatches(context, topic, 0);
   if (stored === undefined) throw new ScenarioFailure('The broker did not store the batch.');
+  context.textParams['batchBytes'] = stored.batchBytes.length;
   const refs = toBatchRefs(topic, [stored]);
   context.check('notInBatch', {
     expected: '−1',

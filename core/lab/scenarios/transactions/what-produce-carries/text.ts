@@ -11,10 +11,14 @@ const en = {
   },
   title: 'The contents of a Produce request',
   intro: 'The bytes of a Produce request and of its stored batch are searched for the transactional.id.',
-  result: 'The transactional.id is in the request, but not in the stored batch.',
+  result:
+    'The transactional.id is in the request ({requestBytes} B), but not in the stored batch ({batchBytes} B).',
   cause:
     "The course's claim holds only for the batch. The leader needs the ID in the request to verify the transaction.",
   keywords: ['Produce request', 'transactional.id', 'batch header', 'PID', 'epoch', 'sequence number'],
+  parameters: { id: 'Suffix of the transactional.id' },
+  observation:
+    'A longer ID enlarges the request ({requestBytes} B), but not the stored batch ({batchBytes} B).',
   stepLabels: { produce: 'Send records', frame: 'Request', batch: 'Stored batch' },
   steps: {
     produce: 'A producer sends two records in a transaction with Produce v{version}.',
@@ -55,9 +59,11 @@ const ko: typeof en = {
   },
   title: 'Produce 요청의 내용',
   intro: 'Produce 요청과 저장된 배치의 바이트에서 transactional.id를 찾습니다.',
-  result: 'transactional.id는 요청에는 있지만 저장된 배치에는 없습니다.',
+  result: 'transactional.id는 요청({requestBytes} B)에는 있지만 저장된 배치({batchBytes} B)에는 없습니다.',
   cause: '강의의 설명은 배치에만 맞습니다. 요청에 담긴 ID는 리더가 트랜잭션을 검증할 때 사용합니다.',
   keywords: ['Produce 요청', '메시지 전송', '배치 헤더', '트랜잭션 ID', '시퀀스 번호'],
+  parameters: { id: 'transactional.id의 접미사' },
+  observation: 'ID가 길어지면 요청({requestBytes} B)만 커지고 저장된 배치({batchBytes} B)는 그대로입니다.',
   stepLabels: { produce: '레코드 전송', frame: '요청', batch: '저장된 배치' },
   steps: {
     produce: '트랜잭션 안에서 Produce v{version} 요청으로 레코드 2개를 보냅니다.',
