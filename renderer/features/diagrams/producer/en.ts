@@ -19,7 +19,7 @@ export const producerDiagramEn = {
   'batches.offsets': 'offset {offsets}',
   'batches.header': 'batch header',
   'batches.none': 'no batch',
-  'batches.waiting': '+ {count, plural, one {# batch} other {# batches}} waiting',
+  'batches.waiting': '+ {count, plural, one {# more batch} other {# more batches}}',
   'batches.morePartitions': '{count, number} more partitions',
   'batches.noRule': 'No records yet',
   'batches.rule.explicit': 'Not used: the application chose the partition',

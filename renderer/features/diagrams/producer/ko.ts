@@ -21,7 +21,7 @@ export const producerDiagramKo: Record<keyof typeof producerDiagramEn, string> =
   'batches.offsets': '오프셋 {offsets}',
   'batches.header': '배치 헤더',
   'batches.none': '배치 없음',
-  'batches.waiting': '+ 배치 {count, number}개 대기',
+  'batches.waiting': '+ 다른 배치 {count, number}개',
   'batches.morePartitions': '그 밖의 파티션 {count, number}개',
   'batches.noRule': '아직 레코드가 없습니다',
   'batches.rule.explicit': '사용 안 함: 애플리케이션이 파티션을 지정',

@@ -43,7 +43,7 @@ const en = {
     all: 'Default max.block.ms: records acknowledged / failed',
   },
   question: {
-    prompt: 'The buffer is full and the next record does not fit. What does send() do?',
+    prompt: 'What does send() do when the buffer has no room for the next record?',
     options: {
       grows: { label: 'It enlarges the buffer', reason: 'buffer.memory is a fixed limit.' },
       waits: { label: 'It blocks', reason: 'It blocks until memory is released or max.block.ms expires.' },

@@ -57,6 +57,7 @@ async function run(context: ScenarioContext): Promise<void> {
     context.setCorrectAnswer('nothing');
     context.check('stored', { expected: 'order-1 order-1 order-1', observed: sent.map(({ keys }) => keys) });
   });
+  context.endTrial();
   await context.step('load', () => measure(context));
   context.setResultStep('frames');
 }
