@@ -14,6 +14,7 @@ test.describe('an opened directory', () => {
     const ui = new LabPage(page);
     await page.goto(lab.url);
     await expect(ui.button('orders-2')).toHaveAccessibleDescription('Blocked LSO');
+    await expect(page.getByRole('row', { name: /^23 ABORT marker/ })).toContainText('tx-b');
     await ui.button('orders-2').click();
     await expect(page.getByRole('note', { name: 'Blocked LSO' })).toContainText('tx-open (PID 6, epoch 0)');
     await expectNoViolations(page, 'Logs');

@@ -26,6 +26,8 @@ export type LogSourceView = {
   /** False if the path no longer exists. Data that was already loaded is kept. */
   readonly exists: boolean;
   readonly partitionCount: number;
+  /** The number of producer IDs whose transactional ID has been loaded so far. */
+  readonly knownProducerCount: number;
   readonly sizeBytes: number;
   /** Top-level files such as checkpoints, or the opened file itself. */
   readonly files: readonly SourceFileView[];

@@ -124,6 +124,7 @@ export class DirectoryLogSource implements LogSource {
       revision: this.revision,
       exists: this.#exists,
       partitionCount: partitions.length,
+      knownProducerCount: this.#transactionalIds.size,
       sizeBytes,
       files: files.map((file) => ({ ...file, corruption: this.#fileCorruptions.get(file.name) ?? null })),
       isCleanlyStopped,

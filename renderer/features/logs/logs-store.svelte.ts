@@ -113,6 +113,8 @@ export class LogsStore {
 
   /** Tracked because compaction changes a log's size but not its offset range. */
   readonly #sizeBytes = $derived(this.partition?.sizeBytes);
+  /** Tracked because a directory's transactional IDs can load after its first page of records. */
+  readonly #knownProducerCount = $derived.by(() => this.#source.view?.knownProducerCount);
   readonly #logStart = $derived(this.partition?.logStartOffset ?? 0);
   readonly #logEnd = $derived(this.partition?.logEndOffset ?? 0);
   /** Derived from primitives so that it changes only with the offsets. Any append reloads all partition views. */
@@ -211,14 +213,16 @@ export class LogsStore {
     await Promise.all([this.scroll.restart(), this.isFiltering ? this.filtered.batches.reload() : null]);
   }
 
-  /** Refreshes the records when the partition's offsets or size change. */
+  /** Refreshes the records when the partition's offsets, size or transactional IDs change. */
   #readWhenChanged(): void {
     const { start, end } = this.#range;
     const unstableFrom = this.#unstableFrom;
     const sizeBytes = this.#sizeBytes;
+    const hasProducers = Boolean(this.#knownProducerCount);
     untrack(() => {
       if (end <= start && sizeBytes === 0 && unstableFrom === null && this.batches.length === 0) return;
-      if (this.scroll.isLoaded) void this.scroll.refresh();
+      // A first page that is still in flight may have been read without the transactional IDs.
+      if (this.scroll.isLoaded || hasProducers) void this.scroll.refresh();
       if (this.isFiltering) this.filtered.batches.invalidate();
     });
   }
