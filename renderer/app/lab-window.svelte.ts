@@ -79,6 +79,8 @@ export class LabWindow {
     this.#area = area;
     if (this.selection.current?.kind === 'traceNode') this.closeTrace();
     else this.trace.close();
+    // Elsewhere, the default selection of these areas would fill the inspector with an unrelated item.
+    if (area !== 'logs' && area !== 'transactions') this.selection.clearDefault();
   }
 
   /** The workspace that the current area shows; null in areas that show the whole broker. */

@@ -20,6 +20,7 @@ test.describe('an opened directory', () => {
     await expectNoViolations(page, 'Logs');
 
     await ui.button('Show diagnosis').click();
+    await expect(ui.inspector).toBeHidden();
     await expect(page.getByRole('article', { name: 'Fenced producer' })).toHaveCount(2);
     await expect(ui.button('Abort…')).toHaveCount(0);
     await expectNoViolations(page, 'Doctor');

@@ -68,6 +68,7 @@ export class SelectionStore {
   current: SelectedItem | null = $state.raw(null);
   #history: readonly SelectedItem[] = $state.raw([]);
   #index = $state(-1);
+  #default: SelectedItem | null = null;
 
   get canGoBack(): boolean {
     return this.#index > 0;
@@ -83,6 +84,17 @@ export class SelectionStore {
     if (isSame) return;
     this.#history = [...this.#history.slice(0, this.#index + 1), selected].slice(-HISTORY_MAX);
     this.#index = this.#history.length - 1;
+  }
+
+  /** Selects an item that the screen chose rather than the user. */
+  selectDefault(selected: SelectedItem): void {
+    this.#default = selected;
+    this.select(selected);
+  }
+
+  /** Clears the selection if it was made by `selectDefault`. */
+  clearDefault(): void {
+    if (this.current === this.#default) this.clear();
   }
 
   /** Selects a record of a batch, by default the first. */

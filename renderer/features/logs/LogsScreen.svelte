@@ -45,7 +45,7 @@
     const { baseOffset, lastOffset } = newest;
     untrack(() => {
       if (selection.current?.kind !== 'batch') {
-        selection.select({ kind: 'batch', ...open, baseOffset, offset: lastOffset });
+        selection.selectDefault({ kind: 'batch', ...open, baseOffset, offset: lastOffset });
       }
     });
   });

@@ -34,7 +34,9 @@
       )[0];
       if (newest === undefined) return;
       hasChosen = true;
-      untrack(() => selection.select({ kind: 'transaction', transactionalId: newest.transactionalId }));
+      untrack(() =>
+        selection.selectDefault({ kind: 'transaction', transactionalId: newest.transactionalId }),
+      );
     }
   });
 
