@@ -130,7 +130,7 @@ test('opens an Apache Kafka log directory and shows its offset summary and a tra
       .click();
     await page.keyboard.press('x');
     await expect(page.getByRole('heading', { name: 'Transaction trace' })).toBeVisible();
-    await expect(page.getByText('Not in this snapshot.').first()).toBeVisible();
+    await expect(page.getByText('Not in these files.').first()).toBeVisible();
     await expect(page.getByRole('button', { name: /ABORT marker at offset/ }).first()).toBeVisible();
     await expect(page.locator(':focus')).toHaveAccessibleName(/^Partitions: orders-0: .* records?, offset/);
     await page.keyboard.press('ArrowDown');

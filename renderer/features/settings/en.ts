@@ -20,7 +20,7 @@ export const settingsEn = {
   'settings.dataFolder': 'Data folder',
   'settings.dataFolder.help':
     'Holds the logs, settings and course progress. To use another folder, start Fencepost with --data.',
-  'settings.reset.help': 'Deletes all topics, clients and recorded requests after you confirm.',
+  'settings.reset.help': 'Deletes the lab’s topics, clients and recorded requests after you confirm.',
 
   'reset.action': 'Reset lab',
   'reset.title': 'Reset the lab?',

@@ -22,7 +22,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'settings.dataFolder': '데이터 폴더',
   'settings.dataFolder.help':
     '로그, 설정, 학습 진도를 저장합니다. 다른 폴더를 쓰려면 --data 옵션으로 시작하세요.',
-  'settings.reset.help': '확인을 거친 뒤 모든 토픽, 클라이언트, 요청 기록을 삭제합니다.',
+  'settings.reset.help': '확인을 거친 뒤 실습 환경의 토픽, 클라이언트, 요청 기록을 삭제합니다.',
 
   'reset.action': '실습 초기화',
   'reset.title': '실습을 초기화할까요?',

@@ -118,7 +118,7 @@ export const snapshotsEn = {
   'snapshots.row.end': 'log end, {partition}',
   'snapshots.row.lso': 'LSO, {partition}',
   'snapshots.row.start': 'log start, {partition}',
-  'snapshots.row.segments': 'segments, {partition}',
+  'snapshots.row.segments': 'segment base offsets, {partition}',
   'snapshots.row.status': '{partition} @{offsets}, PID {pid} epoch {epoch}',
   'snapshots.row.epoch': 'epoch of PID {pid}, {partition}',
   'snapshots.row.altered': 'different bytes at the same offset, {partition}',

@@ -113,7 +113,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.row.end': '로그 끝, {partition}',
   'snapshots.row.lso': 'LSO, {partition}',
   'snapshots.row.start': '로그 시작, {partition}',
-  'snapshots.row.segments': '세그먼트, {partition}',
+  'snapshots.row.segments': '세그먼트 시작 오프셋, {partition}',
   'snapshots.row.status': '{partition} @{offsets}, PID {pid} 에포크 {epoch}',
   'snapshots.row.epoch': 'PID {pid}의 에포크, {partition}',
   'snapshots.row.altered': '같은 오프셋의 다른 바이트, {partition}',

@@ -51,7 +51,7 @@ export const traceEn = {
     '{topicPartition}: below the log start offset {logStartOffset}, so no consumer can fetch it any more.',
   'trace.consumer.aboveHighWatermark':
     '{topicPartition}: the checkpointed high watermark is {highWatermark}. Records and markers from that offset on take effect for consumers only once it advances.',
-  'trace.missing.notInSnapshot': 'Not in this snapshot.',
+  'trace.missing.notInSnapshot': 'Not in these files.',
   'trace.missing.remote': 'Not recorded for a remote cluster.',
   'trace.missing.unread':
     '{topicPartition} was not searched in full: it is too large, offline, or not readable by this user.',
@@ -63,7 +63,7 @@ export const traceEn = {
   'trace.missing.forgotten': 'These events are too old and are no longer retained.',
   'trace.missing.framesForgotten':
     'The bytes of some requests are unavailable: only the latest 32 MiB are retained.',
-  'trace.missing.noTransactionState': '__transaction_state is not in this snapshot.',
+  'trace.missing.noTransactionState': '__transaction_state is not in these files.',
   'trace.missing.transactionStateCompacted':
     'Compaction removed some or all of this transaction’s __transaction_state records.',
   'trace.missing.startDeleted': 'The first records of this transaction are below the log start offset.',

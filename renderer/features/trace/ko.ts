@@ -53,7 +53,7 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
     '{topicPartition}: 로그 시작 오프셋 {logStartOffset}보다 앞이므로 더 이상 어떤 컨슈머도 읽을 수 없습니다.',
   'trace.consumer.aboveHighWatermark':
     '{topicPartition}: 체크포인트에 기록된 하이 워터마크는 {highWatermark}입니다. 그 오프셋부터의 레코드와 마커는 하이 워터마크가 올라간 뒤에야 컨슈머에게 반영됩니다.',
-  'trace.missing.notInSnapshot': '이 스냅샷에는 없습니다.',
+  'trace.missing.notInSnapshot': '이 소스에는 없습니다.',
   'trace.missing.remote': '원격 클러스터에서는 기록되지 않습니다.',
   'trace.missing.unread':
     '{topicPartition} 파티션은 너무 크거나 오프라인이거나 읽기 권한이 없어 끝까지 검색하지 못했습니다.',
@@ -64,7 +64,7 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.missing.earlierWire': 'Fencepost를 다시 시작하기 전의 요청은 보관하지 않습니다.',
   'trace.missing.forgotten': '오래된 이벤트여서 더 이상 보관하지 않습니다.',
   'trace.missing.framesForgotten': '최근 32 MiB만 보관하므로 일부 요청의 바이트는 볼 수 없습니다.',
-  'trace.missing.noTransactionState': '이 스냅샷에는 __transaction_state가 없습니다.',
+  'trace.missing.noTransactionState': '이 소스에는 __transaction_state가 없습니다.',
   'trace.missing.transactionStateCompacted':
     '이 트랜잭션에 대한 __transaction_state 레코드가 일부 또는 모두 컴팩션으로 사라졌습니다.',
   'trace.missing.startDeleted': '이 트랜잭션의 첫 레코드가 로그 시작 오프셋 아래에 있습니다.',

@@ -13,7 +13,7 @@ export const findingsKo: Record<keyof typeof findingsEn, string> = {
   'findings.cancelled': '진단을 취소했습니다',
   'findings.none': '발견된 문제가 없습니다',
   'findings.none.body': '검사한 항목은 아래에서 확인할 수 있습니다.',
-  'findings.passed': '해당 없음',
+  'findings.passed': '이상 없음',
   'findings.skipped': '검사 미완료',
   'findings.severity.error': '오류',
   'findings.severity.warning': '경고',

@@ -69,7 +69,7 @@ it('lists changed rows before unchanged rows, without duplicates', () => {
     ['epoch of PID 0, orders-0', '1', '2'],
     ['log end, orders-0', '7', '8'],
     ['LSO, orders-0', '5', '8'],
-    ['segments, orders-0', '0', '0, 1, 2, 3 +2'],
+    ['segment base offsets, orders-0', '0', '0, 1, 2, 3 +2'],
     ['tx', '–', 'CompleteAbort, PID 0, epoch 2'],
     ['records, orders-0', '5 records, 1 marker', '5 records, 1 marker'],
     ['log start, orders-0', '0', '0'],
