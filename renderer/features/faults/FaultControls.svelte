@@ -85,6 +85,9 @@
     padding: 0;
     border: 0;
   }
+  fieldset:disabled {
+    display: grid;
+  }
   span {
     color: var(--text-2);
     font-size: var(--fs-dense);

@@ -31,7 +31,6 @@
   const memberColumns = $derived.by(() => {
     const columns: TableColumn<GroupMemberView>[] = [
       createMonoColumn('client.id', ({ clientId }) => clientId),
-      createMonoColumn(t('groups.memberId'), ({ memberId }) => memberId, { isDim: true }),
       createMonoColumn(t('groups.assignment'), ({ assignment }) => formatAssignment(assignment, t)),
     ];
     if (shown?.type === 'consumer')
@@ -42,7 +41,8 @@
       );
     if (shown?.members.some(({ instanceId }) => instanceId !== null))
       columns.push(createMonoColumn('group.instance.id', ({ instanceId }) => instanceId ?? '–'));
-    return columns;
+    // The long member ID comes last so that it does not push the assignment out of view.
+    return [...columns, createMonoColumn(t('groups.memberId'), ({ memberId }) => memberId, { isDim: true })];
   });
 
   onMount(() => void store.live.reload());

@@ -109,7 +109,7 @@
     border-left: 1px solid var(--line);
     white-space: nowrap;
   }
-  li :global(.chip) {
+  li :global(.chip:not(.flat)) {
     box-shadow: inset 0 0 0 1px var(--line-strong);
   }
   i {

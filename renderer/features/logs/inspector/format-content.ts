@@ -9,10 +9,10 @@ const DELETE_PICTURE = '\u2421';
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\}|\[\]|[{}[\],:]|\s+/g;
 /** Keeps the output of deeply nested JSON proportional to its input. */
 const INDENT_LEVELS_MAX = 16;
-const HEX_DIGITS_PER_LINE = 32;
+const HEX_DIGITS_PER_LINE = 16;
 
 /**
- * Formats record content as indented JSON, as text with visible control characters and preserved line breaks, or as hex with 16 bytes per
+ * Formats record content as indented JSON, as text with visible control characters and preserved line breaks, or as hex with 8 bytes per
  * line.
  */
 export function formatContent({ form, text }: Pick<ContentView, 'form' | 'text'>): string {

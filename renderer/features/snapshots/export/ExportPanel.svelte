@@ -140,7 +140,7 @@
 <style>
   /* The options scroll when space is short, so that the checks and progress stay visible. */
   .form {
-    flex: 0 1 auto;
+    flex: 1 1 auto;
     min-height: 120px;
     overflow: auto;
   }

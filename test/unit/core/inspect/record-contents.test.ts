@@ -58,7 +58,7 @@ describe('record contents', () => {
 
   test('renders control characters as symbols and wraps hex at 16 bytes', () => {
     expect(formatContent({ form: 'text', text: 'a\u0007b\nc\u007f\u0085' })).toBe('a␇b␊\nc␡\ufffd');
-    expect(formatContent({ form: 'hex', text: '00'.repeat(17) })).toBe(`${'00 '.repeat(16).trimEnd()}\n00`);
+    expect(formatContent({ form: 'hex', text: '00'.repeat(9) })).toBe(`${'00 '.repeat(8).trimEnd()}\n00`);
   });
 });
 
