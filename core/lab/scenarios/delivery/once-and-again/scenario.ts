@@ -60,7 +60,7 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.check('duplicate', {
       expected: 'order-1 order-1',
-      observed: await consumeKeys(context, topics.idempotent, 'read_committed'),
+      observed: await consumeCopies(context, topics.idempotent, 'idempotentCopies'),
     });
   });
   const transactional = await context.step('transaction', async () => {
@@ -92,10 +92,17 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.check('once', {
       expected: 'order-1',
-      observed: await consumeKeys(context, topics.transaction, 'read_committed'),
+      observed: await consumeCopies(context, topics.transaction, 'transactionalCopies'),
       transactionalId,
     });
   });
+}
+
+/** Returns the keys that read_committed delivers, and stores their number in a text parameter. */
+async function consumeCopies(context: ScenarioContext, topic: string, param: string) {
+  const keys = await consumeKeys(context, topic, 'read_committed');
+  context.textParams[param] = keys.length;
+  return keys;
 }
 
 /** Sends a record and kills the process after the append, before the response reaches it. Restarts it to repeat this. */

@@ -18,6 +18,8 @@ const en = {
   keywords: ['exactly once', 'EOS', 'idempotence', 'transaction', 'crash', 'duplicate'],
   panels: { idempotent: { title: 'Idempotence only' }, transactional: { title: 'Transactions' } },
   parameters: { crashes: 'Crashes before the ACK' },
+  observation:
+    'Consumed: {idempotentCopies} copies with idempotence only, {transactionalCopies} with transactions.',
   stepLabels: {
     idempotent: 'Crash',
     restart: 'Resend',
@@ -73,6 +75,8 @@ const ko: typeof en = {
   keywords: ['정확히 한 번 전송', '중복 없는 전송', '멱등성', '트랜잭션', '재시작'],
   panels: { idempotent: { title: '멱등성만 사용' }, transactional: { title: '트랜잭션 사용' } },
   parameters: { crashes: 'ACK 전 강제 종료 횟수' },
+  observation:
+    '같은 레코드를 멱등성만 쓰면 {idempotentCopies}번, 트랜잭션을 쓰면 {transactionalCopies}번 읽습니다.',
   stepLabels: {
     idempotent: '강제 종료',
     restart: '재전송',
