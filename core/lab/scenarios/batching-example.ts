@@ -106,10 +106,12 @@ export class BatchingExample {
 
   /** Waits until every batch has completed, which takes a flush() if linger.ms is long. */
   async finish(): Promise<void> {
-    for (const process of this.processes) {
-      if (Number(process.settings.config['linger.ms']) > AWAITED_LINGER_MS_MAX)
-        await process.command({ kind: 'flush' });
-    }
+    // Flush together, so that the waiting times of compared producers are comparable.
+    await Promise.all(
+      this.processes
+        .filter(({ settings }) => Number(settings.config['linger.ms']) > AWAITED_LINGER_MS_MAX)
+        .map((process) => process.command({ kind: 'flush' })),
+    );
     await this.#waitFor(({ accumulator }) => accumulator.reservedBytes === 0);
   }
 
