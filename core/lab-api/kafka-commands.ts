@@ -22,17 +22,6 @@ export function formatDescribeCommand(target: CommandTarget, transactionalId: st
   return `${formatCommandPrefix(target)}describe --transactional-id ${quote(transactionalId)}`;
 }
 
-/** Returns the command that aborts a hanging transaction in one partition. */
-export function formatAbortCommand(options: {
-  readonly target: CommandTarget;
-  readonly topic: string;
-  readonly partition: number;
-  readonly startOffset: number;
-}): string {
-  const { target, topic, partition, startOffset } = options;
-  return `${formatCommandPrefix(target)}abort --topic ${quote(topic)} --partition ${partition} --start-offset ${startOffset}`;
-}
-
 /** Returns the command that lists a partition's active producers. */
 export function formatDescribeProducersCommand(
   target: CommandTarget,

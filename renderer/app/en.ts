@@ -64,7 +64,8 @@ export const appEn = {
   'inspector.topic': 'Topic',
   'inspector.coordinator': 'Coordinator',
   'inspector.timeout': 'Timeout',
-  'inspector.abortCommand': 'Command to abort this transaction',
+  'inspector.abortHint':
+    'To abort this transaction, use Doctor on the running cluster. It previews the effects first.',
   'inspector.pidEpoch': 'PID {pid}, epoch {epoch}',
   'inspector.stateTail': '__transaction_state-{partition}',
   'inspector.recentRequests': 'Recent requests',

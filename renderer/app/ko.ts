@@ -65,7 +65,8 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'inspector.topic': '토픽',
   'inspector.coordinator': '코디네이터',
   'inspector.timeout': '타임아웃',
-  'inspector.abortCommand': '이 트랜잭션을 중단하는 명령',
+  'inspector.abortHint':
+    '이 트랜잭션을 중단하려면 실행 중인 클러스터의 진단 화면을 이용하세요. 중단하기 전에 영향을 확인할 수 있습니다.',
   'inspector.pidEpoch': 'PID {pid}, 에포크 {epoch}',
   'inspector.stateTail': '__transaction_state-{partition}',
   'inspector.recentRequests': '최근 요청',

@@ -5,7 +5,6 @@
   import Play from '@lucide/svelte/icons/play';
   import Scan from '@lucide/svelte/icons/scan-line';
   import { segmentFileName } from '#core/format/file-names.ts';
-  import { formatAbortCommand } from '#core/lab-api/kafka-commands.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
@@ -17,7 +16,6 @@
   import { formatOffsets, formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
-  import CommandBlock from '../../../ui/CommandBlock.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
@@ -193,18 +191,8 @@
       {/if}
     </InspectorSection>
   {/if}
-  {#if isOpen && batch.transactionFirstOffset !== null}
-    <InspectorSection title={text.t('inspector.abortCommand')}>
-      <CommandBlock
-        command={formatAbortCommand({
-          target: labWindow.commandTarget,
-          topic: selected.topic,
-          partition: selected.partition,
-          startOffset: batch.transactionFirstOffset,
-        })}
-        changeable={labWindow.bootstrap}
-      />
-    </InspectorSection>
+  {#if isOpen}
+    <InspectorSection><p class="prose">{text.t('inspector.abortHint')}</p></InspectorSection>
   {/if}
 {/if}
 
