@@ -63,7 +63,7 @@ async function withTopic(name: string, partitions: number, use: () => Promise<vo
   }
 }
 
-/** The export's time includes process start and verification; the consumer's excludes the start of its JVM. */
+/** The export's time includes process start, fsync and verification. The consumer's includes joining its group, but not JVM start. */
 async function measureExport(): Promise<void> {
   const report = await runTool('ConsumerPerformance', '--timeout', '60000');
   const consumerRate = Number(report.trim().split('\n').at(-1)?.split(',')[RATE_COLUMN]);

@@ -201,7 +201,7 @@ async function readTextEntry(reader: ZipReader, name: string): Promise<string> {
       snapshotMessage('snapshot.entryTooLarge', { name, size: entry.sizeBytes }),
     );
   const chunks: Buffer[] = [];
-  for await (const chunk of reader.read(entry)) chunks.push(chunk);
+  for await (const chunk of reader.read(entry)) chunks.push(Buffer.from(chunk));
   return Buffer.concat(chunks).toString('utf8');
 }
 

@@ -9,7 +9,7 @@ import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts'
 import { type ArchiveFile, trackProgress, writeAtomically } from '../save/write-file.ts';
 import { type LogSnapshot, sumSizeBytes } from '../source/log-snapshot.ts';
 import { hasPart } from '../source/resolve-selection.ts';
-import { ZipWriter } from '../zip/zip-writer.ts';
+import { type StoredEntry, ZipWriter } from '../zip/zip-writer.ts';
 import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
@@ -62,8 +62,10 @@ export async function writeArchive(
     const facts = await new ArchiveWriter(target, await ZipWriter.create(file, target.packing)).write(
       contents,
     );
-    await file.sync();
-    const files = await verifyArchive({ ...target, path: file.path });
+    const steps = [file.sync(), verifyArchive({ ...target, path: file.path })] as const;
+    // A failure removes the file, so neither step may still be using it.
+    await Promise.allSettled(steps);
+    const [, files] = await Promise.all(steps);
     return { sizeBytes: file.size(), files, facts };
   });
 }
@@ -122,12 +124,12 @@ class ArchiveWriter {
   async #writeLogs(snapshot: LogSnapshot): Promise<void> {
     const { task } = this.#target;
     task.beginPhase('logs', sumSizeBytes(snapshot.files));
-    for (const { path, modifiedMs, contents, isUncompressed } of snapshot.files) {
+    for (const { path, modifiedMs, contents, stored } of snapshot.files) {
       await this.#addChunks(
         `${ARCHIVE_FILES.logs}/${path}`,
         modifiedMs,
         trackProgress(contents(), task),
-        isUncompressed,
+        stored,
       );
       await task.yieldIfDue();
     }
@@ -187,10 +189,10 @@ class ArchiveWriter {
   async #addChunks(
     name: string,
     modifiedMs: number,
-    contents: Iterable<Buffer>,
-    isUncompressed = false,
+    contents: Iterable<Buffer> | AsyncIterable<Buffer>,
+    stored?: StoredEntry,
   ): Promise<void> {
-    const { sha256 } = await this.#zip.add({ name, modifiedMs, contents, isUncompressed });
+    const { sha256 } = await this.#zip.add({ name, modifiedMs, contents, stored });
     this.#checksumLines.push(`${sha256}  ${name}\n`);
   }
 }

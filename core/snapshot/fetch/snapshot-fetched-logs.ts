@@ -1,4 +1,5 @@
 import type { Platform } from '#core/base/platform.ts';
+import type { Task } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
 import { parseConfig } from '#core/config/definition/config-def.ts';
@@ -9,8 +10,9 @@ import { DEFAULT_META_PROPERTIES } from '#core/log/directory/meta-properties.ts'
 import { captureLog, type LogCapture } from '#core/log/log-capture.ts';
 import { loadLog } from '#core/log/recovery/log-loader.ts';
 import { OpenFileCache } from '#core/log/segment/open-file-cache.ts';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 import { type CapturedPartition, toCapturedPartition } from '../source/captured-logs.ts';
-import { isInternalTopic, type LogSnapshot } from '../source/log-snapshot.ts';
+import { isInternalTopic, type LogSnapshot, type SnapshotFile } from '../source/log-snapshot.ts';
 import { checkIncompleteTransactions, findPreparedTransactions } from '../source/prepared-transactions.ts';
 import { collectCapturedFiles } from '../source/snapshot-live-logs.ts';
 import { downloadLogs } from './download-logs.ts';
@@ -86,7 +88,7 @@ export async function snapshotFetchedLogs(options: FetchedSnapshotOptions): Prom
       point: 'fetched',
       clusterId,
       partitions,
-      files: files.map((file) => ({ isUncompressed: file.sizeBytes > COMPRESSED_FILE_BYTES_MAX, ...file })),
+      files: await markLargeFilesStored(files, task),
       logs: logs.map(toCapturedPartition),
       checks: [
         ...checks,
@@ -103,6 +105,23 @@ export async function snapshotFetchedLogs(options: FetchedSnapshotOptions): Prom
     release();
     throw error;
   }
+}
+
+async function markLargeFilesStored(
+  files: readonly SnapshotFile[],
+  task: Task,
+): Promise<readonly SnapshotFile[]> {
+  const marked = [...files];
+  for (const [index, file] of files.entries()) {
+    if (file.sizeBytes <= COMPRESSED_FILE_BYTES_MAX) continue;
+    let crc = 0;
+    for (const chunk of file.contents()) {
+      crc = crc32(chunk, crc);
+      await task.yieldIfDue();
+    }
+    marked[index] = { ...file, stored: { uncompressedSize: file.sizeBytes, crc32: crc } };
+  }
+  return marked;
 }
 
 async function recoverLog(

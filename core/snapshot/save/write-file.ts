@@ -81,10 +81,11 @@ export function writeZip(
   });
 }
 
-/** Passes chunks through and counts their bytes as the task's progress. */
-export function* trackProgress(chunks: Iterable<Buffer>, task: Task): Generator<Buffer, void> {
+/** Passes chunks through, counts their bytes as the task's progress and yields to the event loop between them. */
+export async function* trackProgress(chunks: Iterable<Buffer>, task: Task): AsyncGenerator<Buffer, void> {
   for (const chunk of chunks) {
     task.advance(chunk.length);
     yield chunk;
+    await task.yieldIfDue();
   }
 }

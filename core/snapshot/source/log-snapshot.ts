@@ -9,6 +9,7 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
+import type { StoredEntry } from '../zip/zip-writer.ts';
 
 /** Bytes per read. Small enough that checksumming a chunk does not block the event loop. */
 const CHUNK_SIZE = 256 * 1024;
@@ -19,7 +20,7 @@ export interface SnapshotFile {
   readonly sizeBytes: number;
   readonly modifiedMs: number;
   /** Archives the file without compression, for speed. */
-  readonly isUncompressed?: boolean;
+  readonly stored?: StoredEntry;
   /**
    * Yields the contents in chunks, each valid until the next is read.
    * @throws {SnapshotChangedError} If the file was removed or truncated.

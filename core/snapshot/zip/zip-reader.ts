@@ -86,7 +86,7 @@ export class ZipReader {
   }
 
   /**
-   * Yields an entry's contents in chunks, never exceeding the declared size.
+   * Yields an entry's contents in chunks, never exceeding the declared size. Each is valid until the next is read.
    * @throws {InvalidSnapshotError} If the data is corrupt or does not match the declared size or CRC-32.
    */
   async *read(entry: ZipEntry): AsyncGenerator<Buffer, void> {
@@ -111,6 +111,7 @@ export class ZipReader {
   }: ZipEntry): AsyncGenerator<Buffer, void> {
     const inflater = isDeflated ? this.#codecs.inflater() : undefined;
     const chunkSize = isDeflated ? CHUNK_SIZE : STORED_CHUNK_SIZE;
+    const buffer = Buffer.allocUnsafe(Math.min(chunkSize, compressedBytes));
     const reject = (error: Error): never => {
       throw new InvalidSnapshotError(
         zipMessage('zip.corruptData', { name: quoteName(name), reason: error.message }),
@@ -118,7 +119,8 @@ export class ZipReader {
     };
     try {
       for (let done = 0; done < compressedBytes; done += chunkSize) {
-        const chunk = readBytes(this.#file, position + done, Math.min(chunkSize, compressedBytes - done));
+        const length = Math.min(chunkSize, compressedBytes - done);
+        const chunk = buffer.subarray(0, this.#file.read(position + done, buffer, 0, length));
         yield inflater === undefined ? chunk : await inflater.push(chunk).catch(reject);
       }
       if (inflater !== undefined) yield await inflater.end().catch(reject);

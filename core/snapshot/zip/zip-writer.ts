@@ -5,10 +5,16 @@ import type { DiskFile } from '#core/base/disk.ts';
 /** Favours speed, because the user waits for exports of a gigabyte or more. */
 const LEVEL = 4;
 
+/** The size and CRC-32 of an entry to store without compression. zip.js's own CRC-32 is many times slower than ours. */
+export interface StoredEntry {
+  readonly uncompressedSize: number;
+  readonly crc32: number;
+}
+
 interface NewEntry {
   readonly name: string;
   readonly modifiedMs: number;
-  readonly isUncompressed?: boolean;
+  readonly stored?: StoredEntry | undefined;
   /** The contents, in chunks of at most a few hundred KiB. */
   readonly contents: Iterable<Buffer> | AsyncIterable<Buffer>;
 }
@@ -40,7 +46,7 @@ export class ZipWriter {
   }
 
   /** Appends an entry and returns the SHA-256 of its contents. I/O errors and errors from `contents` propagate. */
-  async add({ name, modifiedMs, contents, isUncompressed }: NewEntry): Promise<{ readonly sha256: string }> {
+  async add({ name, modifiedMs, contents, stored }: NewEntry): Promise<{ readonly sha256: string }> {
     const digest = this.#codecs.sha256();
     const chunks = (async function* () {
       yield* contents;
@@ -57,7 +63,9 @@ export class ZipWriter {
     try {
       // biome-ignore lint/style/noRestrictedGlobals: converts a timestamp without reading the clock.
       const lastModDate = new Date(modifiedMs);
-      await this.#zip.add(name, input, { lastModDate, level: isUncompressed ? 0 : LEVEL });
+      const method =
+        stored === undefined ? { level: LEVEL } : { passThrough: true, compressionMethod: 0, ...stored };
+      await this.#zip.add(name, input, { lastModDate, ...method });
     } finally {
       await chunks.return();
     }

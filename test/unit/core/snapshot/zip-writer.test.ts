@@ -1,5 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
+import { trackProgress } from '#core/snapshot/save/write-file.ts';
 import { ZipWriter } from '#core/snapshot/zip/zip-writer.ts';
 import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
 
@@ -29,4 +31,22 @@ test.each(['source', 'disk'])('propagates a %s error and closes the source', asy
   const zip = await ZipWriter.create(file, harness.packing);
   await expect(zip.add({ name: 'a', modifiedMs: 0, contents: generateChunks() })).rejects.toBe(error);
   expect(onClose).toHaveBeenCalledOnce();
+});
+
+test('can be cancelled from the event loop while it writes an uncompressed entry', async () => {
+  const harness = new ArchiveHarness();
+  const file = harness.disk.open(harness.path('a.zip'), 'write');
+  onTestFinished(() => {
+    file.close();
+    harness.close();
+  });
+  const zip = await ZipWriter.create(file, harness.packing);
+  const controller = new AbortController();
+  const task = new Task({ clock: harness.clock, signal: controller.signal, sliceMs: 0 });
+  const chunks = Array.from({ length: 10 }, () => Buffer.alloc(1));
+  const stored = { uncompressedSize: chunks.length, crc32: 0 };
+  setImmediate(() => controller.abort());
+  await expect(
+    zip.add({ name: 'a', modifiedMs: 0, contents: trackProgress(chunks, task), stored }),
+  ).rejects.toThrow(TaskCancelledError);
 });
