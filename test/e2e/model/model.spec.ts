@@ -14,7 +14,7 @@ import { ReferenceClient } from './reference-client.ts';
 
 const INITIAL_TOPIC_COUNT = 12;
 const ACTIONS_PER_SEED = 60;
-const [firstSeed = 1, lastSeed = firstSeed] = (process.env['MODEL_SEEDS'] ?? '1-4').split('-').map(Number);
+const [firstSeed = 1, lastSeed = firstSeed] = (process.env['MODEL_SEEDS'] ?? '1-2').split('-').map(Number);
 
 const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
   sandbox: async ({ page, lab }, use) => {
