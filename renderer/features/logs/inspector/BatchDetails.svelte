@@ -42,8 +42,9 @@
   /** Offset of the marker that ends the transaction, which is this batch if it is a marker. */
   const markerOffset = $derived(batch?.marker ? batch.baseOffset : (batch?.markerOffset ?? null));
   const writer = $derived(batch?.process == null ? null : labStore.findProcess(batch.process));
-  /** Formats a time relative to the run, or as a date for opened files and earlier records. */
-  const formatTime = (ms: number) => formatRelativeTime(ms, labWindow.runStartMs);
+  /** Formats a time relative to the run, or as a date for other sources and earlier records. */
+  const formatTime = (ms: number) =>
+    formatRelativeTime(ms, labWindow.source.kind === 'remote' ? Infinity : labWindow.runStartMs);
   /** Maximum number of records listed around the selected one. */
   const LISTED_MAX = 60;
   const listed = $derived.by(() => {
