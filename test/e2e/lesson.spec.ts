@@ -94,7 +94,7 @@ test('draws the retries of compared producers at the same height', { tag: '@long
 for (const [scenario, option, headline, drawn] of [
   ['coordinator-survives', 'ABORT', 'o-1 COMMIT o-2 o-3 ABORT', 'WriteTxnMarkers rejected'],
   ['zombie-is-fenced', 'billing', 'a total of 5 records', 'waits at LSO 0'],
-  ['idempotence-cost', '1024', 'The median throughput cost', 'Bar: median'],
+  ['idempotence-cost', '262144', 'The median throughput cost', 'Bar: median'],
 ] as const) {
   test(`runs ${scenario} with the option ${option}`, { tag: '@long' }, async ({ page, lab }) => {
     test.slow();

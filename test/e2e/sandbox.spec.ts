@@ -115,7 +115,7 @@ test.describe('the sandbox', () => {
     const query = page.getByRole('combobox');
     await page.keyboard.press('ControlOrMeta+k');
     await query.fill('reset lab');
-    await expect(page.getByRole('option', { name: 'Reset lab' })).toBeVisible();
+    await expect(page.getByRole('option', { name: 'Reset lab', exact: true })).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(query).toBeHidden();
     await page.keyboard.press('ControlOrMeta+k');
