@@ -48,7 +48,10 @@ test('the trace of a long transaction shows progress and can be cancelled', {
   const end = writeLongTransaction(folder);
   const sent: string[] = [];
   page.on('websocket', (socket) => socket.on('framesent', ({ payload }) => sent.push(String(payload))));
-  const countCancels = (): number => sent.filter((frame) => frame.includes('"kind":"cancel"')).length;
+  const listIds = (part: string): number[] =>
+    sent.filter((frame) => frame.includes(part)).map((frame) => JSON.parse(frame).id);
+  const countCancels = (): number =>
+    listIds('"kind":"cancel"').filter((id) => listIds('"trace.read"').includes(id)).length;
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await page.keyboard.press('2');

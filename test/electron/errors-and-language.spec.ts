@@ -88,7 +88,7 @@ test('shows a localised error for a path that cannot be opened and stays usable'
     const dialog = page.getByRole('dialog', { name: '읽기 전용으로 열기' });
     await expect(dialog).toContainText('letter.txt');
     await dialog.getByRole('button', { name: '취소' }).click();
-    await expect(page.getByRole('button', { name: 'data 닫기' })).toBeVisible();
+    await expect(page.getByRole('button', { name: '소스 data' })).toBeVisible();
   });
 });
 

@@ -20,7 +20,12 @@ export class LessonPage {
   async start(scenario: string): Promise<void> {
     await this.#page.keyboard.press('ControlOrMeta+k');
     await this.#page.getByRole('combobox').fill(scenario);
-    await expect(this.#page.getByRole('dialog').getByRole('option').first()).toContainText(scenario);
+    // The record search quotes any query, even before the scenarios have loaded.
+    const entries = this.#page
+      .getByRole('dialog')
+      .getByRole('option')
+      .filter({ hasNotText: `“${scenario}”` });
+    await expect(entries.first()).toContainText(scenario);
     await this.#page.keyboard.press('Enter');
     await this.waitForRun();
   }
