@@ -122,7 +122,7 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
     .toBe('Kafka 파일이나 로그 스냅샷을 읽기 전용으로 열기');
   await page.getByRole('navigation').getByRole('button', { name: '스냅샷' }).click();
   await window.stubSaveDialog(null);
-  await page.getByRole('button', { name: '이 실행 내보내기' }).click();
+  await page.getByRole('button', { name: '스냅샷 내보내기' }).click();
   await expect
     .poll(() => window.readDialogOptions())
     .toMatchObject({
