@@ -42,7 +42,10 @@
     if (shown?.members.some(({ instanceId }) => instanceId !== null))
       columns.push(createMonoColumn('group.instance.id', ({ instanceId }) => instanceId ?? '–'));
     // The long member ID comes last so that it does not push the assignment out of view.
-    return [...columns, createMonoColumn(t('groups.memberId'), ({ memberId }) => memberId, { isDim: true })];
+    return [
+      ...columns,
+      createMonoColumn(t('groups.memberId'), ({ memberId }: GroupMemberView) => memberId, { isDim: true }),
+    ];
   });
 
   onMount(() => void store.live.reload());
