@@ -10,6 +10,8 @@ const SAVED_VIEW = v.object({
 
 type SavedView = v.InferOutput<typeof SAVED_VIEW>;
 
+let isReloading = false;
+
 /** Returns the view saved by this window, or null if there is none. */
 export function loadView(): SavedView | null {
   return v.is(SAVED_VIEW, history.state) ? history.state : null;
@@ -17,5 +19,11 @@ export function loadView(): SavedView | null {
 
 /** Saves the view to restore after a reload; null restores the defaults. */
 export function saveView(view: SavedView | null): void {
-  history.replaceState(view, '');
+  if (!isReloading) history.replaceState(view, '');
+}
+
+/** Reloads the page once. Another reload or history change would race with the navigation in progress. */
+export function reloadPage(): void {
+  if (!isReloading) location.reload();
+  isReloading = true;
 }

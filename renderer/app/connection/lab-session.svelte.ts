@@ -5,7 +5,7 @@ import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure, LabView } from '#core/lab-api/views/lab-views.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
-import { saveView } from '../saved-view.ts';
+import { reloadPage, saveView } from '../saved-view.ts';
 import { createConnector } from './connect.ts';
 import { trackRefresh } from './refresh-failures.ts';
 
@@ -146,7 +146,7 @@ export class LabSession {
       if (this.#isSwitching) return;
       // The lab was reset or another cluster was selected. Reloading discards every selection and cache of the old data.
       if (!this.isRemote && !lab.remote?.isSelected) saveView(null);
-      location.reload();
+      reloadPage();
       return;
     }
     this.lab = lab;
