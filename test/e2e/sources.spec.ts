@@ -69,8 +69,11 @@ test('the connection dialog cancels, reports errors and saves no secret in a bro
   await address.fill(bootstrap);
   await dialog.getByLabel('Save as').fill('staging');
   await expect(dialog).toContainText('passwords and pasted properties are not saved');
+  let reloads = 0;
+  page.on('request', (request) => (reloads += Number(request.isNavigationRequest())));
   await address.press('Enter');
   await expect(sources.selected(bootstrap)).toBeVisible();
+  expect(reloads).toBe(1);
   await expect(page.getByRole('switch', { name: 'Allow writing' })).not.toBeChecked();
   const stored = fs.readFileSync(`${lab.dataDirectory}/fencepost-lab.json`, 'utf8');
   expect(stored).toContain('staging');

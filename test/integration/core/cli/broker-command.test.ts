@@ -5,8 +5,10 @@ import fs from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
-import { Kafka } from 'kafkajs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { sendRawRequest } from '#core/lab/scenarios/raw-request.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { CLI_ARGS } from '../../../support/system/cli.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
@@ -61,13 +63,14 @@ describe('fencepost broker', () => {
     const warning = /^.*listening on 0\.0\.0\.0:(\d+) with no authentication.*\n$/;
     await expect.poll(() => output.err, { timeout: TIMEOUT_MS }).toMatch(warning);
     const listBrokers = async (bootstrapPort: number) => {
-      const admin = new Kafka({
-        brokers: [`127.0.0.1:${bootstrapPort}`],
-        logLevel: 0,
-        connectionTimeout: TIMEOUT_MS,
-      }).admin();
-      await admin.connect();
-      return (await admin.describeCluster().finally(() => admin.disconnect())).brokers;
+      const request = {
+        api: Metadata,
+        version: 1,
+        body: { topics: [] },
+        port: bootstrapPort,
+        clientId: 'test',
+      };
+      return (await sendRawRequest(createNodePlatform(), request)).brokers;
     };
     expect(await listBrokers(port)).toMatchObject([{ host: '127.0.0.1', port }]);
     const exposedPort = Number(warning.exec(output.err)?.[1]);
