@@ -135,7 +135,7 @@ test.describe('the sandbox', () => {
     await expect(ui.status).toContainText('Its transaction is still open');
     await card.press('Restart');
     await expect(ui.status).toContainText('1 producer is in auto mode');
-    await ui.button('Stop all auto modes').click();
+    await ui.button('Stop all auto-sending').click();
     await expect(card.button('Begin')).toBeEnabled();
   });
 

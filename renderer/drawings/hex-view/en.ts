@@ -192,7 +192,7 @@ export const hexViewEn = {
   'bytes.stored.is.generation':
     'Generation {value}. Each rebalance increments it; requests with an older one get ILLEGAL_GENERATION (22).',
   'bytes.stored.is.protocol': 'The group’s assignor is {value}; null: not selected yet.',
-  'bytes.stored.is.leader': 'The member {value} computes the assignment; null: there is none.',
+  'bytes.stored.is.leader': 'The group leader, {value}, computes the assignment; null: no leader.',
   'bytes.stored.is.currentStateTimestamp':
     'The group entered this state at {value}, in ms since 1970; −1: unknown.',
   'bytes.stored.is.members': 'Members of this generation: {value}.',

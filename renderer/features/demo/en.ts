@@ -39,8 +39,8 @@ export const demoEn = {
   'demo.switch.body':
     'Switching the transaction protocol restarts the demo. The producers and records of this run are removed.',
   'demo.switch.confirm': 'Switch and restart',
-  'demo.waitA': 'A real OS process. It starts in step 1.',
-  'demo.waitB': 'A second instance. It can take over if A is paused.',
+  'demo.waitA': 'Producer A starts in step 1 as a real OS process.',
+  'demo.waitB': 'Producer B, a second instance, can take over if A is paused.',
   'demo.protocol': 'protocol',
   'demo.epochHistory': 'Epoch history',
   'demo.lanes': '{partitions, plural, one {# partition} other {# partitions}}, leader epoch {epoch}',

@@ -23,7 +23,7 @@ export const faultsEn = {
   'fault.outcome.released': 'Release',
   'fault.outcome.dropped': 'Drop',
   'fault.summary':
-    '{phase, select, request {Request} other {Response}} {kind, select, delay {delayed by {delayMs} ms} hold {held} error {fails with {error}} disconnect {lost by a disconnect} other {lost}}',
+    '{phase, select, request {Request} other {Response}} {kind, select, delay {delayed by {delayMs} ms} hold {held} error {fails with {error}} disconnect {lost as the connection closes} other {lost}}',
   'fault.trigger':
     '{kind, select, once {next match} nth {match number {n}} always {every match ({count} so far)} other {probability {probability} ({count} so far)}}',
   'fault.add': 'Add fault',

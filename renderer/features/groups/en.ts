@@ -10,7 +10,7 @@ export const groupsEn = {
   'groups.topics': 'Topics',
   'groups.members': 'Members',
   'groups.totalLag': 'Total lag (offsets)',
-  'groups.partialLag': '{lag, number} in {known} of {count} partitions',
+  'groups.partialLag': 'lag {lag, number} in {known} of {count} partitions',
 
   'groups.membersOf': 'Members of {groupId}',
   'groups.noMembers': 'No members. The consumers have left or assign their partitions manually.',

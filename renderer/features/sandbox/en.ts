@@ -101,7 +101,7 @@ export const sandboxEn = {
   'sandbox.role.processor': 'Processor',
   'sandbox.lag': 'lag {lag, number}',
   'sandbox.autoRate': 'auto {rate}/s',
-  'sandbox.stopAll': 'Stop all auto modes',
+  'sandbox.stopAll': 'Stop all auto-sending',
   'sandbox.secondInstanceHint':
     'Starts another process with the same transactional.id, which fences this one',
   'sandbox.views': 'Views',
@@ -206,7 +206,7 @@ export const sandboxEn = {
   'status.fenced.detail': '{client} used its old epoch and received {error}. Nothing was written.',
   'status.timedOut': 'The transaction of {client} timed out and was aborted.',
   'status.timedOut.detail':
-    'The coordinator raised the epoch, so {client} can no longer commit it. Abort if it has no fatal error yet, or kill and restart {client}.',
+    'The coordinator raised the epoch, so {client} can no longer commit it. Press Abort or, after a fatal error, kill and restart {client}.',
   'status.paused': '{subject} is paused.',
   'status.paused.detail': 'It sends no requests until you resume it, as in a long garbage collection pause.',
   'status.fatal': '{subject} received a fatal error.',
@@ -230,7 +230,7 @@ export const sandboxEn = {
     'Release or drop it in the banner above. The client stops waiting for it after request.timeout.ms.',
   'status.overtaken': '{subject} ended its transaction with a retry of EndTxn.',
   'status.overtaken.detail':
-    'The first request is still held. Released during the next transaction, it ends that one too, unless the epoch has changed as in TV2.',
+    'The first request is still held. If released during the next transaction, it ends that one too, unless the epoch has changed (as in TV2).',
   'status.lateIgnored': 'The delayed EndTxn from {client} changed nothing.',
   'status.lateIgnored.detail':
     'The transaction had already ended with the same result, so no further marker was written.',

@@ -38,7 +38,7 @@ export const scenariosEn = {
   'scenarios.result.inconclusive': 'inconclusive',
   'scenarios.result.observed': 'observed only',
   'scenarios.noisy':
-    'A timing was outside its expected range, which does not refute the claim. Close other programs and run it again.',
+    'A measured time was outside its expected range, but the claim may still be true. Close other programs and run again.',
   'scenarios.source.measured': 'measured',
   'scenarios.source.recorded': 'recorded from a real client',
   'scenarios.source.emulated-client': 'emulated older client',
