@@ -1,6 +1,6 @@
 import { CLIENT_PROFILES, type ClientProfile, RELEASE_BY_PROFILE } from '../client/client-profile.ts';
 import { IMPLEMENTED_CONSUMER_KEYS, IMPLEMENTED_PRODUCER_KEYS } from '../client/implemented-keys.ts';
-import { CONSUMER_TABLES, PRODUCER_TABLES } from '../client/profile-tables.ts';
+import { CLIENT_TABLES } from '../client/profile-tables.ts';
 import type { ConfigTable } from '../definition/config-def.ts';
 import { ConfigException } from '../definition/config-exception.ts';
 import type { ConfigKey, ConfigType } from '../definition/config-key.ts';
@@ -126,7 +126,7 @@ export function analyzeConfig(
   const given = new Map(pasted.entries.map((entry) => [entry.key, entry]));
   for (const { key } of unresolved) given.delete(key ?? '');
   const unknown = [...given.values()]
-    .filter(({ key }) => !hasKey(CLIENT_ANALYZERS[client].tables[profile], key))
+    .filter(({ key }) => !hasKey(CLIENT_TABLES[client][profile], key))
     .map((entry, index) => ({
       ...entry,
       ...diagnoseUnknownKey(entry.key, profile, { suggestNearest: index < MAX_SUGGESTIONS, client }),
@@ -208,7 +208,7 @@ function evaluateProfile(input: ConfigInput, profile: ClientProfile): ProfileRes
 }
 
 function describeSettings(input: ConfigInput, result: ProfileResult): readonly AnalyzedSetting[] {
-  const table = input.client.tables[result.profile];
+  const table = CLIENT_TABLES[input.client.name][result.profile];
   return Object.entries(table)
     .filter(([, definition]) => !definition.isAbsent)
     .map(([key, definition]) => describeSetting(key, definition, input, result));
@@ -234,9 +234,9 @@ function describeSetting(
     given: maskPassword(entry?.value ?? null),
     line: entry?.line ?? null,
     defaults: {
-      '2.x': getDefault(client.tables['2.x'], key),
-      '3.x': getDefault(client.tables['3.x'], key),
-      '4.x': getDefault(client.tables['4.x'], key),
+      '2.x': getDefault(CLIENT_TABLES[client.name]['2.x'], key),
+      '3.x': getDefault(CLIENT_TABLES[client.name]['3.x'], key),
+      '4.x': getDefault(CLIENT_TABLES[client.name]['4.x'], key),
     },
   };
 }
@@ -311,7 +311,6 @@ interface ResolvedClientConfig {
 /** The producer-specific or consumer-specific part of configuration analysis. */
 interface ClientAnalyzer {
   readonly name: AnalyzedClientType;
-  readonly tables: { readonly [P in ClientProfile]: ConfigTable };
   /** The settings that Fencepost's client implements. */
   readonly implementedKeys: ReadonlySet<string>;
   /** Serializer or deserializer keys, which can be omitted if instances are passed to the constructor. */
@@ -326,7 +325,6 @@ interface ClientAnalyzer {
 const CLIENT_ANALYZERS: { readonly [N in AnalyzedClientType]: ClientAnalyzer } = {
   producer: {
     name: 'producer',
-    tables: PRODUCER_TABLES,
     implementedKeys: IMPLEMENTED_PRODUCER_KEYS,
     serializers: ['key.serializer', 'value.serializer'],
     resolve(configured, profile) {
@@ -347,7 +345,6 @@ const CLIENT_ANALYZERS: { readonly [N in AnalyzedClientType]: ClientAnalyzer } =
   },
   consumer: {
     name: 'consumer',
-    tables: CONSUMER_TABLES,
     implementedKeys: IMPLEMENTED_CONSUMER_KEYS,
     serializers: ['key.deserializer', 'value.deserializer'],
     resolve(configured, profile) {
