@@ -28,7 +28,7 @@ export class AccumulatorReplay {
   accumulator: ProducerDiagramView['accumulator'] | undefined;
   blockedSend: ProducerDiagramView['blockedSend'] = null;
   endedAtMs: number | null = null;
-  /** The lab's time minus the producer's monotonic time. It is taken anew for each batch, because the lab's clock can skip. */
+  /** The lab's time minus the producer's monotonic time. It is recomputed for each batch, because the lab's clock can skip. */
   #clockOffsetMs = 0;
 
   constructor(events: readonly AnyEvent[]) {
