@@ -1,5 +1,6 @@
 import { Scope } from '#core/base/scope.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
+import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { createErrorResponse } from '#core/protocol/error-response.ts';
 import type { ActiveFault, FaultPhase, FaultRule } from '#core/protocol/fault-rule.ts';
 import { type Exchange, type InterceptAction, type Interceptor, PASS } from '#core/protocol/interceptor.ts';
@@ -94,13 +95,15 @@ export class FaultInjector {
     return id;
   }
 
-  /** Removes a rule if it is still active. The messages that it held stay held. */
+  /** Removes a rule if it is still active. The messages that it held stay held, unless it is a `fromBroker` rule. */
   remove(id: number): void {
     const state = this.#rules.get(id);
     if (state === undefined) return;
     this.#rules.delete(id);
     if (this.#rules.size === 0) this.#hooks.close();
     this.#options.bus.publish('fault.removed', { rule: state.rule });
+    if (!state.rule.match.fromBroker) return;
+    for (const [frame, { faultId }] of this.#held) if (faultId === id) this.release(frame, 'released');
   }
 
   /**
@@ -179,10 +182,11 @@ function getPhase({ action }: FaultRule): FaultPhase {
 }
 
 function matches({ match }: FaultRule, exchange: Exchange, topics: TopicNameResolver): boolean {
-  const { api, clientId, topic, transactionalId } = match;
+  const { api, clientId, topic, transactionalId, fromBroker } = match;
   return (
     (api === undefined || api === exchange.api.name) &&
     (clientId === undefined || clientId === (exchange.clientId ?? '')) &&
+    (fromBroker === undefined || fromBroker === isBrokerClientId(exchange.clientId)) &&
     (topic === undefined || listTopics(exchange.request, topics).includes(topic)) &&
     (transactionalId === undefined || listTransactionalIds(exchange).includes(transactionalId))
   );

@@ -40,6 +40,8 @@ const MATCH = fields({
   clientId: name,
   topic: name,
   transactionalId: name,
+  /** True matches only requests from other brokers, false only requests from clients. */
+  fromBroker: v.optional(v.boolean('must be true or false')),
 });
 
 /** The schema of `FaultRule`. */

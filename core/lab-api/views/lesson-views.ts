@@ -4,8 +4,11 @@ import type { ProducerSettings } from './lab-views.ts';
 /** Values of producer configs or lesson parameters, by name. */
 export type LessonSettings = { readonly [config: string]: string };
 
-/** The diagram that a lesson draws. `lanes` has the sequence diagram as its second tab. */
-export type LessonDiagram = 'producer' | 'sequence' | 'lanes' | 'none';
+/**
+ * The diagram that a lesson draws. `lanes` and `replicas` have the sequence diagram as their second tab. `replicas` shows
+ * partition 0 of each panel's first topic, with the ACKs and received records of the panel's clients.
+ */
+export type LessonDiagram = 'producer' | 'sequence' | 'lanes' | 'replicas' | 'none';
 
 /** A scenario parameter's default value and its options, which are numbers or untranslated Kafka identifiers. */
 export type LessonParameter = { readonly value: string; readonly options: readonly string[] };

@@ -79,6 +79,7 @@ export const scenariosEn = {
   'lesson.view.producer': 'Inside the producer',
   'lesson.view.sequence': 'Requests and responses',
   'lesson.view.lanes': 'Writes and reads',
+  'lesson.view.replicas': 'Replicas',
   'lesson.view.none': 'Observed values',
   'lesson.view.charts': 'Measurements',
   'lesson.tab.lanes': 'Partitions',

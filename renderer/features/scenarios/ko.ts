@@ -78,6 +78,7 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.view.producer': '프로듀서 내부',
   'lesson.view.sequence': '요청과 응답',
   'lesson.view.lanes': '쓰기와 읽기',
+  'lesson.view.replicas': '레플리카',
   'lesson.view.none': '관찰한 값',
   'lesson.view.charts': '측정 결과',
   'lesson.tab.lanes': '파티션',

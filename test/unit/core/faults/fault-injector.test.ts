@@ -5,10 +5,12 @@ import { expect, onTestFinished, test } from 'vitest';
 import { readFaultRules } from '#core/cli/read-fault-rules.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { FaultInjector } from '#core/faults/fault-injector.ts';
+import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { Interceptor, PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 
 const RULE: FaultRule = { match: {}, action: { kind: 'loseRequest' } };
 const EXCHANGE = {
@@ -45,6 +47,7 @@ test.each<[Partial<FaultRule>, number[]]>([
   [{ match: { clientId: 'other' } }, []],
   [{ match: { topic: 'other' } }, []],
   [{ match: { transactionalId: 'other' } }, []],
+  [{ match: { fromBroker: true } }, []],
   [{ when: { kind: 'nth', n: 2 } }, [2]],
   [{ when: { kind: 'always' } }, [1, 2, 3]],
 ])('applies %j to requests %j', (rule, expected) => {
@@ -67,6 +70,17 @@ test('drops the oldest held request beyond the limit, and all of them when clear
   expect([await actions[0], faults.held.length]).toEqual([{ kind: 'close' }, 100]);
   faults.clear();
   expect([await actions[100], interceptor.hasHooks]).toEqual([{ kind: 'close' }, false]);
+});
+
+test('holds the Fetch responses to followers until the rule is removed', async () => {
+  const { faults, interceptor } = sendRequests(HOLD_REPLICATION, 0);
+  const respond = (clientId: string) =>
+    interceptor.interceptResponse({ ...EXCHANGE, api: Fetch, frame: 1, clientId }, {});
+  expect(respond('app')).toBe(PASS);
+  const action = respond('broker-2-fetcher');
+  expect(faults.held).toHaveLength(1);
+  faults.remove(1);
+  expect(await action).toBe(PASS);
 });
 
 test.each([
