@@ -53,7 +53,7 @@ export const EVENTS = {
   }>('The broker accepts connections.'),
   'broker.stopped': event<{ readonly clean: boolean }>('The broker has stopped.'),
   'broker.stateChanged': event<{
-    readonly state: 'starting' | 'running' | 'stopping' | 'stopped' | 'crashed';
+    readonly state: 'starting' | 'running' | 'paused' | 'stopping' | 'stopped' | 'crashed';
   }>("The lab's broker began or finished a stop, crash or restart."),
   'broker.featuresChanged': event<{ readonly transactionVersion: number }>(
     'A feature level, such as transaction.version, was set.',

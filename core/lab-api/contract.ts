@@ -83,7 +83,10 @@ import type { OwnershipView } from './workspace.ts';
 const PARTITIONS_MAX = 100_000;
 
 const noInput = null_();
+const nodeId = integerBetween(0, 2 ** 31 - 1);
 const processRef = object({ process: pipe(string(), minLength(1), maxLength(16)) });
+/** Selects one embedded broker, or all of them if null. */
+const brokerRef = nullable(object({ nodeId }));
 const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });
 
 const recordText = pipe(string(), maxLength(65_536));
@@ -247,11 +250,15 @@ export const labContract = {
   /** Cancels the current run and all queued runs. */
   'scenarios.cancel': command(noInput).returns<null>(),
 
-  /** Shuts the broker down cleanly while clients keep running. Rejected during a scenario or an experiment. */
-  'broker.stop': command(noInput).returns<null>(),
+  /** Shuts brokers down cleanly while clients keep running. Rejected during a scenario or an experiment. */
+  'broker.stop': command(brokerRef).returns<null>(),
   /** Like `broker.stop`, but skips all shutdown work, so that the next start runs recovery. */
-  'broker.crash': command(noInput).returns<null>(),
-  'broker.start': command(noInput).returns<null>(),
+  'broker.crash': command(brokerRef).returns<null>(),
+  /** Starts the selected brokers that are down, and resumes those that are paused. */
+  'broker.start': command(brokerRef).returns<null>(),
+  /** Suspends a broker as SIGSTOP would: its connections stay open, but it handles no requests and runs no timers. */
+  'broker.pause': command(object({ nodeId })).returns<null>(),
+  'broker.resume': command(object({ nodeId })).returns<null>(),
 
   'faults.list': query(noInput).returns<Sequenced<FaultsView>>(),
   'faults.choices': query(noInput).returns<FaultChoicesView>(),

@@ -11,7 +11,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
-import type { LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerCount, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
 import { type Cluster, createTopicResolver, getClientBootstrap, isBrokerRunning } from './cluster/cluster.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
@@ -56,6 +56,8 @@ export interface LabOptions {
   readonly directory: string;
   /** The broker's port; 0 picks a free one. */
   readonly port: number;
+  /** Defaults to 1. */
+  readonly brokerCount?: BrokerCount | undefined;
   /** Broker configs by Kafka name. */
   readonly brokerConfig?: { readonly [key: string]: string };
   readonly transactionVersion?: TransactionVersion | undefined;
@@ -144,6 +146,7 @@ export class Lab implements LabContext {
       bus,
       directory,
       port,
+      brokerCount: options.brokerCount ?? 1,
       config: { ...BROKER_DISK_LIMITS, ...options.brokerConfig },
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
     }).finally(unsubscribe);

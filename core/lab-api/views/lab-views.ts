@@ -27,8 +27,15 @@ export type Sequenced<T> = { readonly seq: number; readonly value: T };
 /** A level of Kafka's `transaction.version` feature (KIP-890). */
 export type TransactionVersion = 0 | 1 | 2;
 
-/** The state of the lab's broker. Unless it is `running`, views show the state at which the broker went down. */
+/** The state of an embedded broker. */
 export type BrokerState = EventPayload<'broker.stateChanged'>['state'];
+
+/** An embedded broker. */
+export type BrokerView = { readonly nodeId: number; readonly port: number; readonly state: BrokerState };
+
+/** The sizes of the embedded cluster that the lab offers. */
+export const BROKER_COUNTS = [1, 3] as const;
+export type BrokerCount = (typeof BROKER_COUNTS)[number];
 
 /** The connection to a remote cluster. It contains no credentials. */
 export type RemoteView = {
@@ -52,6 +59,9 @@ export type LabView = {
   readonly capabilities: readonly (typeof CAPABILITIES)[number][];
   readonly startedAtMs: number;
   readonly nowMs: number;
+  /** The embedded brokers in order of node ID. Empty on a remote cluster. */
+  readonly brokers: readonly BrokerView[];
+  /** The state of the whole cluster, which is `running` if any broker is, and the port of its first broker. */
   readonly broker: {
     readonly state: BrokerState;
     readonly port: number;

@@ -1,6 +1,6 @@
 import { CAPABILITIES, type LabView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
-import { requireCapability } from '../cluster/cluster.ts';
+import { type BrokerControl, requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { listConnections } from './connection-calls.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -11,15 +11,17 @@ const WINDOW_SETTINGS_KEY = 'windowSettings';
 
 /** Returns the handlers of the `lab.*` and `broker.*` calls. */
 export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
-  const stopBroker = (mode: 'clean' | 'crash'): Promise<void> => {
+  const requireIdleControl = (): BrokerControl => {
     lab.scenarios.assertIdle();
     lab.experiments.assertIdle();
-    return requireCapability(lab.cluster, 'control').stop(mode);
+    return requireCapability(lab.cluster, 'control');
   };
   return {
-    'broker.stop': () => stopBroker('clean'),
-    'broker.crash': () => stopBroker('crash'),
-    'broker.start': () => requireCapability(lab.cluster, 'control').start(),
+    'broker.stop': (broker) => requireIdleControl().stop('clean', broker?.nodeId),
+    'broker.crash': (broker) => requireIdleControl().stop('crash', broker?.nodeId),
+    'broker.start': (broker) => requireCapability(lab.cluster, 'control').start(broker?.nodeId),
+    'broker.pause': ({ nodeId }) => requireIdleControl().pause(nodeId),
+    'broker.resume': ({ nodeId }) => requireCapability(lab.cluster, 'control').resume(nodeId),
     'lab.describe': () => toLabView(lab),
     'lab.ownership': () => lab.workspaces.describe(),
     'lab.reset': (options) => lab.reset(options),
@@ -49,6 +51,7 @@ function toLabView(lab: Lab): LabView {
     capabilities: CAPABILITIES.filter((name) => lab.cluster[name] !== undefined),
     startedAtMs: lab.startedAtMs,
     nowMs: lab.clock.nowMs(),
+    brokers: control?.brokers() ?? [],
     broker: { state: control?.state() ?? 'running', port },
     bootstrap,
     clusterId: metadata.clusterId(),

@@ -3,7 +3,13 @@ import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
-import type { BrokerState, LabFailure, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type {
+  BrokerState,
+  BrokerView,
+  LabFailure,
+  LabView,
+  TransactionVersion,
+} from '#core/lab-api/views/lab-views.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { TopicNameResolver } from '#core/protocol/request-resources.ts';
@@ -106,22 +112,28 @@ export interface ClusterFiles {
   readBatches(partition: TopicPartition, fromOffset: number): readonly RecordBatch[];
 }
 
-/** Direct control over the broker and its timers. */
+/** Direct control over the brokers and their timers. */
 export interface BrokerControl {
+  /** Returns the brokers in order of node ID. */
+  brokers(): readonly BrokerView[];
+  /** Returns `running` if any broker is running, and otherwise the state of the first. */
   state(): BrokerState;
   /** Returns the broker's addresses that other machines can reach without authentication. */
   exposedAddresses(): readonly string[];
   storageFailure(): LabView['storageFailure'];
   /**
-   * Shuts the broker down cleanly or crashes it, unless it is already down. `metadata` and `logs` then keep their last state, and
-   * operations that need the broker throw BROKER_DOWN.
+   * Shuts one broker or all of them down, cleanly or by a crash. `metadata` and `logs` keep the last state of whatever has no leader,
+   * and operations that need a running broker throw BROKER_DOWN.
    */
-  stop(mode: 'clean' | 'crash'): Promise<void>;
+  stop(mode: 'clean' | 'crash', nodeId?: number): Promise<void>;
   /**
-   * Starts the broker on its previous port, unless it is running.
+   * Starts one broker or all of them on their previous ports. A paused broker is resumed.
    * @throws {LabError} BROKER_DOWN if the port or the directory is no longer available.
    */
-  start(): Promise<void>;
+  start(nodeId?: number): Promise<void>;
+  /** Suspends a running broker as SIGSTOP would: its connections stay open, but it handles no requests and runs no timers. */
+  pause(nodeId: number): Promise<void>;
+  resume(nodeId: number): Promise<void>;
   setTransactionVersion(version: TransactionVersion): void;
   /**
    * Times out the open transaction of one transactional ID now; does nothing if it has already ended. Markers follow asynchronously.
@@ -134,6 +146,10 @@ export interface BrokerControl {
 export interface TopicSpec {
   readonly name: string;
   readonly partitions: number;
+  /** Defaults to the cluster's `default.replication.factor`. */
+  readonly replicationFactor?: number | undefined;
+  /** The replicas of each partition, with the preferred leader first. Only embedded brokers accept an assignment. */
+  readonly replicas?: readonly (readonly number[])[] | undefined;
   /** Topic-level configs. */
   readonly overrides: { readonly [key: string]: string };
 }
@@ -148,10 +164,15 @@ export interface ClusterTopic {
   readonly isInternal: boolean;
 }
 
-/** The offsets and size of a partition at one point in time. */
+/** The replicas, offsets and size of a partition at one point in time. */
 export interface ClusterPartition {
   readonly topicPartition: TopicPartition;
   readonly topicId: string;
+  /** The node ID of the leader. If it is −1, the partition is offline and the offsets are the last known ones. */
+  readonly leader: number;
+  readonly leaderEpoch: number;
+  readonly replicas: readonly number[];
+  readonly isr: readonly number[];
   readonly logStartOffset: number;
   readonly lastStableOffset: number;
   readonly highWatermark: number;

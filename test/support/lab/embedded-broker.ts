@@ -1,5 +1,6 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Broker } from '#core/broker/broker.ts';
+import type { ClusterPartition } from '#core/lab/cluster/cluster.ts';
 import { EmbeddedCluster } from '#core/lab/cluster/embedded/embedded-cluster.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -13,4 +14,9 @@ export function getBroker({ cluster }: Lab): Broker {
 /** Returns the broker's log of an existing partition. */
 export function getPartitionLog(lab: Lab, topic: string, partition: number): PartitionLog {
   return requireNonNull(getBroker(lab).topics.log({ topic, partition }), `${topic}-${partition}`);
+}
+
+/** Returns the cluster's metadata of an existing partition. */
+export function getClusterPartition({ cluster }: Lab, topic: string, partition: number): ClusterPartition {
+  return requireNonNull(cluster.metadata.partition({ topic, partition }), `${topic}-${partition}`);
 }

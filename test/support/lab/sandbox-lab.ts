@@ -12,7 +12,7 @@ import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { getPartitionLog } from './embedded-broker.ts';
+import { getClusterPartition } from './embedded-broker.ts';
 import { createProducerSettings } from './running-lab.ts';
 import { WorkerLauncher } from './worker-launcher.ts';
 
@@ -80,7 +80,7 @@ export class SandboxLab {
   /** Returns the causes of the markers in partition 0 once there are at least `count`. */
   waitForMarkerCauses(topic: string, count: number): Promise<readonly (MarkerCause | null)[]> {
     return vi.waitUntil(async () => {
-      const { batches } = await this.lab.lanes.read(getPartitionLog(this.lab, topic, 0), 100);
+      const { batches } = await this.lab.lanes.read(getClusterPartition(this.lab, topic, 0), 100);
       const causes = batches.flatMap(({ marker }) => (marker === null ? [] : [marker.cause]));
       return causes.length >= count && causes;
     }, 30_000);

@@ -52,7 +52,7 @@ export class EmbeddedCluster implements Cluster {
    * Starts the broker.
    * @throws The error of `Broker.start` if the port is in use or the directory is unusable.
    */
-  static async start(options: BrokerOptions): Promise<EmbeddedCluster> {
+  static async start(options: BrokerOptions & { readonly brokerCount?: number }): Promise<EmbeddedCluster> {
     const shared = { ...options, counters: { frame: 0, connection: 0 } };
     return new EmbeddedCluster(await Broker.start(shared), shared);
   }
@@ -111,6 +111,10 @@ export class EmbeddedCluster implements Cluster {
       return {
         topicPartition,
         topicId,
+        leader: 1,
+        leaderEpoch: log.leaderEpoch,
+        replicas: [1],
+        isr: [1],
         logStartOffset,
         lastStableOffset,
         highWatermark,
@@ -203,6 +207,9 @@ export class EmbeddedCluster implements Cluster {
   readonly control: BrokerControl = {
     exposedAddresses: () => this.#latest.exposedAddresses,
     storageFailure: () => this.#latest.storageFailure,
+    brokers: () => [{ nodeId: 1, port: this.port, state: this.#lifecycle.state }],
+    pause: () => Promise.reject(new Error('A single broker cannot be paused.')),
+    resume: async () => undefined,
     state: () => this.#lifecycle.state,
     stop: (mode) => this.#lifecycle.stop(mode),
     start: () => this.#lifecycle.start(),

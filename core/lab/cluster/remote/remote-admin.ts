@@ -13,7 +13,7 @@ const PROPAGATION_POLL_MS = 200;
 
 type PolledCluster = Pick<Cluster, 'metadata' | 'clientPlatform'> & { refresh(): Promise<void> };
 
-/** Creates the admin operations of a remote cluster. New topics get the cluster's default replication factor. */
+/** Creates the admin operations of a remote cluster. */
 export function createRemoteAdmin(admin: KafkaAdmin, cluster: PolledCluster): ClusterAdmin {
   const { metadata } = cluster;
   return {
@@ -21,8 +21,8 @@ export function createRemoteAdmin(admin: KafkaAdmin, cluster: PolledCluster): Cl
       const result = await settle(admin.createTopics([{ name }], { validateOnly: true }));
       return result instanceof KafkaError ? result.message : undefined;
     },
-    async createTopic({ name, partitions, overrides }) {
-      await admin.createTopics([{ name, partitions, configs: overrides }]);
+    async createTopic({ name, partitions, replicationFactor, overrides }) {
+      await admin.createTopics([{ name, partitions, replicationFactor, configs: overrides }]);
       await awaitPropagation(cluster, name, () => metadata.partitions(name).length >= partitions);
       return metadata.topic(name) as ClusterTopic;
     },

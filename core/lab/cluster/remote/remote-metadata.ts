@@ -19,11 +19,17 @@ export function createRemoteMetadata(driver: AdminDriver, getState: () => Remote
     const topicPartition = { topic, partition };
     const view = getState().partitions.get(partitionName(topicPartition));
     const topicId = findTopic(topic)?.id;
-    if (view === undefined || topicId === undefined) return undefined;
+    const info = getState().topics.get(topic)?.partitions[partition];
+    if (view === undefined || info === undefined || topicId === undefined) return undefined;
+    const { leader, leaderEpoch, replicas, inSyncReplicas: isr } = info;
     const { logStartOffset, lastStableOffset, highWatermark, logEndOffset, sizeBytes } = view;
     return {
       topicPartition,
       topicId,
+      leader,
+      leaderEpoch,
+      replicas,
+      isr,
       logStartOffset,
       lastStableOffset,
       highWatermark,

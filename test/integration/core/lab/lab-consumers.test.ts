@@ -8,7 +8,7 @@ import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { AdvanceableClock } from '../../../support/advanceable-clock.ts';
 import { buildValueBatch } from '../../../support/broker/broker-harness.ts';
-import { getBroker, getPartitionLog } from '../../../support/lab/embedded-broker.ts';
+import { getBroker, getClusterPartition, getPartitionLog } from '../../../support/lab/embedded-broker.ts';
 
 const clock = new AdvanceableClock(new NodeClock());
 
@@ -70,7 +70,7 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
     const lab = await start();
     createTopic(lab, 't', 6_000);
     lab.watch('t');
-    expect(lab.consumers.views(getPartitionLog(lab, 't', 0), 0)).toMatchObject([
+    expect(lab.consumers.views(getClusterPartition(lab, 't', 0), 0)).toMatchObject([
       { deliveredCount: 'reading' },
       { deliveredCount: 'reading' },
     ]);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Lab } from '#core/lab/lab.ts';
 import { sendRawRequest } from '#core/lab/scenarios/raw-request.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
-import { getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
+import { getClusterPartition, getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 import { append, buildTestBatch } from '../../../../support/log-harness.ts';
 
@@ -28,7 +28,7 @@ async function deleteInsideBatch(): Promise<Lab> {
 
 test('a lane omits the records below the log start offset', async () => {
   const lab = await deleteInsideBatch();
-  expect(await lab.lanes.read(getPartitionLog(lab, 'orders', 0), 100)).toMatchObject({
+  expect(await lab.lanes.read(getClusterPartition(lab, 'orders', 0), 100)).toMatchObject({
     fromOffset: 7,
     batches: [
       { slice: { from: 7, to: 9, index: 7 }, records: [{ offset: 7 }, { offset: 8 }, { offset: 9 }] },

@@ -65,7 +65,10 @@ class FakeTask {
 function toCluster(log: PartitionLog): StateLogAccess {
   return {
     logs: { openPartition: async () => createLiveReader(() => log) },
-    metadata: { coordinatorPartition: () => 0, partition: () => log },
+    metadata: {
+      coordinatorPartition: () => 0,
+      partition: () => Object.assign(log, { leader: 1, replicas: [1], isr: [1] }),
+    },
   };
 }
 
