@@ -4,6 +4,7 @@ import type { Network } from '#core/base/network.ts';
 import type { Random } from '#core/base/random.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Interceptor } from '#core/protocol/interceptor.ts';
+import type { ControllerChannel } from './metadata/controller-channel.ts';
 import type { TransactionVersion } from './settings/finalized-features.ts';
 import type { StorageFailure } from './storage-monitor.ts';
 import type { ProfileName } from './version-profile.ts';
@@ -40,6 +41,8 @@ export interface BrokerOptions {
    */
   readonly onStorageChanged?: (failure: StorageFailure | null) => void;
   readonly interceptor?: Interceptor;
-  /** The last frame and connection numbers. Successive brokers share this object to keep the numbers unique. */
+  /** The link to the controller of a cluster with several brokers. Without it, the broker runs its own controller. */
+  readonly channel?: ControllerChannel | undefined;
+  /** The last frame and connection numbers. The brokers of a cluster and their restarts share this object to keep the numbers unique. */
   readonly counters?: { frame: number; connection: number };
 }

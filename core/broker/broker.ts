@@ -7,15 +7,19 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import { Interceptor } from '#core/protocol/interceptor.ts';
 import type { BrokerOptions, BrokerPlatform } from './broker-options.ts';
+import type { Controller } from './controller/controller.ts';
 import { type BrokerComponents, createBrokerComponents } from './create-broker-components.ts';
 import { GuardedClock } from './guarded-clock.ts';
+import type { ControllerChannel } from './metadata/controller-channel.ts';
+import type { MetadataCache } from './metadata/metadata-cache.ts';
 import { Connection } from './network/connection.ts';
 import { Dispatcher } from './network/dispatcher.ts';
 import { openSocketServer, type SocketServer } from './network/socket-server.ts';
+import type { HostedPartitions } from './replica/hosted-partitions.ts';
 import { createRevocableDisk, type RevocableDisk } from './revocable-disk.ts';
 import type { TransactionVersion } from './settings/finalized-features.ts';
 import { type StorageFailure, StorageMonitor } from './storage-monitor.ts';
-import type { TopicCatalog } from './topics/topic-catalog.ts';
+import type { TopicCreation } from './topics/topic-creation.ts';
 
 /** Interval between checks for idle connections. */
 const IDLE_CHECK_INTERVAL_MS = 10_000;
@@ -24,16 +28,18 @@ const IDLE_CHECK_INTERVAL_MS = 10_000;
 interface InstanceResources {
   readonly clock: GuardedClock;
   readonly disk: RevocableDisk;
+  /** Stops replication and closes the connections to other brokers. */
+  readonly abort: AbortController;
 }
 
 /**
- * A single Kafka broker with its transaction and group coordinators.
+ * One run of a Kafka broker with its transaction and group coordinators. `BrokerCluster` restarts brokers and runs several.
  *
- * Startup binds the port, reads fencepost.json, opens the logs, becomes leader of every partition at its next leader
- * epoch (which loads the coordinators) and then serves connections. The port is bound first so that a port conflict
- * leaves the data directory untouched.
+ * Startup binds the port, opens the logs, registers with the controller, takes its role in every partition (which loads the
+ * coordinators) and then serves connections. The port is bound first so that a port conflict leaves the data directory
+ * untouched.
  *
- * Shutdown closes the listener, the connections, the coordinators and the logs, in that order.
+ * Shutdown hands over the partitions, then closes the listener, the connections, the coordinators and the logs.
  */
 export class Broker {
   readonly #platform: BrokerPlatform;
@@ -73,14 +79,17 @@ export class Broker {
       (socket, advertised) => accept(socket, advertised),
     );
     let components: BrokerComponents;
+    const abort = new AbortController();
     try {
-      components = await createBrokerComponents(options);
+      components = await createBrokerComponents({ ...options, port: listener.port, signal: abort.signal });
     } catch (error) {
+      abort.abort();
+      clock.close();
       for (const socket of pendingSockets.keys()) socket.destroy();
       await listener.close();
       throw error;
     }
-    const broker = new Broker(brokerOptions, listener, components, { clock, disk });
+    const broker = new Broker(brokerOptions, listener, components, { clock, disk, abort });
     storage = broker.#storage;
     accept = (socket, advertised) => broker.#accept(socket, advertised);
     for (const [socket, advertised] of pendingSockets) accept(socket, advertised);
@@ -154,8 +163,27 @@ export class Broker {
     return this.#components.services.logs;
   }
 
-  get topics(): TopicCatalog {
-    return this.#components.services.topics;
+  /** The broker's link to the controller. */
+  get channel(): ControllerChannel {
+    return this.#components.services.channel;
+  }
+
+  /** @throws {ControllerUnreachableError} While the broker is paused or isolated. */
+  get controller(): Controller {
+    return this.channel.controller;
+  }
+
+  /** The metadata that this broker last received. */
+  get metadata(): MetadataCache {
+    return this.#components.services.metadata;
+  }
+
+  get partitions(): HostedPartitions {
+    return this.#components.services.partitions;
+  }
+
+  get topicCreation(): TopicCreation {
+    return this.#components.services.topicCreation;
   }
 
   /** Returns the error message that CreateTopics would return for this name, or undefined if the topic can be created. */
@@ -206,6 +234,9 @@ export class Broker {
   }
 
   async #stop(): Promise<void> {
+    // Controlled shutdown. If it fails, the controller fences this broker when its session expires.
+    this.channel.tryCall((controller) => controller.fenceBroker(this.nodeId, 'controlledShutdown'));
+    this.channel.close();
     await this.#listener.close();
     for (const connection of [...this.#connections]) connection.close();
     this.#stopServices();
@@ -224,7 +255,8 @@ export class Broker {
   }
 
   #stopServices(): void {
-    this.topics.close();
+    this.channel.close();
+    this.#resources.abort.abort();
     this.transactions.close();
     this.groups.close();
     this.#resources.clock.close();

@@ -1,5 +1,6 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
+import { describeFailure } from './describe-failure.ts';
 
 /**
  * A clock that catches exceptions from scheduled tasks and publishes them as `broker.handlerFailed` events, so that one
@@ -32,8 +33,7 @@ export class GuardedClock implements Clock {
       try {
         task();
       } catch (error) {
-        const { message, stack } = error instanceof Error ? error : new Error(String(error));
-        this.#bus.publish('broker.handlerFailed', { api: 'timer', message, stack: stack ?? '' });
+        this.#bus.publish('broker.handlerFailed', describeFailure('timer', error));
       }
     });
     if (delayMs > 0) this.#timers.add(cancel);

@@ -11,14 +11,16 @@ import type { LogManager } from '#core/log/log-manager.ts';
 import type { RecordBudget } from '#core/log/record-budget.ts';
 import type { ApiDefinition, EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { MemoryPool } from './memory/memory-pool.ts';
+import type { ControllerChannel } from './metadata/controller-channel.ts';
+import type { MetadataCache } from './metadata/metadata-cache.ts';
 import type { FetchSessionCache } from './replica/fetch-session.ts';
+import type { HostedPartitions } from './replica/hosted-partitions.ts';
 import type { ProduceTrace } from './replica/produce-trace.ts';
 import type { Purgatory } from './replica/purgatory.ts';
 import type { ReplicaManager } from './replica/replica-manager.ts';
 import type { BrokerSettings } from './settings/broker-settings.ts';
 import type { FinalizedFeatures } from './settings/finalized-features.ts';
 import type { GroupSettings } from './settings/group-settings.ts';
-import type { TopicCatalog } from './topics/topic-catalog.ts';
 import type { TopicCreation } from './topics/topic-creation.ts';
 import type { MarkerWriter } from './transactions/marker-writer.ts';
 import type { TransactionVerification } from './transactions/transaction-verification.ts';
@@ -42,7 +44,9 @@ export interface BrokerServices {
   readonly clusterId: string;
   readonly nodeId: number;
   readonly logs: LogManager;
-  readonly topics: TopicCatalog;
+  readonly channel: ControllerChannel;
+  readonly metadata: MetadataCache;
+  readonly partitions: HostedPartitions;
   readonly topicCreation: TopicCreation;
   readonly replicas: ReplicaManager;
   readonly memory: MemoryPool;
@@ -72,6 +76,8 @@ export interface RequestContext {
   readonly produceTrace?: ProduceTrace;
   /** Registers a listener that is called once when the connection closes. Returns a function that removes it. */
   onDisconnect(listener: () => void): () => void;
+  /** Reports that a Produce request waits for replication. See `Connection.markDelayed`. */
+  markDelayed(): void;
 }
 
 /**

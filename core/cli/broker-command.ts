@@ -1,19 +1,18 @@
 /**
- * `fencepost broker --port P --data DIR [--transaction-version 0|1|2] [--set key=value]…`: runs a headless broker.
+ * `fencepost broker --port P --data DIR [--brokers 1|3] [--control-stdin] [--set key=value]…`: runs headless brokers.
  *
- * Without `--events`, the only stdout output is `ready 127.0.0.1:P`, printed when it accepts connections. SIGTERM, SIGINT
- * and SIGHUP trigger a clean shutdown. Log truncations, load failures and disk failures go to stderr.
+ * Without `--events` or `--control-stdin`, the only stdout output is `ready` and the brokers' addresses, such as
+ * `ready 127.0.0.1:P`, printed when they accept connections. SIGTERM, SIGINT and SIGHUP trigger a clean shutdown. Log truncations, load failures and disk failures go to stderr.
  */
 
 import path from 'node:path';
 import { findDiskError } from '#core/base/disk-error.ts';
-import { Broker } from '#core/broker/broker.ts';
-import type { BrokerOptions } from '#core/broker/broker-options.ts';
+import { BrokerCluster, type BrokerClusterOptions } from '#core/broker/broker-cluster.ts';
 import type { TransactionVersion } from '#core/broker/settings/finalized-features.ts';
 import type { ProfileName } from '#core/broker/version-profile.ts';
 import { VERSION_PROFILES } from '#core/broker/version-profile.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
-import { DEFAULT_PORT, findListenerPort, LISTENER_KEYS } from '#core/config/broker/listeners.ts';
+import { DEFAULT_PORT, findListenerPort, LISTENER_KEYS, PORT_MAX } from '#core/config/broker/listeners.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { FaultInjector } from '#core/faults/fault-injector.ts';
@@ -38,6 +37,9 @@ import { awaitShutdown, printStorageChange } from './storage-failures.ts';
 export interface BrokerArguments {
   readonly port?: string | undefined;
   readonly data: string;
+  readonly brokers?: '1' | '3' | undefined;
+  /** Whether to read commands that kill, stop, start, pause and resume brokers from stdin. */
+  readonly controlStdin?: boolean | undefined;
   readonly transactionVersion?: `${TransactionVersion}` | undefined;
   /** Kafka release to emulate: 2.x, 3.x or 4.x. */
   readonly profile?: ProfileName | undefined;
@@ -57,7 +59,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   // Install the signal handlers first, because a script may send a signal as soon as it reads `ready`. A signal that
   // arrives during startup is handled once the broker has started.
   const terminationSignal = waitForSignal();
-  let broker: Broker;
+  let cluster: BrokerCluster;
   try {
     const options = toBrokerOptions(args);
     if (args.events) options.bus.subscribe((event) => process.stdout.write(`${JSON.stringify(event)}\n`));
@@ -71,32 +73,38 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
       },
       show: (line) => progress.show(line),
     });
-    broker = await Broker.start(options).finally(() => progress.clear());
+    cluster = await BrokerCluster.start(options).finally(() => progress.clear());
     const faults = new FaultInjector({
-      interceptor: broker.interceptor,
+      interceptor: cluster.interceptor,
       bus: options.bus,
-      topics: broker.topics,
+      topics: {
+        findName: (id) => cluster.nodes.map(({ broker }) => broker.metadata.findName(id)).find(Boolean),
+      },
     });
     for (const rule of rules) faults.add(rule);
     reporter.awaitLoads(
-      [...broker.logs.partitions()]
+      cluster.nodes
+        .flatMap(({ broker }) => [...broker.logs.partitions()])
         .map((log) => log.topicPartition)
         .filter(({ topic }) => isInternalTopic(topic)),
     );
   } catch (error) {
     throw toStartupError(error, args);
   }
-  for (const warning of broker.warnings) printError('broker', `warning: ${warning}`);
-  warnIfExposed('broker', broker.exposedAddresses);
-  process.stdout.write(`ready 127.0.0.1:${broker.port}\n`);
+  for (const { broker } of cluster.nodes) {
+    for (const warning of broker.warnings) printError('broker', `warning: ${warning}`);
+    warnIfExposed('broker', broker.exposedAddresses);
+  }
+  process.stdout.write(`ready ${cluster.nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')}\n`);
+  if (args.controlStdin) void (await import('./broker-control.ts')).serveControlCommands(cluster);
   await terminationSignal;
   // A second signal exits immediately.
   void waitForSignal().then(() => process.exit(EXIT_FAILED));
-  await awaitShutdown(broker.stop(), args.data);
+  await awaitShutdown(cluster.close(), args.data);
   return EXIT_OK;
 }
 
-function toBrokerOptions(args: BrokerArguments): BrokerOptions {
+function toBrokerOptions(args: BrokerArguments): BrokerClusterOptions {
   const platform = createNodePlatform();
   const version =
     args.transactionVersion === undefined
@@ -110,12 +118,17 @@ function toBrokerOptions(args: BrokerArguments): BrokerOptions {
     );
   }
   const config = { ...HEADLESS_DEFAULTS, ...parseSettings(args.set) };
+  const port = parsePortOption('--port', args.port ?? String(findListenerPort(config) ?? DEFAULT_PORT));
+  const brokerCount = Number(args.brokers ?? 1);
+  if (port + brokerCount - 1 > PORT_MAX)
+    throw new UsageError(`--port ${port}: ${brokerCount} brokers need consecutive ports up to ${PORT_MAX}`);
   return {
+    brokerCount,
     platform,
     bus: new EventBus(platform.clock),
     config,
     directory: path.resolve(args.data),
-    port: parsePortOption('--port', args.port ?? String(findListenerPort(config) ?? DEFAULT_PORT)),
+    port,
     profile,
     onStorageChanged: (failure) => printStorageChange('broker', failure),
     ...(version === undefined ? {} : { transactionVersion: version }),

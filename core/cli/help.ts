@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 
 const EXAMPLES = [
   'fencepost broker --port 9092 --data ./kafka-logs --set num.partitions=1',
+  'fencepost broker --brokers 3 --control-stdin --port 9092 --data ./kafka-cluster',
   'fencepost lab ./kafka-logs',
   'fencepost demo --transaction-version 1',
   'fencepost demo --kill --bootstrap kafka:9093 --command-config client.properties',

@@ -81,6 +81,16 @@ function addBroker(fencepost: Command): void {
       'port on 127.0.0.1, or 0 for any free port (default: from the listeners config, or 9092)',
     )
     .requiredOption('--data <dir>', 'Kafka log directory; created if it does not exist')
+    .addOption(
+      new Option(
+        '--brokers <count>',
+        'number of brokers; with 3, broker N uses port + N - 1 and <dir>/broker-N (default: 1)',
+      ).choices(['1', '3']),
+    )
+    .option(
+      '--control-stdin',
+      'read "kill N", "stop N", "start N", "pause N" and "resume N" from stdin; print "ok" or "error ..." for each',
+    )
     .addOption(createTransactionVersionOption(['0', '1', '2']))
     .addOption(
       new Option('--profile <release>', 'use the API versions and defaults of this Kafka release').choices([

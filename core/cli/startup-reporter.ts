@@ -3,6 +3,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { getBrokerDirectory } from '#core/broker/controller/cluster-directory.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
@@ -48,13 +49,19 @@ export class StartupReporter {
     directory: string,
     { print, show }: { readonly print: (line: string) => void; readonly show: (line: string) => void },
   ) {
-    this.#unsubscribe = bus.subscribe(({ type, data }) => {
+    this.#unsubscribe = bus.subscribe(({ type, data, nodeId }) => {
       switch (type) {
         case 'log.recovering':
           show(formatRecoveryProgress(data));
           return;
         case 'log.recovered':
-          if (data.truncatedBytes > 0) print(formatTruncation(data, directory));
+          if (data.truncatedBytes > 0)
+            print(
+              formatTruncation(
+                data,
+                nodeId === undefined ? directory : getBrokerDirectory(directory, nodeId),
+              ),
+            );
           return;
         case 'coordinator.loadFailed':
           print(formatLoadFailure(data));

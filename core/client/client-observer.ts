@@ -1,4 +1,5 @@
 import type { BatchCloseReason, PartitionRule } from '#core/events/batching.ts';
+import type { ConnectionObserver } from '#core/protocol/client-connection.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 
 /** Identifies a producer batch. */
@@ -107,34 +108,6 @@ export interface BufferMemoryNotice {
   readonly waitingCount: number;
 }
 
-/** An error code in a response, with the topic and partition it applies to. */
-export interface ResponseError {
-  readonly error: ErrorName;
-  readonly code: number;
-  readonly topic?: string;
-  readonly partition?: number;
-}
-
-/** Reports a sent request. */
-export interface RequestNotice {
-  readonly api: string;
-  readonly apiKey: number;
-  readonly version: number;
-  readonly correlationId: number;
-  /** The destination node. Negative for a bootstrap address. */
-  readonly nodeId: number;
-  readonly sizeBytes: number;
-}
-
-/** Reports a response, or a request that failed without one. */
-export interface ResponseNotice extends Omit<RequestNotice, 'sizeBytes'> {
-  /** 0 if the connection closed before a response arrived. */
-  readonly sizeBytes: number;
-  readonly tookMs: number;
-  /** All error codes in the response except NONE. NETWORK_EXCEPTION or REQUEST_TIMED_OUT if no response arrived. */
-  readonly errors: readonly ResponseError[];
-}
-
 /** Reports a producer's client-side transaction state. */
 export interface ProducerStateNotice {
   /** A state of the transaction manager, e.g. IN_TRANSACTION. */
@@ -152,9 +125,7 @@ export interface ProducerStateNotice {
  * Hooks are called synchronously and in order, and must not throw. All except `onRequest` and `onResponse` are
  * producer-only.
  */
-export interface ClientObserver {
-  onRequest?(notice: RequestNotice): void;
-  onResponse?(notice: ResponseNotice): void;
+export interface ClientObserver extends ConnectionObserver {
   /** Called after the state, producer ID or epoch changes. */
   onStateChange?(notice: ProducerStateNotice): void;
   onRecordAppended?(notice: RecordAppendedNotice): void;

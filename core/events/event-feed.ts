@@ -13,6 +13,7 @@ export type FeedEvent = {
   [T in EventType]: {
     readonly seq: number;
     readonly atMs: number;
+    readonly nodeId?: number;
     readonly type: T;
     readonly data: EventPayload<T>;
   };

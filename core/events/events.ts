@@ -54,7 +54,10 @@ export const EVENTS = {
   'broker.stopped': event<{ readonly clean: boolean }>('The broker has stopped.'),
   'broker.stateChanged': event<{
     readonly state: 'starting' | 'running' | 'paused' | 'stopping' | 'stopped' | 'crashed';
-  }>("The lab's broker began or finished a stop, crash or restart."),
+  }>('A broker was paused or resumed, or it began or finished a stop, crash or restart.'),
+  'broker.fencingChanged': event<{ readonly nodeId: number; readonly isFenced: boolean }>(
+    'The controller fenced or unfenced a broker. A fenced broker cannot be a leader or in an ISR.',
+  ),
   'broker.featuresChanged': event<{ readonly transactionVersion: number }>(
     'A feature level, such as transaction.version, was set.',
   ),
@@ -176,6 +179,45 @@ export const EVENTS = {
   'topic.partitionsAdded': event<{ readonly topic: string }>('More partitions of a topic became available.'),
   'topic.deleted': event<{ readonly topic: string }>('A topic was deleted.'),
 
+  'partition.changed': event<{
+    readonly topic: string;
+    readonly partition: number;
+    /** −1 if the partition has no leader. */
+    readonly leader: number;
+    readonly leaderEpoch: number;
+    readonly replicas: readonly number[];
+    readonly isr: readonly number[];
+    /** The eligible leader replicas (KIP-966). */
+    readonly elr: readonly number[];
+    /** True if the new leader was in neither the ISR nor the ELR, so it may lack committed records. */
+    readonly isUnclean: boolean;
+    readonly cause:
+      | 'created'
+      | 'isrShrunk'
+      | 'isrExpanded'
+      | 'brokerFenced'
+      | 'brokerUnfenced'
+      | 'controlledShutdown'
+      | 'preferredElection'
+      | 'uncleanElection'
+      | 'configChanged'
+      | 'clusterStarted';
+  }>('The controller of several brokers created a partition or changed its leader, ISR or ELR.'),
+  'replica.appended': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly baseOffset: number;
+    readonly lastOffset: number;
+    readonly leaderEpoch: number;
+  }>('A follower appended a batch that it fetched from the leader.', 'high'),
+  'replica.highWatermarkChanged': event<{
+    readonly topic: string;
+    readonly partition: number;
+    readonly isLeader: boolean;
+    readonly highWatermark: number;
+    readonly lastStableOffset: number;
+  }>('The high watermark advanced on one replica of a replicated partition.', 'high'),
+
   'log.appended': event<{
     /** Number of the Produce request. Absent if a coordinator wrote the batch. */
     readonly frame?: number | undefined;
@@ -195,10 +237,12 @@ export const EVENTS = {
     /** Empty for a data batch. */
     readonly marker: '' | 'COMMIT' | 'ABORT';
     readonly coordinatorEpoch: number;
+    /** Absent in older log snapshots. */
+    readonly leaderEpoch?: number;
     readonly highWatermark: number;
     readonly lastStableOffset: number;
     readonly logEndOffset: number;
-  }>('A batch was written to a partition.', 'high'),
+  }>('A leader wrote a batch to a partition.', 'high'),
   'log.refused': event<{
     readonly topic: string;
     readonly partition: number;
@@ -222,6 +266,14 @@ export const EVENTS = {
   'log.rolled': event<{ readonly topic: string; readonly partition: number; readonly baseOffset: number }>(
     'A new segment became the active one.',
   ),
+  'log.truncated': event<{
+    readonly topic: string;
+    readonly partition: number;
+    /** Above `previousEndOffset` if the follower restarted at the leader's log start offset. */
+    readonly logEndOffset: number;
+    readonly previousEndOffset: number;
+    readonly previousHighWatermark: number;
+  }>("A follower removed records that are not in the leader's log."),
   'log.recovering': event<{
     readonly topic: string;
     readonly partition: number;

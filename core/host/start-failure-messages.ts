@@ -5,6 +5,8 @@ export const startMessage = defineMessages({
   'start.locked': '{reason}. Stop that process or use another directory.',
   'start.notALogDirectory': '{reason}. Use an empty directory or an existing Kafka log directory.',
   'start.unreadable': '{reason}. Restore the file from a backup or use another directory.',
+  'start.brokerCount':
+    '{reason}. Start the cluster with its original number of brokers (--brokers) or use another directory.',
   'start.disk': 'Cannot use {path}: {reason}.',
   'start.temporaryDirectory': 'the temporary directory',
   'start.portInUse':
@@ -19,6 +21,8 @@ export const startMessagesKo: Translation<typeof startMessage> = {
   'start.locked': '{reason}. 해당 프로세스를 종료하거나 다른 디렉터리를 사용하세요.',
   'start.notALogDirectory': '{reason}. 빈 디렉터리나 기존 Kafka 로그 디렉터리를 사용하세요.',
   'start.unreadable': '{reason}. 백업에서 파일을 복원하거나 다른 디렉터리를 사용하세요.',
+  'start.brokerCount':
+    '{reason}. 처음 만들 때와 같은 브로커 수(--brokers)로 클러스터를 시작하거나 다른 디렉터리를 사용하세요.',
   'start.disk': '{path} 경로를 사용할 수 없습니다: {reason}',
   'start.temporaryDirectory': '임시 디렉터리',
   'start.portInUse': '{port}번 포트가 이미 사용 중입니다. 해당 프로세스를 종료하거나 다른 포트를 사용하세요.',

@@ -4,12 +4,15 @@
  * @see Kafka's `UnifiedLog.append`
  */
 
+import { assert } from '#core/base/assert.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
+import { nextBatchSize } from '#core/protocol/records/batch-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { roll } from './log-roll.ts';
 import type { LogState } from './log-state.ts';
+import { restartLogAt } from './log-truncation.ts';
 import type { AppendOptions, AppendResult } from './log-types.ts';
 import {
   type AppendRejection,
@@ -24,6 +27,7 @@ import {
   type ProducerValidationResult,
 } from './producer-state/producer-append.ts';
 import { UNLIMITED_BUDGET } from './record-budget.ts';
+import { CorruptBatchError } from './segment/batch-walker.ts';
 import type { LogSegment } from './segment/log-segment.ts';
 
 /** Errors for which Kafka returns −1 as the log start offset. */
@@ -52,8 +56,6 @@ export function appendBatch(
   };
   const batch = checkStructure(records, context);
   if (!(batch instanceof RecordBatch)) return rejectAppend(state, undefined, batch);
-  if (options.origin === 'replication')
-    return appendValidated(state, { batch, logAppendTimeMs: -1 }, options);
   const finish = (checked: ValidBatch | AppendRejection): AppendResult => {
     const isValid = !('error' in checked);
     options.checks?.record('records', isValid, {
@@ -73,13 +75,10 @@ function appendValidated(state: LogState, valid: ValidBatch, options: AppendOpti
     return rejectAppend(state, batch, failure);
   };
   if (state.isClosed) return failAppend({ error: 'NOT_LEADER_OR_FOLLOWER', message: 'the log is closed' });
-  if (options.origin !== 'replication') assignOffsets(state, batch, options.leaderEpoch);
-  else if (batch.baseOffset < state.logEndOffset) {
-    return rejectAppend(state, batch, {
-      error: 'INVALID_RECORD',
-      message: 'the batch starts below the log end offset',
-    });
-  }
+  // Leadership can move while a large batch is being decompressed.
+  if (options.leaderEpoch < state.leaderEpoch)
+    return failAppend({ error: 'NOT_LEADER_OR_FOLLOWER', message: 'the leader epoch has ended' });
+  assignOffsets(state, batch, options.leaderEpoch);
   const segmentBytes = state.config['segment.bytes'];
   const fits = batch.size <= segmentBytes;
   options.checks?.record('segmentSize', fits, { sizeInBytes: batch.size, 'segment.bytes': segmentBytes });
@@ -116,6 +115,26 @@ function appendToSegment(state: LogState, valid: ValidBatch, options: AppendOpti
     logStartOffset: state.logStartOffset,
     isDuplicate: false,
   };
+}
+
+/** Implements `PartitionLog.appendAsFollower`. */
+export function appendAsFollower(state: LogState, records: Buffer): void {
+  const { bus } = state.environment;
+  for (let start = 0; nextBatchSize(records, start, records.length) > 0; ) {
+    const batch = new RecordBatch(records, start);
+    if (!batch.isCrcValid) throw new CorruptBatchError(start, 'batch CRC mismatch');
+    // After DeleteRecords, an empty log can start in the middle of the leader's first batch.
+    if (batch.baseOffset < state.logEndOffset && state.logStartOffset === state.logEndOffset)
+      restartLogAt(state, batch.baseOffset);
+    assert(batch.baseOffset >= state.logEndOffset, 'a replicated batch must not overlap the log');
+    state.epochs.assign(batch.partitionLeaderEpoch, batch.baseOffset);
+    writeBatch(state, { segment: maybeRoll(state, batch), batch, marker: readMarker(batch) });
+    start += batch.size;
+    if (!bus.isObserved) continue;
+    const { topic, partition } = state.topicPartition;
+    const { baseOffset, lastOffset, partitionLeaderEpoch: leaderEpoch } = batch;
+    bus.publish('replica.appended', { topic, partition, baseOffset, lastOffset, leaderEpoch });
+  }
 }
 
 const ACCEPTED: ProducerValidationResult = { kind: 'accepted' };
@@ -212,6 +231,7 @@ function publishAppended(
     isTransactional: batch.isTransactional,
     marker: marker?.type ?? '',
     coordinatorEpoch: marker?.coordinatorEpoch ?? -1,
+    leaderEpoch: batch.partitionLeaderEpoch,
     highWatermark: state.highWatermark,
     lastStableOffset: state.lastStableOffset,
     logEndOffset: state.logEndOffset,

@@ -46,6 +46,10 @@ export interface LogManagerOptions {
   readonly config: LogManagerConfig;
   /** Returns the config of a topic found on disk. */
   readonly topicConfig: (topic: string) => LogConfig;
+  /** Returns the ID in the cluster metadata, for a partition that has lost its `partition.metadata`. */
+  readonly findTopicId?: (topic: string) => string | undefined;
+  /** If set, a new directory gets this cluster ID, and an existing one must have it and the configured `node.id`. */
+  readonly clusterId?: string | undefined;
 }
 
 /**
@@ -82,8 +86,8 @@ export class LogManager {
    * @throws {LogDirectoryError} If the directory is locked, unreadable or not a log directory.
    */
   static async open(options: LogManagerOptions): Promise<LogManager> {
-    const { disk, directory, random, config } = options;
-    const opened = openDirectory(disk, directory, { random, nodeId: config['node.id'] });
+    const { disk, directory, random, config, clusterId } = options;
+    const opened = openDirectory(disk, directory, { random, nodeId: config['node.id'], clusterId });
     const manager = new LogManager(options, opened);
     try {
       await loadLogs({
@@ -92,7 +96,7 @@ export class LogManager {
         checkpoints: opened.checkpoints,
         hadCleanShutdown: opened.hadCleanShutdown,
         topicConfig: options.topicConfig,
-        findTopicId: (topic) => manager.findTopicId(topic),
+        findTopicId: (topic) => manager.findTopicId(topic) ?? options.findTopicId?.(topic),
         onLoaded: (log) => manager.#add(log),
       });
     } catch (error) {
@@ -100,10 +104,12 @@ export class LogManager {
       throw error;
     }
     const loaded = new Set([...manager.partitions()].map((log) => partitionName(log.topicPartition)));
-    const { recoveryPoints, logStarts } = opened.checkpoints;
-    manager.#hasStaleCheckpoints = [...recoveryPoints.keys(), ...logStarts.keys()].some(
-      (name) => !loaded.has(name),
-    );
+    const { recoveryPoints, logStarts, highWatermarks } = opened.checkpoints;
+    manager.#hasStaleCheckpoints = [
+      ...recoveryPoints.keys(),
+      ...logStarts.keys(),
+      ...highWatermarks.keys(),
+    ].some((name) => !loaded.has(name));
     manager.#startTimers();
     return manager;
   }
@@ -227,7 +233,24 @@ export class LogManager {
   }
 
   /**
-   * Suspends retention and compaction so that logs can be copied (see `PartitionLog.capture`). Topics can still be
+   * Truncates a follower's log (see `PartitionLog.truncateTo`) and lowers its checkpointed offsets.
+   * @returns False, without truncating, while a `hold` is active.
+   * @throws On an I/O error. The call must then be repeated.
+   */
+  async truncateTo(log: PartitionLog, offset: number): Promise<boolean> {
+    if (this.#environment.holds.isAnyActive) return false;
+    const { highWatermark } = log;
+    await log.truncateTo(offset);
+    if (this.#closing !== undefined || this.get(log.topicPartition) !== log) return true;
+    this.#cleaner.onTruncated(log);
+    this.#checkpoints.write(RECOVERY_POINT_CHECKPOINT);
+    this.checkpointLogStartOffsets();
+    if (log.highWatermark < highWatermark) this.#checkpoints.write(HIGH_WATERMARK_CHECKPOINT);
+    return true;
+  }
+
+  /**
+   * Suspends retention, compaction and truncation so that logs can be copied (see `PartitionLog.capture`). Topics can still be
    * deleted.
    * @returns A function that releases the hold. The promise resolves once any running cleaning round has finished.
    */
@@ -320,6 +343,7 @@ export class LogManager {
     if (!this.#hasStaleCheckpoints) return;
     this.#checkpoints.write(RECOVERY_POINT_CHECKPOINT);
     this.checkpointLogStartOffsets();
+    this.#checkpoints.write(HIGH_WATERMARK_CHECKPOINT);
     this.#hasStaleCheckpoints = false;
   }
 

@@ -64,6 +64,12 @@ export class LogState {
   isClosed = false;
   /** True while the log cleaner is rewriting segments, which suspends retention. */
   isBeingCleaned = false;
+  /** True if other replicas exist. An append then does not advance the high watermark. */
+  isReplicated = false;
+  /** True from the start of a truncation until the producer state is rebuilt. Suspends retention and compaction. */
+  isTruncating = false;
+  /** Incremented when a truncation starts, which cancels a running cleaning round. */
+  truncationCount = 0;
 
   constructor(init: LogStateInit) {
     this.environment = init.environment;
@@ -83,11 +89,27 @@ export class LogState {
     return Math.min(Math.max(unstable, this.logStartOffset), this.highWatermark);
   }
 
-  /** Sets the log end offset and, because there is only one replica, the high watermark. */
+  /** Sets the log end offset and, if this is the only replica, the high watermark. */
   updateLogEndOffset(offset: number): void {
     this.logEndOffset = offset;
-    this.highWatermark = offset;
-    this.producers.onHighWatermarkUpdated(offset);
+    if (!this.isReplicated) this.updateHighWatermark(offset);
+  }
+
+  /** Sets the high watermark, limited to the offsets in the log. */
+  updateHighWatermark(offset: number): void {
+    this.highWatermark = Math.min(Math.max(offset, this.logStartOffset), this.logEndOffset);
+    this.producers.onHighWatermarkUpdated(this.highWatermark);
+  }
+
+  /**
+   * Removes a segment and its producer snapshot from the log and schedules their files for deletion.
+   * @throws On an I/O error.
+   */
+  deleteSegment(segment: LogSegment): void {
+    const snapshot = this.snapshots.markDeleted(segment.baseOffset);
+    const paths = [...segment.markDeleted(), ...(snapshot === undefined ? [] : [snapshot])];
+    this.segments.remove(segment);
+    this.environment.removeLater(paths, this.config['file.delete.delay.ms']);
   }
 
   /** Creates a `LogSegment` for `baseOffset` without creating or validating its files. */

@@ -6,17 +6,16 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import type { RecordBudget } from './record-budget.ts';
 
 /**
- * The source of an append, which determines its validation.
+ * The source of a leader's append, which determines its validation.
  * - `client`: full validation.
  * - `coordinator`: coordinator records and markers; no sequence validation.
- * - `replication`: offsets are already assigned; no record or producer validation.
  * @see Kafka's `AppendOrigin`
  */
-export type AppendOrigin = 'client' | 'coordinator' | 'replication';
+export type AppendOrigin = 'client' | 'coordinator';
 
 export interface AppendOptions {
   readonly origin: AppendOrigin;
-  /** Written into the batch. Not used for `replication`. */
+  /** Written into the batch. The append fails if the log has moved to a later epoch. */
   readonly leaderEpoch: number;
   /** The guard from `startVerification`, passed once the coordinator has verified the transaction. */
   readonly verificationGuard?: object | undefined;

@@ -54,11 +54,9 @@ export function checkStructure(
     if (baseOffset !== 0)
       return invalidRecord(`The baseOffset of the record batch should be 0, but it is ${baseOffset}`);
   }
-  if (origin !== 'replication') {
-    const fits = sizeInBytes <= config['max.message.bytes'];
-    checks?.record('batchSize', fits, { sizeInBytes, 'max.message.bytes': config['max.message.bytes'] });
-    if (!fits) return messageTooLarge(batch, config);
-  }
+  const fits = sizeInBytes <= config['max.message.bytes'];
+  checks?.record('batchSize', fits, { sizeInBytes, 'max.message.bytes': config['max.message.bytes'] });
+  if (!fits) return messageTooLarge(batch, config);
   const hasHeader = sizeInBytes >= BATCH_HEADER_SIZE;
   checks?.record('headerSize', hasHeader, { sizeInBytes });
   if (!hasHeader) return BAD_CHECKSUM;

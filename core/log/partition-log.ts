@@ -5,7 +5,7 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { type CleanableRange, computeCleanableRange } from './cleaner/cleanable-range.ts';
 import { type CleaningOptions, type CleaningResult, cleanLog } from './cleaner/cleaning-round.ts';
 import type { AbortedTxn } from './indexes/transaction-index.ts';
-import { appendBatch } from './log-append.ts';
+import { appendAsFollower, appendBatch } from './log-append.ts';
 import { captureLog, type LogCapture } from './log-capture.ts';
 import type { LogConfig } from './log-config.ts';
 import {
@@ -19,6 +19,7 @@ import {
 } from './log-read.ts';
 import { flush } from './log-roll.ts';
 import type { LogState } from './log-state.ts';
+import { truncateLog } from './log-truncation.ts';
 import type {
   ActiveProducer,
   AppendOptions,
@@ -87,6 +88,14 @@ export class PartitionLog {
   get leaderEpoch(): number {
     return Math.max(this.#state.leaderEpoch, this.#state.epochs.latestEpoch);
   }
+  /** The latest leader epoch that starts in this log, or −1 if none. On a follower, it is the epoch of the last batch. */
+  get latestEpoch(): number {
+    return this.#state.epochs.latestEpoch;
+  }
+  /** True while `truncateTo` is running, or after it failed. The log must not be read or appended to meanwhile. */
+  get isTruncating(): boolean {
+    return this.#state.isTruncating;
+  }
   /** Total size of the `.log` files. */
   get sizeBytes(): number {
     return this.#state.segments.sizeBytes;
@@ -99,6 +108,10 @@ export class PartitionLog {
   get firstSegmentOffset(): number {
     return this.#state.segments.first.baseOffset;
   }
+  /** Base offset of the active segment. */
+  get activeSegmentOffset(): number {
+    return this.#state.segments.active.baseOffset;
+  }
 
   /** Replaces the config for subsequent operations. */
   reconfigure(config: LogConfig): void {
@@ -106,14 +119,52 @@ export class PartitionLog {
   }
 
   /**
-   * Starts a leader epoch at the log end offset if it is newer than the current one. Also advances the high watermark
-   * to the log end offset, because the leader is the only replica.
+   * Starts a leader epoch at the log end offset if it is newer than the current one.
+   * @param isReplicated If false, this is the only replica, and the high watermark follows the log end offset.
+   * @throws On an I/O error.
    */
-  becomeLeader(epoch: number): void {
+  becomeLeader(epoch: number, isReplicated = false): void {
     const state = this.#state;
     if (epoch > this.leaderEpoch) state.epochs.assign(epoch, state.logEndOffset);
     state.leaderEpoch = Math.max(epoch, state.leaderEpoch);
+    state.isReplicated = isReplicated;
     state.updateLogEndOffset(state.logEndOffset);
+  }
+
+  /**
+   * Rejects the leader appends of earlier epochs from now on, and drops an epoch in which this replica wrote nothing.
+   * @throws On an I/O error.
+   */
+  becomeFollower(epoch: number): void {
+    const state = this.#state;
+    state.leaderEpoch = Math.max(epoch, state.leaderEpoch);
+    state.isReplicated = true;
+    state.epochs.truncateFromEnd(state.logEndOffset);
+    state.epochs.store();
+  }
+
+  /** Raises the high watermark to `offset`, or to the log end offset if that is lower. Never lowers it. */
+  advanceHighWatermark(offset: number): void {
+    if (offset > this.#state.highWatermark) this.#state.updateHighWatermark(offset);
+  }
+
+  /**
+   * Appends the leader's batches unchanged and updates the producer state, indexes and leader epochs. Ignores a partial
+   * batch at the end.
+   * @throws {CorruptBatchError | DecodeError} If a batch is corrupt. The batches before it stay in the log.
+   * @throws On an I/O error.
+   */
+  appendAsFollower(records: Buffer): void {
+    appendAsFollower(this.#state, records);
+  }
+
+  /**
+   * Removes the records from `offset` on and rebuilds the producer state. If `offset` is outside the log, the log restarts
+   * there, empty. Use `LogManager.truncateTo`, which also updates the checkpoints.
+   * @throws On an I/O error. The call must then be repeated.
+   */
+  truncateTo(offset: number): Promise<void> {
+    return truncateLog(this.#state, offset);
   }
 
   /**

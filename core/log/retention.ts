@@ -14,7 +14,7 @@ type DeletionPredicate = (segment: LogSegment, next: LogSegment | undefined) => 
  * limits.
  */
 export function applyRetention(state: LogState): void {
-  if (state.isBeingCleaned || state.environment.holds.isAnyActive) return;
+  if (state.isBeingCleaned || state.isTruncating || state.environment.holds.isAnyActive) return;
   deleteOldSegments(state, (_, next) => next !== undefined && next.baseOffset <= state.logStartOffset);
   if (!state.config['cleanup.policy'].includes('delete')) return;
   deleteOldSegments(state, createRetentionSizePredicate(state));
@@ -54,12 +54,7 @@ function deleteOldSegments(state: LogState, shouldDelete: DeletionPredicate): vo
   if (last === state.segments.active) roll(state);
   const next = state.segments.after(last);
   if (next !== undefined) maybeIncrementLogStartOffset(state, next.baseOffset);
-  const deletedPaths = deletable.flatMap((segment) => {
-    state.segments.remove(segment);
-    const snapshot = state.snapshots.markDeleted(segment.baseOffset);
-    return [...segment.markDeleted(), ...(snapshot === undefined ? [] : [snapshot])];
-  });
-  state.environment.removeLater(deletedPaths, state.config['file.delete.delay.ms']);
+  for (const segment of deletable) state.deleteSegment(segment);
 }
 
 /**

@@ -5,6 +5,8 @@ import type { ApiDefinition } from './schema/api.ts';
 export interface Exchange {
   /** Sequence number in order of arrival, starting at 1. */
   readonly frame: number;
+  /** The broker that received the request. */
+  readonly nodeId?: number;
   readonly connection: number;
   readonly clientId: string | null;
   readonly api: ApiDefinition;

@@ -3,27 +3,27 @@ import type { MigrationPolicy } from '#core/coordinator/group/consumer/consumer-
 import { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import type { BrokerOptions } from '../broker-options.ts';
+import type { MetadataCache } from '../metadata/metadata-cache.ts';
 import type { LogPartitionWriter } from '../replica/log-partition-writer.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
 import type { GroupSettings } from '../settings/group-settings.ts';
-import type { TopicCatalog } from '../topics/topic-catalog.ts';
 
 /** Maximum wait of a new member's JoinGroup request. Not configurable in Kafka. */
 const NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
 const MS_PER_MINUTE = 60_000;
 
-/** Creates the group coordinator from the broker's config and topic catalog. */
+/** Creates the group coordinator from the broker's config and metadata. */
 export function createGroupCoordinator(
   { platform, bus }: BrokerOptions,
   components: {
     readonly settings: BrokerSettings;
     readonly groupSettings: GroupSettings;
-    readonly topics: TopicCatalog;
+    readonly metadata: MetadataCache;
     readonly log: LogPartitionWriter;
     readonly xxh3: Xxh3;
   },
 ): GroupCoordinator {
-  const { settings, groupSettings, topics, log, xxh3 } = components;
+  const { settings, groupSettings, metadata, log, xxh3 } = components;
   const config = settings.values;
   return new GroupCoordinator({
     clock: platform.clock,
@@ -49,13 +49,11 @@ export function createGroupCoordinator(
     },
     log,
     partitionCount: () =>
-      topics.get(CONSUMER_OFFSETS)?.partitionCount ?? config['offsets.topic.num.partitions'],
+      metadata.topic(CONSUMER_OFFSETS)?.partitionCount ?? config['offsets.topic.num.partitions'],
     topics: {
-      byName: (name) => topics.get(name),
-      byId: (id) => topics.byId(id),
-      *all() {
-        for (const topic of topics.all()) yield topic;
-      },
+      byName: (name) => metadata.topic(name),
+      byId: (id) => metadata.topicById(id),
+      all: () => metadata.topics(),
     },
   });
 }

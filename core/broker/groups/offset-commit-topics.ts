@@ -1,7 +1,7 @@
 import type { OffsetToCommit } from '#core/coordinator/group/group-requests.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
-import type { TopicCatalog } from '../topics/topic-catalog.ts';
+import type { MetadataCache } from '../metadata/metadata-cache.ts';
 
 /** A topic in an OffsetCommit or TxnOffsetCommit request. */
 export interface TopicToCommit {
@@ -32,11 +32,15 @@ export class OffsetCommitTopics {
   /** The offsets of partitions that exist. */
   readonly offsets: readonly OffsetToCommit[];
 
-  constructor(topics: readonly TopicToCommit[], catalog: TopicCatalog, options: { readonly byId: boolean }) {
+  constructor(
+    topics: readonly TopicToCommit[],
+    metadata: MetadataCache,
+    options: { readonly byId: boolean },
+  ) {
     const offsets: OffsetToCommit[] = [];
     this.#topics = topics;
     this.#errorsOrIndexes = topics.map(({ name: requestedName, topicId, partitions }) => {
-      const topic = options.byId ? catalog.findName(topicId) : requestedName;
+      const topic = options.byId ? metadata.findName(topicId) : requestedName;
       return partitions.map((requested): ErrorName | number => {
         const {
           partitionIndex: partition,
@@ -45,7 +49,7 @@ export class OffsetCommitTopics {
           committedMetadata,
         } = requested;
         if (topic === undefined) return 'UNKNOWN_TOPIC_ID';
-        if (catalog.log({ topic, partition }) === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION';
+        if (metadata.partition({ topic, partition }) === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION';
         offsets.push({
           topic,
           partition,

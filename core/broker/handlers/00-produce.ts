@@ -3,13 +3,14 @@
  * older librdkafka versions disable compression otherwise.
  *
  * For transactional batches, the partition is first verified with the transaction coordinator (up to v11) or added to
- * the transaction (v12 and later, KIP-890). There is only one replica, so acks=1 and acks=all both complete after the
- * local append. acks=0 gets no response, and any error closes the connection.
+ * the transaction (v12 and later, KIP-890). acks=1 completes after the local append, and acks=all once the high
+ * watermark has passed the batch. acks=0 gets no response, and any error closes the connection.
  *
- * Not implemented: quotas (throttle time is 0) and leader hints (the leader never changes).
+ * Not implemented: quotas (throttle time is 0).
  */
 
 import { requireNonNull } from '#core/base/assert.ts';
+import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { CheckRecorder } from '#core/events/produce-checks.ts';
 import type { AppendResult } from '#core/log/log-types.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
@@ -18,8 +19,9 @@ import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { defineHandler, type HandlerResult, type RequestContext } from '../handler.ts';
+import { LeaderHints } from '../metadata/broker-endpoints.ts';
 import { hasCompleteHeader, isTransactional, readSingleBatch } from '../replica/produce-validation.ts';
-import { createAppendError } from '../replica/replica-manager.ts';
+import { ACKS_ALL, createAppendError } from '../replica/replica-manager.ts';
 import {
   type TransactionSupportedOperation,
   toProduceError,
@@ -30,6 +32,7 @@ type ProduceRequest = RequestData<typeof Produce>;
 
 /** The client ID that is allowed to write to internal topics. */
 const ADMIN_CLIENT_ID = '__admin_client';
+const LEADER_HINTS_SINCE = 10;
 const USES_TOPIC_IDS_SINCE = 13;
 const VALID_ACKS = [-1, 0, 1];
 
@@ -102,7 +105,7 @@ function resolveTopic(
   topic: { readonly name: string; readonly topicId: string },
   { version, services }: RequestContext,
 ): string | undefined {
-  return version < USES_TOPIC_IDS_SINCE ? topic.name : services.topics.findName(topic.topicId);
+  return version < USES_TOPIC_IDS_SINCE ? topic.name : services.metadata.findName(topic.topicId);
 }
 
 /** Validates one partition before the append, in the same order as Kafka. */
@@ -116,7 +119,7 @@ function validatePartition(
   },
 ): PartitionSlot | 'stall' {
   const { topic, partition, records, checks } = input;
-  const exists = topic !== undefined && services.topics.log({ topic, partition }) !== undefined;
+  const exists = topic !== undefined && services.metadata.partition({ topic, partition }) !== undefined;
   checks?.record('partitionExists', exists, { topic, partition });
   if (!exists)
     return createAppendError(topic === undefined ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION');
@@ -139,8 +142,6 @@ function append(
   context: RequestContext,
   slots: readonly (readonly PartitionSlot[])[],
 ): AppendResult[][] | Promise<AppendResult[][]> {
-  const { budget } = context;
-  const { replicas } = context.services;
   const entries = slots.flat().filter((slot) => 'batch' in slot);
   const hasValidAcks = VALID_ACKS.includes(request.acks);
   for (const { checks } of entries) checks?.record('acks', hasValidAcks, { acks: request.acks });
@@ -151,20 +152,34 @@ function append(
   }
   const transactional = entries.filter(isInTransaction);
   if (transactional.length > 0 && request.transactionalId !== null) {
-    return appendVerified(request.transactionalId, context, { slots, transactional });
+    return appendVerified(request.transactionalId, context, { request, slots, transactional });
   }
   return awaitAppends(
-    slots.map((row) =>
-      row.map((slot) => {
-        if (!('batch' in slot)) return slot;
-        return replicas.append(slot, slot.batch.batchBytes, {
-          origin: 'client',
-          checks: slot.checks,
-          budget,
-        });
-      }),
-    ),
+    slots.map((row) => row.map((slot) => ('batch' in slot ? appendBatch(request, context, slot) : slot))),
   );
+}
+
+/** Appends one batch and, with acks=all, waits for its replication. A duplicate waits for the original batch. */
+function appendBatch(
+  { acks, timeoutMs }: ProduceRequest,
+  { services: { replicas }, budget, markDelayed }: RequestContext,
+  slot: PendingAppend,
+  verificationGuard?: object,
+): MaybePromise<AppendResult> {
+  const options = {
+    origin: 'client',
+    requiredAcks: acks,
+    verificationGuard,
+    checks: slot.checks,
+    budget,
+  } as const;
+  return andThen(replicas.append(slot, slot.batch.batchBytes, options), (result) => {
+    if (acks !== ACKS_ALL || result.error !== 'NONE') return result;
+    const replication = replicas.awaitReplication(slot, result.lastOffset + 1, timeoutMs);
+    if (replication instanceof Promise) markDelayed();
+    // As in Kafka, the offset is returned with the error, because the batch is in the leader's log.
+    return andThen(replication, (error) => (error === 'NONE' ? result : { ...result, error }));
+  });
 }
 
 function isInTransaction({ batch }: PendingAppend): boolean {
@@ -179,12 +194,13 @@ function appendVerified(
   transactionalId: string,
   context: RequestContext,
   options: {
+    readonly request: ProduceRequest;
     readonly slots: readonly (readonly PartitionSlot[])[];
     readonly transactional: readonly PendingAppend[];
   },
 ): AppendResult[][] | Promise<AppendResult[][]> {
   const { version, services, produceTrace } = context;
-  const { slots, transactional } = options;
+  const { request, slots, transactional } = options;
   const { producerId, producerEpoch } = requireNonNull(transactional[0], 'a transactional batch').batch;
   const isOneProducer = transactional.every(
     ({ batch }) => batch.producerId === producerId && batch.producerEpoch === producerEpoch,
@@ -214,14 +230,15 @@ function appendVerified(
   const appendAll = (getVerification: VerificationLookup) =>
     awaitAppends(
       slots.map((row) =>
-        row.map((slot) => appendToPartition(context, slot, { getVerification, supportedOperation })),
+        row.map((slot) => appendToPartition(request, context, slot, { getVerification, supportedOperation })),
       ),
     );
   return verified instanceof Promise ? verified.then(appendAll) : appendAll(verified);
 }
 
 function appendToPartition(
-  { services: { replicas }, budget }: RequestContext,
+  request: ProduceRequest,
+  context: RequestContext,
   slot: PartitionSlot,
   verified: {
     readonly getVerification: VerificationLookup;
@@ -232,42 +249,36 @@ function appendToPartition(
   const verification = verified.getVerification(slot);
   const { error, message } = toProduceError(verification.error, verified.supportedOperation);
   if (error !== 'NONE') return createAppendError(error, message);
-  return replicas.append(slot, slot.batch.batchBytes, {
-    origin: 'client',
-    verificationGuard: verification.guard,
-    checks: slot.checks,
-    budget,
-  });
+  return appendBatch(request, context, slot, verification.guard);
 }
 
-/** Waits for asynchronous appends. Returns synchronously if there are none. */
-function awaitAppends(
-  results: (AppendResult | Promise<AppendResult>)[][],
-): AppendResult[][] | Promise<AppendResult[][]> {
-  const isPending = results.some((row) => row.some((result) => result instanceof Promise));
-  if (!isPending) return results as AppendResult[][];
-  return Promise.all(results.map((row) => Promise.all(row)));
+function awaitAppends(results: MaybePromise<AppendResult>[][]): MaybePromise<AppendResult[][]> {
+  return awaitAll(results.map(awaitAll));
 }
 
 function buildResponse(
   request: ProduceRequest,
-  { produceTrace }: RequestContext,
+  context: RequestContext,
   results: readonly (readonly AppendResult[])[],
 ): HandlerResult<typeof Produce> {
+  const { produceTrace, version } = context;
   if (produceTrace !== undefined) produceTrace.results = results;
   if (request.acks === 0) {
     return results.some((row) => row.some(({ error }) => error !== 'NONE')) ? 'close' : 'noResponse';
   }
-  return {
-    responses: request.topicData.map(({ name, topicId, partitionData }, t) => ({
-      name,
-      topicId,
-      partitionResponses: partitionData.map(({ index }, p) => ({
-        index,
-        ...toPartitionResponse(results[t]?.[p] ?? createAppendError('UNKNOWN_SERVER_ERROR')),
-      })),
-    })),
-  };
+  const hints = new LeaderHints(context);
+  const responses = request.topicData.map(({ name, topicId, partitionData }, t) => ({
+    name,
+    topicId,
+    partitionResponses: partitionData.map(({ index }, p) => {
+      const result = results[t]?.[p] ?? createAppendError('UNKNOWN_SERVER_ERROR');
+      const response = { index, ...toPartitionResponse(result) };
+      if (result.error !== 'NOT_LEADER_OR_FOLLOWER' || version < LEADER_HINTS_SINCE) return response;
+      const topic = resolveTopic({ name, topicId }, context) ?? '';
+      return { ...response, currentLeader: hints.add({ topic, partition: index }) };
+    }),
+  }));
+  return hints.addEndpoints({ responses });
 }
 
 type PartitionResponse = Omit<

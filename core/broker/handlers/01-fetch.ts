@@ -5,9 +5,13 @@
  * validation, and topic names or IDs. Partitions are read in request order up to maxBytes. The first partition with
  * data returns at least one complete batch.
  *
- * Not implemented: follower fetches (they return NOT_LEADER_OR_FOLLOWER), rack awareness, tiered storage and quotas.
+ * A follower's request reports its position to the leader and reads up to the log end offset. From v11, a consumer can
+ * also read from a follower (KIP-392).
+ *
+ * Not implemented: rack awareness, tiered storage and quotas.
  */
-import { partitionName } from '#core/base/topic-partition.ts';
+
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { FetchIsolation } from '#core/log/log-types.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
@@ -15,13 +19,18 @@ import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.t
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { HandlerResult, RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
+import { LeaderHints } from '../metadata/broker-endpoints.ts';
+import type { MetadataCache } from '../metadata/metadata-cache.ts';
 import type { FetchContext, FetchSessionResponse } from '../replica/fetch-session.ts';
+import { getFollowerPurgatoryKey } from '../replica/follower-state.ts';
 import type { FetchedPartition, PartitionFetch } from '../replica/replica-manager.ts';
 import { createFetchError } from '../replica/replica-manager.ts';
 
 type FetchRequest = RequestData<typeof Fetch>;
 
+const FOLLOWER_READS_SINCE = 11;
 const USES_TOPIC_IDS_SINCE = 13;
+const LEADER_HINTS_SINCE = 16;
 const READ_COMMITTED = 1;
 
 export const fetch = defineHandler(Fetch, handle);
@@ -41,20 +50,34 @@ function handle(
     ),
   });
   if ('error' in session) return { errorCode: errorCode(session.error), responses: [] };
-  if (isFollower(request)) {
-    const fetched = session.partitions.map(() => createFetchError('NOT_LEADER_OR_FOLLOWER'));
-    return buildResponse(session.buildResponse(fetched), usesTopicIds);
+  const { metadata, replicas, nodeId } = context.services;
+  const respond = (fetched: readonly FetchedPartition[]) =>
+    buildResponse(session.buildResponse(fetched), context);
+  const followerId = getFollowerId(request);
+  if (followerId !== undefined) {
+    const follower = followerId === nodeId ? undefined : metadata.broker(followerId);
+    if (follower === undefined)
+      return respond(session.partitions.map(() => createFetchError('NOT_LEADER_OR_FOLLOWER')));
+    // Before v15, the request has no broker epoch.
+    const { replicaEpoch } = request.replicaState;
+    replicas.onFollowerFetch(
+      followerId,
+      replicaEpoch < 0 ? follower.epoch : replicaEpoch,
+      session.partitions,
+    );
   }
   const read = createReader(request, context, session);
   const fetched = read();
-  if (canComplete(request, fetched)) return buildResponse(session.buildResponse(fetched), usesTopicIds);
+  if (canComplete(request, fetched)) return respond(fetched);
   return longPoll(request, context, { session, read, readBytes: sumRecordBytes(fetched) }).then((polled) =>
-    polled === undefined ? 'noResponse' : buildResponse(session.buildResponse(polled), usesTopicIds),
+    polled === undefined ? 'noResponse' : respond(polled),
   );
 }
 
-function isFollower(request: FetchRequest): boolean {
-  return request.replicaId >= 0 || request.replicaState.replicaId >= 0;
+/** Returns the node ID of the broker that sent the request, or undefined for a consumer. */
+function getFollowerId({ replicaId, replicaState }: FetchRequest): number | undefined {
+  const nodeId = Math.max(replicaId, replicaState.replicaId);
+  return nodeId < 0 ? undefined : nodeId;
 }
 
 function topicKey(topic: string, topicId: string, usesTopicIds: boolean) {
@@ -70,22 +93,30 @@ function toPartitionFetches(request: FetchRequest, usesTopicIds: boolean): Parti
       maxBytes: partition.partitionMaxBytes,
       currentLeaderEpoch: partition.currentLeaderEpoch,
       lastFetchedEpoch: partition.lastFetchedEpoch,
+      followerLogStartOffset: partition.logStartOffset,
     })),
   );
 }
 
 function createReader(
   request: FetchRequest,
-  { services }: RequestContext,
+  { services, version }: RequestContext,
   session: FetchContext,
 ): () => FetchedPartition[] {
-  const isolation: FetchIsolation =
-    request.isolationLevel === READ_COMMITTED ? 'committed' : 'high-watermark';
+  const followerId = getFollowerId(request);
+  const consumerIsolation = request.isolationLevel === READ_COMMITTED ? 'committed' : 'high-watermark';
+  const isolation: FetchIsolation = followerId === undefined ? consumerIsolation : 'log-end';
+  const allowsFollowerRead = version >= FOLLOWER_READS_SINCE;
   const maxBytes = Math.min(request.maxBytes, services.settings.values['fetch.max.bytes']);
   const { memory, replicas } = services;
   return () => {
-    const limits = { maxBytes: Math.min(maxBytes, memory.fetchBytesMax), isolation };
-    const fetched = replicas.read(session.partitions, limits);
+    const params = {
+      maxBytes: Math.min(maxBytes, memory.fetchBytesMax),
+      isolation,
+      followerId,
+      allowsFollowerRead,
+    };
+    const fetched = replicas.read(session.partitions, params);
     memory.countTransient(sumRecordBytes(fetched));
     return fetched;
   };
@@ -115,11 +146,13 @@ async function longPoll(
     readonly readBytes: number;
   },
 ): Promise<FetchedPartition[] | undefined> {
-  const { clock, memory, purgatory, topics } = services;
+  const { clock, memory, purgatory, metadata } = services;
   const deadlineMs = clock.monotonicMs() + request.maxWaitMs;
-  const keys = poll.session.partitions.map(({ topic, topicId, partition }) =>
-    partitionName({ topic: topic ?? topics.findName(topicId) ?? '', partition }),
-  );
+  const followerId = getFollowerId(request);
+  const keys =
+    followerId === undefined
+      ? poll.session.partitions.map((requested) => partitionName(toTopicPartition(requested, metadata)))
+      : [getFollowerPurgatoryKey(followerId)];
   let { readBytes } = poll;
   // This is a separate function so that the async caller does not keep the fetched records in memory while it waits.
   const readIfComplete = (isTimedOut: boolean): FetchedPartition[] | undefined => {
@@ -146,13 +179,23 @@ async function longPoll(
   }
 }
 
+function toTopicPartition(
+  { topic, topicId, partition }: PartitionFetch,
+  metadata: MetadataCache,
+): TopicPartition {
+  return { topic: topic ?? metadata.findName(topicId) ?? '', partition };
+}
+
 type TopicResponse = EncodableResponse<typeof Fetch>['responses'][number];
 type PartitionResponse = TopicResponse['partitions'][number];
 
 function buildResponse(
   sessionResponse: FetchSessionResponse,
-  usesTopicIds: boolean,
+  context: RequestContext,
 ): EncodableResponse<typeof Fetch> {
+  const { version, services } = context;
+  const usesTopicIds = version >= USES_TOPIC_IDS_SINCE;
+  const hints = new LeaderHints(context);
   const responses: { topic: string; topicId: string; partitions: PartitionResponse[] }[] = [];
   for (const { requested, fetched } of sessionResponse.partitions) {
     const topic = requested.topic ?? '';
@@ -162,9 +205,17 @@ function buildResponse(
       last = { topic, topicId: requested.topicId, partitions: [] };
       responses.push(last);
     }
-    last.partitions.push(toPartitionResponse(requested, fetched));
+    const response = toPartitionResponse(requested, fetched);
+    const needsHint =
+      version >= LEADER_HINTS_SINCE &&
+      (fetched.error === 'NOT_LEADER_OR_FOLLOWER' || fetched.error === 'FENCED_LEADER_EPOCH');
+    last.partitions.push(
+      needsHint
+        ? { ...response, currentLeader: hints.add(toTopicPartition(requested, services.metadata)) }
+        : response,
+    );
   }
-  return { errorCode: 0, sessionId: sessionResponse.sessionId, responses };
+  return hints.addEndpoints({ errorCode: 0, sessionId: sessionResponse.sessionId, responses });
 }
 
 function toPartitionResponse(requested: PartitionFetch, fetched: FetchedPartition): PartitionResponse {

@@ -4,7 +4,7 @@
  * The special timestamps are −1 (latest), −2 (earliest), −3 (max timestamp, v7), −4 (earliest local, v8), −5 (latest
  * tiered, v9) and −6 (earliest pending upload, v11). Without tiered storage, −4 equals −2, and −5 and −6 return no
  * offset. Latest is the last stable offset for read_committed, the high watermark for read_uncommitted, and the log end
- * offset for replicas and the debugging replica ID −2.
+ * offset for replicas and the debugging replica ID −2, which may also query a follower.
  */
 import type { FetchIsolation, TimestampAndOffset } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -14,7 +14,6 @@ import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
-import { checkCurrentLeaderEpoch } from '../replica/replica-manager.ts';
 
 type ListOffsetsRequest = RequestData<typeof ListOffsets>;
 type PartitionRequest = ListOffsetsRequest['topics'][number]['partitions'][number];
@@ -37,7 +36,9 @@ const MIN_VERSION_BY_TIMESTAMP = new Map([
   [EARLIEST_PENDING_UPLOAD, 11],
 ]);
 const CONSUMER_REPLICA_ID = -1;
+const DEBUGGING_REPLICA_ID = -2;
 const LEADER_EPOCH_SINCE = 4;
+const OFFSET_NOT_AVAILABLE_SINCE = 5;
 
 interface OffsetResult {
   readonly error: ErrorName;
@@ -64,7 +65,7 @@ async function handle(
       const result =
         count > 1
           ? toErrorResult('INVALID_REQUEST')
-          : await findOffset({ topic: name, requested, isolation }, context);
+          : await findOffset({ topic: name, requested, isolation, replicaId: request.replicaId }, context);
       const { timestamp, offset, leaderEpoch } = result;
       responses.push({
         partitionIndex: index,
@@ -124,18 +125,28 @@ async function findOffset(
     readonly topic: string;
     readonly requested: PartitionRequest;
     readonly isolation: FetchIsolation;
+    readonly replicaId: number;
   },
   { version, services, budget }: RequestContext,
 ): Promise<OffsetResult> {
-  const { topic, requested, isolation } = query;
+  const { topic, requested, isolation, replicaId } = query;
   const { partitionIndex: partition, timestamp, currentLeaderEpoch } = requested;
   if (timestamp < 0 && version < (MIN_VERSION_BY_TIMESTAMP.get(timestamp) ?? Number.POSITIVE_INFINITY)) {
     return toErrorResult('UNSUPPORTED_VERSION');
   }
-  const log = services.topics.log({ topic, partition });
-  if (log === undefined) return toErrorResult('UNKNOWN_TOPIC_OR_PARTITION');
-  const epochError = checkCurrentLeaderEpoch(log, currentLeaderEpoch);
-  if (epochError !== 'NONE') return toErrorResult(epochError);
+  const { replicas } = services;
+  const replica =
+    replicaId === DEBUGGING_REPLICA_ID
+      ? replicas.localPartition({ topic, partition }, currentLeaderEpoch)
+      : replicas.leaderPartition({ topic, partition }, currentLeaderEpoch);
+  if (typeof replica === 'string') return toErrorResult(replica);
+  const isEarliest = timestamp === EARLIEST || timestamp === EARLIEST_LOCAL;
+  // A new leader must not return a lower offset than its predecessor did (KIP-207).
+  if (replicaId === CONSUMER_REPLICA_ID && !isEarliest && replica.isHighWatermarkStale)
+    return toErrorResult(
+      version >= OFFSET_NOT_AVAILABLE_SINCE ? 'OFFSET_NOT_AVAILABLE' : 'LEADER_NOT_AVAILABLE',
+    );
+  const { log } = replica;
   switch (timestamp) {
     case LATEST:
       return { ...NOT_FOUND, offset: getLatestOffset(log, isolation), leaderEpoch: log.leaderEpoch };

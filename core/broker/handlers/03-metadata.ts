@@ -1,12 +1,13 @@
 /**
- * Metadata (3), v0 to v13: describes this broker and the requested topics.
+ * Metadata (3), v0 to v13: describes the unfenced brokers and the requested topics.
  *
  * Topics are selected by name or by ID (v12). Null, or an empty list in v0, selects all topics. A missing topic is
  * created if both the request and auto.create.topics.enable allow it. As in Kafka, which creates it asynchronously,
  * that response still reports UNKNOWN_TOPIC_OR_PARTITION and the next request finds the topic.
  *
- * Not implemented: racks and offline replicas.
+ * Every broker accepts admin requests, so each reports itself as the controller. Not implemented: racks.
  */
+
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
@@ -14,13 +15,14 @@ import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
+import { listEndpoints } from '../metadata/broker-endpoints.ts';
+import type { Topic } from '../metadata/metadata-cache.ts';
 import {
   AUTHORIZED_OPERATIONS_OMITTED,
   CLUSTER_OPERATIONS,
   TOPIC_OPERATIONS,
 } from '../security/authorized-operations.ts';
 import { describePartition } from '../topics/describe-partition.ts';
-import type { Topic } from '../topics/topic-catalog.ts';
 import { validateTopicName } from '../topics/topic-names.ts';
 
 type MetadataRequest = RequestData<typeof Metadata>;
@@ -46,7 +48,10 @@ function handle(request: MetadataRequest, context: RequestContext): EncodableRes
     version <= CLUSTER_OPERATIONS_UNTIL &&
     request.includeClusterAuthorizedOperations;
   return {
-    brokers: [{ nodeId, ...context.advertised }],
+    brokers: listEndpoints(
+      context,
+      services.metadata.nodeIds.filter((id) => services.metadata.isAlive(id)),
+    ),
     clusterId: services.clusterId,
     controllerId: nodeId,
     topics: getTopicMetadata(request, context).map((topic) => ({
@@ -87,18 +92,18 @@ function validateTopics(
 function getTopicMetadata(request: MetadataRequest, { version, services }: RequestContext): TopicResponse[] {
   const { topics } = request;
   if (topics === null || (version === 0 && topics.length === 0)) {
-    return [...services.topics.all()].map((topic) => toTopicResponse(topic, services));
+    return services.metadata.topics().map((topic) => toTopicResponse(topic, services));
   }
   const ids = [...new Set(topics.map(({ topicId }) => topicId))].filter((id) => id !== ZERO_UUID);
   if (ids.length > 0) return ids.map((id) => describeTopicById(id, services));
   const mayCreate = request.allowAutoTopicCreation && services.settings.values['auto.create.topics.enable'];
   const names = new Set(topics.map(({ name }) => name ?? ''));
-  const unknown = [...names].filter((name) => services.topics.get(name) === undefined);
+  const unknown = [...names].filter((name) => services.metadata.topic(name) === undefined);
   // After a disk error the topics stay unknown, and the client retries.
   const created = mayCreate ? ignoreDiskError(() => services.topicCreation.autoCreate(unknown)) : undefined;
   const unknownNames = new Set(unknown);
   return [...names].map((name) => {
-    const topic = unknownNames.has(name) ? undefined : services.topics.get(name);
+    const topic = unknownNames.has(name) ? undefined : services.metadata.topic(name);
     if (topic !== undefined) return toTopicResponse(topic, services);
     const isInvalid = validateTopicName(name) !== undefined || created?.has(name) === false;
     return toTopicError(name, isInvalid ? 'INVALID_TOPIC_EXCEPTION' : 'UNKNOWN_TOPIC_OR_PARTITION');
@@ -106,7 +111,7 @@ function getTopicMetadata(request: MetadataRequest, { version, services }: Reque
 }
 
 function describeTopicById(topicId: string, services: BrokerServices): TopicResponse {
-  const topic = services.topics.byId(topicId);
+  const topic = services.metadata.topicById(topicId);
   if (topic !== undefined) return toTopicResponse(topic, services);
   return { errorCode: errorCode('UNKNOWN_TOPIC_ID'), name: null, topicId, partitions: [] };
 }
@@ -122,7 +127,7 @@ function toTopicResponse(topic: Topic, services: BrokerServices): TopicResponse 
     topicId: topic.id,
     isInternal: topic.isInternal,
     partitions: Array.from({ length: topic.partitionCount }, (_, partition) =>
-      describePartition(topic, partition, services),
+      describePartition({ topic: topic.name, partition }, services),
     ),
   };
 }

@@ -19,7 +19,7 @@ function handle(
   request: RequestData<typeof OffsetCommit>,
   { version, services }: RequestContext,
 ): EncodableResponse<typeof OffsetCommit> {
-  const topics = new OffsetCommitTopics(request.topics, services.topics, {
+  const topics = new OffsetCommitTopics(request.topics, services.metadata, {
     byId: version >= TOPIC_IDS_SINCE,
   });
   if (topics.offsets.length === 0) return { topics: topics.buildResponse([]) };

@@ -51,7 +51,7 @@ function handle(request: OffsetFetchRequest, { version, services }: RequestConte
     groups: (request.groups ?? []).map(({ groupId, memberId, memberEpoch, topics }) => {
       const requested = topics?.map((topic) => ({
         ...topic,
-        name: version >= TOPIC_IDS_SINCE ? services.topics.findName(topic.topicId) : topic.name,
+        name: version >= TOPIC_IDS_SINCE ? services.metadata.findName(topic.topicId) : topic.name,
       }));
       const { error, responses } = fetchGroupOffsets(services, {
         groupId,
@@ -97,7 +97,7 @@ function handleSingleGroup(
 }
 
 function fetchGroupOffsets(
-  { groups, topics: catalog }: BrokerServices,
+  { groups, metadata }: BrokerServices,
   query: Omit<FetchOffsetsRequest, 'partitions'> & { readonly topics: readonly RequestedTopic[] | null },
 ): { readonly error: ErrorName; readonly responses: readonly TopicResponse[] } {
   const { topics, ...groupQuery } = query;
@@ -110,10 +110,10 @@ function fetchGroupOffsets(
   // A topic requested without partitions is still included in the response.
   for (const { name } of topics ?? []) {
     if (name === undefined) continue;
-    responses.set(name, { name, topicId: catalog.get(name)?.id ?? ZERO_UUID, partitions: [] });
+    responses.set(name, { name, topicId: metadata.topic(name)?.id ?? ZERO_UUID, partitions: [] });
   }
   for (const offset of offsets) {
-    const topicId = catalog.get(offset.topic)?.id ?? ZERO_UUID;
+    const topicId = metadata.topic(offset.topic)?.id ?? ZERO_UUID;
     const response = responses.get(offset.topic) ?? { name: offset.topic, topicId, partitions: [] };
     responses.set(offset.topic, response);
     response.partitions.push(toPartitionResponse(offset));

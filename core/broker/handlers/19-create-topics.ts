@@ -4,7 +4,7 @@
  * Names, partition counts, replica assignments and configs are validated as by Kafka's controller. v5 also returns each
  * topic's configs, and v7 its ID.
  *
- * Not implemented: replication factors above 1 (INVALID_REPLICATION_FACTOR), topic creation policies and quotas.
+ * Not implemented: topic creation policies and quotas.
  */
 
 import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
@@ -13,10 +13,11 @@ import { groupBy } from '#core/base/group-by.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import { randomUuid } from '#core/protocol/uuid.ts';
 import { type BrokerServices, defineHandler, type HandlerResult, type RequestContext } from '../handler.ts';
+import type { Topic } from '../metadata/metadata-cache.ts';
 import { describeTopicConfigs } from '../settings/topic-settings.ts';
-import type { Topic, TopicInit } from '../topics/topic-catalog.ts';
-import type { AdminApiError } from '../topics/topic-creation.ts';
+import type { AdminApiError, TopicInit } from '../topics/topic-creation.ts';
 
 type CreateRequest = RequestData<typeof CreateTopics>;
 type TopicRequest = CreateRequest['topics'][number];
@@ -30,7 +31,7 @@ async function handle(
 ): Promise<HandlerResult<typeof CreateTopics>> {
   const byName = groupBy(request.topics, ({ name }) => name);
   // Wait for any pending deletion of a topic with the same name.
-  await Promise.all([...byName.keys()].map((name) => services.topics.whenRemoved(name)));
+  await Promise.all([...byName.keys()].map((name) => services.partitions.whenRemoved(name)));
   const validations = validateTopics(byName, services);
   const validTopics = [...validations.values()].flatMap((validation) =>
     'error' in validation ? [] : validation,
@@ -48,9 +49,9 @@ async function handle(
   const topics = [...validations].map(([name, validation]) =>
     'error' in validation
       ? toErrorResponse(name, validation)
-      : toTopicResponse(validation, ids.get(name) ?? services.topics.newId(), services),
+      : toTopicResponse(validation, ids.get(name) ?? randomUuid(services.random), services),
   );
-  await Promise.all(createdTopics.map((topic) => services.topics.whenPartitionsCreated(topic)));
+  await Promise.all(createdTopics.map((topic) => services.partitions.whenCreated(topic)));
   return { topics };
 }
 
@@ -87,7 +88,7 @@ function toErrorResponse(name: string, { error, message }: AdminApiError): Topic
 }
 
 function toTopicResponse(
-  { name, partitions, overrides }: TopicInit,
+  { name, partitions, overrides, replicationFactor }: TopicInit,
   topicId: string,
   { settings }: BrokerServices,
 ): TopicResponse {
@@ -97,7 +98,7 @@ function toTopicResponse(
     errorCode: 0,
     errorMessage: null,
     numPartitions: partitions,
-    replicationFactor: 1,
+    replicationFactor: replicationFactor ?? settings.values['default.replication.factor'],
     configs: describeTopicConfigs(overrides, settings).map((entry) => ({
       name: entry.name,
       // Overrides are echoed verbatim, whereas DescribeConfigs returns the parsed value.

@@ -1,7 +1,8 @@
 /**
  * DeleteTopics (20), v1 to v6: deletes topics by name or, in v6, by ID.
  *
- * A topic is deleted before the response is sent, and its files after file.delete.delay.ms. If timeoutMs ≤ 0, nothing
+ * A topic is deleted before the response is sent, and its files after file.delete.delay.ms. A broker that is down deletes
+ * them when it starts. If timeoutMs ≤ 0, nothing
  * is deleted and every topic returns REQUEST_TIMED_OUT.
  */
 import { groupBy } from '#core/base/group-by.ts';
@@ -10,7 +11,7 @@ import { DeleteTopics } from '#core/protocol/messages/20-delete-topics.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import { type BrokerServices, defineHandler, type HandlerResult, type RequestContext } from '../handler.ts';
-import type { Topic } from '../topics/topic-catalog.ts';
+import type { Topic } from '../metadata/metadata-cache.ts';
 
 type TopicResponse = EncodableResponse<typeof DeleteTopics>['responses'][number];
 
@@ -43,20 +44,22 @@ async function handle(
   }
   const groups = groupBy(requested, ({ name, topicId }) => `${name ?? ''}/${topicId}`);
   const lookups = [...groups.values()].map((occurrences) => resolveTopic(occurrences, services));
-  services.topics.deleteAll(lookups.flatMap((lookup) => ('topic' in lookup ? lookup.topic : [])));
+  services.channel.controller.deleteTopics(
+    lookups.flatMap((lookup) => ('topic' in lookup ? lookup.topic.name : [])),
+  );
   const responses = lookups.map((lookup) =>
     'topic' in lookup
       ? { name: lookup.topic.name, topicId: lookup.topic.id, errorCode: 0 }
       : lookup.errorResponse,
   );
-  await Promise.all(responses.map(({ name }) => name && services.topics.whenRemoved(name)));
+  await Promise.all(responses.map(({ name }) => name && services.partitions.whenRemoved(name)));
   return { responses };
 }
 
 /** The topic to delete, or the error response for it. */
 type TopicLookup = { readonly topic: Topic } | { readonly errorResponse: TopicResponse };
 
-function resolveTopic(occurrences: readonly RequestedTopic[], { topics }: BrokerServices): TopicLookup {
+function resolveTopic(occurrences: readonly RequestedTopic[], { metadata }: BrokerServices): TopicLookup {
   const [requested] = occurrences as readonly [RequestedTopic];
   const { name, topicId } = requested;
   if (name !== null && topicId !== ZERO_UUID) {
@@ -86,7 +89,7 @@ function resolveTopic(occurrences: readonly RequestedTopic[], { topics }: Broker
       ),
     };
   }
-  const topic = name === null ? topics.byId(topicId) : topics.get(name);
+  const topic = name === null ? metadata.topicById(topicId) : metadata.topic(name);
   if (topic === undefined) {
     const error = name === null ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION';
     return { errorResponse: toErrorResponse(requested, error, ERRORS[error].description) };

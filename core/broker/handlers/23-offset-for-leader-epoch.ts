@@ -7,7 +7,6 @@ import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { OffsetForLeaderEpoch } from '#core/protocol/messages/23-offset-for-leader-epoch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
-import { checkCurrentLeaderEpoch } from '../replica/replica-manager.ts';
 
 type PartitionRequest = RequestData<typeof OffsetForLeaderEpoch>['topics'][number]['partitions'][number];
 
@@ -31,13 +30,14 @@ function handle(
 }
 
 function findEpochEndOffset(
-  { topics }: BrokerServices,
+  { replicas }: BrokerServices,
   topic: string,
   requested: PartitionRequest,
 ): { readonly error: ErrorName; readonly end: EpochEndOffset } {
-  const log = topics.log({ topic, partition: requested.partition });
-  if (log === undefined) return { error: 'UNKNOWN_TOPIC_OR_PARTITION', end: UNDEFINED_EPOCH_END };
-  const error = checkCurrentLeaderEpoch(log, requested.currentLeaderEpoch);
-  if (error !== 'NONE') return { error, end: UNDEFINED_EPOCH_END };
-  return { error, end: log.endOffsetForEpoch(requested.leaderEpoch) };
+  const partition = replicas.leaderPartition(
+    { topic, partition: requested.partition },
+    requested.currentLeaderEpoch,
+  );
+  if (typeof partition === 'string') return { error: partition, end: UNDEFINED_EPOCH_END };
+  return { error: 'NONE', end: partition.log.endOffsetForEpoch(requested.leaderEpoch) };
 }

@@ -97,7 +97,7 @@ function validatePartitions(
   for (const partition of partitions) {
     if (version < BATCHED_SINCE && isInternalTopic(partition.topic)) {
       partitionErrors.set(partitionName(partition), 'TOPIC_AUTHORIZATION_FAILED');
-    } else if (services.topics.log(partition) === undefined) {
+    } else if (services.metadata.partition(partition) === undefined) {
       partitionErrors.set(partitionName(partition), 'UNKNOWN_TOPIC_OR_PARTITION');
     }
   }

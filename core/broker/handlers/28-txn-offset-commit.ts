@@ -33,7 +33,7 @@ function handle(
   const { transactionalId, groupId, producerId, producerEpoch } = request;
   const topics = new OffsetCommitTopics(
     request.topics.map((topic) => ({ ...topic, topicId: ZERO_UUID })),
-    services.topics,
+    services.metadata,
     { byId: false },
   );
   if (topics.offsets.length === 0) return { topics: topics.buildResponse([]) };

@@ -91,10 +91,10 @@ function describeLoggers(name: string, { nodeId }: BrokerServices): DescribeResu
   return toErrorResult('INVALID_REQUEST', `Unexpected broker id, expected ${nodeId} but received ${name}`);
 }
 
-function describeTopicResource(name: string, { topics, settings }: BrokerServices): DescribeResult {
+function describeTopicResource(name: string, { metadata, settings }: BrokerServices): DescribeResult {
   const nameError = validateTopicName(name);
   if (nameError !== undefined) return toErrorResult('INVALID_TOPIC_EXCEPTION', nameError);
-  const topic = topics.get(name);
+  const topic = metadata.topic(name);
   if (topic === undefined) return toErrorResult('UNKNOWN_TOPIC_OR_PARTITION', '');
   return { error: 'NONE', message: '', entries: describeTopicConfigs(topic.overrides, settings) };
 }

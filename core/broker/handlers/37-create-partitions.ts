@@ -1,6 +1,5 @@
 /**
- * CreatePartitions (37), v0 to v3: adds partitions to topics. Manual replica assignments are validated but have no
- * effect on a single broker.
+ * CreatePartitions (37), v0 to v3: adds partitions to topics, with as many replicas as the existing ones.
  *
  * As in Kafka 4.3, a topic that takes the request above 10,000 new partitions returns UNKNOWN_SERVER_ERROR.
  */
@@ -8,8 +7,8 @@ import { groupBy } from '#core/base/group-by.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
+import type { NewPartitions } from '../controller/controller.ts';
 import { type BrokerServices, defineHandler, type HandlerResult, type RequestContext } from '../handler.ts';
-import type { Topic } from '../topics/topic-catalog.ts';
 import { METADATA_RECORDS_MAX } from '../topics/topic-creation.ts';
 
 type CreateRequest = RequestData<typeof CreatePartitions>;
@@ -27,20 +26,20 @@ function handle(
   { services }: RequestContext,
 ): HandlerResult<typeof CreatePartitions> | Promise<HandlerResult<typeof CreatePartitions>> {
   const remaining = { partitions: METADATA_RECORDS_MAX };
-  const counts = new Map<Topic, number>();
+  const additions = new Map<string, NewPartitions>();
   const response: EncodableResponse<typeof CreatePartitions> = {
     results: [...groupBy(topics, ({ name }) => name)].map(([name, occurrences]) => {
       const { error, message }: TopicResult =
         occurrences.length > 1
           ? { error: 'INVALID_REQUEST', message: 'Duplicate topic name.' }
-          : planPartitions(occurrences[0] as TopicRequest, services, { remaining, counts });
+          : planPartitions(occurrences[0] as TopicRequest, services, { remaining, additions });
       return { name, errorCode: errorCode(error), errorMessage: message };
     }),
   };
-  if (!validateOnly) services.topics.addPartitions(counts);
+  if (!validateOnly) services.channel.controller.addPartitions(additions);
   const pendingCreations = topics.map(({ name }) => {
-    const topic = services.topics.get(name);
-    return topic && services.topics.whenPartitionsCreated(topic);
+    const topic = services.metadata.topic(name);
+    return topic && services.partitions.whenCreated(topic);
   });
   if (pendingCreations.every((promise) => promise === undefined)) return response;
   return Promise.all(pendingCreations).then(() => response);
@@ -50,16 +49,16 @@ function handle(
 interface PartitionPlan {
   /** The number of partitions that the request may still add. */
   readonly remaining: { partitions: number };
-  /** The new partition count of each topic. */
-  readonly counts: Map<Topic, number>;
+  /** The new partitions, by topic name. */
+  readonly additions: Map<string, NewPartitions>;
 }
 
 function planPartitions(
   { name, count, assignments }: TopicRequest,
   services: BrokerServices,
-  { remaining, counts }: PartitionPlan,
+  { remaining, additions }: PartitionPlan,
 ): TopicResult {
-  const topic = services.topics.get(name);
+  const topic = services.metadata.topic(name);
   if (topic === undefined) return { error: 'UNKNOWN_TOPIC_OR_PARTITION', message: null };
   const currentCount = topic.partitionCount;
   if (count === currentCount) return invalidPartitions(`Topic already has ${currentCount} partition(s).`);
@@ -75,13 +74,18 @@ function planPartitions(
       message: `Attempted to add ${added} additional partition(s), but only ${assignments.length} assignment(s) were specified.`,
     };
   }
+  const replicationFactor = services.metadata.partition({ topic: name, partition: 0 })?.replicas.length ?? 1;
   for (const { brokerIds } of assignments ?? []) {
-    const assignmentError = services.topicCreation.validateAssignment(brokerIds);
+    const assignmentError = services.topicCreation.validateAssignment(brokerIds, replicationFactor);
     if (assignmentError !== undefined) return assignmentError;
   }
   if (added > remaining.partitions) return { error: 'UNKNOWN_SERVER_ERROR', message: null };
   remaining.partitions -= added;
-  counts.set(topic, count);
+  additions.set(name, {
+    count: added,
+    replicationFactor,
+    assignments: assignments?.map(({ brokerIds }) => brokerIds),
+  });
   return { error: 'NONE', message: null };
 }
 

@@ -1,50 +1,85 @@
 /**
- * ElectLeaders (43), v0 to v2: returns ELECTION_NOT_NEEDED, because every partition has one replica. As in Kafka, a
- * request for all partitions omits those that need no election.
+ * ElectLeaders (43), v0 to v2: moves leadership to the preferred replica, or elects an out-of-sync replica for a partition
+ * without a leader. As in Kafka, a request for all partitions omits those that need no election.
  */
-import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { NO_LEADER } from '#core/log/directory/cluster-file.ts';
+import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { ElectLeaders } from '#core/protocol/messages/43-elect-leaders.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
-import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
+import { defineHandler, type RequestContext } from '../handler.ts';
+import type { MetadataCache } from '../metadata/metadata-cache.ts';
 
-const UNCLEAN_ELECTION = 1;
+/** The election types, indexed by their code. */
+const ELECTION_TYPES = ['preferred', 'unclean'] as const;
+
+type ElectionType = (typeof ELECTION_TYPES)[number];
+type ElectionResult = readonly [error: ErrorName, message: string | null];
 
 export const electLeaders = defineHandler(ElectLeaders, handle);
 
 function handle(
   { electionType, topicPartitions }: RequestData<typeof ElectLeaders>,
-  { services }: RequestContext,
+  { services: { metadata, channel } }: RequestContext,
 ): EncodableResponse<typeof ElectLeaders> {
-  const isKnownType = electionType >= 0 && electionType <= UNCLEAN_ELECTION;
-  if (topicPartitions === null && !isKnownType) {
-    return { errorCode: errorCode('INVALID_REQUEST'), replicaElectionResults: [] };
+  const type = ELECTION_TYPES[electionType];
+  if (type === undefined) {
+    return {
+      // Kafka does not validate the election type if the partition list is empty.
+      errorCode: errorCode(topicPartitions?.length === 0 ? 'NONE' : 'INVALID_REQUEST'),
+      replicaElectionResults: toResults(topicPartitions ?? [], () => [
+        'INVALID_REQUEST',
+        `Unknown election type ${electionType}`,
+      ]),
+    };
   }
-  // Kafka does not validate the election type if the partition list is empty.
-  const isInvalid = !isKnownType && topicPartitions?.length !== 0;
+  const requested =
+    topicPartitions ??
+    metadata.topics().map(({ name: topic, partitionCount }) => ({
+      topic,
+      partitions: [...new Array(partitionCount).keys()].filter(
+        (partition) => checkNeed({ topic, partition }, type, metadata) === undefined,
+      ),
+    }));
+  const needed = requested
+    .flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })))
+    .filter((partition) => checkNeed(partition, type, metadata) === undefined);
+  if (needed.length > 0) channel.controller.electLeaders(type, needed);
+  const attempted = new Set(needed.map(partitionName));
+  const failure = type === 'preferred' ? 'PREFERRED_LEADER_NOT_AVAILABLE' : 'ELIGIBLE_LEADERS_NOT_AVAILABLE';
   return {
-    errorCode: errorCode(isInvalid ? 'INVALID_REQUEST' : 'NONE'),
-    replicaElectionResults:
-      topicPartitions === null
-        ? [...services.topics.all()].map(({ name }) => ({ topic: name, partitionResult: [] }))
-        : topicPartitions.map(({ topic, partitions }) => ({
-            topic,
-            partitionResult: partitions.map((partition) => {
-              const [error, message]: ElectionResult = isKnownType
-                ? getElectionResult(topic, partition, services)
-                : ['INVALID_REQUEST', `Unknown election type ${electionType}`];
-              return { partitionId: partition, errorCode: errorCode(error), errorMessage: message };
-            }),
-          })),
+    errorCode: 0,
+    replicaElectionResults: toResults(requested, (partition) => {
+      const result = checkNeed(partition, type, metadata);
+      if (result === undefined) return [failure, ERRORS[failure].description];
+      return attempted.has(partitionName(partition)) ? ['NONE', null] : result;
+    }),
   };
 }
 
-type ElectionResult = readonly [error: ErrorName, message: string];
+/** Returns the reason why a partition needs no election, or undefined if it needs one. */
+function checkNeed(
+  { topic, partition }: TopicPartition,
+  type: ElectionType,
+  metadata: MetadataCache,
+): ElectionResult | undefined {
+  if (metadata.topic(topic) === undefined) return ['UNKNOWN_TOPIC_OR_PARTITION', `No such topic as ${topic}`];
+  const state = metadata.partition({ topic, partition });
+  if (state === undefined)
+    return ['UNKNOWN_TOPIC_OR_PARTITION', `No such partition as ${topic}-${partition}`];
+  const isNeeded = type === 'preferred' ? state.leader !== state.replicas[0] : state.leader === NO_LEADER;
+  return isNeeded ? undefined : ['ELECTION_NOT_NEEDED', 'Leader election not needed for topic partition.'];
+}
 
-function getElectionResult(name: string, partition: number, { topics }: BrokerServices): ElectionResult {
-  const topic = topics.get(name);
-  if (topic === undefined) return ['UNKNOWN_TOPIC_OR_PARTITION', `No such topic as ${name}`];
-  if (!(partition >= 0 && partition < topic.partitionCount)) {
-    return ['UNKNOWN_TOPIC_OR_PARTITION', `No such partition as ${name}-${partition}`];
-  }
-  return ['ELECTION_NOT_NEEDED', 'Leader election not needed for topic partition.'];
+function toResults(
+  topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
+  getResult: (partition: TopicPartition) => ElectionResult,
+) {
+  return topics.map(({ topic, partitions }) => ({
+    topic,
+    partitionResult: partitions.map((partition) => {
+      const [error, errorMessage] = getResult({ topic, partition });
+      return { partitionId: partition, errorCode: errorCode(error), errorMessage };
+    }),
+  }));
 }

@@ -1,5 +1,5 @@
 /**
- * AlterPartitionReassignments (45), v0 to v1: accepts only an assignment to this broker, which is a no-op. A
+ * AlterPartitionReassignments (45), v0 to v1: accepts only a partition's current assignment, which is a no-op. A
  * cancellation returns NO_REASSIGNMENT_IN_PROGRESS.
  */
 import { errorCode } from '#core/protocol/errors.ts';
@@ -36,16 +36,19 @@ function reassign(
     readonly partitionIndex: number;
     readonly replicas: readonly number[] | null;
   },
-  { topics, topicCreation }: BrokerServices,
+  { metadata, topicCreation }: BrokerServices,
 ): AlterResourceResult {
   const { name, partitionIndex, replicas } = request;
-  const topic = topics.get(name);
-  if (topic === undefined) return toUnknownPartitionError(`Unable to find a topic named ${name}.`);
-  if (!(partitionIndex >= 0 && partitionIndex < topic.partitionCount)) {
+  if (metadata.topic(name) === undefined)
+    return toUnknownPartitionError(`Unable to find a topic named ${name}.`);
+  const state = metadata.partition({ topic: name, partition: partitionIndex });
+  if (state === undefined) {
     return toUnknownPartitionError(`Unable to find partition ${name}:${partitionIndex}.`);
   }
   if (replicas === null) return { error: 'NO_REASSIGNMENT_IN_PROGRESS', message: null };
-  return topicCreation.validateAssignment(replicas) ?? { error: 'NONE', message: null };
+  if (replicas.join() === state.replicas.join()) return { error: 'NONE', message: null };
+  const message = 'This cluster does not support partition reassignment.';
+  return topicCreation.validateAssignment(replicas) ?? { error: 'INVALID_REPLICA_ASSIGNMENT', message };
 }
 
 function toUnknownPartitionError(message: string): AlterResourceResult {

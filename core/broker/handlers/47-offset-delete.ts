@@ -17,7 +17,7 @@ function handle(
   );
   const known = requested
     .flat()
-    .filter((topicPartition) => services.topics.log(topicPartition) !== undefined);
+    .filter((topicPartition) => services.metadata.partition(topicPartition) !== undefined);
   const { error, errors } = services.groups.deleteOffsets(groupId, known);
   if (error !== 'NONE') return { errorCode: errorCode(error), topics: [] };
   const getError = (topicPartition: (typeof known)[number]): ErrorName => {

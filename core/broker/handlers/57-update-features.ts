@@ -4,8 +4,7 @@
  * immediately.
  *
  * v0 and v1 return a result per feature. As in Kafka 4.3, v0 cannot downgrade. The share group and Streams group
- * features are not supported. metadata.version has no effect, and eligible.leader.replicas.version only restricts
- * changes to min.insync.replicas.
+ * features are not supported. metadata.version has no effect.
  */
 import { errorCode } from '#core/protocol/errors.ts';
 import { UpdateFeatures } from '#core/protocol/messages/57-update-features.ts';

@@ -22,7 +22,7 @@ function handle(
 }
 
 function describePartitionProducers(
-  { topics }: BrokerServices,
+  { replicas }: BrokerServices,
   topic: string,
   partition: number,
 ): PartitionResponse {
@@ -34,9 +34,8 @@ function describePartitionProducers(
   });
   const nameError = validateTopicName(topic);
   if (nameError !== undefined) return toErrorResponse('INVALID_TOPIC_EXCEPTION', nameError);
-  const log = topics.log({ topic, partition });
-  if (log === undefined) {
-    return toErrorResponse('UNKNOWN_TOPIC_OR_PARTITION', ERRORS.UNKNOWN_TOPIC_OR_PARTITION.description);
-  }
-  return { partitionIndex: partition, errorCode: 0, activeProducers: log.activeProducers() };
+  // As in Kafka, a follower responds too.
+  const replica = replicas.localPartition({ topic, partition });
+  if (typeof replica === 'string') return toErrorResponse(replica, ERRORS[replica].description);
+  return { partitionIndex: partition, errorCode: 0, activeProducers: replica.log.activeProducers() };
 }

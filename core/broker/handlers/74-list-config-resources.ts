@@ -1,5 +1,5 @@
 /**
- * ListConfigResources (74), v0 to v1: lists topics, this broker, its logger resource and groups with config overrides.
+ * ListConfigResources (74), v0 to v1: lists topics, the brokers, their logger resources and groups with config overrides.
  * v0 lists only client metrics resources.
  *
  * Not implemented: client metrics resources, so none are listed.
@@ -42,13 +42,13 @@ function handle(
   };
 }
 
-function listResourceNames(type: number, { nodeId, topics, groupSettings }: BrokerServices): string[] {
+function listResourceNames(type: number, { metadata, groupSettings }: BrokerServices): string[] {
   switch (type) {
     case RESOURCE_TYPES.topic:
-      return [...topics.all()].map(({ name }) => name);
+      return metadata.topics().map(({ name }) => name);
     case RESOURCE_TYPES.broker:
     case RESOURCE_TYPES.brokerLogger:
-      return [String(nodeId)];
+      return metadata.nodeIds.filter((id) => metadata.isAlive(id)).map(String);
     case RESOURCE_TYPES.group:
       return [...groupSettings.groupIds()];
     default:

@@ -7,9 +7,9 @@ import { DescribeTopicPartitions } from '#core/protocol/messages/75-describe-top
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import { type BrokerServices, defineHandler, type RequestContext } from '../handler.ts';
+import type { Topic } from '../metadata/metadata-cache.ts';
 import { TOPIC_OPERATIONS } from '../security/authorized-operations.ts';
 import { describePartition } from '../topics/describe-partition.ts';
-import type { Topic } from '../topics/topic-catalog.ts';
 import { validateTopicName } from '../topics/topic-names.ts';
 
 type DescribeRequest = RequestData<typeof DescribeTopicPartitions>;
@@ -27,7 +27,7 @@ function handle(request: DescribeRequest, { services }: RequestContext): Describ
   );
   const names =
     request.topics.length === 0
-      ? [...services.topics.all()].map(({ name }) => name)
+      ? services.metadata.topics().map(({ name }) => name)
       : request.topics.map(({ name }) => name);
   const sortedNames = [...new Set(names)]
     .sort()
@@ -37,7 +37,7 @@ function handle(request: DescribeRequest, { services }: RequestContext): Describ
   for (const name of sortedNames) {
     // The page is full. The next page starts at this topic, even if it does not exist.
     if (remaining === 0) return { topics, nextCursor: { topicName: name, partitionIndex: 0 } };
-    const topic = services.topics.get(name);
+    const topic = services.metadata.topic(name);
     if (topic === undefined) {
       topics.push(toMissingTopicResponse(name));
       continue;
@@ -100,11 +100,7 @@ function toTopicResponse(
     name: topic.name,
     topicId: topic.id,
     isInternal: topic.isInternal,
-    partitions: indexes.map((partition) => ({
-      ...describePartition(topic, partition, services),
-      eligibleLeaderReplicas: [],
-      lastKnownElr: [],
-    })),
+    partitions: indexes.map((partition) => describePartition({ topic: topic.name, partition }, services)),
     topicAuthorizedOperations: TOPIC_OPERATIONS,
   };
 }

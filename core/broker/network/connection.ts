@@ -79,6 +79,7 @@ export class Connection implements BufferHolder {
   #isReservationGranted = false;
   #isRequestInFlight = false;
   #isStalled = false;
+  #isDelayed = false;
   #hasFrameError = false;
   #isProcessingQueue = false;
   #isPaused = false;
@@ -152,6 +153,14 @@ export class Connection implements BufferHolder {
     this.#inFlightBytes = bytes;
     this.#releaseReservation();
     this.#processQueue();
+  }
+
+  /**
+   * Reports that the request in progress waits for replication. It keeps its reservation, which limits the producers' rate, but
+   * becomes long-running if it blocks other requests for more than `CONTENTION_INTERVAL_MS`.
+   */
+  markDelayed(): void {
+    this.#isDelayed = true;
   }
 
   #receive(chunk: Buffer): void {
@@ -234,7 +243,9 @@ export class Connection implements BufferHolder {
       },
       onContention: () => {
         const current = sampleProgress();
-        if (this.#isRequestInFlight || current.atMs - last.atMs < CONTENTION_INTERVAL_MS) return;
+        if (current.atMs - last.atMs < CONTENTION_INTERVAL_MS) return;
+        if (this.#isDelayed) this.markLongRunning(bytes);
+        if (this.#isRequestInFlight) return;
         if (current.receivedBytes - last.receivedBytes < (bytes * CONTENTION_INTERVAL_MS) / TRANSFER_MS_MAX)
           this.evict();
         last = current;
@@ -255,6 +266,7 @@ export class Connection implements BufferHolder {
     this.#isRequestInFlight = true;
     const finish = (resolved: ResponseAction): void => {
       this.#isRequestInFlight = false;
+      this.#isDelayed = false;
       this.#inFlightBytes = 0;
       this.#releaseReservation();
       this.#lastActiveMs = this.#clock.monotonicMs();

@@ -17,8 +17,10 @@ import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import type { ApiDefinition, RequestData } from '#core/protocol/schema/api.ts';
 import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
+import { describeFailure } from '../describe-failure.ts';
 import type { BrokerServices, NoResponseAction, RequestContext, ServedApi } from '../handler.ts';
 import { RequestBudget } from '../memory/request-budget.ts';
+import { ControllerUnreachableError } from '../metadata/controller-channel.ts';
 import { ProduceTrace } from '../replica/produce-trace.ts';
 import type { Connection, ResponseAction } from './connection.ts';
 import { ARRIVAL_APIS, toArrivalEvent, toExchangeEvent } from './exchange-event.ts';
@@ -119,7 +121,7 @@ export class Dispatcher {
     };
     if (!(result instanceof Promise)) return complete(result);
     // Release the memory reservation of a request that may wait indefinitely. Produce keeps it unless a hook holds the
-    // request, because a client cannot prolong its handling.
+    // request or it waits long for replication, because a client cannot otherwise prolong its handling.
     if (request.served.api !== Produce) connection.markLongRunning(retainedBytes);
     return result.then(complete);
   }
@@ -127,9 +129,9 @@ export class Dispatcher {
   #runObserved(request: DecodedRequest, exchange: TrackedExchange): DispatchResult | Promise<DispatchResult> {
     try {
       if (this.#bus.isObserved && ARRIVAL_APIS.has(exchange.api.name)) {
-        const { topics } = this.#services;
-        const batches = request.context.produceTrace?.listBatches(topics) ?? [];
-        this.#bus.publish('frame.received', toArrivalEvent(exchange, batches, topics));
+        const { metadata } = this.#services;
+        const batches = request.context.produceTrace?.listBatches(metadata) ?? [];
+        this.#bus.publish('frame.received', toArrivalEvent(exchange, batches, metadata));
       }
       this.#interceptor.notifyArrival(exchange);
     } catch (error) {
@@ -204,13 +206,13 @@ export class Dispatcher {
     const completed = { response, responseFrame, lostResponseFrame, tookMs, ...exchange };
     this.#interceptor.notifyObservers(completed);
     if (this.#bus.isObserved) {
-      this.#bus.publish('frame.exchanged', toExchangeEvent(completed, this.#services.topics));
+      this.#bus.publish('frame.exchanged', toExchangeEvent(completed, this.#services.metadata));
     }
     const { produceTrace } = request.context;
     const rejections = produceTrace?.findRejections(
       completed,
       exchange.injectedResponse,
-      this.#services.topics,
+      this.#services.metadata,
     );
     for (const rejection of rejections ?? []) this.#bus.publish('produce.rejected', rejection);
   }
@@ -248,16 +250,15 @@ export class Dispatcher {
   }
 
   #handleFailure({ served, header }: DecodedRequest, error: unknown): DispatchResult {
-    // Close the connection on a storage error, because clients retry after a disconnect but treat UNKNOWN_SERVER_ERROR
+    // Close the connection on a temporary failure, because clients retry after a disconnect but treat UNKNOWN_SERVER_ERROR
     // as fatal.
-    if (findStorageError(error) !== undefined) return 'close';
+    if (error instanceof ControllerUnreachableError || findStorageError(error) !== undefined) return 'close';
     this.#reportFailure(served.api, error);
     return createServerErrorResponse(served.api, header.apiVersion) ?? 'close';
   }
 
   #reportFailure(api: ApiDefinition, error: unknown): void {
-    const { message, stack } = error instanceof Error ? error : new Error(String(error));
-    this.#bus.publish('broker.handlerFailed', { api: api.name, message, stack: stack ?? '' });
+    this.#bus.publish('broker.handlerFailed', describeFailure(api.name, error));
   }
 
   #createExchange(
@@ -268,6 +269,7 @@ export class Dispatcher {
   ): TrackedExchange {
     return {
       frame: this.#counters.frame,
+      nodeId: this.#services.nodeId,
       connection: connection.id,
       clientId: header.clientId,
       api: served.api,
@@ -342,6 +344,7 @@ function createRequestContext(
     services,
     budget: new RequestBudget(services.memory),
     onDisconnect: (listener) => connection.onClose(listener),
+    markDelayed: () => connection.markDelayed(),
   };
 }
 

@@ -32,7 +32,7 @@ const FAULT_INJECTION_CHECKS: readonly ProduceCheck[] = [
 export class ProduceTrace {
   readonly checks: readonly (readonly CheckRecorder[])[];
   /** Set by the handler. Stays undefined if fault injection responded instead. */
-  results: readonly (readonly { readonly error: ErrorName }[])[] | undefined;
+  results: readonly (readonly { readonly error: ErrorName; readonly baseOffset: number }[])[] | undefined;
   readonly #request: RequestData<typeof Produce>;
 
   constructor(request: RequestData<typeof Produce>, frame: number) {
@@ -62,7 +62,7 @@ export class ProduceTrace {
     );
   }
 
-  /** Yields an event for each rejected batch. An appended batch is skipped even if an error was injected into its response. */
+  /** Yields an event for each rejected batch. An appended batch is skipped even if its replication failed or an error was injected into its response. */
   *findRejections(
     exchange: CompletedExchange,
     injectedResponse: ProduceResponse | undefined,
@@ -76,7 +76,7 @@ export class ProduceTrace {
         const returnedErrorCode = findErrorCode(exchange.response, t, p);
         const code =
           result === undefined ? findErrorCode(injectedResponse ?? null, t, p) : errorCode(result.error);
-        if (code === null || code === 0) continue;
+        if (code === null || code === 0 || (result?.baseOffset ?? -1) >= 0) continue;
         yield {
           frame,
           version,

@@ -1,6 +1,6 @@
 import type { Clock } from '#core/base/clock.ts';
 
-/** The reason why a wait completed. `ready` means that enough bytes were appended or a partition was deleted. */
+/** The reason why a wait completed. `ready` means that enough bytes were appended or a partition was closed. */
 export type PurgatoryResult = 'ready' | 'timedOut' | 'cancelled';
 
 interface Waiter {
@@ -59,9 +59,14 @@ export class Purgatory {
     }
   }
 
-  /** Completes all waits on a deleted partition so that their fetches read again. */
+  /** Completes all waits on a partition that was deleted or changed its role, so that their fetches read again. */
   notifyDeleted(key: string): void {
     for (const waiter of [...(this.#waiters.get(key) ?? [])]) waiter.complete('ready');
+  }
+
+  /** Completes all waits on a key as if they had timed out. */
+  expire(key: string): void {
+    for (const waiter of [...(this.#waiters.get(key) ?? [])]) waiter.complete('timedOut');
   }
 
   #getOrCreateWaiters(key: string): Set<Waiter> {

@@ -1,12 +1,19 @@
 import { isDiskError } from '#core/base/disk-error.ts';
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { AppendOptions, AppendResult, FetchIsolation } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import type { TopicCatalog } from '../topics/topic-catalog.ts';
-import type { Purgatory } from './purgatory.ts';
+import type { IsrProposal } from '../controller/controller.ts';
+import { describeFailure } from '../describe-failure.ts';
+import type { ControllerChannel } from '../metadata/controller-channel.ts';
+import type { MetadataCache } from '../metadata/metadata-cache.ts';
+import type { HostedPartitions } from './hosted-partitions.ts';
+import type { Partition } from './partition.ts';
+
+/** The value of `acks` that requires replication to the whole ISR. */
+export const ACKS_ALL = -1;
 
 /** The fetch parameters for one partition. */
 export interface PartitionFetch {
@@ -21,6 +28,8 @@ export interface PartitionFetch {
   readonly currentLeaderEpoch: number;
   /** Leader epoch of the last record that the client fetched, or −1 if not provided. */
   readonly lastFetchedEpoch: number;
+  /** The log start offset of a follower. */
+  readonly followerLogStartOffset?: number;
 }
 
 /** The fetch result for one partition. */
@@ -67,48 +76,189 @@ export function createAppendError(error: ErrorName, message?: string): AppendRes
   };
 }
 
+/** The limits and origin of one Fetch request. */
+export interface FetchParams {
+  readonly maxBytes: number;
+  readonly isolation: FetchIsolation;
+  /** The node ID of the follower that fetches, or undefined for a consumer. */
+  readonly followerId: number | undefined;
+  /** Whether a follower replica may serve the request (KIP-392). */
+  readonly allowsFollowerRead: boolean;
+}
+
+export interface ReplicaManagerOptions {
+  readonly nodeId: number;
+  readonly bus: EventBus;
+  readonly metadata: MetadataCache;
+  readonly partitions: HostedPartitions;
+  readonly controller: ControllerChannel;
+}
+
 /**
- * Appends to and reads from the local partitions. All appends go through this class so that delayed fetches are
- * notified.
- *
- * The replication factor is 1, so the local append satisfies every value of acks.
+ * Serves appends and reads from the local replicas, and sends the leaders' ISR changes to the controller.
  * @see Kafka's `ReplicaManager`
  */
 export class ReplicaManager {
-  readonly #bus: EventBus;
-  readonly #topics: TopicCatalog;
-  readonly #purgatory: Purgatory;
+  readonly #options: ReplicaManagerOptions;
 
-  constructor(bus: EventBus, topics: TopicCatalog, purgatory: Purgatory) {
-    this.#bus = bus;
-    this.#topics = topics;
-    this.#purgatory = purgatory;
+  constructor(options: ReplicaManagerOptions) {
+    this.#options = options;
   }
 
   /**
-   * Appends one batch. An I/O error returns KAFKA_STORAGE_ERROR. Any other exception is published as an event and
-   * returns UNKNOWN_SERVER_ERROR.
+   * Returns the local replica of a partition, whatever its role, or the error for the client.
+   * @param currentLeaderEpoch The client's leader epoch, which must match. Only −1 skips the check.
+   */
+  localPartition(topicPartition: TopicPartition, currentLeaderEpoch = -1): Partition | ErrorName {
+    const { partitions, metadata } = this.#options;
+    const partition = partitions.get(topicPartition);
+    if (partition === undefined || partition.role === 'offline' || partition.isTruncating)
+      return metadata.partition(topicPartition) === undefined
+        ? 'UNKNOWN_TOPIC_OR_PARTITION'
+        : 'NOT_LEADER_OR_FOLLOWER';
+    const { leaderEpoch } = partition.state;
+    if (currentLeaderEpoch === -1 || currentLeaderEpoch === leaderEpoch) return partition;
+    return currentLeaderEpoch < leaderEpoch ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
+  }
+
+  /** Like `localPartition`, but returns NOT_LEADER_OR_FOLLOWER unless this broker is the leader. */
+  leaderPartition(topicPartition: TopicPartition, currentLeaderEpoch = -1): Partition | ErrorName {
+    const partition = this.localPartition(topicPartition, currentLeaderEpoch);
+    return typeof partition === 'string' || partition.role === 'leader'
+      ? partition
+      : 'NOT_LEADER_OR_FOLLOWER';
+  }
+
+  /** Returns the log of a partition that this broker leads, or undefined. */
+  leaderLog(topicPartition: TopicPartition): PartitionLog | undefined {
+    const partition = this.leaderPartition(topicPartition);
+    return typeof partition === 'string' ? undefined : partition.log;
+  }
+
+  /**
+   * Appends one batch to the leader's log, without waiting for replication. With `ACKS_ALL`, it returns NOT_ENOUGH_REPLICAS
+   * and appends nothing if the ISR is below its minimum. An I/O error returns KAFKA_STORAGE_ERROR. Any other exception is
+   * published as an event and returns UNKNOWN_SERVER_ERROR.
    */
   append(
     topicPartition: TopicPartition,
     records: Buffer,
-    options: Omit<AppendOptions, 'leaderEpoch'>,
-  ): AppendResult | Promise<AppendResult> {
-    const log = this.#topics.log(topicPartition);
-    if (log === undefined) return createAppendError('UNKNOWN_TOPIC_OR_PARTITION');
-    const onAppended = (result: AppendResult): AppendResult => {
-      if (result.error === 'NONE' && !result.isDuplicate) {
-        this.#purgatory.notifyAppended(partitionName(topicPartition), records.length);
-      }
-      return result;
-    };
+    options: Omit<AppendOptions, 'leaderEpoch'> & { readonly requiredAcks: number },
+  ): MaybePromise<AppendResult> {
+    const partition = this.leaderPartition(topicPartition);
+    if (typeof partition === 'string') return createAppendError(partition);
+    if (options.requiredAcks === ACKS_ALL && partition.isUnderMinIsr)
+      return createAppendError('NOT_ENOUGH_REPLICAS');
     try {
-      const result = log.append(records, { ...options, leaderEpoch: log.leaderEpoch });
-      if (!(result instanceof Promise)) return onAppended(result);
-      return result.then(onAppended, (error) => this.#handleAppendFailure(error));
+      const result = partition.append(records, options);
+      return result instanceof Promise ? result.catch((error) => this.#handleAppendFailure(error)) : result;
     } catch (error) {
       return this.#handleAppendFailure(error);
     }
+  }
+
+  /**
+   * Waits until the high watermark reaches `requiredOffset`, the offset after the last record. Call it directly after the
+   * append, so that both are in the same leader epoch.
+   * @returns NONE, synchronously if no wait is needed; REQUEST_TIMED_OUT; or NOT_LEADER_OR_FOLLOWER if the epoch ends first.
+   */
+  awaitReplication(
+    topicPartition: TopicPartition,
+    requiredOffset: number,
+    timeoutMs: number,
+  ): MaybePromise<ErrorName> {
+    const partition = this.leaderPartition(topicPartition);
+    return typeof partition === 'string' ? partition : partition.awaitReplication(requiredOffset, timeoutMs);
+  }
+
+  /**
+   * Reads partitions in request order, up to `maxBytes` in total. The first partition with data returns at least one
+   * batch, even if it exceeds the limit.
+   */
+  read(requests: readonly PartitionFetch[], params: FetchParams): FetchedPartition[] {
+    let bytesLeft = params.maxBytes;
+    let minOneBatch = true;
+    return requests.map((request) => {
+      const partition = this.#resolve(request, params);
+      if ('error' in partition) return partition;
+      const maxBytes = Math.max(0, Math.min(request.maxBytes, bytesLeft));
+      try {
+        const { isolation } = params;
+        const read = partition.log.read({
+          offset: request.fetchOffset,
+          maxBytes,
+          minOneBatch,
+          isolation,
+          allowsPartialBatch: true,
+        });
+        if (read.error !== 'NONE') return createFetchError(read.error);
+        if (read.records.length > 0) minOneBatch = false;
+        bytesLeft = Math.max(0, bytesLeft - read.records.length);
+        return read;
+      } catch (error) {
+        return createFetchError(this.#handleException('read', error));
+      }
+    });
+  }
+
+  /** Records the positions in a follower's Fetch request, and adds the follower to the ISRs that it has caught up with. */
+  onFollowerFetch(followerId: number, brokerEpoch: number, requests: readonly PartitionFetch[]): void {
+    const proposals: IsrProposal[] = [];
+    const params = { followerId, allowsFollowerRead: false };
+    for (const request of requests) {
+      const { fetchOffset, followerLogStartOffset: logStartOffset = -1 } = request;
+      const partition = this.#resolve(request, params);
+      if (
+        'error' in partition ||
+        fetchOffset < partition.log.logStartOffset ||
+        fetchOffset > partition.log.logEndOffset
+      )
+        continue;
+      const proposal = partition.onFollowerFetch(followerId, { brokerEpoch, fetchOffset, logStartOffset });
+      if (proposal !== undefined) proposals.push(proposal);
+    }
+    this.#alterPartitions('isrExpanded', proposals);
+  }
+
+  /** Removes the followers that have lagged for longer than `replica.lag.time.max.ms` from the ISRs. */
+  shrinkIsrs(): void {
+    const partitions = [...this.#options.partitions.all()];
+    this.#alterPartitions(
+      'isrShrunk',
+      partitions.flatMap((partition) => partition.findLaggingFollowers() ?? []),
+    );
+    // A lagging follower outside the ISR may also have held back the high watermark.
+    for (const partition of partitions) partition.checkProgress();
+  }
+
+  /** Sends proposals in one call. If it fails, the next fetch or lag check proposes them again. */
+  #alterPartitions(cause: 'isrShrunk' | 'isrExpanded', proposals: readonly IsrProposal[]): void {
+    const { controller, nodeId } = this.#options;
+    if (proposals.length > 0)
+      controller.tryCall((reachable) => reachable.alterPartitions(nodeId, cause, proposals));
+  }
+
+  /** Returns the replica to read from, or the result for a request that is invalid or has diverged from its log. */
+  #resolve(
+    request: PartitionFetch,
+    { followerId, allowsFollowerRead }: Pick<FetchParams, 'followerId' | 'allowsFollowerRead'>,
+  ): Partition | FetchedPartition {
+    const topic = request.topic ?? this.#options.metadata.findName(request.topicId);
+    if (topic === undefined) return createFetchError('UNKNOWN_TOPIC_ID', []);
+    // Fetch treats every negative epoch as not provided.
+    const partition = this.localPartition(
+      { topic, partition: request.partition },
+      Math.max(-1, request.currentLeaderEpoch),
+    );
+    if (typeof partition === 'string')
+      return createFetchError(partition, partition === 'UNKNOWN_TOPIC_OR_PARTITION' ? [] : null);
+    const canServe =
+      followerId === undefined
+        ? allowsFollowerRead || partition.role === 'leader'
+        : partition.hasFollower(followerId);
+    if (!canServe) return createFetchError('NOT_LEADER_OR_FOLLOWER');
+    if (request.lastFetchedEpoch < 0) return partition;
+    return checkDivergence(partition.log, request) ?? partition;
   }
 
   #handleAppendFailure(error: unknown): AppendResult {
@@ -117,59 +267,9 @@ export class ReplicaManager {
 
   #handleException(operation: string, error: unknown): ErrorName {
     if (isDiskError(error)) return 'KAFKA_STORAGE_ERROR';
-    const { message, stack } = error instanceof Error ? error : new Error(String(error));
-    this.#bus.publish('broker.handlerFailed', { api: operation, message, stack: stack ?? '' });
+    this.#options.bus.publish('broker.handlerFailed', describeFailure(operation, error));
     return 'UNKNOWN_SERVER_ERROR';
   }
-
-  /**
-   * Reads partitions in request order, up to `maxBytes` in total. The first partition with data returns at least one
-   * batch, even if it exceeds the limit.
-   */
-  read(
-    partitions: readonly PartitionFetch[],
-    limits: { readonly maxBytes: number; readonly isolation: FetchIsolation },
-  ): FetchedPartition[] {
-    let bytesLeft = limits.maxBytes;
-    let minOneBatch = true;
-    return partitions.map((request) => {
-      const maxBytes = Math.max(0, Math.min(request.maxBytes, bytesLeft));
-      const fetched = this.#readPartition(request, { maxBytes, minOneBatch, isolation: limits.isolation });
-      if (fetched.records.length > 0) minOneBatch = false;
-      bytesLeft = Math.max(0, bytesLeft - fetched.records.length);
-      return fetched;
-    });
-  }
-
-  #readPartition(
-    request: PartitionFetch,
-    limits: { readonly maxBytes: number; readonly minOneBatch: boolean; readonly isolation: FetchIsolation },
-  ): FetchedPartition {
-    const topic = request.topic ?? this.#topics.findName(request.topicId);
-    if (topic === undefined) return createFetchError('UNKNOWN_TOPIC_ID', []);
-    const log = this.#topics.log({ topic, partition: request.partition });
-    if (log === undefined) return createFetchError('UNKNOWN_TOPIC_OR_PARTITION', []);
-    // Fetch treats every negative epoch as not provided.
-    const epochError = checkCurrentLeaderEpoch(log, Math.max(-1, request.currentLeaderEpoch));
-    if (epochError !== 'NONE') return createFetchError(epochError);
-    try {
-      const diverged = request.lastFetchedEpoch < 0 ? undefined : checkDivergence(log, request);
-      if (diverged !== undefined) return diverged;
-      const read = log.read({ offset: request.fetchOffset, ...limits, allowsPartialBatch: true });
-      return read.error === 'NONE' ? read : createFetchError(read.error);
-    } catch (error) {
-      return createFetchError(this.#handleException('read', error));
-    }
-  }
-}
-
-/**
- * Returns FENCED_LEADER_EPOCH if the client's leader epoch is older than the log's, or UNKNOWN_LEADER_EPOCH if it is
- * newer. Only −1 skips the check.
- */
-export function checkCurrentLeaderEpoch(log: PartitionLog, currentLeaderEpoch: number): ErrorName {
-  if (currentLeaderEpoch === -1 || currentLeaderEpoch === log.leaderEpoch) return 'NONE';
-  return currentLeaderEpoch < log.leaderEpoch ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
 }
 
 /**

@@ -4,7 +4,7 @@ import { IGNORED_DYNAMIC_CONFIGS } from '#core/config/broker/unsupported-broker-
 import { validateBrokerConfig } from '#core/config/broker/validate-broker-config.ts';
 import type { ConfigTable } from '#core/config/definition/config-def.ts';
 import { CONFIG_TYPES, parseConfig, parseValue } from '#core/config/definition/config-def.ts';
-import type { ClusterFile } from '#core/log/directory/cluster-file.ts';
+import type { ClusterStore } from '#core/log/directory/cluster-file.ts';
 import type { VersionProfile } from '../version-profile.ts';
 import { VERSION_PROFILES } from '../version-profile.ts';
 import type { ConfigEntry, ConfigSynonym } from './config-entry.ts';
@@ -32,38 +32,46 @@ const FALLBACK_CONFIGS: { readonly [key: string]: readonly string[] } = {
  * @see Kafka's `KafkaConfig`, `DynamicBrokerConfig`
  */
 export class BrokerSettings {
-  readonly #file: ClusterFile;
+  readonly #store: ClusterStore;
   readonly #staticConfigs: ConfigProperties;
   /** The config definitions of the emulated Kafka release. */
   readonly brokerTable: ConfigTable;
   readonly topicTable: ConfigTable;
   #values: BrokerConfig;
+  /** The dynamic configs from which `#values` was parsed. */
+  #parsedFrom: DynamicConfigUpdate;
 
   /**
    * @param staticConfigs Raw values by config name. Unknown names are ignored, as in Kafka.
    * @throws {ConfigException} If a value is invalid or conflicts with another.
    */
   constructor(
-    file: ClusterFile,
+    store: ClusterStore,
     staticConfigs: ConfigProperties,
     profile: VersionProfile = VERSION_PROFILES['4.x'],
   ) {
-    this.#file = file;
+    this.#store = store;
     this.#staticConfigs = staticConfigs;
     this.brokerTable = profile.brokerConfig;
     this.topicTable = profile.topicConfig;
+    this.#parsedFrom = store.state;
     this.#values = this.#parse({});
     validateBrokerConfig(this.#values);
   }
 
-  /** The effective values. */
+  /** The effective values. The object is replaced whenever the dynamic configs change. */
   get values(): BrokerConfig {
+    const { state } = this.#store;
+    const { brokerConfigs, brokerDefaultConfigs } = this.#parsedFrom;
+    if (state.brokerConfigs !== brokerConfigs || state.brokerDefaultConfigs !== brokerDefaultConfigs)
+      this.#values = this.#parse({});
+    this.#parsedFrom = state;
     return this.#values;
   }
 
   /** Returns the raw dynamic or static value of a config, or undefined if the default applies. */
   getRawValue(key: string): string | undefined {
-    const { brokerConfigs, brokerDefaultConfigs } = this.#file.state;
+    const { brokerConfigs, brokerDefaultConfigs } = this.#store.state;
     return brokerConfigs[key] ?? brokerDefaultConfigs[key] ?? this.#staticConfigs[key];
   }
 
@@ -73,7 +81,7 @@ export class BrokerSettings {
    * @see Kafka's `ConfigHelper.configSynonyms`
    */
   synonyms(names: readonly string[]): ConfigSynonym[] {
-    const { brokerConfigs, brokerDefaultConfigs } = this.#file.state;
+    const { brokerConfigs, brokerDefaultConfigs } = this.#store.state;
     const { dynamicBroker, dynamicDefaultBroker, staticBroker, default: defaultSource } = CONFIG_SOURCES;
     const all = [
       { source: dynamicBroker, getValue: (name: string) => getOwn(brokerConfigs, name) },
@@ -95,7 +103,7 @@ export class BrokerSettings {
 
   /** Returns the raw dynamic configs of a scope. */
   getDynamicConfigs(scope: DynamicConfigScope): ConfigProperties {
-    return this.#file.state[scope];
+    return this.#store.state[scope];
   }
 
   /**
@@ -111,9 +119,8 @@ export class BrokerSettings {
    * @throws {ConfigException} If a value is invalid. Nothing is changed in that case.
    */
   update(changes: DynamicConfigUpdate): void {
-    const values = this.#parse(changes);
-    this.#file.update(changes);
-    this.#values = values;
+    this.#parse(changes);
+    this.#store.update(changes);
   }
 
   /**
@@ -147,7 +154,7 @@ export class BrokerSettings {
    * sensitive.
    */
   #describeUnsupported(): ConfigEntry[] {
-    const { brokerConfigs, brokerDefaultConfigs } = this.#file.state;
+    const { brokerConfigs, brokerDefaultConfigs } = this.#store.state;
     const names = new Set([...Object.keys(brokerConfigs), ...Object.keys(brokerDefaultConfigs)]);
     return [...names].flatMap((name) => {
       if (Object.hasOwn(this.brokerTable, name)) return [];
@@ -175,7 +182,7 @@ export class BrokerSettings {
   /** Describes the dynamic cluster-wide defaults. */
   describeDefaults(): ConfigEntry[] {
     const source = CONFIG_SOURCES.dynamicDefaultBroker;
-    const clusterDefaults = this.#file.state.brokerDefaultConfigs;
+    const clusterDefaults = this.#store.state.brokerDefaultConfigs;
     return this.describe().flatMap((entry) => {
       const text = getOwn(clusterDefaults, entry.name);
       if (text === undefined) return [];
@@ -185,7 +192,7 @@ export class BrokerSettings {
   }
 
   #parse(changes: DynamicConfigUpdate): BrokerConfig {
-    const { brokerConfigs, brokerDefaultConfigs } = { ...this.#file.state, ...changes };
+    const { brokerConfigs, brokerDefaultConfigs } = { ...this.#store.state, ...changes };
     const dynamic = { ...brokerDefaultConfigs, ...brokerConfigs };
     for (const [key, text] of Object.entries(dynamic)) {
       const definition = getOwn(IGNORED_DYNAMIC_CONFIGS, key);

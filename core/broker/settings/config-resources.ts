@@ -9,9 +9,9 @@ import type { ConfigTable } from '#core/config/definition/config-def.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import type { BrokerServices } from '../handler.ts';
-import type { Topic } from '../topics/topic-catalog.ts';
 import { validateTopicName } from '../topics/topic-names.ts';
 import type { DynamicConfigScope } from './broker-settings.ts';
+import { ELR_FEATURE } from './finalized-features.ts';
 import { validateTopicOverrides } from './topic-settings.ts';
 
 /** Config resource type codes. */
@@ -32,7 +32,6 @@ export interface AlterResourceResult {
   readonly message: string | null;
 }
 
-const ELR_FEATURE = 'eligible.leader.replicas.version';
 const SUCCESS: AlterResourceResult = { error: 'NONE', message: null };
 
 /** The new configs or an error. The configs are wrapped because a config name could collide with the error field. */
@@ -51,7 +50,7 @@ export interface ConfigResource {
 /** A batch of config changes, validated as they are added and applied with one cluster file write per resource type. */
 export class ConfigChanges {
   readonly #services: BrokerServices;
-  readonly #topics = new Map<Topic, ConfigProperties>();
+  readonly #topics = new Map<string, ConfigProperties>();
   readonly #groups = new Map<string, ConfigProperties>();
   readonly #broker: { [scope in DynamicConfigScope]?: ConfigProperties } = {};
 
@@ -77,21 +76,18 @@ export class ConfigChanges {
 
   /** Applies and persists the staged changes. */
   apply(): void {
-    const { settings, groupSettings, topics, logs } = this.#services;
-    topics.reconfigure(this.#topics);
+    const { settings, groupSettings, channel } = this.#services;
+    channel.controller.reconfigureTopics(this.#topics);
     groupSettings.update(this.#groups);
-    if (Object.keys(this.#broker).length === 0) return;
-    settings.update(this.#broker);
-    topics.reconfigureAll();
-    logs.reconfigureAll(settings.values);
+    if (Object.keys(this.#broker).length > 0) settings.update(this.#broker);
   }
 
   #addTopic(name: string, change: ConfigChange): AlterResourceResult {
-    const { topics, settings } = this.#services;
+    const { metadata, settings } = this.#services;
     if (name === '') return { error: 'INVALID_REQUEST', message: 'Default topic resources are not allowed.' };
     const nameError = validateTopicName(name);
     if (nameError !== undefined) return { error: 'INVALID_TOPIC_EXCEPTION', message: nameError };
-    const topic = topics.get(name);
+    const topic = metadata.topic(name);
     if (topic === undefined) {
       return { error: 'UNKNOWN_TOPIC_OR_PARTITION', message: `The topic '${name}' does not exist.` };
     }
@@ -100,7 +96,7 @@ export class ConfigChanges {
     const after = result.configs;
     return catchConfigException('INVALID_CONFIG', () => {
       validateTopicOverrides(after, settings);
-      this.#topics.set(topic, after);
+      this.#topics.set(name, after);
     });
   }
 

@@ -1,5 +1,5 @@
 import type { EventBus } from '#core/events/event-bus.ts';
-import type { ClusterFile } from '#core/log/directory/cluster-file.ts';
+import type { ClusterStore } from '#core/log/directory/cluster-file.ts';
 
 /**
  * A level of `transaction.version`.
@@ -7,6 +7,8 @@ import type { ClusterFile } from '#core/log/directory/cluster-file.ts';
  */
 export type TransactionVersion = 0 | 1 | 2;
 
+/** The feature that enables eligible leader replicas (KIP-966). */
+export const ELR_FEATURE = 'eligible.leader.replicas.version';
 const TRANSACTION_VERSION = 'transaction.version';
 const METADATA_VERSION = 'metadata.version';
 
@@ -47,13 +49,13 @@ export interface FeatureUpdate {
  */
 export class FinalizedFeatures {
   readonly #bus: EventBus;
-  readonly #file: ClusterFile;
+  readonly #store: ClusterStore;
   readonly #profile: FeatureSet;
   readonly #nodeId: number;
 
   /** `options.initial` overrides the stored level of `transaction.version`. */
   constructor(
-    file: ClusterFile,
+    store: ClusterStore,
     options: {
       readonly bus: EventBus;
       readonly profile: FeatureSet;
@@ -62,33 +64,34 @@ export class FinalizedFeatures {
     },
   ) {
     this.#bus = options.bus;
-    this.#file = file;
+    this.#store = store;
     this.#profile = options.profile;
     this.#nodeId = options.nodeId;
     const max = options.profile.transactionVersionMax;
-    const level = Math.min(options.initial ?? file.state.transactionVersion ?? max, max);
-    if (level !== file.state.transactionVersion) {
-      file.update({ transactionVersion: level, featuresEpoch: this.epoch + 1 });
+    const level = Math.min(options.initial ?? store.state.transactionVersion ?? max, max);
+    if (level !== store.state.transactionVersion) {
+      store.update({ transactionVersion: level, featuresEpoch: this.epoch + 1 });
     }
   }
 
   get transactionVersion(): TransactionVersion {
-    return (this.#file.state.transactionVersion ?? this.#profile.transactionVersionMax) as TransactionVersion;
+    return (this.#store.state.transactionVersion ??
+      this.#profile.transactionVersionMax) as TransactionVersion;
   }
 
   /** Applies immediately. Clients detect the change by the higher features epoch in their next ApiVersions response. */
   set transactionVersion(level: TransactionVersion) {
-    this.#file.update({ transactionVersion: level, featuresEpoch: this.epoch + 1 });
+    this.#store.update({ transactionVersion: level, featuresEpoch: this.epoch + 1 });
     this.#bus.publish('broker.featuresChanged', { transactionVersion: level });
   }
 
   /** The finalized features epoch, incremented on every change. */
   get epoch(): number {
-    return this.#file.state.featuresEpoch;
+    return this.#store.state.featuresEpoch;
   }
 
   all(): readonly Feature[] {
-    const changed = this.#file.state.featureLevels;
+    const changed = this.#store.state.featureLevels;
     return this.#profile.features.map((feature) => {
       const { name } = feature;
       const level = name === TRANSACTION_VERSION ? this.transactionVersion : (changed[name] ?? feature.level);
@@ -118,9 +121,9 @@ export class FinalizedFeatures {
     if (changed.length === 0) return;
     const levels = Object.fromEntries(changed.map(({ feature, level }) => [feature, level]));
     const { [TRANSACTION_VERSION]: transactionVersion = this.transactionVersion, ...others } = levels;
-    this.#file.update({
+    this.#store.update({
       transactionVersion,
-      featureLevels: { ...this.#file.state.featureLevels, ...others },
+      featureLevels: { ...this.#store.state.featureLevels, ...others },
       featuresEpoch: this.epoch + 1,
     });
     this.#bus.publish('broker.featuresChanged', { transactionVersion });

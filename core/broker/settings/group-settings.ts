@@ -7,7 +7,7 @@ import {
 } from '#core/config/broker/group-config.ts';
 import { CONFIG_TYPES, parseValue } from '#core/config/definition/config-def.ts';
 import type { ConsumerGroupTimings } from '#core/coordinator/group/consumer/consumer-context.ts';
-import type { ClusterFile } from '#core/log/directory/cluster-file.ts';
+import type { ClusterStore, StoredGroup } from '#core/log/directory/cluster-file.ts';
 import type { BrokerSettings } from './broker-settings.ts';
 import type { ConfigEntry, ConfigSynonym } from './config-entry.ts';
 import { CONFIG_SOURCES, formatConfigEntryValue } from './config-entry.ts';
@@ -20,14 +20,22 @@ const NO_OVERRIDES: GroupOverrides = {};
  * @see Kafka's `GroupConfigManager`
  */
 export class GroupSettings {
-  readonly #file: ClusterFile;
+  readonly #store: ClusterStore;
   readonly #settings: BrokerSettings;
-  #overrides: ReadonlyMap<string, GroupOverrides>;
+  #index:
+    | { readonly stored: readonly StoredGroup[]; readonly overrides: ReadonlyMap<string, GroupOverrides> }
+    | undefined;
 
-  constructor(file: ClusterFile, settings: BrokerSettings) {
-    this.#file = file;
+  constructor(store: ClusterStore, settings: BrokerSettings) {
+    this.#store = store;
     this.#settings = settings;
-    this.#overrides = new Map(file.state.groupConfigs.map(({ groupId, configs }) => [groupId, configs]));
+  }
+
+  get #overrides(): ReadonlyMap<string, GroupOverrides> {
+    const stored = this.#store.state.groupConfigs;
+    if (this.#index?.stored !== stored)
+      this.#index = { stored, overrides: new Map(stored.map(({ groupId, configs }) => [groupId, configs])) };
+    return this.#index.overrides;
   }
 
   /** Returns the IDs of the groups that have overrides. */
@@ -51,8 +59,7 @@ export class GroupSettings {
     const after = new Map([...this.#overrides, ...changes]);
     for (const [groupId, configs] of changes) if (Object.keys(configs).length === 0) after.delete(groupId);
     const groupConfigs = [...after].map(([groupId, configs]) => ({ groupId, configs }));
-    this.#file.update({ groupConfigs });
-    this.#overrides = after;
+    this.#store.update({ groupConfigs });
   }
 
   /** Returns the effective session timeout and intervals of a consumer protocol group. */

@@ -1,5 +1,7 @@
+import { requireNonNull } from '#core/base/assert.ts';
 import type { TopicOverrides } from '#core/config/broker/topic-config.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
+import type { LogManager } from '#core/log/log-manager.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import {
   CLUSTER_METADATA,
@@ -7,9 +9,12 @@ import {
   isInternalTopic,
   TRANSACTION_STATE,
 } from '#core/protocol/internal-topics.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
+import type { ControllerChannel } from '../metadata/controller-channel.ts';
+import type { MetadataCache, Topic } from '../metadata/metadata-cache.ts';
+import type { HostedPartitions } from '../replica/hosted-partitions.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
 import { validateTopicOverrides } from '../settings/topic-settings.ts';
-import type { Topic, TopicCatalog, TopicInit } from './topic-catalog.ts';
 import { namesCollide, validateTopicName } from './topic-names.ts';
 
 /**
@@ -32,6 +37,27 @@ export interface NewTopic {
   readonly configs: readonly { readonly name: string; readonly value: string | null }[];
 }
 
+/** The validated parameters of a topic to create. */
+export interface TopicInit {
+  readonly name: string;
+  readonly partitions: number;
+  readonly overrides: TopicOverrides;
+  /** Defaults to `default.replication.factor`. It is capped at the number of brokers. */
+  readonly replicationFactor?: number | undefined;
+  /** The replicas of each partition. If absent, the controller places them. */
+  readonly assignments?: readonly (readonly number[])[];
+}
+
+type TopicLayout = Pick<TopicInit, 'partitions' | 'assignments'> & { readonly replicationFactor: number };
+
+export interface TopicCreationOptions {
+  readonly settings: BrokerSettings;
+  readonly metadata: MetadataCache;
+  readonly channel: ControllerChannel;
+  readonly logs: LogManager;
+  readonly partitions: HostedPartitions;
+}
+
 /** An error with Kafka's error message. */
 export interface AdminApiError {
   readonly error: ErrorName;
@@ -43,14 +69,14 @@ export interface AdminApiError {
  * @see Kafka's `ControllerApis`, `ReplicationControlManager`, `AutoTopicCreationManager`
  */
 export class TopicCreation {
-  readonly #nodeId: number;
+  readonly #options: TopicCreationOptions;
   readonly #settings: BrokerSettings;
-  readonly #topics: TopicCatalog;
+  readonly #metadata: MetadataCache;
 
-  constructor(nodeId: number, settings: BrokerSettings, topics: TopicCatalog) {
-    this.#nodeId = nodeId;
-    this.#settings = settings;
-    this.#topics = topics;
+  constructor(options: TopicCreationOptions) {
+    this.#options = options;
+    this.#settings = options.settings;
+    this.#metadata = options.metadata;
   }
 
   /** Returns an error if the request has too many partitions in total. */
@@ -79,13 +105,56 @@ export class TopicCreation {
     if (nameError !== undefined) return nameError;
     const overrides = this.#parseOverrides(topic);
     if ('error' in overrides) return overrides;
-    const partitions = this.#resolvePartitionCount(topic);
-    if (typeof partitions !== 'number') return partitions;
-    return { name: topic.name, partitions, overrides: overrides.configs };
+    const layout = this.#resolveLayout(topic);
+    return 'error' in layout ? layout : { name: topic.name, overrides: overrides.configs, ...layout };
   }
 
-  createAll(topics: readonly TopicInit[]): readonly Topic[] {
-    return this.#topics.createAll(topics);
+  /** Creates one topic. See `createAll`. */
+  create(init: TopicInit): Topic {
+    return requireNonNull(this.createAll([init])[0], init.name);
+  }
+
+  /**
+   * Creates topics through the controller. Many partitions are created asynchronously; see `HostedPartitions.whenCreated`.
+   * @throws {KafkaError} TOPIC_ALREADY_EXISTS if a name has a directory conflict. No topic is created in that case.
+   * @throws {ControllerUnreachableError}
+   * @throws On an I/O error.
+   */
+  createAll(inits: readonly TopicInit[]): readonly Topic[] {
+    if (inits.length === 0) return [];
+    for (const { name } of inits) {
+      const other = this.findDirectoryConflict(name);
+      if (other !== undefined)
+        throw new KafkaError(
+          'TOPIC_ALREADY_EXISTS',
+          `Topic '${name}' collides with existing topic: ${other}`,
+        );
+    }
+    const defaultFactor = this.#settings.values['default.replication.factor'];
+    this.#options.channel.controller.createTopics(
+      inits.map(({ name, partitions, overrides, replicationFactor = defaultFactor, assignments }) => ({
+        name,
+        configs: overrides,
+        count: partitions,
+        replicationFactor,
+        assignments,
+      })),
+    );
+    return inits.map(({ name }) => requireNonNull(this.#metadata.topic(name), name));
+  }
+
+  /**
+   * Returns the name of the topic whose directories a new topic would share: an existing topic, one that is still being deleted,
+   * or one in `planned`. The comparison is case-insensitive if the file system is.
+   */
+  findDirectoryConflict(name: string, planned: Iterable<string> = []): string | undefined {
+    const { logs, partitions } = this.#options;
+    const internal = isInternalTopic(name) ? [] : [CONSUMER_OFFSETS, TRANSACTION_STATE];
+    const existing = this.#metadata.topics().map((topic) => topic.name);
+    const lowerCase = name.toLowerCase();
+    return [...existing, ...partitions.deletingNames(), ...internal, ...planned].find((other) =>
+      logs.ignoresCase ? other.toLowerCase() === lowerCase : other === name,
+    );
   }
 
   /** Auto-creates topics for a Metadata request. Returns the names created, omitting invalid or conflicting ones. */
@@ -104,14 +173,15 @@ export class TopicCreation {
 
   /** Returns a coordinator's internal topic, creating it on first use. */
   getOrCreateInternalTopic(name: string): Topic {
-    const existing = this.#topics.get(name);
+    const existing = this.#metadata.topic(name);
     if (existing !== undefined) return existing;
     const settings = this.#settings.values;
     switch (name) {
       case TRANSACTION_STATE:
-        return this.#topics.create({
+        return this.create({
           name,
           partitions: settings['transaction.state.log.num.partitions'],
+          replicationFactor: settings['transaction.state.log.replication.factor'],
           overrides: {
             'cleanup.policy': 'compact',
             'compression.type': 'uncompressed',
@@ -121,9 +191,10 @@ export class TopicCreation {
           },
         });
       default:
-        return this.#topics.create({
+        return this.create({
           name: CONSUMER_OFFSETS,
           partitions: settings['offsets.topic.num.partitions'],
+          replicationFactor: settings['offsets.topic.replication.factor'],
           overrides: {
             'cleanup.policy': 'compact',
             'compression.type': 'producer',
@@ -133,23 +204,38 @@ export class TopicCreation {
     }
   }
 
-  /** Validates a manual replica assignment. Returns undefined if it is valid. */
-  validateAssignment(brokerIds: readonly number[]): AdminApiError | undefined {
+  /**
+   * Validates the manual assignment of one partition. Returns undefined if it is valid.
+   * @param replicationFactor The number of replicas of the topic's other partitions, if it has any.
+   */
+  validateAssignment(
+    brokerIds: readonly number[],
+    replicationFactor = brokerIds.length,
+  ): AdminApiError | undefined {
     if (brokerIds.length === 0) {
       return invalidAssignment('The manual partition assignment includes an empty replica list.');
     }
-    const unknownBrokerId = brokerIds.find((id) => id !== this.#nodeId);
+    const unknownBrokerId = brokerIds.find((id) => !this.#metadata.nodeIds.includes(id));
     if (unknownBrokerId !== undefined) {
       return invalidAssignment(
         `The manual partition assignment includes broker ${unknownBrokerId}, but no such broker is registered.`,
       );
     }
-    if (brokerIds.length > 1) {
+    const repeated = brokerIds.find((id, i) => brokerIds.indexOf(id) < i);
+    if (repeated !== undefined)
       return invalidAssignment(
-        `The manual partition assignment includes the broker ${this.#nodeId} more than once.`,
+        `The manual partition assignment includes the broker ${repeated} more than once.`,
+      );
+    if (brokerIds.length !== replicationFactor) {
+      return invalidAssignment(
+        `The manual partition assignment includes a partition with ${brokerIds.length} replica(s), but this is not ` +
+          `consistent with previous partitions, which have ${replicationFactor} replica(s).`,
       );
     }
-    return undefined;
+    if (brokerIds.some((id) => this.#metadata.isAlive(id))) return undefined;
+    return invalidAssignment(
+      'All brokers specified in the manual partition assignment are fenced or in controlled shutdown.',
+    );
   }
 
   #validateName(name: string, planned: readonly string[]): AdminApiError | undefined {
@@ -158,12 +244,12 @@ export class TopicCreation {
     }
     const invalidReason = validateTopicName(name);
     if (invalidReason !== undefined) return createError('INVALID_TOPIC_EXCEPTION', invalidReason);
-    if (this.#topics.get(name) !== undefined) {
+    if (this.#metadata.topic(name) !== undefined) {
       return createError('TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
     }
     const other =
-      this.#topics.findDirectoryConflict(name, planned) ??
-      [...this.#topics.all()].find((topic) => namesCollide(name, topic.name))?.name;
+      this.findDirectoryConflict(name, planned) ??
+      this.#metadata.topics().find((topic) => namesCollide(name, topic.name))?.name;
     if (other === undefined) return undefined;
     return other === name
       ? createError('TOPIC_ALREADY_EXISTS', `Topic '${name}' is marked for deletion.`)
@@ -189,9 +275,9 @@ export class TopicCreation {
     }
   }
 
-  #resolvePartitionCount(topic: NewTopic): number | AdminApiError {
+  #resolveLayout(topic: NewTopic): TopicLayout | AdminApiError {
     const { numPartitions, replicationFactor, assignments } = topic;
-    if (assignments.length > 0) return this.#countAssignedPartitions(topic);
+    if (assignments.length > 0) return this.#resolveManualLayout(topic);
     if (replicationFactor < -1 || replicationFactor === 0) {
       const message = 'Replication factor must be larger than 0, or -1 to use the default value.';
       return createError('INVALID_REPLICATION_FACTOR', message);
@@ -204,22 +290,24 @@ export class TopicCreation {
     }
     const replicas =
       replicationFactor === -1 ? this.#settings.values['default.replication.factor'] : replicationFactor;
-    if (replicas > 1) {
+    const brokerCount = this.#metadata.nodeIds.length;
+    if (replicas > brokerCount) {
       return createError(
         'INVALID_REPLICATION_FACTOR',
         `Unable to replicate the partition ${replicas} time(s): The target replication factor of ${replicas} ` +
-          'cannot be reached because only 1 broker(s) are registered or some brokers have all their log ' +
+          `cannot be reached because only ${brokerCount} broker(s) are registered or some brokers have all their log ` +
           'directories cordoned.',
       );
     }
-    return numPartitions === -1 ? this.#settings.values['num.partitions'] : numPartitions;
+    const partitions = numPartitions === -1 ? this.#settings.values['num.partitions'] : numPartitions;
+    return { partitions, replicationFactor: replicas };
   }
 
-  #countAssignedPartitions({
+  #resolveManualLayout({
     numPartitions,
     replicationFactor,
     assignments,
-  }: NewTopic): number | AdminApiError {
+  }: NewTopic): TopicLayout | AdminApiError {
     const prefix = 'A manual partition assignment was specified, but';
     if (replicationFactor !== -1) {
       return createError('INVALID_REQUEST', `${prefix} replication factor was not set to -1.`);
@@ -228,6 +316,7 @@ export class TopicCreation {
       return createError('INVALID_REQUEST', `${prefix} numPartitions was not set to -1.`);
     }
     const indexes = new Set<number>();
+    const factor = assignments[0]?.brokerIds.length ?? 0;
     for (const { partitionIndex, brokerIds } of assignments) {
       if (indexes.has(partitionIndex)) {
         return invalidAssignment(
@@ -235,7 +324,7 @@ export class TopicCreation {
         );
       }
       indexes.add(partitionIndex);
-      const assignmentError = this.validateAssignment(brokerIds);
+      const assignmentError = this.validateAssignment(brokerIds, factor);
       if (assignmentError !== undefined) return assignmentError;
     }
     for (let index = 0; index < assignments.length; index++) {
@@ -243,7 +332,12 @@ export class TopicCreation {
         return invalidAssignment('partitions should be a consecutive 0-based integer sequence');
       }
     }
-    return assignments.length;
+    const sorted = assignments.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
+    return {
+      partitions: sorted.length,
+      replicationFactor: factor,
+      assignments: sorted.map(({ brokerIds }) => brokerIds),
+    };
   }
 }
 

@@ -1,8 +1,4 @@
 import type { Clock } from '#core/base/clock.ts';
-import { ignoreDiskError } from '#core/base/disk-error.ts';
-import { groupBy } from '#core/base/group-by.ts';
-import type { ClusterFile } from '#core/log/directory/cluster-file.ts';
-import type { LogManager } from '#core/log/log-manager.ts';
 
 /** Maximum wait for a topic deletion, which another process can block indefinitely by keeping a directory open. */
 const WAIT_MS_MAX = 10_000;
@@ -18,12 +14,12 @@ interface DeletedTopic {
  */
 export class TopicDeletions {
   readonly #clock: Clock;
-  readonly #file: ClusterFile;
+  readonly #onCompleted: (topicIds: readonly string[]) => void;
   readonly #pending = new Map<string, Promise<void>>();
 
-  constructor(clock: Clock, file: ClusterFile) {
+  constructor(clock: Clock, onCompleted: (topicIds: readonly string[]) => void) {
     this.#clock = clock;
-    this.#file = file;
+    this.#onCompleted = onCompleted;
   }
 
   /** Returns the reserved names. */
@@ -31,25 +27,15 @@ export class TopicDeletions {
     return this.#pending.keys();
   }
 
-  /** Resumes the deletions that a crash or shutdown interrupted. */
-  resume(logs: LogManager): void {
-    const logsById = groupBy([...logs.partitions()], ({ topicId }) => topicId);
-    const finished: string[] = [];
-    for (const id of this.#file.state.deletedTopicIds) {
-      const partitions = (logsById.get(id) ?? []).map(({ topicPartition }) => topicPartition);
-      const renames = partitions.flatMap((partition) => logs.delete(partition) ?? []);
-      const name = partitions[0]?.topic;
-      if (name === undefined || renames.length === 0) finished.push(id);
-      else this.track([{ name, id }], renames);
-    }
-    this.#removeIds(finished);
+  has(name: string): boolean {
+    return this.#pending.has(name);
   }
 
   /** Reserves the topic names until all deletion steps resolve. If a step resolves to false, the next startup completes the deletion. */
   track(topics: readonly DeletedTopic[], steps: readonly Promise<unknown>[]): void {
     const finish = (): void => {
       for (const { name } of topics) this.#pending.delete(name);
-      this.#removeIds(topics.map(({ id }) => id));
+      this.#onCompleted(topics.map(({ id }) => id));
     };
     if (steps.length === 0) {
       finish();
@@ -68,13 +54,5 @@ export class TopicDeletions {
     return new Promise((resolve, reject) => {
       done.finally(this.#clock.schedule(WAIT_MS_MAX, resolve)).then(resolve, reject);
     });
-  }
-
-  #removeIds(ids: readonly string[]): void {
-    if (ids.length === 0) return;
-    const finished = new Set(ids);
-    const deletedTopicIds = this.#file.state.deletedTopicIds.filter((id) => !finished.has(id));
-    // Ignore a write error: a leftover topic ID is harmless, and the next broker startup removes it.
-    ignoreDiskError(() => this.#file.update({ deletedTopicIds }));
   }
 }

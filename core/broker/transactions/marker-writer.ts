@@ -6,11 +6,11 @@ import type { MarkerLog, TransactionMarkers } from '#core/coordinator/transactio
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
-import type { ReplicaManager } from '../replica/replica-manager.ts';
-import type { TopicCatalog } from '../topics/topic-catalog.ts';
+import type { MetadataCache } from '../metadata/metadata-cache.ts';
+import { ACKS_ALL, type ReplicaManager } from '../replica/replica-manager.ts';
 
 export interface MarkerWriterOptions {
-  readonly topics: TopicCatalog;
+  readonly metadata: MetadataCache;
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
 }
@@ -37,7 +37,7 @@ export class MarkerWriter implements MarkerLog {
   }
 
   exists(topicPartition: TopicPartition): boolean {
-    return this.#options.topics.log(topicPartition) !== undefined;
+    return this.#options.metadata.partition(topicPartition) !== undefined;
   }
 
   #write(marker: TransactionMarkers, topicPartition: TopicPartition): ErrorName {
@@ -53,7 +53,11 @@ export class MarkerWriter implements MarkerLog {
       coordinatorEpoch,
       timestamp: this.#clock.nowMs(),
     });
-    const result = replicas.append(topicPartition, batch, { origin: 'coordinator', transactionVersion });
+    const result = replicas.append(topicPartition, batch, {
+      origin: 'coordinator',
+      requiredAcks: ACKS_ALL,
+      transactionVersion,
+    });
     assert(!(result instanceof Promise), 'a marker must be appended synchronously');
     return result.error;
   }

@@ -7,8 +7,9 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { CheckRecorder, ProduceCheck } from '#core/events/produce-checks.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import type { MetadataCache } from '../metadata/metadata-cache.ts';
+import type { ReplicaManager } from '../replica/replica-manager.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
-import type { TopicCatalog } from '../topics/topic-catalog.ts';
 
 /**
  * The KIP-890 support of a request version: `defaultError` has none, `abortableError` supports TRANSACTION_ABORTABLE, and
@@ -48,7 +49,8 @@ const NOT_REQUIRED: PartitionVerification = { error: 'NONE', guard: undefined };
 export interface TransactionVerificationOptions {
   readonly bus: EventBus;
   readonly settings: BrokerSettings;
-  readonly topics: TopicCatalog;
+  readonly metadata: MetadataCache;
+  readonly replicas: ReplicaManager;
   readonly transactions: TransactionCoordinator;
 }
 
@@ -64,14 +66,16 @@ export class TransactionVerification {
   readonly #clock: Clock;
   readonly #bus: EventBus;
   readonly #settings: BrokerSettings;
-  readonly #topics: TopicCatalog;
+  readonly #metadata: MetadataCache;
+  readonly #replicas: ReplicaManager;
   readonly #transactions: TransactionCoordinator;
 
   constructor(clock: Clock, options: TransactionVerificationOptions) {
     this.#clock = clock;
     this.#bus = options.bus;
     this.#settings = options.settings;
-    this.#topics = options.topics;
+    this.#metadata = options.metadata;
+    this.#replicas = options.replicas;
     this.#transactions = options.transactions;
   }
 
@@ -114,7 +118,7 @@ export class TransactionVerification {
     const results = new Map<string, PartitionVerification>();
     const toVerify: PartitionToVerify[] = [];
     for (const { topic, partition, baseSequence, checks } of partitions) {
-      const log = this.#topics.log({ topic, partition });
+      const log = this.#replicas.leaderLog({ topic, partition });
       const currentEpoch = log?.findProducerEpoch(producerId);
       const isFenced = currentEpoch !== undefined && producerEpoch < currentEpoch;
       checks?.record('epochBeforeVerification', !isFenced, { producerEpoch, currentEpoch });
@@ -183,7 +187,7 @@ export class TransactionVerification {
     partitions: readonly TopicPartition[],
   ): readonly ErrorName[] {
     const { transactionalId, producerId, producerEpoch } = request;
-    if (this.#topics.get(TRANSACTION_STATE) === undefined) {
+    if (this.#metadata.topic(TRANSACTION_STATE) === undefined) {
       return partitions.map(() => 'COORDINATOR_NOT_AVAILABLE');
     }
     const coordinatorRequest = { transactionalId, producerId, producerEpoch, partitions };

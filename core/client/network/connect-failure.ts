@@ -1,10 +1,10 @@
 import { describeError, type Message } from '#core/base/message.ts';
 import { TlsError, type TlsSettings } from '#core/base/network.ts';
+import type { ClientConnection } from '#core/protocol/client-connection.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { ConnectionError } from '../connection-error.ts';
 import { connectionMessage } from '../connection-messages.ts';
 import { formatAddress, type Node } from './cluster.ts';
-import type { Connection } from './connection.ts';
 
 /** The content type and major version of a TLS alert record. */
 const TLS_ALERT_PREFIX = Buffer.from([0x15, 0x03]);
@@ -14,7 +14,7 @@ interface ConnectAttempt {
   readonly node: Node;
   readonly tls: TlsSettings | undefined;
   /** Undefined if the socket did not open. */
-  readonly connection: Connection | undefined;
+  readonly connection: ClientConnection | undefined;
 }
 
 /** Diagnoses a failed connection attempt. A failure that a restarting broker could also cause stays retriable. */

@@ -1,4 +1,6 @@
 import type { NetworkSocket } from '#core/base/network.ts';
+import type { ConnectionContext } from '#core/protocol/client-connection.ts';
+import { ClientConnection } from '#core/protocol/client-connection.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
@@ -11,8 +13,6 @@ import { createUnsupportedVersionError, NodeApiVersions } from './api-versions.t
 import type { ExponentialBackoff } from './backoff.ts';
 import { formatAddress, type Node } from './cluster.ts';
 import { toConnectionError } from './connect-failure.ts';
-import type { ConnectionContext } from './connection.ts';
-import { Connection } from './connection.ts';
 
 const CLIENT_SOFTWARE = { clientSoftwareName: 'fencepost', clientSoftwareVersion: '0.1.0' };
 
@@ -48,7 +48,7 @@ export class NodeConnection {
   readonly #context: NodeConnectionContext;
   #node: Node;
   #state: 'disconnected' | 'connecting' | 'ready' = 'disconnected';
-  #connection: Connection | undefined;
+  #connection: ClientConnection | undefined;
   #versions: NodeApiVersions | undefined;
   #failures = 0;
   #retryAtMs = 0;
@@ -67,7 +67,7 @@ export class NodeConnection {
     return this.#state;
   }
   /** The connection, once it is ready for requests. */
-  get connection(): Connection | undefined {
+  get connection(): ClientConnection | undefined {
     return this.#state === 'ready' ? this.#connection : undefined;
   }
   /** The node's API versions, or `undefined` if it is not connected. */
@@ -145,7 +145,7 @@ export class NodeConnection {
     this.#context.onChange();
   }
 
-  async #authenticate(connection: Connection, versions: NodeApiVersions): Promise<void> {
+  async #authenticate(connection: ClientConnection, versions: NodeApiVersions): Promise<void> {
     const { clock, security } = this.#context.platform;
     if (security?.sasl === undefined) return;
     const lifetimeMs = await authenticate(security.sasl, formatAddress(connection.node), (api, body) => {
@@ -156,14 +156,14 @@ export class NodeConnection {
     this.#renewSessionAtMs = clock.monotonicMs() + lifetimeMs * SESSION_RENEWAL_FRACTION;
   }
 
-  async #openConnection(): Promise<Connection> {
+  async #openConnection(): Promise<ClientConnection> {
     const node = this.#node;
     const socket = await this.#open(node);
     if (this.#isClosed || node !== this.#node) {
       socket.destroy();
       throw new KafkaError('NETWORK_EXCEPTION', `Node ${node.id} is no longer wanted at this address`);
     }
-    const connection = new Connection(this.#context.connections, socket, node, () =>
+    const connection = new ClientConnection(this.#context.connections, socket, node, () =>
       this.#handleConnectionChange(),
     );
     this.#connection = connection;
@@ -200,7 +200,7 @@ export class NodeConnection {
   /**
    * Requests the broker's API versions. If it rejects the request's own version, retries with the version it offers.
    */
-  async #fetchApiVersions(connection: Connection): Promise<ResponseData<typeof ApiVersions>> {
+  async #fetchApiVersions(connection: ClientConnection): Promise<ResponseData<typeof ApiVersions>> {
     const maxVersion = this.#context.versionLimits[ApiVersions.key] ?? ApiVersions.versions[1];
     const first = await this.#send(connection, ApiVersions, maxVersion, CLIENT_SOFTWARE);
     if (first.errorCode === 0) return first;
@@ -212,7 +212,7 @@ export class NodeConnection {
   }
 
   async #send<A>(
-    connection: Connection,
+    connection: ClientConnection,
     api: A,
     version: number,
     body: EncodableRequest<A>,

@@ -16,8 +16,8 @@ export const BROKER_COMPRESSION_TYPES = [
 const LONG_MAX = '9223372036854775807';
 
 /**
- * The broker configuration, with Kafka 4.3 defaults and limits. Omits replication, controller, listener, security,
- * quota and tiered storage settings. To work on a single node, internal topics default to a replication factor and
+ * The broker configuration, with Kafka 4.3 defaults and limits. Omits security, quota, tiered storage and most
+ * replication and controller settings. To work on a single node, internal topics default to a replication factor and
  * minimum ISR of 1.
  * @see Kafka's `AbstractKafkaConfig` and the config classes it merges
  */
@@ -38,6 +38,23 @@ export const BROKER_CONFIG = defineConfig({
     type: 'boolean',
     default: 'true',
     about: 'Whether a Metadata request for a missing topic creates it.',
+  },
+  'auto.leader.rebalance.enable': {
+    type: 'boolean',
+    default: 'true',
+    about: 'Whether the controller periodically moves leadership back to the preferred replicas.',
+  },
+  'broker.heartbeat.interval.ms': {
+    type: 'int',
+    default: '2000',
+    min: 1,
+    about: 'Interval between the heartbeats of a broker to the controller.',
+  },
+  'broker.session.timeout.ms': {
+    type: 'int',
+    default: '9000',
+    min: 1,
+    about: 'How long the controller waits for a heartbeat before it fences a broker.',
   },
   'compression.gzip.level': {
     type: 'int',
@@ -198,6 +215,12 @@ export const BROKER_CONFIG = defineConfig({
     type: 'int',
     default: '6000',
     about: 'Minimum session timeout a member may request.',
+  },
+  'leader.imbalance.check.interval.seconds': {
+    type: 'long',
+    default: '300',
+    min: 1,
+    about: 'Interval of the automatic preferred leader election.',
   },
   'log.cleaner.backoff.ms': {
     type: 'long',
@@ -496,10 +519,16 @@ export const BROKER_CONFIG = defineConfig({
     default: '5000',
     about: 'How often high watermarks are written to their checkpoint file.',
   },
+  'replica.lag.time.max.ms': {
+    type: 'long',
+    default: '30000',
+    min: 1,
+    about: 'A follower that has not caught up with the leader for this long is removed from the ISR.',
+  },
   'request.timeout.ms': {
     type: 'int',
     default: '30000',
-    about: 'How long the broker waits for its own coordinators.',
+    about: 'How long the broker waits for a coordinator or another broker.',
   },
   'socket.request.max.bytes': {
     type: 'int',

@@ -29,7 +29,8 @@ type ListenerSettings = { readonly [Key in (typeof LISTENER_KEYS)[number]]?: str
 
 const LISTENER = /^(\w[\w-]*):\/\/(?:\[([\w:.%]+)\]|([\w.-]*)):(\d+)$/;
 const WILDCARD_HOSTS = ['0.0.0.0', '::'];
-const PORT_MAX = 65_535;
+/** The highest TCP port. */
+export const PORT_MAX = 65_535;
 
 /**
  * Returns the listeners to bind. The first accepts connections on 127.0.0.1:`port`, and is added unless a configured one

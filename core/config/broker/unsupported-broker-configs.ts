@@ -53,8 +53,8 @@ export const IGNORED_DYNAMIC_CONFIGS: ConfigTable = Object.fromEntries(
 export const UNSUPPORTED_STATIC_CONFIGS: ReadonlySet<string> = new Set(
   splitKeys(`
     advertised.listeners alter.config.policy.class.name alter.log.dirs.replication.quota.window.num
-    alter.log.dirs.replication.quota.window.size.seconds authorizer.class.name auto.leader.rebalance.enable
-    broker.heartbeat.interval.ms broker.id broker.rack broker.session.timeout.ms client.quota.callback.class
+    alter.log.dirs.replication.quota.window.size.seconds authorizer.class.name
+    broker.id broker.rack client.quota.callback.class
     config.providers connection.failed.authentication.delay.ms connections.max.reauth.ms controlled.shutdown.enable
     controller.listener.names controller.quorum.append.linger.ms controller.quorum.auto.join.enable
     controller.quorum.bootstrap.servers controller.quorum.election.backoff.max.ms controller.quorum.election.timeout.ms
@@ -78,7 +78,7 @@ export const UNSUPPORTED_STATIC_CONFIGS: ReadonlySet<string> = new Set(
     group.streams.min.assignment.interval.ms group.streams.min.heartbeat.interval.ms
     group.streams.min.session.timeout.ms group.streams.num.standby.replicas group.streams.session.timeout.ms
     initial.broker.registration.timeout.ms inter.broker.listener.name kafka.metrics.polling.interval.secs
-    kafka.metrics.reporters leader.imbalance.check.interval.seconds listener.security.protocol.map listeners log.dir
+    kafka.metrics.reporters listener.security.protocol.map listeners log.dir
     log.dir.failure.timeout.ms log.dirs metadata.log.dir metadata.log.max.record.bytes.between.snapshots
     metadata.log.max.snapshot.interval.ms metadata.log.segment.bytes metadata.log.segment.ms
     metadata.max.idle.interval.ms metadata.max.retention.bytes metadata.max.retention.ms metric.reporters
@@ -94,7 +94,7 @@ export const UNSUPPORTED_STATIC_CONFIGS: ReadonlySet<string> = new Set(
     remote.log.reader.max.pending.tasks remote.log.storage.manager.class.name remote.log.storage.manager.class.path
     remote.log.storage.manager.impl.prefix remote.log.storage.system.enable replica.fetch.backoff.ms
     replica.fetch.max.bytes replica.fetch.min.bytes replica.fetch.response.max.bytes replica.fetch.wait.max.ms
-    replica.lag.time.max.ms replica.selector.class replica.socket.receive.buffer.bytes replica.socket.timeout.ms
+    replica.selector.class replica.socket.receive.buffer.bytes replica.socket.timeout.ms
     replication.quota.window.num replication.quota.window.size.seconds sasl.client.callback.handler.class
     sasl.enabled.mechanisms sasl.jaas.config sasl.kerberos.kinit.cmd sasl.kerberos.min.time.before.relogin
     sasl.kerberos.principal.to.local.rules sasl.kerberos.service.name sasl.kerberos.ticket.renew.jitter

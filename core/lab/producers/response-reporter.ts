@@ -1,12 +1,8 @@
 import { preview } from '#core/base/preview.ts';
-import type {
-  BatchSentNotice,
-  ClientObserver,
-  ProducerStateNotice,
-  ResponseNotice,
-} from '#core/client/client-observer.ts';
+import type { BatchSentNotice, ClientObserver, ProducerStateNotice } from '#core/client/client-observer.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { ResponseNotice } from '#core/protocol/client-connection.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 

@@ -1,5 +1,5 @@
 import type { Platform } from '#core/base/platform.ts';
-import { Connection } from '#core/client/network/connection.ts';
+import { ClientConnection } from '#core/protocol/client-connection.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 
 const TIMEOUT_MS = 10_000;
@@ -31,7 +31,7 @@ export async function sendRawRequest<A extends ApiDefinition>(
     topicName: () => undefined,
   };
   const socket = await network.connect(host, port);
-  const connection = new Connection(context, socket, { id: -1, host, port }, () => undefined);
+  const connection = new ClientConnection(context, socket, { id: -1, host, port }, () => undefined);
   try {
     const request = { api, version, body, timeoutMs: TIMEOUT_MS, expectsResponse: true };
     return (await connection.send(request)) as ResponseData<A>;

@@ -3,7 +3,7 @@
  * from the start of the log to the last mapped offset.
  *
  * The round yields regularly, so appends and reads continue. Retention is suspended meanwhile (`isBeingCleaned`), and
- * closing or deleting the log cancels the round.
+ * closing, deleting or truncating the log cancels the round.
  * @see Kafka's `Cleaner`
  */
 
@@ -69,7 +69,9 @@ class CleaningRound {
     this.#range = range;
     this.#offsetMap = new OffsetMap(keysMax);
     this.#task = new Task({ clock: state.environment.clock });
-    this.#isCancelled = () => state.isClosed || signal?.aborted === true;
+    const { truncationCount } = state;
+    this.#isCancelled = () =>
+      state.isClosed || state.truncationCount !== truncationCount || signal?.aborted === true;
     this.#nowMs = state.environment.clock.nowMs();
   }
 

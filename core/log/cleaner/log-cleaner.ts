@@ -94,6 +94,12 @@ export class LogCleaner {
       ignoreDiskError(() => this.#writeCheckpoint());
   }
 
+  /** Moves a truncated log's checkpoint back to its active segment, so that the records appended next count as dirty. */
+  onTruncated(log: PartitionLog): void {
+    const checkpointed = this.#firstDirtyOffsets.get(partitionName(log.topicPartition)) ?? 0;
+    if (checkpointed > log.activeSegmentOffset) this.#updateCheckpoint(log, log.activeSegmentOffset);
+  }
+
   /** Cleans logs until none is due, then applies retention. */
   async #cleanDueLogs(): Promise<void> {
     for (let due = this.#findDirtiestLog(); due !== undefined; due = this.#findDirtiestLog()) {
@@ -118,7 +124,8 @@ export class LogCleaner {
 
   *#listCompactedLogs(): Generator<PartitionLog, void> {
     for (const log of this.#options.logs()) {
-      if (log.config['cleanup.policy'].includes('compact') && !this.#uncleanable.has(log)) yield log;
+      if (log.isTruncating || this.#uncleanable.has(log)) continue;
+      if (log.config['cleanup.policy'].includes('compact')) yield log;
     }
   }
 

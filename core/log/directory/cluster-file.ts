@@ -1,5 +1,5 @@
 /**
- * `fencepost.json`, this broker's counterpart of Kafka's metadata log: topics, finalized features, dynamic configuration and the
+ * `fencepost.json`, the controller's counterpart of Kafka's metadata log: topics, finalized features, dynamic configuration and the
  * next producer ID block. Every change replaces the file atomically before it is acknowledged.
  */
 import type { Disk } from '#core/base/disk.ts';
@@ -13,11 +13,39 @@ const FILE_VERSION = 1;
 /** The stored leader epoch of a partition that this broker has never led. */
 export const NO_LEADER_EPOCH = -1;
 
+/** The leader of a partition that has none. */
+export const NO_LEADER = -1;
+
+/**
+ * The replicas and leadership of a partition. Brokers are given by node ID.
+ * @see Kafka's `PartitionRegistration`
+ */
+export interface StoredPartition {
+  /** The first replica is the preferred leader. */
+  readonly replicas: readonly number[];
+  readonly leader: number;
+  readonly isr: readonly number[];
+  /** The eligible leader replicas: those outside the ISR that have every record below the high watermark (KIP-966). */
+  readonly elr: readonly number[];
+  /** The previous leader while the partition has none, otherwise `NO_LEADER`. */
+  readonly lastKnownLeader: number;
+  /** Incremented on every change. */
+  readonly partitionEpoch: number;
+}
+
+/** A member of a cluster with several brokers, and its raw dynamic per-broker configs. */
+export interface StoredBroker {
+  readonly nodeId: number;
+  readonly configs: { readonly [key: string]: string };
+}
+
 export interface StoredTopic {
   readonly name: string;
   readonly id: string;
-  /** The leader epoch of each partition, incremented whenever this broker becomes its leader. */
+  /** The leader epoch of each partition, incremented whenever its leader changes or restarts. */
   readonly leaderEpochs: readonly number[];
+  /** Parallel to `leaderEpochs`. Absent with one broker, which leads every partition. */
+  readonly partitions?: readonly StoredPartition[];
   /** Raw topic-level config overrides. */
   readonly configs: { readonly [key: string]: string };
   /** Set if the topic was found on disk without its configuration. Cleared when it is reconfigured. */
@@ -31,6 +59,8 @@ export interface StoredGroup {
 }
 
 export interface ClusterState {
+  /** Undefined with one broker, whose `meta.properties` has the cluster ID and node ID. */
+  readonly members: { readonly clusterId: string; readonly brokers: readonly StoredBroker[] } | undefined;
   /** Finalized level of `transaction.version`, or undefined if it has not been set yet. */
   readonly transactionVersion: number | undefined;
   /** Finalized levels of the other features, if they were updated. */
@@ -42,7 +72,7 @@ export interface ClusterState {
   readonly topics: readonly StoredTopic[];
   /** IDs of topics whose deletion has not completed. */
   readonly deletedTopicIds: readonly string[];
-  /** Raw dynamic per-broker configs. */
+  /** Raw dynamic per-broker configs. With several brokers, they are stored in `members`. */
   readonly brokerConfigs: { readonly [key: string]: string };
   /** Raw dynamic cluster-wide default configs. */
   readonly brokerDefaultConfigs: { readonly [key: string]: string };
@@ -56,6 +86,7 @@ export interface ClusterState {
 
 /** The state of a new data directory. */
 export const EMPTY_CLUSTER_STATE: ClusterState = {
+  members: undefined,
   transactionVersion: undefined,
   featureLevels: {},
   featuresEpoch: 1,
@@ -77,6 +108,9 @@ export function readClusterState(disk: Disk, directory: string): ClusterState | 
   const path = `${directory}/${CLUSTER_FILE}`;
   return disk.exists(path) ? parseClusterState(path, disk.readFile(path)) : undefined;
 }
+
+/** Read and write access to the cluster state. */
+export type ClusterStore = Pick<ClusterFile, 'state' | 'update'>;
 
 /** The current cluster state and its file. Nothing is written before the first update. */
 export class ClusterFile {
@@ -127,6 +161,7 @@ function parseClusterState(path: string, bytes: Buffer): ClusterState {
     isNonNegativeInteger(value.nextProducerId) &&
     Array.isArray(value.topics) &&
     value.topics.every(isStoredTopic) &&
+    hasValidMembers(value) &&
     (value.groupConfigs === undefined ||
       (Array.isArray(value.groupConfigs) && value.groupConfigs.every(isStoredGroup)));
   if (!isValid)
@@ -146,6 +181,30 @@ function pickKnownFields(value: Partial<ClusterState>): Partial<ClusterState> {
 
 function isNonNegativeInteger(value: unknown): boolean {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
+}
+
+function hasValidMembers({ members, topics = [] }: Partial<ClusterState>): boolean {
+  if (members === undefined) return true;
+  return (
+    typeof members?.clusterId === 'string' &&
+    Array.isArray(members.brokers) &&
+    members.brokers.every((broker, i) => broker?.nodeId === i + 1 && typeof broker.configs === 'object') &&
+    topics.every(
+      ({ partitions, leaderEpochs }) =>
+        Array.isArray(partitions) &&
+        partitions.length === leaderEpochs.length &&
+        partitions.every(isStoredPartition),
+    )
+  );
+}
+
+function isStoredPartition(partition: unknown): boolean {
+  const { replicas, isr, elr, leader, lastKnownLeader, partitionEpoch } = (partition ??
+    {}) as Partial<StoredPartition>;
+  return (
+    [replicas, isr, elr].every(Array.isArray) &&
+    [leader, lastKnownLeader, partitionEpoch].every(Number.isInteger)
+  );
 }
 
 function isStoredGroup(group: unknown): boolean {

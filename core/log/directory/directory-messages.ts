@@ -11,6 +11,12 @@ export const directoryMessage = defineMessages({
   'directory.locked': '{directory} is in use',
   'directory.lockedBy': '{directory} is in use by process {holder}',
   'directory.invalidMetadata': '{path} cannot be used: {reason}',
+  'directory.brokerCount':
+    '{directory} was created with a broker count of {stored} and cannot be opened with {requested}',
+  'directory.clusterMember':
+    '{directory} holds one replica of the cluster in {parent} and cannot be opened alone',
+  'directory.otherBroker':
+    '{directory} does not belong to broker {nodeId} of this cluster: its meta.properties has other IDs',
   'directory.batchBeforeSegment':
     "{path}: the batch at byte {position} ends at offset {offset}, below the segment's base offset. Kafka also fails to start: Split operation is only permitted for segments with overflow",
 });
@@ -26,6 +32,12 @@ export const directoryMessagesKo: Translation<typeof directoryMessage> = {
   'directory.locked': '다른 프로세스에서 {directory} 디렉터리를 사용 중입니다',
   'directory.lockedBy': 'OS 프로세스 {holder}에서 {directory} 디렉터리를 사용 중입니다',
   'directory.invalidMetadata': '{path} 파일을 사용할 수 없습니다: {reason}',
+  'directory.brokerCount':
+    '{directory} 디렉터리는 브로커 {stored}대로 만들어졌으므로 브로커 {requested}대로 열 수 없습니다',
+  'directory.clusterMember':
+    '{directory} 디렉터리는 {parent} 클러스터에 속한 브로커의 것이므로 단독으로 열 수 없습니다',
+  'directory.otherBroker':
+    '{directory} 디렉터리는 이 클러스터의 {nodeId}번 브로커 것이 아닙니다. meta.properties의 ID가 다릅니다',
   'directory.batchBeforeSegment':
     '{path}: {position}번 바이트에 있는 배치의 마지막 오프셋({offset})이 세그먼트의 베이스 오프셋보다 작습니다. Kafka도 시작에 실패합니다: Split operation is only permitted for segments with overflow',
 };

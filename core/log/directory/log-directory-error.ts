@@ -1,7 +1,7 @@
 import { type Message, MessageError } from '#core/base/message.ts';
 
 /** The reason why a data directory cannot be opened. */
-export type LogDirectoryProblem = 'notALogDirectory' | 'locked' | 'unreadable';
+export type LogDirectoryProblem = 'notALogDirectory' | 'locked' | 'unreadable' | 'brokerCount';
 
 /** Thrown when a data directory cannot be opened. */
 export class LogDirectoryError extends MessageError {

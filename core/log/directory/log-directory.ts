@@ -28,7 +28,7 @@ import {
 /** The lock file, which identifies the OS process that is using the directory. */
 export const LOCK_FILE = '.lock';
 export const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown';
-/** Contents of the clean shutdown file. This broker has no broker epoch, so it writes −1. */
+/** Contents of the clean shutdown file. Broker epochs are not stored, so it has −1. */
 export const CLEAN_SHUTDOWN_TEXT = '{"version":0,"brokerEpoch":-1}';
 const SYSTEM_FILES = new Set([
   'lost+found',
@@ -68,14 +68,20 @@ export interface OpenedDirectory {
 export function openDirectory(
   disk: Disk,
   directory: string,
-  init: { readonly random: Random; readonly nodeId: number },
+  init: { readonly random: Random; readonly nodeId: number; readonly clusterId?: string | undefined },
 ): OpenedDirectory {
   try {
     const isNew = needsInitialization(disk, directory);
     if (isNew) disk.makeDirectory(directory);
     const lock = lockDirectory(disk, directory);
     try {
-      const meta = isNew ? generateMetaProperties(init.random, init.nodeId) : readMeta(disk, directory);
+      const { random, nodeId, clusterId } = init;
+      const meta = isNew ? generateMetaProperties(random, nodeId, clusterId) : readMeta(disk, directory);
+      if (clusterId !== undefined && (meta.clusterId !== clusterId || meta.nodeId !== nodeId))
+        throw new LogDirectoryError(
+          'unreadable',
+          directoryMessage('directory.otherBroker', { directory, nodeId }),
+        );
       const checkpoints = readCheckpoints(disk, directory);
       const hadCleanShutdown = disk.exists(`${directory}/${CLEAN_SHUTDOWN_FILE}`);
       if (isNew) writeMetaProperties(disk, directory, meta);
@@ -110,7 +116,7 @@ export function toLogDirectoryError(path: string, error: unknown): unknown {
  * Returns true for a missing or empty directory and false for a log directory.
  * @throws {LogDirectoryError} For any other path.
  */
-function needsInitialization(disk: Disk, directory: string): boolean {
+export function needsInitialization(disk: Disk, directory: string): boolean {
   const stat = disk.stat(directory);
   if (stat === undefined) return true;
   if (!stat.isDirectory)
@@ -128,7 +134,11 @@ function needsInitialization(disk: Disk, directory: string): boolean {
   throw new LogDirectoryError('notALogDirectory', directoryMessage('directory.notKafka', { directory }));
 }
 
-function lockDirectory(disk: Disk, directory: string): { release(): void } {
+/**
+ * Acquires the lock file of a directory.
+ * @throws {LogDirectoryError} If another broker holds it.
+ */
+export function lockDirectory(disk: Disk, directory: string): { release(): void } {
   try {
     return disk.lock(`${directory}/${LOCK_FILE}`);
   } catch (error) {

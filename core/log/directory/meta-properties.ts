@@ -79,6 +79,10 @@ export function formatMetaProperties(properties: MetaProperties): string {
  * Generates the IDs for a new directory. As in Kafka, they never start with a dash, which would look like a
  * command-line option.
  */
-export function generateMetaProperties(random: Random, nodeId: number): MetaProperties {
-  return { clusterId: randomUuid(random), nodeId, directoryId: randomUuid(random) };
+export function generateMetaProperties(
+  random: Random,
+  nodeId: number,
+  clusterId = randomUuid(random),
+): MetaProperties {
+  return { clusterId, nodeId, directoryId: randomUuid(random) };
 }

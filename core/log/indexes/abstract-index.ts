@@ -63,6 +63,12 @@ export abstract class AbstractIndex {
     return position;
   }
 
+  /** Removes the last entry. `store` truncates the file. */
+  dropLast(): void {
+    this.#count = this.count - 1;
+    this.#storedCount = Math.min(this.#storedCount, this.#count);
+  }
+
   /** Discards all entries without reading the file. */
   reset(): void {
     this.#bytes = Buffer.alloc(0);

@@ -2,7 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { TIME_INDEX_ENTRY } from '#core/format/indexes.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { CorruptBatchError } from '../segment/batch-walker.ts';
+import { type BatchWalker, CorruptBatchError } from '../segment/batch-walker.ts';
 import { getLastOffset, getMaxTimestamp } from '../segment/stored-batch.ts';
 import { OffsetIndex } from './offset-index.ts';
 import type { TimestampOffset } from './time-index.ts';
@@ -66,6 +66,24 @@ export class SegmentIndexes {
       this.#bytesSinceEntry = 0;
     }
     this.#bytesSinceEntry += batch.size;
+  }
+
+  /**
+   * Removes the entries at or above `endOffset` and writes the indexes.
+   * @param walk Reads the remaining batches from a position. Those after the last entry may have the largest timestamp.
+   */
+  truncateTo(endOffset: number, walk: (position: number) => BatchWalker): void {
+    for (const index of [this.offsets, this.times])
+      while (index.count > 0 && index.lastEntry().offset >= endOffset) index.dropLast();
+    while ((this.transactions.all().at(-1)?.lastOffset ?? -1) >= endOffset) this.transactions.dropLast();
+    this.#maxTimestamp = undefined;
+    this.#bytesSinceEntry = 0;
+    const walker = walk(this.offsets.lastEntry().position);
+    for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
+      this.#updateMaxTimestamp(batch);
+      this.#bytesSinceEntry += batch.size;
+    }
+    this.store();
   }
 
   /** Clears the indexes so that `onRecovered` can rebuild them. */

@@ -55,7 +55,7 @@ export class TransactionIndex {
     this.#entries?.push(entry);
   }
 
-  /** Removes the last entry after its marker failed to be written. `store` truncates the file. */
+  /** Removes the last entry after its marker was truncated or failed to be written. `store` truncates the file. */
   dropLast(): void {
     if (this.#entries?.pop() !== undefined) this.#hasStaleEnd = true;
   }

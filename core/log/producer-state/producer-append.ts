@@ -44,7 +44,6 @@ export function checkDataBatch(
 ): ProducerValidationResult {
   const { entry, origin, checks } = context;
   const { producerEpoch, baseSequence } = batch;
-  if (origin === 'replication') return ACCEPTED;
   if (origin === 'client') {
     const duplicate = entry?.findDuplicate(batch);
     checks?.record('duplicate', duplicate === undefined, { baseSequence });
@@ -84,7 +83,7 @@ export function checkMarker(
   context: ProducerValidationContext,
 ): ProducerValidationResult {
   const { entry, transactionVersion } = context;
-  if (context.origin === 'replication' || entry === undefined) return ACCEPTED;
+  if (entry === undefined) return ACCEPTED;
   if (batch.producerEpoch < entry.producerEpoch) return rejectStaleEpoch(batch, entry);
   // Transaction version 2 bumps the epoch on completion, so a marker with the current epoch cannot end an open
   // transaction (KIP-1228). If none is open, the marker is a retry and is appended again.

@@ -87,8 +87,7 @@ export async function loadLog(options: LoadLogOptions): Promise<LogState> {
     task: options.task,
   });
   state.logEndOffset = logEndOffset;
-  state.highWatermark = Math.min(Math.max(options.highWatermark, state.logStartOffset), logEndOffset);
-  state.producers.onHighWatermarkUpdated(state.highWatermark);
+  state.updateHighWatermark(options.highWatermark);
   state.recoveryPoint =
     options.hadCleanShutdown && truncation.bytes === 0
       ? logEndOffset
@@ -189,13 +188,9 @@ async function recover(
   return truncatedBytes;
 }
 
-/** Removes a segment from the log and schedules its files for deletion. */
 function deleteSegment(state: LogState, segment: LogSegment, truncation: Truncation): void {
   truncation.bytes += segment.size;
-  state.segments.remove(segment);
-  const snapshot = state.snapshots.markDeleted(segment.baseOffset);
-  const deletedPaths = [...segment.markDeleted(), ...(snapshot === undefined ? [] : [snapshot])];
-  state.environment.removeLater(deletedPaths, state.config['file.delete.delay.ms']);
+  state.deleteSegment(segment);
 }
 
 async function recoverLogEnd(

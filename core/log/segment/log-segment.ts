@@ -202,6 +202,21 @@ export class LogSegment {
   }
 
   /**
+   * Removes the batch that contains `offset` and all later ones, with their index entries.
+   * @returns The new end offset, which is below `offset` if that is in the middle of a batch.
+   * @throws On an I/O error. The call can be repeated.
+   */
+  truncateTo(offset: number): number {
+    const first = this.translateOffset(offset);
+    const endOffset = Math.min(offset, first?.baseOffset ?? offset);
+    if (first !== undefined) this.truncate(first.position);
+    this.indexes.truncateTo(endOffset, (position) =>
+      this.walk({ position, mode: 'headers', reusesBuffer: true }),
+    );
+    return endOffset;
+  }
+
+  /**
    * Truncates any partial data left by a failed append.
    * @throws On an I/O error.
    */

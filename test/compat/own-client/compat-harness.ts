@@ -1,11 +1,12 @@
 import type { Clock } from '#core/base/clock.ts';
 import { sleep } from '#core/base/clock.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
-import type { ClientObserver, ResponseNotice } from '#core/client/client-observer.ts';
+import type { ClientObserver } from '#core/client/client-observer.ts';
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import type { ResponseNotice } from '#core/protocol/client-connection.ts';
 
 type Config = { readonly [key: string]: string };
 

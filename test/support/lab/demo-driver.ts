@@ -45,7 +45,7 @@ export async function playDemo(lab: Lab, path: DemoPath, count = ACTIONS_MAX): P
 function scanLog(lab: Lab, topic: string, producerId: number | undefined) {
   const markers = [];
   let open: { offset: number; key: string; epoch: number }[] = [];
-  for (const batch of getBroker(lab).topics.log({ topic, partition: 0 })?.batchesFrom(0) ?? []) {
+  for (const batch of getBroker(lab).partitions.log({ topic, partition: 0 })?.batchesFrom(0) ?? []) {
     if (batch.producerId !== producerId) continue;
     const { baseOffset, producerEpoch: epoch } = batch;
     const marker = readMarker(batch);

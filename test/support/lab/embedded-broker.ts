@@ -13,7 +13,7 @@ export function getBroker({ cluster }: Lab): Broker {
 
 /** Returns the broker's log of an existing partition. */
 export function getPartitionLog(lab: Lab, topic: string, partition: number): PartitionLog {
-  return requireNonNull(getBroker(lab).topics.log({ topic, partition }), `${topic}-${partition}`);
+  return requireNonNull(getBroker(lab).partitions.log({ topic, partition }), `${topic}-${partition}`);
 }
 
 /** Returns the cluster's metadata of an existing partition. */

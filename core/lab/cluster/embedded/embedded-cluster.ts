@@ -1,9 +1,14 @@
+import { requireNonNull } from '#core/base/assert.ts';
 import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
+import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
+import { describeError } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { Broker } from '#core/broker/broker.ts';
+import type { Broker } from '#core/broker/broker.ts';
+import { BrokerCluster } from '#core/broker/broker-cluster.ts';
+import type { BrokerNode } from '#core/broker/broker-node.ts';
 import type { BrokerOptions } from '#core/broker/broker-options.ts';
-import { INITIAL_LEADER_EPOCH } from '#core/broker/topics/catalog-recovery.ts';
+import { INITIAL_LEADER_EPOCH } from '#core/broker/controller/partition-state.ts';
 import { namesCollide } from '#core/broker/topics/topic-names.ts';
 import { LOOPBACK_HOST } from '#core/config/broker/listeners.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -21,7 +26,7 @@ import {
   requireRunningBroker,
 } from '../cluster.ts';
 import type { ClusterTransaction } from '../cluster-transaction.ts';
-import { BrokerLifecycle } from './broker-lifecycle.ts';
+
 import { describeGroups } from './embedded-groups.ts';
 import { createEmbeddedLogs } from './embedded-logs.ts';
 
@@ -43,7 +48,8 @@ export class EmbeddedCluster implements Cluster {
   readonly brokerEvents: ClusterCapabilities['brokerEvents'];
   readonly #clock: Clock;
   readonly #disk: Disk;
-  readonly #lifecycle: BrokerLifecycle;
+  readonly #cluster: BrokerCluster;
+  readonly #node: BrokerNode;
   /** The restart count at which `admin` created each topic, by topic ID. */
   readonly #createdAtRestart = new Map<string, number>();
   #stateAtStop: CoordinatorState | undefined;
@@ -53,18 +59,20 @@ export class EmbeddedCluster implements Cluster {
    * @throws The error of `Broker.start` if the port is in use or the directory is unusable.
    */
   static async start(options: BrokerOptions & { readonly brokerCount?: number }): Promise<EmbeddedCluster> {
-    const shared = { ...options, counters: { frame: 0, connection: 0 } };
-    return new EmbeddedCluster(await Broker.start(shared), shared);
+    return new EmbeddedCluster(await BrokerCluster.start(options), options);
   }
 
-  private constructor(broker: Broker, options: BrokerOptions) {
-    this.#lifecycle = new BrokerLifecycle(broker, options, () => {
+  private constructor(cluster: BrokerCluster, options: BrokerOptions) {
+    this.#cluster = cluster;
+    this.#node = requireNonNull(cluster.nodes[0], 'the broker');
+    this.#node.onStopping = () => {
       this.#stateAtStop = { transactions: this.metadata.transactions(), groups: this.metadata.groups() };
-    });
+    };
+    const { broker } = this.#node;
     this.bootstrap = `${LOOPBACK_HOST}:${broker.port}`;
     this.port = broker.port;
     this.clientPlatform = options.platform;
-    this.logs = createEmbeddedLogs(this.#lifecycle, options.platform.disk, options.directory);
+    this.logs = createEmbeddedLogs(this.#node, options.platform.disk, options.directory);
     this.faults = broker.interceptor;
     this.brokerEvents = broker.interceptor;
     this.#disk = options.platform.disk;
@@ -78,26 +86,26 @@ export class EmbeddedCluster implements Cluster {
   }
 
   get #latest(): Broker {
-    return this.#lifecycle.latest;
+    return this.#node.broker;
   }
 
   /** The coordinators' state, saved before the broker stopped and unloaded them. Undefined while the broker is running. */
   get #lastKnown(): CoordinatorState | undefined {
-    return this.#lifecycle.state === 'running' ? undefined : this.#stateAtStop;
+    return this.#node.state === 'running' ? undefined : this.#stateAtStop;
   }
 
   readonly metadata: ClusterMetadata = {
     clusterId: () => this.#latest.clusterId,
     transactionVersion: () => this.#latest.transactionVersion,
-    topics: () => [...this.#latest.topics.all()],
-    topic: (name) => this.#latest.topics.get(name),
+    topics: () => this.#latest.metadata.topics(),
+    topic: (name) => this.#latest.metadata.topic(name),
     partitions: (topic) =>
       Array.from(
         { length: this.metadata.topic(topic)?.partitionCount ?? 0 },
         (_, partition) => this.metadata.partition({ topic, partition }) ?? [],
       ).flat(),
     partition: (partition) => {
-      const log = this.#latest.topics.log(partition);
+      const log = this.#latest.partitions.log(partition);
       if (log === undefined) return undefined;
       const {
         topicPartition,
@@ -123,7 +131,7 @@ export class EmbeddedCluster implements Cluster {
       };
     },
     isTopicNameTaken: (name) =>
-      this.#latest.topics.whenRemoved(name) !== undefined ||
+      this.#latest.partitions.whenRemoved(name) !== undefined ||
       this.metadata.topics().some((topic) => namesCollide(topic.name.toLowerCase(), name.toLowerCase())),
     transactions: () => this.#lastKnown?.transactions ?? this.#latest.transactions.transactions(),
     transaction: (id) =>
@@ -140,18 +148,18 @@ export class EmbeddedCluster implements Cluster {
   readonly admin: ClusterAdmin = {
     validateTopic: async (name) => this.#latest.validateNewTopic(name),
     createTopic: async (topic) => {
-      const created = this.broker.topics.create(topic);
-      this.#createdAtRestart.set(created.id, this.#lifecycle.restartCount);
+      const created = this.broker.topicCreation.create(topic);
+      this.#createdAtRestart.set(created.id, this.#node.restartCount);
       return created;
     },
     deleteTopics: async (names) => {
-      const { topics } = this.broker;
-      const deleted = names.flatMap((name) => topics.get(name) ?? []);
-      topics.deleteAll(deleted);
+      const { metadata, controller } = this.broker;
+      const deleted = names.flatMap((name) => metadata.topic(name) ?? []);
+      controller.deleteTopics(names);
       for (const { id } of deleted) this.#createdAtRestart.delete(id);
       // Queued so that the broker cannot stop meanwhile, which would cancel the timers that this operation waits for.
-      await this.#lifecycle.enqueue(() =>
-        Promise.all(names.map((name) => this.broker.topics.whenRemoved(name))),
+      await this.#node.enqueue(() =>
+        Promise.all(names.map((name) => this.broker.partitions.whenRemoved(name))),
       );
     },
     releaseTransactionalId: async (id) => {
@@ -169,7 +177,7 @@ export class EmbeddedCluster implements Cluster {
   };
 
   readonly files: ClusterFiles = {
-    capture: () => this.#lifecycle.whenReadable().then(() => captureLiveLogs(this.#latest.logs)),
+    capture: () => this.#node.whenReadable().then(() => captureLiveLogs(this.#latest.logs)),
     snapshot: async (partitionFilter) => {
       const { logs, transactions } = this.broker;
       const listPreparedTransactions = () =>
@@ -194,12 +202,12 @@ export class EmbeddedCluster implements Cluster {
     },
     warnings: () => this.#latest.warnings,
     hasRecordsFromLaterRun: (topicId) => {
-      const { restartCount } = this.#lifecycle;
+      const { restartCount } = this.#node;
       const ownRestarts = restartCount - (this.#createdAtRestart.get(topicId) ?? restartCount);
       return hasRecordsFromLaterRun(this.#latest, topicId, INITIAL_LEADER_EPOCH + ownRestarts);
     },
     readBatches: (partition, fromOffset) => {
-      const log = this.#latest.topics.log(partition);
+      const log = this.#latest.partitions.log(partition);
       return log === undefined ? [] : [...log.batchesFrom(Math.max(fromOffset, log.logStartOffset))];
     },
   };
@@ -207,12 +215,12 @@ export class EmbeddedCluster implements Cluster {
   readonly control: BrokerControl = {
     exposedAddresses: () => this.#latest.exposedAddresses,
     storageFailure: () => this.#latest.storageFailure,
-    brokers: () => [{ nodeId: 1, port: this.port, state: this.#lifecycle.state }],
-    pause: () => Promise.reject(new Error('A single broker cannot be paused.')),
-    resume: async () => undefined,
-    state: () => this.#lifecycle.state,
-    stop: (mode) => this.#lifecycle.stop(mode),
-    start: () => this.#lifecycle.start(),
+    brokers: () => [{ nodeId: 1, port: this.port, state: this.#node.state }],
+    pause: () => this.#node.pause(),
+    resume: () => this.#node.resume(),
+    state: () => this.#node.state,
+    stop: (mode) => (mode === 'clean' ? this.#node.stop() : this.#node.kill()),
+    start: () => this.#node.start().catch(throwStartFailure),
     setTransactionVersion: (version) => {
       this.broker.transactionVersion = version;
     },
@@ -228,8 +236,19 @@ export class EmbeddedCluster implements Cluster {
   };
 
   close(): Promise<void> {
-    return this.#lifecycle.close();
+    return this.#cluster.close();
   }
+}
+
+function throwStartFailure(error: unknown): never {
+  const cause = findStorageError(error);
+  if (cause !== undefined)
+    throw labError('BROKER_DOWN', labMessage('lab.brokerStartFailed', { reason: describeDiskError(cause) }));
+  throw labError(
+    'BROKER_DOWN',
+    labMessage('lab.brokerStartFailed', { reason: describeError(error) }),
+    'hint.freeBrokerPort',
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { BrokerNode } from '#core/broker/broker-node.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
@@ -10,7 +11,6 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ClusterLogs } from '../../logs/log-source.ts';
-import type { BrokerLifecycle } from './broker-lifecycle.ts';
 import { createLiveReader, listOpenTransactions } from './live-partition-reader.ts';
 
 /** The files that belong to a partition rather than to one segment. */
@@ -24,16 +24,16 @@ const LOAD_STATUS = { isEndKnown: true, isLsoKnown: true, isChecked: false, corr
 
 /** Creates the log source of the embedded broker, whose data is in `directory`. */
 export function createEmbeddedLogs(
-  lifecycle: Pick<BrokerLifecycle, 'latest' | 'whenReadable'>,
+  node: Pick<BrokerNode, 'broker' | 'whenReadable'>,
   disk: Disk,
   directory: string,
 ): ClusterLogs {
   let summary: RunningScan<OffsetSummaryView> | undefined;
   /** False while a log's topic is being created, and once it is deleted. */
-  const isServed = (log: PartitionLog): boolean => lifecycle.latest.topics.log(log.topicPartition) === log;
-  const listLogs = (): readonly PartitionLog[] => [...lifecycle.latest.logs.partitions()].filter(isServed);
+  const isServed = (log: PartitionLog): boolean => node.broker.partitions.log(log.topicPartition) === log;
+  const listLogs = (): readonly PartitionLog[] => [...node.broker.logs.partitions()].filter(isServed);
   const getLog = (partition: TopicPartition): PartitionLog => {
-    const log = lifecycle.latest.topics.log(partition);
+    const log = node.broker.partitions.log(partition);
     if (log !== undefined) return log;
     throw labError(
       'NO_SUCH_PARTITION',
@@ -45,10 +45,10 @@ export function createEmbeddedLogs(
     path: directory,
     describePartition: (partition) => toPartitionView(getLog(partition), disk),
     async openPartition(partition) {
-      await lifecycle.whenReadable();
+      await node.whenReadable();
       const opened = getLog(partition);
       return createLiveReader(() => {
-        const current = lifecycle.latest.topics.log(partition);
+        const current = node.broker.partitions.log(partition);
         return current?.topicId === opened.topicId ? current : opened;
       });
     },

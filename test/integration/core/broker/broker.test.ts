@@ -46,9 +46,9 @@ describe('broker restart', () => {
     });
     await produceTo(client, 'orders', buildValueBatch(['a', 'b']), 1);
     await harness.restart();
-    const topic = harness.broker.topics.get('orders');
+    const topic = harness.broker.metadata.topic('orders');
     expect(topic).toMatchObject({ id: topicId, partitionCount: 2, overrides: { 'retention.ms': '77' } });
-    expect(harness.broker.topics.log({ topic: 'orders', partition: 1 })?.logEndOffset).toBe(2);
+    expect(harness.broker.partitions.log({ topic: 'orders', partition: 1 })?.logEndOffset).toBe(2);
   });
 
   test('increments the leader epoch', async () => {
@@ -102,7 +102,7 @@ describe('broker restart', () => {
     await harness.stop();
     fs.rmSync(path.join(harness.directory, 'data', 'fencepost.json'));
     await harness.boot();
-    expect(harness.broker.topics.get('theirs')).toMatchObject({ id: topicId, partitionCount: 3 });
+    expect(harness.broker.metadata.topic('theirs')).toMatchObject({ id: topicId, partitionCount: 3 });
     const fresh = await (await harness.connect()).request(InitProducerId, 5, newProducer);
     expect(fresh.producerId).toBe(4712);
   });
@@ -115,7 +115,7 @@ describe('broker restart', () => {
     const state = JSON.parse(fs.readFileSync(file, 'utf8'));
     fs.writeFileSync(file, JSON.stringify({ ...state, topics: [], deletedTopicIds: [topicId] }));
     await harness.boot();
-    expect([...harness.broker.topics.all()]).toEqual([]);
+    expect(harness.broker.metadata.topics()).toEqual([]);
     expect(JSON.parse(fs.readFileSync(file, 'utf8')).deletedTopicIds).toEqual([]);
   });
 });

@@ -65,7 +65,7 @@ describe('the per-user data directory', () => {
 
   it('keeps topics, the transaction version and window settings across a restart', async () => {
     const first = await start();
-    getBroker(first.lab).topics.create({ name: 'kept', partitions: 1, overrides: {} });
+    getBroker(first.lab).topicCreation.create({ name: 'kept', partitions: 1, overrides: {} });
     const calls = createLabCalls(first.lab);
     await calls['lab.setTransactionVersion']({ transactionVersion: 1 });
     await calls['lab.updateWindowSettings']({ language: 'ko' });

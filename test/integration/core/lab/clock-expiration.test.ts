@@ -49,7 +49,7 @@ async function initTransactionalProducer(transactionalId: string) {
 }
 
 function getLog() {
-  const found = harness.broker.topics.log({ topic: 't', partition: 0 });
+  const found = harness.broker.partitions.log({ topic: 't', partition: 0 });
   if (found === undefined) throw new Error('t-0 is not there');
   return found;
 }

@@ -26,7 +26,7 @@ function append(lab: Lab, topic: string, count: number, partition = 0): void {
 }
 
 function createTopic(lab: Lab, name: string, count: number): void {
-  getBroker(lab).topics.create({ name, partitions: 1, overrides: {} });
+  getBroker(lab).topicCreation.create({ name, partitions: 1, overrides: {} });
   append(lab, name, count);
 }
 
@@ -45,11 +45,11 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
   it('read 100 topics and stop fetching when they have caught up', async () => {
     const lab = await start();
     const counts = Array.from({ length: 100 }, (_, index) => index + 1);
-    getBroker(lab).topics.createAll(
+    getBroker(lab).topicCreation.createAll(
       counts.map((count) => ({ name: `t${100 + count}`, partitions: 1, overrides: {} })),
     );
-    await getBroker(lab).topics.whenPartitionsCreated(
-      requireNonNull(getBroker(lab).topics.get('t200'), 'the last topic'),
+    await getBroker(lab).partitions.whenCreated(
+      requireNonNull(getBroker(lab).metadata.topic('t200'), 'the last topic'),
     );
     for (const count of counts) append(lab, `t${100 + count}`, count);
     await expectCounts(lab, counts);
@@ -79,16 +79,16 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
 
   it('follow added partitions and a recreated topic', async () => {
     const lab = await start();
-    const { topics } = getBroker(lab);
+    const { controller } = getBroker(lab);
     createTopic(lab, 'other', 1);
     createTopic(lab, 't', 3);
     await expectCounts(lab, [1, 3]);
-    topics.addPartitions(new Map([[requireNonNull(topics.get('t'), 't'), 2]]));
+    controller.addPartitions(new Map([['t', { count: 1, replicationFactor: 1 }]]));
     expect(lab.journal.since(0).at(-1)?.type).toBe('topic.partitionsAdded');
     append(lab, 't', 2, 1);
     await expectCounts(lab, [1, 3, 2]);
     append(lab, 'other', 1);
-    topics.deleteAll([requireNonNull(topics.get('t'), 't')]);
+    controller.deleteTopics(['t']);
     createTopic(lab, 't', 5);
     await expectCounts(lab, [2, 5]);
   });

@@ -58,7 +58,7 @@ describe('workspaces', () => {
     await sandbox.lab.stop();
     const broker = await Broker.start({ platform, bus, directory, port: 0, config: {} });
     broker.transactions.abortNow('leftover', 'timeout');
-    broker.topics.addPartitions(new Map([[broker.topics.get('grown') ?? expect.unreachable(), 2]]));
+    broker.controller.addPartitions(new Map([['grown', { count: 1, replicationFactor: 1 }]]));
     await sendExternally(broker.port, 'written');
     await sendExternally(broker.port, 'grown', 1);
     await broker.stop();
@@ -69,7 +69,7 @@ describe('workspaces', () => {
   it('keeps a topic that the user recreated under a claimed name', async () => {
     const { lab } = await SandboxLab.start();
     await lab.workspaces.createTopic('scenario', TOPIC);
-    getBroker(lab).topics.deleteAll([...getBroker(lab).topics.all()]);
+    getBroker(lab).controller.deleteTopics([TOPIC.name]);
     await lab.createTopic(TOPIC.name, 1);
     await lab.workspaces.clear('scenario');
     expect(lab.topicNames()).toEqual([TOPIC.name]);

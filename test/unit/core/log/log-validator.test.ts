@@ -331,10 +331,10 @@ describe('offset assignment (INV-02)', () => {
     const batch = buildTestBatch();
     new RecordBatch(batch).baseOffset = 10;
     new RecordBatch(batch).partitionLeaderEpoch = 6;
-    expect(append(log, batch, { origin: 'replication' })).toMatchObject({ error: 'NONE', baseOffset: 10 });
+    log.appendAsFollower(batch);
     expect([log.logEndOffset, log.leaderEpoch]).toEqual([11, 6]);
     const low = buildTestBatch();
     new RecordBatch(low).baseOffset = 9;
-    expect(append(log, low, { origin: 'replication' }).error).toBe('INVALID_RECORD');
+    expect(() => log.appendAsFollower(low)).toThrow('must not overlap');
   });
 });

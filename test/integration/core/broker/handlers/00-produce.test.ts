@@ -22,7 +22,7 @@ beforeEach(async () => {
 afterEach(() => harness.end());
 
 function getLogEndOffset(topic: string): number | undefined {
-  return harness.broker.topics.log({ topic, partition: 0 })?.logEndOffset;
+  return harness.broker.partitions.log({ topic, partition: 0 })?.logEndOffset;
 }
 
 /** Initialises a transactional ID and returns its producer ID and epoch. */

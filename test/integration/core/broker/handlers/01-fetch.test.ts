@@ -77,8 +77,7 @@ describe('a delayed fetch', () => {
     client.send(Fetch, 12, createFetchRequest('t', { maxWaitMs: 1_000_000 }));
     await harness.roundTrip();
     expect(await client.next(0)).toBe('silent');
-    const topic = harness.broker.topics.get('t');
-    if (topic !== undefined) harness.broker.topics.deleteAll([topic]);
+    harness.broker.controller.deleteTopics(['t']);
     const { responses } = await client.receive(Fetch, 12);
     expect(responses[0]?.partitions[0]?.errorCode).toBe(3);
   });
@@ -153,8 +152,7 @@ describe('Fetch', () => {
       sessionEpoch: 0,
     });
     const { sessionId } = await client.request(Fetch, 13, request);
-    const topic = harness.broker.topics.get('t');
-    if (topic !== undefined) harness.broker.topics.deleteAll([topic]);
+    harness.broker.controller.deleteTopics(['t']);
     await createTopic(client, 't');
     const next = { ...request, sessionId, sessionEpoch: 1, topics: [] };
     expect((await fetchOne(client, next, 13))?.errorCode).toBe(100);

@@ -74,7 +74,9 @@ describe('100 topics in one request', () => {
     expect(await create()).toEqual(SUCCESS);
     expect(writes).toBe(1);
     expect(readClusterFile().topics.map(({ name }) => name)).toEqual(NAMES);
-    const partitions = NAMES.map((topic) => harness.broker.topics.log({ topic, partition: 0 })?.leaderEpoch);
+    const partitions = NAMES.map(
+      (topic) => harness.broker.partitions.log({ topic, partition: 0 })?.leaderEpoch,
+    );
     expect(partitions).toEqual(SUCCESS);
   });
 
@@ -99,7 +101,7 @@ describe('100 topics in one request', () => {
     expect(results.map(({ errorCode }) => errorCode)).toEqual(SUCCESS);
     expect(writes).toBe(1);
     expect(readClusterFile().topics.every(({ leaderEpochs }) => leaderEpochs.length === 2)).toBe(true);
-    expect(NAMES.every((topic) => harness.broker.topics.log({ topic, partition: 1 }) !== undefined)).toBe(
+    expect(NAMES.every((topic) => harness.broker.partitions.log({ topic, partition: 1 }) !== undefined)).toBe(
       true,
     );
   });
@@ -120,14 +122,14 @@ describe('100 topics in one request', () => {
     expect(await configure(TOPIC, 'retention.ms', '5')).toEqual(SUCCESS);
     expect(writes).toBe(1);
     await harness.restart();
-    const configs = [...harness.broker.topics.all()].map(({ overrides }) => overrides['retention.ms']);
+    const configs = harness.broker.metadata.topics().map(({ overrides }) => overrides['retention.ms']);
     expect(configs).toEqual(NAMES.map(() => '5'));
   });
 
   test('are not created if the write fails', async () => {
     isFull = true;
     expect(await create()).toEqual(NAMES.map(() => errorCode('KAFKA_STORAGE_ERROR')));
-    expect([...harness.broker.topics.all()]).toEqual([]);
+    expect(harness.broker.metadata.topics()).toEqual([]);
     isFull = false;
     expect(await create()).toEqual(SUCCESS);
   });

@@ -155,7 +155,7 @@ test.each([0, -1])(
     expect(response.responses).toMatchObject(
       ['m00', 'm00', 'nope', ''].map((name) => ({ name, errorCode: 7, errorMessage: null })),
     );
-    expect(harness.broker.topics.get('m00')).toBeDefined();
+    expect(harness.broker.metadata.topic('m00')).toBeDefined();
   },
 );
 
@@ -217,7 +217,7 @@ describe('WriteTxnMarkers', () => {
       topics.flatMap(({ partitions }) => partitions.map((p) => p.errorCode)),
     );
   }
-  const end = () => harness.broker.topics.log({ topic: 'm00', partition: 0 })?.logEndOffset;
+  const end = () => harness.broker.partitions.log({ topic: 'm00', partition: 0 })?.logEndOffset;
 
   test('appends a retried TV2 marker again', async () => {
     expect([await write({}), await write({}), end()]).toEqual([[[0]], [[0]], 2]);

@@ -50,7 +50,7 @@ describe('CreateTopics', () => {
     const [topic] = await create([newTopic('t', { numPartitions: -1 })]);
     expect(topic).toMatchObject({ errorCode: 0, errorMessage: null, numPartitions: 3, replicationFactor: 1 });
     expect(topic?.configs).toHaveLength(33);
-    expect(harness.broker.topics.byId(topic?.topicId ?? '')?.name).toBe('t');
+    expect(harness.broker.metadata.topicById(topic?.topicId ?? '')?.name).toBe('t');
     expect(harness.listEvents('topic.created')).toMatchObject([{ topic: 't', partitions: 3 }]);
   });
 
@@ -119,7 +119,7 @@ describe('a topic with many partitions', () => {
   test('is deleted without blocking other requests and frees its name before the response', async () => {
     const other = await harness.connect();
     await create([newTopic('large', { numPartitions: 300 })]);
-    const id = harness.broker.topics.get('large')?.id;
+    const id = harness.broker.metadata.topic('large')?.id;
     const topics = [{ name: 'large', topicId: ZERO_UUID }];
     client.send(DeleteTopics, 6, { topics, timeoutMs: 1000 });
     const pending = client.receive(DeleteTopics, 6);
@@ -208,7 +208,7 @@ describe('CreatePartitions', () => {
     expect(results[0]?.errorCode).toBe(0);
     expect((await produceTo(client, 't', buildValueBatch(['x']), 2)).errorCode).toBe(0);
     await harness.restart();
-    expect(harness.broker.topics.get('t')?.partitionCount).toBe(3);
+    expect(harness.broker.metadata.topic('t')?.partitionCount).toBe(3);
   });
 
   test.each([

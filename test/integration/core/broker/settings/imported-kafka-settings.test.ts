@@ -90,8 +90,8 @@ describe('a directory with KRaft metadata', () => {
     await serve();
     expect(getLogStarts()).toEqual(new Set([0]));
     expect(getLog('berths').config['cleanup.policy']).toEqual(['compact']);
-    expect(broker.topics.get('logbook')?.overrides).toEqual({ 'retention.ms': '-1' });
-    expect(broker.topics.get('__consumer_offsets')?.partitionCount).toBe(1);
+    expect(broker.metadata.topic('logbook')?.overrides).toEqual({ 'retention.ms': '-1' });
+    expect(broker.metadata.topic('__consumer_offsets')?.partitionCount).toBe(1);
     expect(broker.transactionVersion).toBe(name === 'crlf' ? 2 : 1);
     expect(readClusterState(archives.disk, directory)?.nextProducerId).toBe(1000);
     expect(broker.warnings).toEqual([expect.stringContaining('--set log.retention.ms')]);
@@ -100,8 +100,8 @@ describe('a directory with KRaft metadata', () => {
   test('replays the log after the latest snapshot', async () => {
     copy('metadata-snapshot');
     await serve();
-    expect(broker.topics.get('altered')?.overrides).toEqual({ 'max.message.bytes': '5000' });
-    expect(broker.topics.get('recreated')?.overrides).toEqual({ 'retention.ms': '-1' });
+    expect(broker.metadata.topic('altered')?.overrides).toEqual({ 'max.message.bytes': '5000' });
+    expect(broker.metadata.topic('recreated')?.overrides).toEqual({ 'retention.ms': '-1' });
     expect(getLog('altered').config).toMatchObject({
       'retention.ms': 86_400_000,
       'retention.bytes': 123_456_789,
@@ -115,9 +115,7 @@ describe('a directory with KRaft metadata', () => {
     copy('metadata-snapshot');
     remove(METADATA_LOG);
     await serve();
-    broker.topics.reconfigure(
-      new Map([[requireNonNull(broker.topics.get('altered'), 'topic'), { 'retention.ms': '7' }]]),
-    );
+    broker.controller.reconfigureTopics(new Map([['altered', { 'retention.ms': '7' }]]));
     await serve();
     expect(getLog('altered').config['retention.ms']).toBe(7);
     copy(`metadata-snapshot/${METADATA_LOG}`, METADATA_LOG);
@@ -210,7 +208,7 @@ describe('unknown settings', () => {
     for (const name of ['desktop.ini', 'Thumbs.db', '.DS_Store'])
       fs.writeFileSync(`${directory}/${name}`, '');
     await serve();
-    broker.topics.create({ name: 'orders', partitions: 1, overrides: {} });
+    broker.topicCreation.create({ name: 'orders', partitions: 1, overrides: {} });
     copy('topic-settings/logbook-0', 'logbook-0');
     await serve();
     expect(getLog('orders').config['retention.ms']).toBe(604_800_000);
@@ -224,5 +222,5 @@ test('infers the partition counts of internal topics from their keys if there is
   remove('__cluster_metadata-0');
   await serve();
   for (const topic of ['__consumer_offsets', '__transaction_state'])
-    expect(broker.topics.get(topic)?.partitionCount).toBe(1);
+    expect(broker.metadata.topic(topic)?.partitionCount).toBe(1);
 });

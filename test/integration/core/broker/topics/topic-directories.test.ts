@@ -31,7 +31,7 @@ async function start(options: BrokerHarnessOptions = {}) {
 
 function deleteWhileInUse(disk: FailingDisk): void {
   disk.fails = (operation) => (operation === 'rename' ? 'EPERM' : undefined);
-  harness.broker.topics.deleteAll([requireNonNull(harness.broker.topics.get('orders'), 'topic')]);
+  harness.broker.controller.deleteTopics(['orders']);
 }
 
 test('rejects names that differ only in case where the file system ignores case', async () => {
@@ -51,7 +51,7 @@ test('rejects names that differ only in case where the file system ignores case'
     topics: ['ORDERS', 'auto', 'Auto'].map((name) => ({ name })),
     allowAutoTopicCreation: true,
   });
-  expect([...harness.broker.topics.all()].map(({ name }) => name)).toEqual(['orders', 'pay', 'auto']);
+  expect(harness.broker.metadata.topics().map(({ name }) => name)).toEqual(['orders', 'pay', 'auto']);
 });
 
 test('never creates a log in an existing directory', async () => {
@@ -69,10 +69,10 @@ test.each([0, 1, 2])(
     const { disk } = await start();
     deleteWhileInUse(disk);
     for (let i = 0; i < restarts; i++) await harness.restart();
-    expect(harness.broker.topics.get('orders')).toBeUndefined();
-    expect(() => harness.broker.topics.create({ name: 'Orders', partitions: 1, overrides: {} })).toThrow(
-      'collides',
-    );
+    expect(harness.broker.metadata.topic('orders')).toBeUndefined();
+    expect(() =>
+      harness.broker.topicCreation.create({ name: 'Orders', partitions: 1, overrides: {} }),
+    ).toThrow('collides');
     disk.fails = () => undefined;
     await createTopic(await harness.connect(), 'orders');
     await harness.restart();
@@ -84,8 +84,8 @@ test('stops waiting for a directory that stays in use, and keeps its name reserv
   const clock = new SimClock();
   const { disk } = await start({ clock });
   deleteWhileInUse(disk);
-  await Promise.all([harness.broker.topics.whenRemoved('orders'), clock.advance(10_000)]);
-  expect(harness.broker.topics.findDirectoryConflict('orders')).toBe('orders');
+  await Promise.all([harness.broker.partitions.whenRemoved('orders'), clock.advance(10_000)]);
+  expect(harness.broker.topicCreation.findDirectoryConflict('orders')).toBe('orders');
 });
 
 test('reports a programming error during an append as a handler failure, not a storage error', async () => {

@@ -113,7 +113,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
 
   it('reports that its topic was deleted', async () => {
     await playDemo(lab, 'kill', 1);
-    getBroker(lab).topics.deleteAll([getBroker(lab).topics.get('demo-orders') ?? expect.unreachable()]);
+    getBroker(lab).controller.deleteTopics(['demo-orders']);
     expect(await lab.demo.describe()).toMatchObject({ situation: 'topicDeleted', actions: [] });
     await lab.demo.reset();
     expect((await playDemo(lab, 'kill')).situation).toBe('recovered');

@@ -87,7 +87,7 @@ async function readPage(
   task = NEVER_YIELDS,
 ) {
   const logs = createEmbeddedLogs(
-    { latest: testBroker.broker, whenReadable: async () => undefined },
+    { broker: testBroker.broker, whenReadable: async () => undefined },
     testBroker.platform.disk,
     dirname(log.directory),
   );

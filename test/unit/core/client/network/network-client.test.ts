@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { RequestNotice, ResponseNotice } from '#core/client/client-observer.ts';
 import { NetworkClient } from '#core/client/network/network-client.ts';
+import type { RequestNotice, ResponseNotice } from '#core/protocol/client-connection.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import { ClientHarness, trackPromise } from '../../../../support/client/client-harness.ts';

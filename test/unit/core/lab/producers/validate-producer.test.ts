@@ -18,7 +18,7 @@ test.each<[Partial<ProducerSettings>, string]>([
   [{ topic: '__consumer_offsets' }, 'internal topic'],
 ])('rejects %j', async (overrides, message) => {
   const sim = await SimLab.start();
-  getBroker(sim.lab).topics.create({ name: 'a.b', partitions: 1, overrides: {} });
+  getBroker(sim.lab).topicCreation.create({ name: 'a.b', partitions: 1, overrides: {} });
   const { errors } = await validateProducer(sim.lab, createProducerSettings(overrides));
   expect(errors).toEqual([expect.stringContaining(message)]);
   await sim.settle(sleep(sim.lab.clock, 50));

@@ -1,4 +1,4 @@
-/** Reconciles the topics in the cluster file with the partition directories on disk at startup. */
+/** Reconciles the topics in the cluster file with the partition directories on disk when a single broker starts. */
 
 import { requireNonNull } from '#core/base/assert.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
@@ -11,8 +11,6 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { getUnlistedTopicConfigs } from '../settings/unknown-settings.ts';
 
-/** The leader epoch of a new partition. */
-export const INITIAL_LEADER_EPOCH = 0;
 /** The largest partition count that `inferPartitionCount` tries for an internal topic. */
 const INFERRED_PARTITIONS_MAX = 1_000;
 
@@ -41,7 +39,8 @@ function mergeTopicsOnDisk(
   internalPartitionCounts: ReadonlyMap<string, number>,
 ): StoredTopic[] {
   const counts = new Map<string, number>();
-  for (const { topicPartition } of logs.partitions()) {
+  for (const { topicPartition, topicId } of logs.partitions()) {
+    if (state.deletedTopicIds.includes(topicId)) continue;
     const { topic, partition } = topicPartition;
     counts.set(topic, Math.max(counts.get(topic) ?? 0, partition + 1));
   }

@@ -1,26 +1,65 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { NetworkSocket } from '#core/base/network.ts';
-import { ByteReader, DecodeError } from '#core/protocol/byte-reader.ts';
-import { ByteWriter } from '#core/protocol/byte-writer.ts';
-import { decodeMessage } from '#core/protocol/decode-messages.ts';
-import { ERRORS, type ErrorName, errorName } from '#core/protocol/errors.ts';
-import { FrameSplitter, toFrame } from '#core/protocol/frame.ts';
-import { readResponseHeaderTags, writeRequestHeader } from '#core/protocol/headers.ts';
-import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
-import type { ApiDefinition } from '#core/protocol/schema/api.ts';
-import { requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import type { ClientObserver, ResponseError } from '../client-observer.ts';
-import type { Node } from './cluster.ts';
+import { ByteReader, DecodeError } from './byte-reader.ts';
+import { ByteWriter } from './byte-writer.ts';
+import { decodeMessage } from './decode-messages.ts';
+import { ERRORS, type ErrorName, errorName } from './errors.ts';
+import { FrameSplitter, toFrame } from './frame.ts';
+import { readResponseHeaderTags, writeRequestHeader } from './headers.ts';
+import { KafkaError } from './kafka-error.ts';
+import { ApiVersions } from './messages/18-api-versions.ts';
+import type { ApiDefinition } from './schema/api.ts';
+import { requestCodec, responseCodec } from './schema/codec.ts';
 
 /** A frame larger than this is treated as malformed. */
 const MAX_RESPONSE_BYTES = 1 << 30;
+
+/** The node ID and address of the broker at the other end. */
+interface Peer {
+  readonly id: number;
+  readonly host: string;
+  readonly port: number;
+}
+
+/** An error code in a response, with the topic and partition it applies to. */
+export interface ResponseError {
+  readonly error: ErrorName;
+  readonly code: number;
+  readonly topic?: string;
+  readonly partition?: number;
+}
+
+/** Reports a sent request. */
+export interface RequestNotice {
+  readonly api: string;
+  readonly apiKey: number;
+  readonly version: number;
+  readonly correlationId: number;
+  /** The destination node. Negative for a bootstrap address. */
+  readonly nodeId: number;
+  readonly sizeBytes: number;
+}
+
+/** Reports a response, or a request that failed without one. */
+export interface ResponseNotice extends Omit<RequestNotice, 'sizeBytes'> {
+  /** 0 if the connection closed before a response arrived. */
+  readonly sizeBytes: number;
+  readonly tookMs: number;
+  /** All error codes in the response except NONE. NETWORK_EXCEPTION or REQUEST_TIMED_OUT if no response arrived. */
+  readonly errors: readonly ResponseError[];
+}
+
+/** Hooks for the requests of a connection. They are called synchronously and must not throw. */
+export interface ConnectionObserver {
+  onRequest?(notice: RequestNotice): void;
+  onResponse?(notice: ResponseNotice): void;
+}
 
 /** State shared by all connections of a client. */
 export interface ConnectionContext {
   readonly clock: Clock;
   readonly clientId: string;
-  readonly observer: ClientObserver;
+  readonly observer: ConnectionObserver;
   nextCorrelationId(): number;
   /** Resolves a topic ID for observer notices. */
   topicName(topicId: string): string | undefined;
@@ -48,14 +87,14 @@ interface InFlightRequest {
 }
 
 /**
- * A connection to one broker, with pipelined requests.
+ * A connection from a client or another broker to one broker, with pipelined requests.
  *
  * Responses arrive in request order, so each must carry the correlation ID of the oldest in-flight request. A request
  * timeout closes the connection and fails all in-flight requests.
  * @see Kafka's `NetworkClient`, `InFlightRequests`
  */
-export class Connection {
-  readonly node: Node;
+export class ClientConnection {
+  readonly node: Peer;
   readonly #context: ConnectionContext;
   readonly #socket: NetworkSocket;
   readonly #frames = new FrameSplitter(MAX_RESPONSE_BYTES);
@@ -69,7 +108,7 @@ export class Connection {
   #timerAtMs = Number.POSITIVE_INFINITY;
 
   /** @param onChange Called after each response and when the connection closes. */
-  constructor(context: ConnectionContext, socket: NetworkSocket, node: Node, onChange: () => void) {
+  constructor(context: ConnectionContext, socket: NetworkSocket, node: Peer, onChange: () => void) {
     this.#context = context;
     this.#socket = socket;
     this.node = node;
