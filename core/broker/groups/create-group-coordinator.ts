@@ -37,6 +37,7 @@ export function createGroupCoordinator(
       newMemberJoinTimeoutMs: NEW_MEMBER_JOIN_TIMEOUT_MS,
       maxSize: config['group.max.size'],
       offsetMetadataMaxSize: config['offset.metadata.max.bytes'],
+      commitTimeoutMs: config['offsets.commit.timeout.ms'],
       offsetsRetentionMs: config['offsets.retention.minutes'] * MS_PER_MINUTE,
       offsetsRetentionCheckIntervalMs: config['offsets.retention.check.interval.ms'],
       consumer: {

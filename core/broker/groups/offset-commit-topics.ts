@@ -63,6 +63,11 @@ export class OffsetCommitTopics {
     this.offsets = offsets;
   }
 
+  /** Builds a response in which every existing partition has the same error. */
+  buildErrorResponse(error: ErrorName): { topics: CommittedTopic[] } {
+    return { topics: this.buildResponse(this.offsets.map(() => error)) };
+  }
+
   /** Builds the response topics. `errors` is parallel to `offsets`. */
   buildResponse(errors: readonly ErrorName[]): CommittedTopic[] {
     return this.#topics.map(({ name, topicId, partitions }, t) => ({

@@ -4,6 +4,7 @@
  * v2 to v4 can override the retention time. v9 supports member epochs and returns GROUP_ID_NOT_FOUND for an unknown
  * group. v10 uses topic IDs. As in Kafka, offsets are not validated against the log.
  */
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { OffsetCommit } from '#core/protocol/messages/08-offset-commit.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { OffsetCommitTopics } from '../groups/offset-commit-topics.ts';
@@ -18,7 +19,7 @@ export const offsetCommit = defineHandler(OffsetCommit, handle);
 function handle(
   request: RequestData<typeof OffsetCommit>,
   { version, services }: RequestContext,
-): EncodableResponse<typeof OffsetCommit> {
+): MaybePromise<EncodableResponse<typeof OffsetCommit>> {
   const topics = new OffsetCommitTopics(request.topics, services.metadata, {
     byId: version >= TOPIC_IDS_SINCE,
   });
@@ -32,5 +33,8 @@ function handle(
     retentionMs: request.retentionTimeMs,
     offsets: topics.offsets,
   });
-  return { topics: topics.buildResponse(results.map(({ error }) => error)) };
+  const response = { topics: topics.buildResponse(results.map(({ error }) => error)) };
+  return services.groups.whenCommitted(request.groupId, response, (error) =>
+    topics.buildErrorResponse(error),
+  );
 }

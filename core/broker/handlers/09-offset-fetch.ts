@@ -5,6 +5,7 @@
  * v7 can require stable offsets: a partition with a pending transactional commit then returns UNSTABLE_OFFSET_COMMIT.
  * v8 batches groups, v9 identifies the member, and v10 uses topic IDs.
  */
+import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type {
   CommittedOffset,
   FetchOffsetsRequest,
@@ -44,33 +45,34 @@ interface TopicResponse {
 
 export const offsetFetch = defineHandler(OffsetFetch, handle);
 
-function handle(request: OffsetFetchRequest, { version, services }: RequestContext): OffsetFetchResponse {
+function handle(
+  request: OffsetFetchRequest,
+  { version, services }: RequestContext,
+): MaybePromise<OffsetFetchResponse> {
   if (version < BATCHED_SINCE) return handleSingleGroup(request, { version, services });
   const { requireStable } = request;
-  return {
-    groups: (request.groups ?? []).map(({ groupId, memberId, memberEpoch, topics }) => {
-      const requested = topics?.map((topic) => ({
-        ...topic,
-        name: version >= TOPIC_IDS_SINCE ? services.metadata.findName(topic.topicId) : topic.name,
-      }));
-      const { error, responses } = fetchGroupOffsets(services, {
-        groupId,
-        memberId,
-        memberEpoch,
-        topics: requested ?? null,
-        requireStable,
-      });
-      const isKnown = ({ topicId }: TopicResponse): boolean =>
-        version < TOPIC_IDS_SINCE || topicId !== ZERO_UUID;
-      return { groupId, topics: responses.filter(isKnown), errorCode: errorCode(error) };
-    }),
-  };
+  const isKnown = ({ topicId }: TopicResponse): boolean => version < TOPIC_IDS_SINCE || topicId !== ZERO_UUID;
+  const results = (request.groups ?? []).map(({ groupId, memberId, memberEpoch, topics }) => {
+    const requested = topics?.map((topic) => ({
+      ...topic,
+      name: version >= TOPIC_IDS_SINCE ? services.metadata.findName(topic.topicId) : topic.name,
+    }));
+    const query = { groupId, memberId, memberEpoch, topics: requested ?? null, requireStable };
+    const { error, responses } = fetchGroupOffsets(services, query);
+    const response = { groupId, topics: responses.filter(isKnown), errorCode: errorCode(error) };
+    return services.groups.whenCommitted(groupId, response, (commitError) => ({
+      groupId,
+      topics: [],
+      errorCode: errorCode(commitError),
+    }));
+  });
+  return andThen(awaitAll(results), (groups) => ({ groups }));
 }
 
 function handleSingleGroup(
   request: OffsetFetchRequest,
   { version, services }: Pick<RequestContext, 'version' | 'services'>,
-): OffsetFetchResponse {
+): MaybePromise<OffsetFetchResponse> {
   const { groupId, requireStable } = request;
   const topics = request.topics?.map((topic) => ({ ...topic, topicId: ZERO_UUID })) ?? null;
   const { error, responses } = fetchGroupOffsets(services, {
@@ -80,9 +82,10 @@ function handleSingleGroup(
     topics,
     requireStable,
   });
-  if (error !== 'NONE' && version < TOP_LEVEL_ERROR_SINCE) {
+  const toErrorResponse = (groupError: ErrorName): OffsetFetchResponse => {
+    const code = errorCode(groupError);
+    if (version >= TOP_LEVEL_ERROR_SINCE) return { topics: [], errorCode: code };
     // v1 has no top-level error field, so the error is reported per partition.
-    const code = errorCode(error);
     return {
       topics: (topics ?? []).map(({ name, partitionIndexes }) => ({
         name,
@@ -92,8 +95,9 @@ function handleSingleGroup(
         })),
       })),
     };
-  }
-  return { topics: responses, errorCode: errorCode(error) };
+  };
+  const response = error === 'NONE' ? { topics: responses, errorCode: 0 } : toErrorResponse(error);
+  return services.groups.whenCommitted(groupId, response, toErrorResponse);
 }
 
 function fetchGroupOffsets(

@@ -1,4 +1,5 @@
 /** Heartbeat (12), v0 to v4: keeps a member's session alive and reports whether its group is rebalancing. */
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { Heartbeat } from '#core/protocol/messages/12-heartbeat.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -10,6 +11,7 @@ export const heartbeat = defineHandler(Heartbeat, handle);
 function handle(
   { groupId, ...identity }: RequestData<typeof Heartbeat>,
   { services }: RequestContext,
-): EncodableResponse<typeof Heartbeat> {
-  return { errorCode: errorCode(services.groups.heartbeat(groupId, identity)) };
+): MaybePromise<EncodableResponse<typeof Heartbeat>> {
+  const response = { errorCode: errorCode(services.groups.heartbeat(groupId, identity)) };
+  return services.groups.whenCommitted(groupId, response, (error) => ({ errorCode: errorCode(error) }));
 }

@@ -2,6 +2,7 @@
  * LeaveGroup (13), v0 to v5: removes members from a group. v3 batches members and can identify static members by
  * instance ID.
  */
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { LeaveGroup } from '#core/protocol/messages/13-leave-group.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -13,6 +14,16 @@ const BATCHED_SINCE = 3;
 export const leaveGroup = defineHandler(LeaveGroup, handle);
 
 function handle(
+  request: RequestData<typeof LeaveGroup>,
+  context: RequestContext,
+): MaybePromise<EncodableResponse<typeof LeaveGroup>> {
+  return context.services.groups.whenCommitted(request.groupId, leave(request, context), (error) => ({
+    errorCode: errorCode(error),
+    members: [],
+  }));
+}
+
+function leave(
   { groupId, memberId, members }: RequestData<typeof LeaveGroup>,
   { version, services }: RequestContext,
 ): EncodableResponse<typeof LeaveGroup> {

@@ -2,7 +2,8 @@
  * ListGroups (16), v0 to v5: lists groups, optionally filtered by state (v4) and type (v5). Filters are
  * case-insensitive.
  */
-import { errorCode } from '#core/protocol/errors.ts';
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
+import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { ListGroups } from '#core/protocol/messages/16-list-groups.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
@@ -13,10 +14,10 @@ export const listGroups = defineHandler(ListGroups, handle);
 function handle(
   { statesFilter, typesFilter }: RequestData<typeof ListGroups>,
   { services }: RequestContext,
-): EncodableResponse<typeof ListGroups> {
+): MaybePromise<EncodableResponse<typeof ListGroups>> {
   const { error, groups } = services.groups.list();
-  if (error !== 'NONE') return { errorCode: errorCode(error), groups: [] };
-  return {
+  if (error !== 'NONE') return toErrorResponse(error);
+  const response: EncodableResponse<typeof ListGroups> = {
     errorCode: 0,
     groups: groups
       .filter(({ state, type }) => matchesFilter(statesFilter, state) && matchesFilter(typesFilter, type))
@@ -27,6 +28,11 @@ function handle(
         groupType: type,
       })),
   };
+  return services.groups.whenDescribable(null, response, toErrorResponse);
+}
+
+function toErrorResponse(error: ErrorName): EncodableResponse<typeof ListGroups> {
+  return { errorCode: errorCode(error), groups: [] };
 }
 
 function matchesFilter(filter: readonly string[], value: string): boolean {

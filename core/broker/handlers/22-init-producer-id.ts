@@ -7,8 +7,10 @@
  *
  * Not implemented: v6 (two-phase commit, KIP-939), which Kafka does not advertise either.
  */
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
@@ -22,16 +24,22 @@ export const initProducerId = defineHandler(InitProducerId, handle, { max: LATES
 function handle(
   request: RequestData<typeof InitProducerId>,
   { version, services }: RequestContext,
-): EncodableResponse<typeof InitProducerId> {
+): MaybePromise<EncodableResponse<typeof InitProducerId>> {
   const { error, producerId, producerEpoch } = services.transactions.initProducerId({
     transactionalId: request.transactionalId,
     timeoutMs: request.transactionTimeoutMs,
     producerId: request.producerId,
     producerEpoch: request.producerEpoch,
   });
-  return {
+  const response = {
     errorCode: errorCode(downgradeFencedError(PRODUCER_FENCED_SINCE, version, error)),
     producerId,
     producerEpoch,
   };
+  if (request.transactionalId === null) return response;
+  return services.transactions.whenCommitted(request.transactionalId, response, (commitError) => ({
+    errorCode: errorCode(commitError),
+    producerId: NONE,
+    producerEpoch: NONE,
+  }));
 }

@@ -5,6 +5,7 @@
  * If one partition is rejected, none is added and the others return OPERATION_NOT_ATTEMPTED. Producers cannot add
  * internal topics.
  */
+import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
@@ -36,7 +37,10 @@ interface Transaction {
 
 export const addPartitionsToTxn = defineHandler(AddPartitionsToTxn, handle);
 
-function handle(request: AddRequest, context: RequestContext): EncodableResponse<typeof AddPartitionsToTxn> {
+function handle(
+  request: AddRequest,
+  context: RequestContext,
+): MaybePromise<EncodableResponse<typeof AddPartitionsToTxn>> {
   if (context.version < BATCHED_SINCE) {
     const transaction = {
       transactionalId: request.v3AndBelowTransactionalId,
@@ -45,15 +49,25 @@ function handle(request: AddRequest, context: RequestContext): EncodableResponse
       verifyOnly: false,
       topics: request.v3AndBelowTopics,
     };
-    return { resultsByTopicV3AndBelow: addOrVerify(transaction, context) };
+    return andThen(handleTransaction(transaction, context), (results) => ({
+      resultsByTopicV3AndBelow: results,
+    }));
   }
-  return {
-    errorCode: 0,
-    resultsByTransaction: request.transactions.map((transaction) => ({
+  const results = request.transactions.map((transaction) =>
+    andThen(handleTransaction(transaction, context), (topicResults) => ({
       transactionalId: transaction.transactionalId,
-      topicResults: addOrVerify(transaction, context),
+      topicResults,
     })),
-  };
+  );
+  return andThen(awaitAll(results), (resultsByTransaction) => ({ errorCode: 0, resultsByTransaction }));
+}
+
+function handleTransaction(transaction: Transaction, context: RequestContext): MaybePromise<TopicResult[]> {
+  return context.services.transactions.whenCommitted(
+    transaction.transactionalId,
+    addOrVerify(transaction, context),
+    (error) => toTopicResults(transaction.topics, () => error),
+  );
 }
 
 function addOrVerify(transaction: Transaction, context: RequestContext): TopicResult[] {

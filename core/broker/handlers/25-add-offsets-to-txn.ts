@@ -2,6 +2,7 @@
  * AddOffsetsToTxn (25), v0 to v4: adds a group's `__consumer_offsets` partition to a transaction. v2 supports
  * PRODUCER_FENCED.
  */
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { AddOffsetsToTxn } from '#core/protocol/messages/25-add-offsets-to-txn.ts';
@@ -17,7 +18,7 @@ export const addOffsetsToTxn = defineHandler(AddOffsetsToTxn, handle);
 function handle(
   request: RequestData<typeof AddOffsetsToTxn>,
   { version, services }: RequestContext,
-): EncodableResponse<typeof AddOffsetsToTxn> {
+): MaybePromise<EncodableResponse<typeof AddOffsetsToTxn>> {
   const { transactionalId, producerId, producerEpoch, groupId } = request;
   const error = services.transactions.addPartitions({
     transactionalId,
@@ -28,5 +29,8 @@ function handle(
     clientTransactionVersion: 0,
     api: 'AddOffsetsToTxn',
   });
-  return { errorCode: errorCode(downgradeFencedError(PRODUCER_FENCED_SINCE, version, error)) };
+  const response = { errorCode: errorCode(downgradeFencedError(PRODUCER_FENCED_SINCE, version, error)) };
+  return services.transactions.whenCommitted(transactionalId, response, (commitError) => ({
+    errorCode: errorCode(commitError),
+  }));
 }

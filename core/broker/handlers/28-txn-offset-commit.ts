@@ -5,13 +5,15 @@
  * partition is verified with the transaction coordinator; v5 adds it to the transaction implicitly (KIP-890). v4
  * supports TRANSACTION_ABORTABLE.
  */
+import { andThen, type MaybePromise } from '#core/base/maybe-promise.ts';
+import { mapAppendError } from '#core/coordinator/runtime/coordinator-runtime.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { TxnOffsetCommit } from '#core/protocol/messages/28-txn-offset-commit.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import { OffsetCommitTopics } from '../groups/offset-commit-topics.ts';
-import type { HandlerResult, RequestContext } from '../handler.ts';
+import type { RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
 import type { VerificationLookup } from '../transactions/transaction-verification.ts';
 
@@ -28,7 +30,7 @@ export const txnOffsetCommit = defineHandler(TxnOffsetCommit, handle);
 function handle(
   request: TxnOffsetCommitRequest,
   context: RequestContext,
-): HandlerResult<typeof TxnOffsetCommit> | Promise<HandlerResult<typeof TxnOffsetCommit>> {
+): MaybePromise<TxnOffsetCommitResponse> {
   const { version, services } = context;
   const { transactionalId, groupId, producerId, producerEpoch } = request;
   const topics = new OffsetCommitTopics(
@@ -37,7 +39,7 @@ function handle(
     { byId: false },
   );
   if (topics.offsets.length === 0) return { topics: topics.buildResponse([]) };
-  if (groupId === '') return toErrorResponse(topics, 'INVALID_GROUP_ID');
+  if (groupId === '') return topics.buildErrorResponse('INVALID_GROUP_ID');
   const partition = services.groups.partitionFor(groupId);
   const verified = services.verification.verify({
     transactionalId,
@@ -52,24 +54,22 @@ function handle(
     retriesConcurrentTransactions: false,
     partitions: [{ topic: CONSUMER_OFFSETS, partition, baseSequence: NO_SEQUENCE }],
   });
-  const commit = (getVerification: VerificationLookup): TxnOffsetCommitResponse =>
+  return andThen(verified, (getVerification) =>
     commitVerified(request, context, {
       topics,
       verification: getVerification({ topic: CONSUMER_OFFSETS, partition }),
-    });
-  return verified instanceof Promise ? verified.then(commit) : commit(verified);
+    }),
+  );
 }
 
 function commitVerified(
   request: TxnOffsetCommitRequest,
   { version, services }: RequestContext,
   options: { readonly topics: OffsetCommitTopics; readonly verification: ReturnType<VerificationLookup> },
-): TxnOffsetCommitResponse {
+): MaybePromise<TxnOffsetCommitResponse> {
   const { topics, verification } = options;
-  // Older clients retry on COORDINATOR_LOAD_IN_PROGRESS but do not expect NETWORK_EXCEPTION here.
-  const error =
-    verification.error === 'NETWORK_EXCEPTION' ? 'COORDINATOR_LOAD_IN_PROGRESS' : verification.error;
-  if (error !== 'NONE') return toErrorResponse(topics, downgradeError(error, version));
+  if (verification.error !== 'NONE')
+    return topics.buildErrorResponse(downgradeError(toCoordinatorError(verification.error), version));
   const results = services.groups.commitTransactionalOffsets({
     groupId: request.groupId,
     generationId: request.generationId,
@@ -80,11 +80,18 @@ function commitVerified(
     verificationGuard: verification.guard,
     offsets: topics.offsets,
   });
-  return { topics: topics.buildResponse(results.map((result) => downgradeError(result.error, version))) };
+  const response = {
+    topics: topics.buildResponse(results.map(({ error }) => downgradeError(error, version))),
+  };
+  return services.groups.whenCommitted(request.groupId, response, (error) =>
+    topics.buildErrorResponse(error),
+  );
 }
 
-function toErrorResponse(topics: OffsetCommitTopics, error: ErrorName): TxnOffsetCommitResponse {
-  return { topics: topics.buildResponse(topics.offsets.map(() => error)) };
+/** Maps a verification error to one that clients expect from a group coordinator. */
+function toCoordinatorError(error: ErrorName): ErrorName {
+  // Older clients retry on COORDINATOR_LOAD_IN_PROGRESS but do not expect NETWORK_EXCEPTION here.
+  return error === 'NETWORK_EXCEPTION' ? 'COORDINATOR_LOAD_IN_PROGRESS' : mapAppendError(error);
 }
 
 function downgradeError(error: ErrorName, version: number): ErrorName {

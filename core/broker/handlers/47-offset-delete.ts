@@ -1,4 +1,5 @@
 /** OffsetDelete (47), v0: deletes a group's committed offsets, except for topics that the group is subscribed to. */
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { OffsetDelete } from '#core/protocol/messages/47-offset-delete.ts';
@@ -11,7 +12,7 @@ export const offsetDelete = defineHandler(OffsetDelete, handle);
 function handle(
   { groupId, topics }: RequestData<typeof OffsetDelete>,
   { services }: RequestContext,
-): EncodableResponse<typeof OffsetDelete> {
+): MaybePromise<EncodableResponse<typeof OffsetDelete>> {
   const requested = topics.map(({ name, partitions }) =>
     partitions.map(({ partitionIndex }) => ({ topic: name, partition: partitionIndex })),
   );
@@ -19,12 +20,11 @@ function handle(
     .flat()
     .filter((topicPartition) => services.metadata.partition(topicPartition) !== undefined);
   const { error, errors } = services.groups.deleteOffsets(groupId, known);
-  if (error !== 'NONE') return { errorCode: errorCode(error), topics: [] };
   const getError = (topicPartition: (typeof known)[number]): ErrorName => {
     const index = known.indexOf(topicPartition);
     return index < 0 ? 'UNKNOWN_TOPIC_OR_PARTITION' : (errors[index] ?? 'UNKNOWN_SERVER_ERROR');
   };
-  return {
+  const response: EncodableResponse<typeof OffsetDelete> = {
     errorCode: 0,
     topics: topics.map(({ name }, t) => ({
       name,
@@ -34,4 +34,13 @@ function handle(
       })),
     })),
   };
+  return services.groups.whenCommitted(
+    groupId,
+    error === 'NONE' ? response : toErrorResponse(error),
+    toErrorResponse,
+  );
+}
+
+function toErrorResponse(error: ErrorName): EncodableResponse<typeof OffsetDelete> {
+  return { errorCode: errorCode(error), topics: [] };
 }

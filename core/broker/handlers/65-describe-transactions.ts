@@ -1,5 +1,7 @@
 /** DescribeTransactions (65), v0: returns the state, producer and partitions of each transactional ID (KIP-664). */
+
 import { groupBy } from '#core/base/group-by.ts';
+import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { DescribeTransactions } from '#core/protocol/messages/65-describe-transactions.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -12,16 +14,20 @@ export const describeTransactions = defineHandler(DescribeTransactions, handle);
 function handle(
   { transactionalIds }: RequestData<typeof DescribeTransactions>,
   { services }: RequestContext,
-): EncodableResponse<typeof DescribeTransactions> {
-  return {
-    transactionStates: transactionalIds.map((transactionalId) =>
-      describeTransaction(transactionalId, services),
+): MaybePromise<EncodableResponse<typeof DescribeTransactions>> {
+  const { transactions } = services;
+  const states = transactionalIds.map((id) =>
+    transactions.whenDescribable(id, toStateResponse(id, transactions.describe(id)), (error) =>
+      toStateResponse(id, { error, transaction: undefined }),
     ),
-  };
+  );
+  return andThen(awaitAll(states), (transactionStates) => ({ transactionStates }));
 }
 
-function describeTransaction(transactionalId: string, { transactions }: BrokerServices): StateResponse {
-  const { error, transaction } = transactions.describe(transactionalId);
+function toStateResponse(
+  transactionalId: string,
+  { error, transaction }: ReturnType<BrokerServices['transactions']['describe']>,
+): StateResponse {
   const topics = groupBy(transaction?.partitions ?? [], ({ topic }) => topic);
   return {
     errorCode: errorCode(error),

@@ -2,6 +2,7 @@
  * ListTransactions (66), v0 to v2: lists the transactional IDs that match all filters: state, producer ID, duration
  * (v1) and ID pattern (v2).
  */
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
@@ -13,14 +14,14 @@ export const listTransactions = defineHandler(ListTransactions, handle);
 function handle(
   request: RequestData<typeof ListTransactions>,
   { services }: RequestContext,
-): EncodableResponse<typeof ListTransactions> {
+): MaybePromise<EncodableResponse<typeof ListTransactions>> {
   const { error, unknownStates, transactions } = services.transactions.list({
     states: request.stateFilters,
     producerIds: request.producerIdFilters,
     durationMs: request.durationFilter,
     pattern: request.transactionalIdPattern,
   });
-  return {
+  const response = {
     errorCode: errorCode(error),
     unknownStateFilters: unknownStates,
     transactionStates: transactions.map(({ transactionalId, producerId, state }) => ({
@@ -29,4 +30,9 @@ function handle(
       transactionState: state,
     })),
   };
+  return services.transactions.whenDescribable(null, response, (commitError) => ({
+    errorCode: errorCode(commitError),
+    unknownStateFilters: [],
+    transactionStates: [],
+  }));
 }

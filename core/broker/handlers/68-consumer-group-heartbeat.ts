@@ -6,7 +6,9 @@
  * Returns UNSUPPORTED_VERSION if group.version is 0 or group.coordinator.rebalance.protocols does not include
  * `consumer`.
  */
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { toOrderedPartitionEpochs } from '#core/coordinator/group/consumer/assignment.ts';
+import type { ConsumerHeartbeatResult } from '#core/coordinator/group/consumer/consumer-requests.ts';
 import { GroupError } from '#core/coordinator/group/group-result.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
@@ -23,13 +25,19 @@ export const consumerGroupHeartbeat = defineHandler(ConsumerGroupHeartbeat, hand
 function handle(
   request: RequestData<typeof ConsumerGroupHeartbeat>,
   { version, clientId, clientHost, services }: RequestContext,
-): HeartbeatResponse {
+): MaybePromise<HeartbeatResponse> {
   if (!isConsumerGroupProtocolEnabled(services))
     return toErrorResponse(new GroupError('UNSUPPORTED_VERSION'));
   const assignors = services.settings.values['group.consumer.assignors'];
   const validationError = validateConsumerHeartbeat(request, version, assignors);
   if (validationError !== undefined) return toErrorResponse(validationError);
   const result = services.groups.consumerHeartbeat({ ...request, clientId: clientId ?? '', clientHost });
+  return services.groups.whenCommitted(request.groupId, toResponse(result), (error) =>
+    toErrorResponse(new GroupError(error)),
+  );
+}
+
+function toResponse(result: ConsumerHeartbeatResult): HeartbeatResponse {
   if (result instanceof GroupError) return toErrorResponse(result);
   const { memberId, memberEpoch, heartbeatIntervalMs, assignment } = result;
   return {

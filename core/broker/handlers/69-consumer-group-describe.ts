@@ -5,6 +5,7 @@
  * Returns UNSUPPORTED_VERSION for each group if group.version is 0 or group.coordinator.rebalance.protocols does not
  * include `consumer`.
  */
+import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { ConsumerGroupDescription } from '#core/coordinator/group/group-descriptions.ts';
 import { GroupError } from '#core/coordinator/group/group-result.ts';
 import { errorCode } from '#core/protocol/errors.ts';
@@ -25,18 +26,21 @@ export const consumerGroupDescribe = defineHandler(ConsumerGroupDescribe, handle
 function handle(
   { groupIds, includeAuthorizedOperations }: RequestData<typeof ConsumerGroupDescribe>,
   { services }: RequestContext,
-): EncodableResponse<typeof ConsumerGroupDescribe> {
+): MaybePromise<EncodableResponse<typeof ConsumerGroupDescribe>> {
   const isEnabled = isConsumerGroupProtocolEnabled(services);
   const authorizedOperations = includeAuthorizedOperations ? GROUP_OPERATIONS : AUTHORIZED_OPERATIONS_OMITTED;
-  return {
-    groups: groupIds.map((groupId): DescribedGroup => {
-      if (!isEnabled) return toErrorResponse(groupId, new GroupError('UNSUPPORTED_VERSION'));
-      const group = services.groups.describeConsumerGroup(groupId);
-      return group instanceof GroupError
+  const results = groupIds.map((groupId): MaybePromise<DescribedGroup> => {
+    if (!isEnabled) return toErrorResponse(groupId, new GroupError('UNSUPPORTED_VERSION'));
+    const group = services.groups.describeConsumerGroup(groupId);
+    const response =
+      group instanceof GroupError
         ? toErrorResponse(groupId, group)
         : { ...toDescribedGroup(group), authorizedOperations };
-    }),
-  };
+    return services.groups.whenDescribable(groupId, response, (error) =>
+      toErrorResponse(groupId, new GroupError(error)),
+    );
+  });
+  return andThen(awaitAll(results), (groups) => ({ groups }));
 }
 
 function toErrorResponse(groupId: string, { error, message }: GroupError): DescribedGroup {

@@ -466,6 +466,12 @@ export const BROKER_CONFIG = defineConfig({
     default: '4096',
     about: 'Maximum size of the metadata of a committed offset.',
   },
+  'offsets.commit.timeout.ms': {
+    type: 'int',
+    default: '5000',
+    min: 1,
+    about: 'How long the group coordinator waits for its records to be replicated.',
+  },
   'offsets.retention.check.interval.ms': {
     type: 'long',
     default: '600000',

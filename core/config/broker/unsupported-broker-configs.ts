@@ -83,7 +83,7 @@ export const UNSUPPORTED_STATIC_CONFIGS: ReadonlySet<string> = new Set(
     metadata.log.max.snapshot.interval.ms metadata.log.segment.bytes metadata.log.segment.ms
     metadata.max.idle.interval.ms metadata.max.retention.bytes metadata.max.retention.ms metric.reporters
     metrics.num.samples metrics.recording.level metrics.sample.window.ms num.replica.alter.log.dirs.threads
-    offsets.commit.timeout.ms offsets.load.buffer.size offsets.topic.compression.codec principal.builder.class
+    offsets.load.buffer.size offsets.topic.compression.codec principal.builder.class
     process.roles producer.purgatory.purge.interval.requests queued.max.requests
     quota.window.num quota.window.size.seconds remote.log.manager.copy.quota.window.num
     remote.log.manager.copy.quota.window.size.seconds remote.log.manager.fetch.quota.window.num

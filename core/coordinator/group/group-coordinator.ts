@@ -1,5 +1,7 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { Clock } from '#core/base/clock.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import type { Random } from '#core/base/random.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { Xxh3 } from '#core/base/xxh3.ts';
@@ -7,7 +9,11 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
-import { type CoordinatorOutcome, CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
+import {
+  type CoordinatorOutcome,
+  CoordinatorRuntime,
+  type ErrorResponseBuilder,
+} from '../runtime/coordinator-runtime.ts';
 import { joinErrorResponse } from './classic/classic-group.ts';
 import { syncErrorResponse } from './classic/classic-rebalance.ts';
 import { heartbeatGroup, joinGroup, leaveGroup, syncGroup } from './classic-request-routing.ts';
@@ -47,15 +53,19 @@ import {
   validateOffsetFetch,
 } from './offsets/offset-commits.ts';
 import {
-  createTopicTombstones,
   type OffsetDeletionResult,
   prepareGroupDeletion,
   prepareOffsetDeletion,
 } from './offsets/offset-deletion.ts';
 
+/** Number of topic deletions that are kept for shards that load later. */
+const DELETED_TOPICS_MAX = 10_000;
+
 export interface GroupCoordinatorConfig extends GroupShardConfig {
   /** offset.metadata.max.bytes. */
   readonly offsetMetadataMaxSize: number;
+  /** offsets.commit.timeout.ms. */
+  readonly commitTimeoutMs: number;
 }
 
 export interface GroupCoordinatorDeps {
@@ -73,12 +83,16 @@ export interface GroupCoordinatorDeps {
 /**
  * Manages classic groups, consumer groups and committed offsets for the __consumer_offsets partitions that this broker
  * leads. Kafka errors are returned to the request handlers, not thrown.
+ *
+ * Except for `join`, `sync` and `completeTransaction`, which wait for replication themselves, methods use the latest
+ * state synchronously, and the handlers pass each response through `whenCommitted` or `whenDescribable`.
  * @see Kafka's `GroupCoordinatorService`
  */
 export class GroupCoordinator {
   readonly #deps: GroupCoordinatorDeps;
   readonly #runtime: CoordinatorRuntime<GroupRecord, GroupShard>;
   readonly #versions: TopicVersions;
+  readonly #deletedTopics = new BoundedMap<string, string>(DELETED_TOPICS_MAX);
 
   constructor(deps: GroupCoordinatorDeps) {
     this.#deps = deps;
@@ -90,6 +104,7 @@ export class GroupCoordinator {
       topic: CONSUMER_OFFSETS,
       // Kafka's group coordinator writes sequence 0 in every batch, transactional or not.
       baseSequence: 0,
+      commitTimeoutMs: deps.config.commitTimeoutMs,
       createShard: ({ partition, timer }) =>
         new GroupShard({
           clock: deps.clock,
@@ -100,6 +115,7 @@ export class GroupCoordinator {
           topics: deps.topics,
           xxh3: deps.xxh3,
           versions: this.#versions,
+          deletedTopics: this.#deletedTopics,
           write: (operation) => this.#runtime.write(partition, operation),
         }),
     });
@@ -126,6 +142,21 @@ export class GroupCoordinator {
     return coordinatorPartition(groupId, this.#deps.partitionCount());
   }
 
+  /** Returns a response once the group's state is replicated. See `CoordinatorRuntime.whenCommitted`. */
+  whenCommitted<A>(groupId: string, response: A, toErrorResponse: ErrorResponseBuilder<A>): MaybePromise<A> {
+    return this.#runtime.whenCommitted(this.partitionFor(groupId), response, toErrorResponse);
+  }
+
+  /** Holds the description of one group, or of all if null. See `CoordinatorRuntime.whenDescribable`. */
+  whenDescribable<A>(
+    groupId: string | null,
+    response: A,
+    toErrorResponse: ErrorResponseBuilder<A>,
+  ): MaybePromise<A> {
+    const partitions = groupId === null ? this.#runtime.partitions() : [this.partitionFor(groupId)];
+    return this.#runtime.whenDescribable(partitions, response, toErrorResponse);
+  }
+
   #read<A>(groupId: string, operation: (shard: GroupShard) => A): CoordinatorOutcome<A> {
     return this.#runtime.read(this.partitionFor(groupId), operation);
   }
@@ -139,7 +170,9 @@ export class GroupCoordinator {
       return Promise.resolve(joinErrorResponse('INVALID_SESSION_TIMEOUT', memberId));
     }
     return new Promise((resolve) => {
-      const { error } = this.#read(groupId, (shard) => joinGroup(shard, request, resolve));
+      const reply = (result: JoinGroupResult): void =>
+        resolve(this.whenCommitted(groupId, result, (error) => joinErrorResponse(error, memberId)));
+      const { error } = this.#read(groupId, (shard) => joinGroup(shard, request, reply));
       if (error !== 'NONE') resolve(joinErrorResponse(error, ''));
     });
   }
@@ -148,7 +181,9 @@ export class GroupCoordinator {
   sync(request: SyncRequest): Promise<SyncGroupResult> {
     if (request.groupId === '') return Promise.resolve(syncErrorResponse('INVALID_GROUP_ID'));
     return new Promise((resolve) => {
-      const { error } = this.#read(request.groupId, (shard) => syncGroup(shard, request, resolve));
+      const reply = (result: SyncGroupResult): void =>
+        resolve(this.whenCommitted(request.groupId, result, syncErrorResponse));
+      const { error } = this.#read(request.groupId, (shard) => syncGroup(shard, request, reply));
       if (error !== 'NONE') resolve(syncErrorResponse(error));
     });
   }
@@ -234,15 +269,16 @@ export class GroupCoordinator {
 
   /**
    * Writes a marker to a __consumer_offsets partition and atomically commits or discards the transaction's pending
-   * offsets.
+   * offsets. Returns when the marker is replicated.
    */
-  completeTransaction(marker: OffsetsMarker): ErrorName {
+  completeTransaction(marker: OffsetsMarker): MaybePromise<ErrorName> {
     const { partition, producerId, producerEpoch, coordinatorEpoch, isCommit, transactionVersion } = marker;
-    return this.#runtime.writeMarker(
+    const { error } = this.#runtime.writeMarker(
       partition,
       { producerId, producerEpoch, coordinatorEpoch, commit: isCommit },
       { transactionVersion },
-    ).error;
+    );
+    return error === 'NONE' ? this.#runtime.awaitCommit(partition) : error;
   }
 
   /** Deletes committed offsets, except those of topics that the group subscribes to. */
@@ -255,18 +291,16 @@ export class GroupCoordinator {
   }
 
   /**
-   * Deletes every group's offsets for a deleted topic.
+   * Deletes every group's offsets for a deleted topic, which must no longer be in the topic image. Shards that load later
+   * do the same, because their previous coordinator may have failed first.
    * @see Kafka's `GroupCoordinatorService.onMetadataUpdate`
    */
   onTopicDeleted(topic: string, topicId: string): void {
-    for (const partition of this.#runtime.partitions()) {
-      const deleted = { topic, topicId };
-      this.#runtime.write(partition, (shard) => ({
-        records: createTopicTombstones(shard, deleted),
-        response: null,
-      }));
+    this.#deletedTopics.set(topicId, topic);
+    for (const shard of this.#runtime.shards()) {
+      shard.deleteOffsetsOfDeletedTopics();
+      shard.consumer.hashes.evict(topicId);
     }
-    for (const { consumer } of this.#runtime.shards()) consumer.hashes.evict(topicId);
     this.#onTopicChanged(topic, { isNewTopic: false });
   }
 

@@ -30,6 +30,7 @@ import {
 } from './group-records.ts';
 import type { GroupResult } from './group-result.ts';
 import { GroupTable } from './group-table.ts';
+import { createTopicTombstones } from './offsets/offset-deletion.ts';
 import { prepareOffsetExpiry } from './offsets/offset-expiry.ts';
 import { OffsetStore } from './offsets/offset-store.ts';
 
@@ -51,6 +52,8 @@ export interface GroupShardDeps {
   readonly topics: TopicImage;
   readonly xxh3: Xxh3;
   readonly versions: TopicVersions;
+  /** The names of deleted topics, by topic ID. */
+  readonly deletedTopics: ReadonlyMap<string, string>;
   /** Runs a write operation on this partition. */
   readonly write: <A>(operation: () => CoordinatorResult<GroupRecord, A>) => CoordinatorOutcome<A>;
 }
@@ -164,6 +167,17 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
     this.#rebalance.closeGroup(group, 'COORDINATOR_NOT_AVAILABLE');
   }
 
+  /** Writes tombstones for the offsets of deleted topics, retrying while the partition cannot be written. */
+  deleteOffsetsOfDeletedTopics(): void {
+    const { write, deletedTopics, topics } = this.#deps;
+    if (deletedTopics.size === 0) return;
+    this.#writeWithRetry(
+      'delete offsets',
+      () =>
+        write(() => ({ records: createTopicTombstones(this, deletedTopics, topics), response: null })).error,
+    );
+  }
+
   /** Marks the metadata of subscribed groups as stale after a topic is created, changed or deleted. */
   onTopicChanged(topic: string): void {
     for (const group of this.groups.all()) {
@@ -218,6 +232,7 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
       if (group.type === 'consumer') this.#resumeConsumer(group);
       else this.#resumeClassic(group);
     }
+    this.deleteOffsetsOfDeletedTopics();
     this.#scheduleExpiry();
   }
 

@@ -1,3 +1,4 @@
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -29,8 +30,18 @@ export interface CoordinatorLog {
     batch: Buffer,
     options?: CoordinatorAppendOptions,
   ): CoordinatorAppendResult;
-  /** Iterates over all batches in offset order. Each batch must remain valid until the iterator advances. */
+  /**
+   * Iterates over all batches in offset order, including those above the high watermark. Each batch must remain valid
+   * until the iterator advances.
+   */
   readAll(partition: TopicPartition): Iterable<RecordBatch>;
-  /** Returns the leader epoch, or undefined if the partition does not exist or this broker is not its leader. */
-  coordinatorEpoch(partition: TopicPartition): number | undefined;
+  /**
+   * Waits until the high watermark reaches `endOffset`, and returns NONE synchronously if it already has. Fails on a
+   * timeout or when this broker stops leading the partition.
+   */
+  awaitHighWatermark(
+    partition: TopicPartition,
+    endOffset: number,
+    timeoutMs: number,
+  ): MaybePromise<ErrorName>;
 }

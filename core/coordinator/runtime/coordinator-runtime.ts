@@ -1,5 +1,6 @@
 import { AssertionError, assert } from '#core/base/assert.ts';
 import { type Clock, sleep } from '#core/base/clock.ts';
+import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
@@ -13,7 +14,7 @@ import {
 import { buildMarkerBatch, readMarker } from '#core/protocol/records/control-record.ts';
 import type { DefaultRecord as StoredRecord } from '#core/protocol/records/record.ts';
 import { NONE, type RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { CoordinatorAppendOptions, CoordinatorLog } from './coordinator-log.ts';
+import type { CoordinatorAppendOptions, CoordinatorAppendResult, CoordinatorLog } from './coordinator-log.ts';
 import type {
   CoordinatorResult,
   CoordinatorShard,
@@ -34,6 +35,9 @@ export type CoordinatorOutcome<A> =
       readonly baseOffset: number;
     }
   | { readonly error: Exclude<ErrorName, 'NONE'> };
+
+/** Builds the response that replaces one whose state could not be committed. */
+export type ErrorResponseBuilder<A> = (error: Exclude<ErrorName, 'NONE'>) => A;
 
 /** The arguments for creating a shard. */
 export interface ShardContext {
@@ -56,6 +60,8 @@ export interface RuntimeOptions<R, S extends CoordinatorShard<R>> {
   readonly baseSequence: number;
   /** Compression codec of the batches; uncompressed by default. */
   readonly codec?: number;
+  /** Maximum time that a response waits for the high watermark. */
+  readonly commitTimeoutMs: number;
 }
 
 interface ShardEntry<S> {
@@ -63,6 +69,10 @@ interface ShardEntry<S> {
   readonly epoch: number;
   readonly shard: S;
   readonly timer: CoordinatorTimer;
+  /** The offset after the last batch that was replayed into the shard. */
+  endOffset: number;
+  /** True once a batch was appended in this epoch. */
+  hasWritten: boolean;
 }
 
 /**
@@ -73,7 +83,8 @@ interface ShardEntry<S> {
  *                   └─────▶ failed (unreadable log)
  *
  * A write operation runs its handler, appends one batch, replays the records and returns the response. It is
- * synchronous, so no other request can observe a change that is not in the log.
+ * synchronous, so no other request can observe a change that is not in the log. The shard can therefore be ahead of the
+ * high watermark, and a response must pass `whenCommitted` before it leaves the broker (ADR 0009).
  * @see Kafka's `CoordinatorRuntime`
  */
 export class CoordinatorRuntime<R, S extends CoordinatorShard<R>> {
@@ -129,7 +140,7 @@ export class CoordinatorRuntime<R, S extends CoordinatorShard<R>> {
     }
     const timer = new CoordinatorTimer(this.#options.clock);
     const shard = this.#options.createShard({ partition, coordinatorEpoch: epoch, timer });
-    const entry: ShardEntry<S> = { status: 'loading', epoch, shard, timer };
+    const entry: ShardEntry<S> = { status: 'loading', epoch, shard, timer, endOffset: 0, hasWritten: false };
     this.#shardEntries.set(partition, entry);
     return this.#load(this.#toTopicPartition(partition), entry);
   }
@@ -181,7 +192,7 @@ export class CoordinatorRuntime<R, S extends CoordinatorShard<R>> {
         timestampMs,
         producer,
       );
-      const appended = this.#options.log.append(this.#toTopicPartition(partition), batch, options);
+      const appended = this.#append(partition, batch, options);
       if (appended.error !== 'NONE') return toAppendFailure(appended.error);
       records.forEach((record, index) => {
         shard.replay(record, {
@@ -211,11 +222,67 @@ export class CoordinatorRuntime<R, S extends CoordinatorShard<R>> {
         coordinatorEpoch: end.coordinatorEpoch,
         timestamp: this.#options.clock.nowMs(),
       });
-      const appended = this.#options.log.append(this.#toTopicPartition(partition), batch, options);
+      const appended = this.#append(partition, batch, options);
       if (appended.error !== 'NONE') return toAppendFailure(appended.error);
       this.#getActive(partition).shard.replayTransactionEnd?.(end, appended.baseOffset);
       return { error: 'NONE', response: appended.baseOffset, baseOffset: appended.baseOffset };
     });
+  }
+
+  /**
+   * Waits until the shard's current state is committed, that is, below the high watermark. Returns NONE,
+   * COORDINATOR_NOT_AVAILABLE on a timeout, or NOT_COORDINATOR if the shard is unloaded first. After a timeout, the
+   * records stay in the log and can still be committed. A shard that is not active has no state to wait for.
+   */
+  awaitCommit(partition: number): MaybePromise<ErrorName> {
+    const entry = this.#shardEntries.get(partition);
+    if (entry?.status !== 'active') return 'NONE';
+    const { log, commitTimeoutMs } = this.#options;
+    return andThen(
+      log.awaitHighWatermark(this.#toTopicPartition(partition), entry.endOffset, commitTimeoutMs),
+      (error) => (this.#shardEntries.get(partition) === entry ? mapAppendError(error) : 'NOT_COORDINATOR'),
+    );
+  }
+
+  /**
+   * Returns a response once the state that it was built from is committed. Must be called in the same tick as the
+   * operation, also for reads and rejections, which can depend on an earlier write.
+   * @see Kafka's `DeferredEventQueue`
+   */
+  whenCommitted<A>(
+    partition: number,
+    response: A,
+    toErrorResponse: ErrorResponseBuilder<A>,
+  ): MaybePromise<A> {
+    return andThen(this.awaitCommit(partition), (error) =>
+      error === 'NONE' ? response : toErrorResponse(error),
+    );
+  }
+
+  /**
+   * Like `whenCommitted`, for the Describe and List APIs. They do not wait for records that were only loaded, because the
+   * high watermark of a new leader cannot advance while it is below its minimum ISR.
+   */
+  whenDescribable<A>(
+    partitions: Iterable<number>,
+    response: A,
+    toErrorResponse: ErrorResponseBuilder<A>,
+  ): MaybePromise<A> {
+    const written = [...partitions].filter((partition) => this.#shardEntries.get(partition)?.hasWritten);
+    return andThen(awaitAll(written.map((partition) => this.awaitCommit(partition))), (errors) => {
+      const error = errors.find((candidate) => candidate !== 'NONE');
+      return error === undefined ? response : toErrorResponse(error);
+    });
+  }
+
+  #append(partition: number, batch: Buffer, options?: CoordinatorAppendOptions): CoordinatorAppendResult {
+    const entry = this.#getActive(partition);
+    const appended = this.#options.log.append(this.#toTopicPartition(partition), batch, options);
+    if (appended.error === 'NONE') {
+      entry.endOffset = appended.lastOffset + 1;
+      entry.hasWritten = true;
+    }
+    return appended;
   }
 
   #toTopicPartition(partition: number): TopicPartition {
@@ -266,6 +333,7 @@ export class CoordinatorRuntime<R, S extends CoordinatorShard<R>> {
         const batchRecords = pending instanceof Promise ? await pending : pending;
         if (this.#shardEntries.get(topicPartition.partition) !== entry) return;
         records += replayBatch(entry.shard, batch, batchRecords);
+        entry.endOffset = batch.nextOffset;
         if (++batches % BATCHES_PER_TICK !== 0) continue;
         await sleep(clock, 0);
         if (this.#shardEntries.get(topicPartition.partition) !== entry) return;
@@ -290,7 +358,7 @@ function toAppendFailure(error: Exclude<ErrorName, 'NONE'>): { readonly error: E
 }
 
 /**
- * Maps the error of a failed coordinator append to the error returned to the client.
+ * Maps the error of a coordinator's append, or of its wait for replication, to the error returned to the client.
  * @see Kafka's `TransactionStateManager.appendTransactionToLog`, `CoordinatorOperationExceptionHelper`
  */
 export function mapAppendError(error: ErrorName): ErrorName {

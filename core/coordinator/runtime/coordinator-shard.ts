@@ -36,7 +36,7 @@ export interface CoordinatorResult<R, A> {
 /**
  * The coordinator state of one partition: a state machine driven by decoded records of type `R`.
  *
- *   request:    handler → append records → replay records → return response
+ *   request:    handler → append records → replay records → wait for the high watermark → respond
  *   election:   read log → replay records → onLoaded
  *
  * Handlers only read state; `replay` changes it and never rejects a record. The log therefore matches the in-memory

@@ -1,6 +1,6 @@
 /**
- * EndTxn state transitions. The outcome is final once the PrepareCommit or PrepareAbort (Prepare*) record is in the
- * log; markers are written afterwards.
+ * EndTxn state transitions. The outcome is final once the PrepareCommit or PrepareAbort (Prepare*) record is
+ * replicated; markers are written afterwards.
  *
  * Transaction version 1 (EndTxn v0–4) keeps the epoch, so a retry is indistinguishable from the next transaction's
  * request. Version 2 (EndTxn v5, KIP-890) bumps the epoch at Prepare*. Its results, by stored state and epoch:

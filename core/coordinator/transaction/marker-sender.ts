@@ -1,7 +1,10 @@
-import type { TopicPartition } from '#core/base/topic-partition.ts';
+import { groupBy } from '#core/base/group-by.ts';
+import { andThen, type MaybePromise } from '#core/base/maybe-promise.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
-import type { TransactionEntry, TransactionShard } from './transaction-shard.ts';
+import type { TransactionMetadata } from './transaction-metadata.ts';
+import type { TransactionShard } from './transaction-shard.ts';
 
 /**
  * The markers to write for one transaction.
@@ -20,22 +23,24 @@ export interface TransactionMarkers {
   readonly partitions: readonly TopicPartition[];
 }
 
-/**
- * The destination of transaction markers, implemented by the broker. Kafka sends WriteTxnMarkers to the partition
- * leaders; on a single node the writes are local.
- */
-export interface MarkerLog {
-  /** Writes one control batch per partition. Returns the errors indexed by marker, then by partition. */
-  writeMarkers(markers: readonly TransactionMarkers[]): readonly (readonly ErrorName[])[];
-  /** Returns false if the partition was deleted and no longer needs a marker. */
-  exists(partition: TopicPartition): boolean;
+/** Delivers transaction markers to partition leaders. Implemented by the broker. */
+export interface MarkerChannel {
+  /**
+   * Returns the node ID of the partition's leader, −1 while it has none, or undefined if the partition was deleted and
+   * needs no marker. Confusing the last two would complete a transaction that is still open there (KAFKA-20734).
+   */
+  findLeader(partition: TopicPartition): number | undefined;
+  /** Writes one control batch to each partition and waits for its replication. Returns one error per partition. */
+  send(leader: number, markers: TransactionMarkers): MaybePromise<readonly ErrorName[]>;
 }
 
 const RETRY_BACKOFF_INITIAL_MS = 20;
 const RETRY_BACKOFF_MAX_MS = 1000;
 
+type MarkerAction = 'done' | 'retry' | 'stop';
+
 /** Returns the action to take for a partition's marker write result. */
-function classifyMarkerError(error: ErrorName): 'done' | 'retry' | 'stop' {
+function classifyMarkerError(error: ErrorName): MarkerAction {
   switch (error) {
     case 'NONE':
     case 'UNSUPPORTED_FOR_MESSAGE_FORMAT':
@@ -47,6 +52,7 @@ function classifyMarkerError(error: ErrorName): 'done' | 'retry' | 'stop' {
     case 'NOT_ENOUGH_REPLICAS_AFTER_APPEND':
     case 'REQUEST_TIMED_OUT':
     case 'KAFKA_STORAGE_ERROR':
+    case 'NETWORK_EXCEPTION':
       return 'retry';
     default:
       return 'stop';
@@ -56,18 +62,31 @@ function classifyMarkerError(error: ErrorName): 'done' | 'retry' | 'stop' {
 /** Dependencies of `MarkerSender`. */
 export interface MarkerSenderInit {
   readonly bus: EventBus;
-  readonly markers: MarkerLog;
+  readonly markers: MarkerChannel;
   /** Returns the delay between the EndTxn response and the first marker. */
   delayMs(): number;
+  /** Waits until the shard's records are replicated. Returns NONE or the reason why the wait ended early. */
+  awaitCommit(shard: TransactionShard): MaybePromise<ErrorName>;
   /** Appends the Complete* record after all markers are written. Returns NONE or the append error. */
   complete(shard: TransactionShard, transactionalId: string): ErrorName;
+}
+
+/** A transaction whose markers are being written. */
+interface PreparedTransaction {
+  readonly shard: TransactionShard;
+  readonly metadata: TransactionMetadata;
+  /** The pending transition, whose identity distinguishes this transaction from later ones with the same ID. */
+  readonly completion: TransactionMetadata;
 }
 
 /**
  * Writes the markers of a prepared transaction and completes it when every partition has one.
  *
- * Markers are written after the EndTxn response, so read_committed consumers see a commit slightly later. If a write fails:
+ * Markers are sent only after the Prepare* record is replicated, because the next coordinator could otherwise choose the
+ * opposite outcome (INV-07). They follow the EndTxn response, so read_committed consumers see a commit slightly later.
+ * Each leader's markers proceed independently, so a slow broker delays only its own partitions. If a write fails:
  *
+ *   no leader             retry with exponential backoff
  *   retriable error       retry with exponential backoff
  *   unsupported format    treat the partition as done
  *   any other error       stay in Prepare* until the __transaction_state partition is reloaded
@@ -87,61 +106,83 @@ export class MarkerSender {
    */
   send(shard: TransactionShard, transactionalId: string): void {
     const entry = shard.get(transactionalId);
-    if (entry?.partitionsAwaitingMarker === undefined) return;
-    if (entry.partitionsAwaitingMarker.length === 0) this.#complete(shard, transactionalId, 0);
-    else this.#scheduleAttempt(shard, transactionalId, 0, this.#init.delayMs());
+    if (entry?.completion === undefined) return;
+    const transaction = { shard, metadata: entry.metadata, completion: entry.completion };
+    // Complete* follows Prepare* in the same log, so it need not wait for replication.
+    if (entry.metadata.partitions.length === 0) this.#complete(transaction, 0);
+    else this.#awaitPrepareRecord(transaction, 0);
   }
 
-  #scheduleAttempt(shard: TransactionShard, transactionalId: string, attempt: number, delayMs: number): void {
-    // The timer key allows one pending attempt per transactional ID. Unloading the shard cancels it.
-    shard.timer.schedule(`markers ${transactionalId}`, delayMs, () => {
-      this.#attempt(shard, transactionalId, attempt);
+  #awaitPrepareRecord(transaction: PreparedTransaction, attempt: number): void {
+    void andThen(this.#init.awaitCommit(transaction.shard), (error) => {
+      if (error === 'NONE') {
+        schedule(transaction, 'markers', this.#init.delayMs(), () =>
+          this.#sendToLeaders(transaction, transaction.metadata.partitions, 0),
+        );
+      } else {
+        schedule(transaction, 'prepare', backoffMs(attempt), () =>
+          this.#awaitPrepareRecord(transaction, attempt + 1),
+        );
+      }
     });
   }
 
-  #attempt(shard: TransactionShard, transactionalId: string, attempt: number): void {
-    const entry = shard.get(transactionalId);
-    if (entry?.completion === undefined || entry.partitionsAwaitingMarker === undefined) return;
-    const existing = entry.partitionsAwaitingMarker.filter((partition) =>
-      this.#init.markers.exists(partition),
+  #sendToLeaders(transaction: PreparedTransaction, all: readonly TopicPartition[], attempt: number): void {
+    const { markers } = this.#init;
+    const { shard, metadata } = transaction;
+    for (const [leader, partitions] of groupBy(all, (partition) => markers.findLeader(partition))) {
+      if (leader === undefined) this.#markDone(transaction, partitions);
+      else if (leader < 0) this.#retry(transaction, partitions, attempt);
+      else {
+        const result = markers.send(leader, {
+          producerId: metadata.producerId,
+          producerEpoch: metadata.producerEpoch,
+          commit: metadata.state === 'PrepareCommit',
+          coordinatorEpoch: shard.coordinatorEpoch,
+          transactionVersion: metadata.clientTransactionVersion,
+          partitions,
+        });
+        void andThen(result, (errors) => {
+          if (!isPending(transaction)) return;
+          this.#publishRejections(metadata.transactionalId, partitions, errors);
+          const actions = errors.map(classifyMarkerError);
+          const select = (action: MarkerAction) => partitions.filter((_, index) => actions[index] === action);
+          this.#retry(transaction, select('retry'), attempt);
+          this.#markDone(transaction, select('done'));
+        });
+      }
+    }
+  }
+
+  #retry(transaction: PreparedTransaction, partitions: readonly TopicPartition[], attempt: number): void {
+    // A partition is in at most one pending retry, so its name is a unique timer name.
+    const [first] = partitions;
+    if (first === undefined) return;
+    schedule(transaction, `retry:${partitionName(first)}`, backoffMs(attempt), () =>
+      this.#sendToLeaders(transaction, partitions, attempt + 1),
     );
-    const errors = existing.length === 0 ? [] : this.#write(shard, entry, existing);
-    const actions = errors.map(classifyMarkerError);
-    const partitionsAwaitingMarker = existing.filter((_, index) => actions[index] !== 'done');
-    shard.updateInMemory(transactionalId, { partitionsAwaitingMarker });
-    this.#publishRejections(transactionalId, existing, errors);
-    if (actions.includes('stop')) return;
-    if (partitionsAwaitingMarker.length === 0) this.#complete(shard, transactionalId, attempt);
-    else this.#scheduleAttempt(shard, transactionalId, attempt + 1, backoffMs(attempt));
   }
 
-  #write(
-    shard: TransactionShard,
-    { metadata }: TransactionEntry,
-    partitions: readonly TopicPartition[],
-  ): readonly ErrorName[] {
-    const [errors] = this.#init.markers.writeMarkers([
-      {
-        producerId: metadata.producerId,
-        producerEpoch: metadata.producerEpoch,
-        commit: metadata.state === 'PrepareCommit',
-        coordinatorEpoch: shard.coordinatorEpoch,
-        transactionVersion: metadata.clientTransactionVersion,
-        partitions,
-      },
-    ]);
-    return errors ?? [];
+  #markDone(transaction: PreparedTransaction, partitions: readonly TopicPartition[]): void {
+    const { shard, metadata } = transaction;
+    const done = new Set(partitions);
+    const partitionsAwaitingMarker = shard
+      .get(metadata.transactionalId)
+      ?.partitionsAwaitingMarker?.filter((partition) => !done.has(partition));
+    shard.updateInMemory(metadata.transactionalId, { partitionsAwaitingMarker });
+    if (partitionsAwaitingMarker?.length === 0) this.#complete(transaction, 0);
   }
 
-  #complete(shard: TransactionShard, transactionalId: string, attempt: number): void {
-    const error = this.#init.complete(shard, transactionalId);
+  #complete(transaction: PreparedTransaction, attempt: number): void {
+    const { shard, metadata } = transaction;
+    const error = this.#init.complete(shard, metadata.transactionalId);
     if (error === 'NONE') return;
     if (error === 'COORDINATOR_NOT_AVAILABLE') {
-      this.#scheduleAttempt(shard, transactionalId, attempt + 1, backoffMs(attempt));
+      schedule(transaction, 'complete', backoffMs(attempt), () => this.#complete(transaction, attempt + 1));
       return;
     }
     // Abandon the pending transition. The transaction stays in its Prepare* state.
-    shard.updateInMemory(transactionalId, { completion: undefined });
+    shard.updateInMemory(metadata.transactionalId, { completion: undefined });
   }
 
   #publishRejections(
@@ -162,6 +203,17 @@ export class MarkerSender {
       });
     });
   }
+}
+
+/** Returns false once the transaction has completed or its shard was unloaded. */
+function isPending({ shard, metadata, completion }: PreparedTransaction): boolean {
+  return shard.get(metadata.transactionalId)?.completion === completion;
+}
+
+/** Schedules the next step of a pending transaction. Unloading the shard cancels it. */
+function schedule(transaction: PreparedTransaction, step: string, delayMs: number, task: () => void): void {
+  if (isPending(transaction))
+    transaction.shard.timer.schedule(`${step} ${transaction.metadata.transactionalId}`, delayMs, task);
 }
 
 function backoffMs(attempt: number): number {

@@ -3,7 +3,7 @@ import { assert } from '#core/base/assert.ts';
 /** Number of producer IDs reserved at a time. The rest of a block is discarded when the broker stops. */
 export const PRODUCER_ID_BLOCK_SIZE = 1000;
 
-/** The source of producer ID blocks. Kafka uses the controller (AllocateProducerIds); this broker uses a local file. */
+/** The source of producer ID blocks, implemented by the controller. Kafka's brokers send it AllocateProducerIds. */
 export interface ProducerIdAllocator {
   /**
    * Reserves `size` producer IDs. The reservation must be durable on return, because the IDs are issued immediately.

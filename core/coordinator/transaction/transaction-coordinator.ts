@@ -1,11 +1,13 @@
 import { type Cancel, type Clock, repeat } from '#core/base/clock.ts';
 import { coordinatorPartition } from '#core/base/java-hash.ts';
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
+import type { ErrorResponseBuilder } from '../runtime/coordinator-runtime.ts';
 import { decideAddPartitions, verifyPartitionsInTransaction } from './add-to-transaction.ts';
 import { decideEndTxn } from './end-transaction.ts';
 import { decideInitProducerId, parseInitRequest, validateInitRequest } from './init-producer-id.ts';
@@ -16,7 +18,7 @@ import {
   type TransactionDescription,
   type TransactionFilter,
 } from './list-transactions.ts';
-import type { MarkerLog } from './marker-sender.ts';
+import type { MarkerChannel } from './marker-sender.ts';
 import { type ProducerIdAllocator, ProducerIdManager } from './producer-id-manager.ts';
 import { isExpired, isTimedOut, splitIntoTombstoneBatches } from './timeouts.ts';
 import {
@@ -45,7 +47,7 @@ export interface TransactionCoordinatorInit {
   readonly bus: EventBus;
   readonly config: TransactionConfig;
   readonly log: CoordinatorLog;
-  readonly markers: MarkerLog;
+  readonly markers: MarkerChannel;
   readonly producerIds: ProducerIdAllocator;
   /** Returns the partition count of __transaction_state, or the configured count if the topic does not exist yet. */
   partitionCount(): number;
@@ -58,8 +60,9 @@ export interface TransactionCoordinatorInit {
 /**
  * Manages the producer ID, epoch, partitions and transaction state of each transactional ID.
  *
- * Requests are handled synchronously; only markers are written later. Methods return the errors of the latest API
- * versions, and the broker's handlers map PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for older ones.
+ * Requests are handled synchronously against the latest state, and the broker's handlers pass each response through
+ * `whenCommitted` or `whenDescribable`. Methods return the errors of the latest API versions; the handlers map
+ * PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for older ones.
  * @see Kafka's `TransactionCoordinator`
  */
 export class TransactionCoordinator {
@@ -77,6 +80,7 @@ export class TransactionCoordinator {
       log: init.log,
       markers: init.markers,
       producerIds: this.#producerIds,
+      commitTimeoutMs: init.config['request.timeout.ms'],
       transactionVersion: () => init.transactionVersion(),
       markerDelayMs: () => init.markerDelayMs?.() ?? 0,
     });
@@ -103,7 +107,7 @@ export class TransactionCoordinator {
     );
   }
 
-  /** Stops the coordinator. Pending markers are written when the broker next starts. */
+  /** Stops the coordinator. The next coordinator writes the pending markers. */
   close(): void {
     this.#background.close();
     this.#stateManager.runtime.close();
@@ -121,6 +125,30 @@ export class TransactionCoordinator {
 
   onResignation(partition: number): void {
     this.#stateManager.runtime.onResignation(partition);
+  }
+
+  /** Returns a response once the transactional ID's state is replicated. See `CoordinatorRuntime.whenCommitted`. */
+  whenCommitted<A>(
+    transactionalId: string,
+    response: A,
+    toErrorResponse: ErrorResponseBuilder<A>,
+  ): MaybePromise<A> {
+    return this.#stateManager.runtime.whenCommitted(
+      this.partitionFor(transactionalId),
+      response,
+      toErrorResponse,
+    );
+  }
+
+  /** Holds the description of one transactional ID, or of all if null. See `CoordinatorRuntime.whenDescribable`. */
+  whenDescribable<A>(
+    transactionalId: string | null,
+    response: A,
+    toErrorResponse: ErrorResponseBuilder<A>,
+  ): MaybePromise<A> {
+    const { runtime } = this.#stateManager;
+    const partitions = transactionalId === null ? runtime.partitions() : [this.partitionFor(transactionalId)];
+    return runtime.whenDescribable(partitions, response, toErrorResponse);
   }
 
   initProducerId(request: InitProducerIdRequest): ProducerIdResult {

@@ -6,6 +6,7 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 /** The settings that the coordinator reads. */
 export type TransactionConfig = Pick<
   BrokerConfig,
+  | 'request.timeout.ms'
   | 'transaction.max.timeout.ms'
   | 'transaction.abort.timed.out.transaction.cleanup.interval.ms'
   | 'transaction.remove.expired.transaction.cleanup.interval.ms'

@@ -55,7 +55,7 @@ export class TransactionShard implements CoordinatorShard<TransactionRecord> {
   readonly partition: number;
   /** Leader epoch of the partition, which is written in markers. */
   readonly coordinatorEpoch: number;
-  /** Schedules marker writes and retries, with one timeout per transactional ID. */
+  /** Schedules marker writes and retries. */
   readonly timer: CoordinatorTimer;
   readonly #entries = new Map<string, TransactionEntry>();
   /**

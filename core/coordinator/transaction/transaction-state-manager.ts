@@ -7,7 +7,7 @@ import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { CoordinatorLog } from '../runtime/coordinator-log.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
 import { decideEpochFence, prepareFenceProducerEpoch } from './end-transaction.ts';
-import { type MarkerLog, MarkerSender } from './marker-sender.ts';
+import { type MarkerChannel, MarkerSender } from './marker-sender.ts';
 import type { ProducerIdManager } from './producer-id-manager.ts';
 import {
   EPOCH_MAX,
@@ -43,8 +43,10 @@ export interface TransactionStateManagerInit {
   readonly clock: Clock;
   readonly bus: EventBus;
   readonly log: CoordinatorLog;
-  readonly markers: MarkerLog;
+  readonly markers: MarkerChannel;
   readonly producerIds: ProducerIdManager;
+  /** Maximum time that a response waits for the high watermark. */
+  readonly commitTimeoutMs: number;
   /** Returns the cluster's transaction version. */
   transactionVersion(): number;
   markerDelayMs(): number;
@@ -59,8 +61,8 @@ export interface TransitionResult {
 }
 
 /**
- * Applies transaction state transitions: appends and replays the record, then publishes an event. After a Prepare*
- * record, it sends the markers and appends Complete*.
+ * Applies transaction state transitions: appends and replays the record, then publishes an event. Once a Prepare*
+ * record is replicated, it sends the markers and appends Complete*.
  * @see Kafka's `TransactionStateManager.appendTransactionToLog` and its callbacks in `TransactionCoordinator`
  */
 export class TransactionStateManager {
@@ -76,6 +78,7 @@ export class TransactionStateManager {
       log: init.log,
       topic: TRANSACTION_STATE,
       baseSequence: NONE,
+      commitTimeoutMs: init.commitTimeoutMs,
       createShard: (context) =>
         new TransactionShard({ ...context, clock: init.clock, onLoaded: (shard) => this.#onLoaded(shard) }),
     });
@@ -83,6 +86,7 @@ export class TransactionStateManager {
       bus: init.bus,
       markers: init.markers,
       delayMs: init.markerDelayMs,
+      awaitCommit: (shard) => this.runtime.awaitCommit(shard.partition),
       complete: (shard, transactionalId) => this.#complete(shard, transactionalId),
     });
   }

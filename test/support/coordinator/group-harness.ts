@@ -45,6 +45,7 @@ const CONFIG: GroupCoordinatorConfig = {
   maxSessionTimeoutMs: 1_800_000,
   maxSize: 2,
   offsetMetadataMaxSize: 4096,
+  commitTimeoutMs: 5000,
   offsetsRetentionMs: 7 * 24 * 3_600_000,
   offsetsRetentionCheckIntervalMs: 600_000,
   consumer: createConsumerGroupConfig(),
@@ -66,7 +67,7 @@ interface HeartbeatResult {
 export class GroupHarness {
   readonly clock = new SimClock();
   readonly bus = new EventBus(this.clock);
-  readonly log = new InMemoryCoordinatorLog();
+  readonly log = new InMemoryCoordinatorLog(this.clock);
   readonly topics = new FakeTopicImage();
   readonly random = new SeededRandom(7);
   config: GroupCoordinatorConfig;

@@ -1,7 +1,8 @@
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { BROKER_CONFIG } from '#core/config/broker/broker-config.ts';
 import { parseConfig } from '#core/config/definition/config-def.ts';
-import type { MarkerLog, TransactionMarkers } from '#core/coordinator/transaction/marker-sender.ts';
+import type { MarkerChannel, TransactionMarkers } from '#core/coordinator/transaction/marker-sender.ts';
 import type { ProducerIdAllocator } from '#core/coordinator/transaction/producer-id-manager.ts';
 import { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { TransactionMetadata } from '#core/coordinator/transaction/transaction-metadata.ts';
@@ -18,31 +19,36 @@ import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
 
-/** A `MarkerLog` that records markers and can be made to reject them. */
-export class InMemoryMarkerLog implements MarkerLog {
+/** A `MarkerChannel` that records markers and can be made to reject them. */
+export class InMemoryMarkerChannel implements MarkerChannel {
   readonly written: (Omit<TransactionMarkers, 'partitions'> & { readonly partition: string })[] = [];
   /** Queue of errors for the next write attempts, by partition name. Writes succeed once it is empty. */
   readonly injectedErrors = new Map<string, ErrorName[]>();
   /** An error returned for every write attempt, by partition name. */
   readonly permanentErrors = new Map<string, ErrorName>();
   readonly deletedTopics = new Set<string>();
+  /** Leaders by partition name. The default is broker 1. */
+  readonly leaders = new Map<string, number>();
+  /** Promises that delay the responses of brokers, by node ID. */
+  readonly responseGates = new Map<number, Promise<void>>();
   attempts = 0;
 
-  writeMarkers(markers: readonly TransactionMarkers[]): ErrorName[][] {
-    return markers.map(({ partitions, ...marker }) =>
-      partitions.map((entry) => {
-        this.attempts++;
-        const partition = partitionName(entry);
-        const error =
-          this.permanentErrors.get(partition) ?? this.injectedErrors.get(partition)?.shift() ?? 'NONE';
-        if (error === 'NONE') this.written.push({ ...marker, partition });
-        return error;
-      }),
-    );
+  send(leader: number, { partitions, ...marker }: TransactionMarkers): MaybePromise<ErrorName[]> {
+    const errors = partitions.map((entry) => {
+      this.attempts++;
+      const partition = partitionName(entry);
+      const error =
+        this.permanentErrors.get(partition) ?? this.injectedErrors.get(partition)?.shift() ?? 'NONE';
+      if (error === 'NONE') this.written.push({ ...marker, partition });
+      return error;
+    });
+    return this.responseGates.get(leader)?.then(() => errors) ?? errors;
   }
 
-  exists({ topic }: TopicPartition): boolean {
-    return !this.deletedTopics.has(topic);
+  findLeader(partition: TopicPartition): number | undefined {
+    return this.deletedTopics.has(partition.topic)
+      ? undefined
+      : (this.leaders.get(partitionName(partition)) ?? 1);
   }
 }
 
@@ -64,8 +70,8 @@ export type TransactionVersion = 0 | 1 | 2;
 export class TransactionHarness {
   readonly clock = new SimClock();
   readonly bus = new EventBus(this.clock);
-  readonly log = new InMemoryCoordinatorLog();
-  readonly markers = new InMemoryMarkerLog();
+  readonly log = new InMemoryCoordinatorLog(this.clock);
+  readonly markers = new InMemoryMarkerChannel();
   readonly producerIds = new InMemoryProducerIds();
   readonly events: AnyEvent[] = [];
   transactionVersion: TransactionVersion;

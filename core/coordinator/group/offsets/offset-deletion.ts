@@ -9,6 +9,7 @@ import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { CoordinatorResult } from '../../runtime/coordinator-shard.ts';
 import { CONSUMER_PROTOCOL_TYPE } from '../classic/classic-group.ts';
 import { createConsumerGroupTombstones } from '../consumer/member-records.ts';
+import type { TopicImage } from '../consumer/topic-image.ts';
 import type { GroupRecord, OffsetEntry } from '../group-records.ts';
 import type { GroupResult } from '../group-result.ts';
 import { GroupResultDraft, responseOnly } from '../group-result.ts';
@@ -76,14 +77,24 @@ export function prepareGroupDeletion(shard: GroupShard, groupId: string): GroupR
   return draft.build('NONE');
 }
 
-/** Returns tombstones for every group's committed and pending offsets of a deleted topic. */
+/**
+ * Returns tombstones for every group's committed and pending offsets of deleted topics.
+ * @param deletedTopics The names of the deleted topics, by topic ID.
+ */
 export function createTopicTombstones(
   { groups, offsets }: GroupShard,
-  deleted: { readonly topic: string; readonly topicId: string },
+  deletedTopics: ReadonlyMap<string, string>,
+  topics: TopicImage,
 ): GroupRecord[] {
-  // Keep offsets that belong to another topic ID with the same name.
-  const matchesDeletedTopic = ({ topic, entry }: TopicPartition & { readonly entry: OffsetEntry }): boolean =>
-    topic === deleted.topic && (entry.topicId === ZERO_UUID || entry.topicId === deleted.topicId);
+  const deletedNames = new Set(deletedTopics.values());
+  // Transactional commits have no topic ID, so they are kept if they could belong to a new topic with the same name.
+  const matchesDeletedTopic = ({
+    topic,
+    entry,
+  }: TopicPartition & { readonly entry: OffsetEntry }): boolean =>
+    entry.topicId === ZERO_UUID
+      ? deletedNames.has(topic) && topics.byName(topic) === undefined
+      : deletedTopics.has(entry.topicId);
   return [...groups.all()].flatMap(({ groupId }) => {
     const topicPartitions = new Map<string, TopicPartition>();
     for (const stored of [...offsets.all(groupId), ...offsets.allPending(groupId)]) {

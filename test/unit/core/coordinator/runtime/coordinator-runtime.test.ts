@@ -72,6 +72,7 @@ function newRuntime(): CoordinatorRuntime<number, SumShard> {
     log,
     topic: TOPIC,
     baseSequence: -1,
+    commitTimeoutMs: 5000,
     createShard: (context) => {
       const shard = new SumShard(context);
       shards.push(shard);
@@ -86,7 +87,7 @@ function add(...records: number[]): ReturnType<typeof runtime.write<number>> {
 
 beforeEach(() => {
   clock = new SimClock();
-  log = new InMemoryCoordinatorLog();
+  log = new InMemoryCoordinatorLog(clock);
   events = [];
   shards = [];
   runtime = newRuntime();
@@ -269,5 +270,70 @@ describe('a coordinator partition', () => {
     runtime.onResignation(0);
     await clock.advance(20);
     expect(fired).toEqual([]);
+  });
+});
+
+describe('a response (INV-19)', () => {
+  const whenCommitted = (response: string) => runtime.whenCommitted<string>(0, response, (error) => error);
+  const whenDescribable = (response: string) =>
+    runtime.whenDescribable<string>([0], response, (error) => error);
+
+  beforeEach(async () => {
+    runtime.start();
+    await runtime.onElection(0, 3);
+  });
+
+  test('is returned synchronously if the state is committed', () => {
+    add(1);
+    expect([whenCommitted('write'), whenDescribable('describe')]).toEqual(['write', 'describe']);
+  });
+
+  test('waits for the records before it, but not for later ones', async () => {
+    log.setHighWatermark(0);
+    const released: string[] = [];
+    const track = async (response: string | Promise<string>) => released.push(await response);
+    add(1, 2);
+    void track(whenCommitted('first'));
+    add(3);
+    void track(whenCommitted('second'));
+    void track(whenDescribable('describe'));
+    for (const [highWatermark, expected] of [
+      [1, []],
+      [2, ['first']],
+      [3, ['first', 'second', 'describe']],
+    ] as const) {
+      log.setHighWatermark(highWatermark);
+      await clock.advance(1);
+      expect(released).toEqual(expected);
+    }
+  });
+
+  test('fails with COORDINATOR_NOT_AVAILABLE on a timeout, and the records stay applied', async () => {
+    log.setHighWatermark(0);
+    add(1);
+    const response = whenCommitted('write');
+    await clock.advance(5000);
+    expect(await response).toBe('COORDINATOR_NOT_AVAILABLE');
+    expect(shards[0]?.sum).toBe(1);
+  });
+
+  test('fails with NOT_COORDINATOR if the shard was replaced, whatever the high watermark', async () => {
+    log.setHighWatermark(0);
+    add(1);
+    const response = whenCommitted('write');
+    await runtime.onElection(0, 5);
+    log.setHighWatermark(1);
+    expect(await response).toBe('NOT_COORDINATOR');
+  });
+
+  test('waits for loaded records above the high watermark, unless it only describes them', async () => {
+    log.setHighWatermark(0);
+    add(1);
+    await runtime.onElection(0, 4);
+    expect(whenDescribable('describe')).toBe('describe');
+    const response = whenCommitted('read');
+    expect(response).toBeInstanceOf(Promise);
+    log.setHighWatermark(1);
+    expect(await response).toBe('read');
   });
 });

@@ -4,9 +4,14 @@ import { TransactionHarness } from '../../../../support/coordinator/transaction-
 const ORDERS = [0, 1].map((partition) => ({ topic: 'orders', partition }));
 
 /** Starts a coordinator with a transaction on orders-0 and orders-1 in PrepareCommit, with no markers written yet. */
-async function startInPrepareCommit(version: 0 | 2 = 0, markerDelayMs = 0): Promise<TransactionHarness> {
+async function startInPrepareCommit(
+  version: 0 | 2 = 0,
+  markerDelayMs = 0,
+  highWatermark = Infinity,
+): Promise<TransactionHarness> {
   const harness = await new TransactionHarness(version).start();
   harness.markerDelayMs = markerDelayMs;
+  harness.log.setHighWatermark(highWatermark);
   harness.coordinator.initProducerId({
     transactionalId: 'tx',
     timeoutMs: 60000,
@@ -102,6 +107,74 @@ describe('transaction markers (INV-08)', () => {
   });
 });
 
+describe('markers in a cluster', () => {
+  const PREPARE_OFFSET = 2;
+
+  /** Holds the responses of a broker until the returned function is called. */
+  function holdResponses(harness: TransactionHarness, nodeId: number): () => void {
+    let release = (): void => undefined;
+    harness.markers.responseGates.set(
+      nodeId,
+      new Promise((resolve) => {
+        release = resolve;
+      }),
+    );
+    return release;
+  }
+
+  test.each([
+    ['written', false],
+    ['loaded', true],
+  ])('wait until a %s Prepare record is replicated, however long it takes (INV-07)', async (_, isLoaded) => {
+    const harness = await startInPrepareCommit(2, 0, PREPARE_OFFSET);
+    if (isLoaded) await harness.restart();
+    await harness.settle(100_000);
+    expect(harness.markers.attempts).toBe(0);
+    harness.log.setHighWatermark(PREPARE_OFFSET + 1);
+    await harness.settle(1000);
+    expect(harness.markers.attempts).toBe(2);
+    expect(getState(harness)).toBe('CompleteCommit');
+  });
+
+  test('keep the transaction prepared while a partition has no leader', async () => {
+    const harness = await startInPrepareCommit();
+    harness.markers.leaders.set('orders-1', -1);
+    await harness.settle(60_000);
+    expect(getState(harness)).toBe('PrepareCommit');
+    expect(getPendingPartitions(harness)).toEqual([1]);
+    harness.markers.leaders.set('orders-1', 2);
+    await harness.settle(1000);
+    expect(harness.markers.written.map(({ partition }) => partition)).toEqual(['orders-0', 'orders-1']);
+    expect(getState(harness)).toBe('CompleteCommit');
+  });
+
+  test('are retried on one broker while another has not responded', async () => {
+    const harness = await startInPrepareCommit();
+    harness.markers.leaders.set('orders-0', 2);
+    const release = holdResponses(harness, 2);
+    harness.markers.injectedErrors.set('orders-1', ['NOT_LEADER_OR_FOLLOWER']);
+    await harness.settle(100);
+    expect(getPendingPartitions(harness)).toEqual([0]);
+    release();
+    await harness.settle();
+    expect(getState(harness)).toBe('CompleteCommit');
+  });
+
+  test('ignore a response to an earlier coordinator epoch', async () => {
+    const harness = await startInPrepareCommit();
+    harness.markers.injectedErrors.set('orders-1', ['NOT_LEADER_OR_FOLLOWER']);
+    const release = holdResponses(harness, 1);
+    await harness.settle();
+    holdResponses(harness, 1);
+    await harness.coordinator.onElection(0, 1);
+    release();
+    await harness.settle(1000);
+    expect(getPendingPartitions(harness)).toEqual([0, 1]);
+    expect(harness.markers.attempts).toBe(4);
+    expect(harness.listEvents('txn.markerRefused')).toEqual([]);
+  });
+});
+
 describe('a failed marker write', () => {
   test.each([
     'UNKNOWN_TOPIC_OR_PARTITION',
@@ -110,6 +183,7 @@ describe('a failed marker write', () => {
     'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
     'REQUEST_TIMED_OUT',
     'KAFKA_STORAGE_ERROR',
+    'NETWORK_EXCEPTION',
   ] as const)('is retried after %s, for that partition only', async (error) => {
     const harness = await startInPrepareCommit();
     harness.markers.injectedErrors.set('orders-1', [error, error]);

@@ -34,7 +34,8 @@ function commitInTransaction(offset: number, producerId = 1000): string | undefi
 
 function end(isCommit: boolean, producerId = 1000): string {
   const marker = { partition: 0, producerId, producerEpoch: 0, coordinatorEpoch: 0, transactionVersion: 1 };
-  return harness.groups.completeTransaction({ ...marker, isCommit });
+  const error = harness.groups.completeTransaction({ ...marker, isCommit });
+  return error instanceof Promise ? 'waiting for replication' : error;
 }
 
 function fetchCommitted(requireStable = false) {
@@ -260,6 +261,39 @@ test("does not create a group if the commit's append fails", () => {
 });
 
 describe('deleting a topic', () => {
+  function deleteTopic(): void {
+    const { id } = harness.topics.byName('t') ?? { id: '' };
+    harness.topics.remove('t');
+    harness.groups.onTopicDeleted('t', id);
+  }
+
+  test('removes its offsets from a shard that loads later', async () => {
+    commit(7);
+    commitInTransaction(8);
+    harness.groups.onResignation(0);
+    deleteTopic();
+    await harness.groups.onElection(0, 2);
+    expect(fetchCommitted(true)).toEqual({ offset: -1, error: 'NONE' });
+  });
+
+  test('keeps the offsets of a new topic with the same name when a shard loads', async () => {
+    deleteTopic();
+    harness.topics.put('t', 2);
+    commitInTransaction(8);
+    end(true);
+    await harness.groups.onElection(0, 1);
+    expect(fetchCommitted().offset).toBe(8);
+  });
+
+  test('retries the tombstones while the partition is below its minimum ISR', async () => {
+    commit(7);
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS');
+    deleteTopic();
+    expect(fetchCommitted().offset).toBe(7);
+    await harness.clock.advance(500);
+    expect(fetchCommitted().offset).toBe(-1);
+  });
+
   test('removes committed offsets only if the topic ID matches', async () => {
     commit(7);
     const { id } = harness.topics.byName('t') ?? { id: '' };
