@@ -38,7 +38,9 @@ import {
 } from './settings/unknown-settings.ts';
 import { TopicCreation } from './topics/topic-creation.ts';
 import { recoverTopics } from './topics/topic-recovery.ts';
+import { AddPartitionsToTxnManager } from './transactions/add-partitions-to-txn-manager.ts';
 import { MarkerWriter } from './transactions/marker-writer.ts';
+import { TransactionMarkerChannel } from './transactions/transaction-marker-channel.ts';
 import { TransactionVerification } from './transactions/transaction-verification.ts';
 import { VERSION_PROFILES, type VersionProfile } from './version-profile.ts';
 
@@ -196,7 +198,7 @@ function createReplication(
 
 function createCoordinators(
   options: BrokerOptions,
-  { channel, settings, features, metadata, replicas }: Storage & Replication,
+  { channel, settings, features, metadata, replicas, channelContext }: Storage & Replication,
   xxh3: Xxh3,
 ): Pick<BrokerServices, 'groupSettings' | 'groups' | 'markers' | 'transactions' | 'verification'> {
   const { bus } = options;
@@ -204,13 +206,13 @@ function createCoordinators(
   const log = new LogPartitionWriter(replicas);
   const groupSettings = new GroupSettings(channel, settings);
   const groups = createGroupCoordinator(options, { settings, groupSettings, metadata, log, xxh3 });
-  const markers = new MarkerWriter(clock, { metadata, replicas, groups });
+  const markers = new MarkerWriter(clock, { metadata, log, groups, timeoutMs: channelContext.timeoutMs });
   const transactions = new TransactionCoordinator({
     clock,
     bus,
     config: { ...settings.values, ...getIdExpirationOverride(channel.state, options.config) },
     log,
-    markers,
+    markers: new TransactionMarkerChannel(channelContext, markers),
     producerIds: {
       allocateBlock: (size) => channel.tryCall((controller) => controller.allocateProducerIds(size)),
     },
@@ -221,13 +223,8 @@ function createCoordinators(
   });
   transactions.start();
   groups.start();
-  const verification = new TransactionVerification(clock, {
-    bus,
-    settings,
-    metadata,
-    replicas,
-    transactions,
-  });
+  const manager = new AddPartitionsToTxnManager(channelContext, transactions);
+  const verification = new TransactionVerification(clock, { bus, settings, manager, replicas, transactions });
   return { groupSettings, groups, markers, transactions, verification };
 }
 

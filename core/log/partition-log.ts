@@ -139,6 +139,7 @@ export class PartitionLog {
     const state = this.#state;
     state.leaderEpoch = Math.max(epoch, state.leaderEpoch);
     state.isReplicated = true;
+    state.verification.clear();
     state.epochs.truncateFromEnd(state.logEndOffset);
     state.epochs.store();
   }

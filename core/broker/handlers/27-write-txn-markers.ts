@@ -1,11 +1,13 @@
 /**
- * WriteTxnMarkers (27), v1 to v2: writes transaction markers to partitions. The local coordinator writes its markers
- * directly, so this API serves administrators who abort a hanging transaction (KIP-664).
+ * WriteTxnMarkers (27), v1 to v2: writes transaction markers to partitions and waits for their replication. It is sent by
+ * coordinators on other brokers, and by administrators who abort a hanging transaction (KIP-664).
  *
  * v2 includes the transaction version. Under transaction version 2, a marker for an open transaction must have a higher
  * epoch. A producer ID or epoch of −1 fails the whole request, as in Kafka.
  */
+
 import { groupBy } from '#core/base/group-by.ts';
+import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
@@ -30,42 +32,47 @@ export const writeTxnMarkers = defineHandler(WriteTxnMarkers, handle);
 function handle(
   { markers }: RequestData<typeof WriteTxnMarkers>,
   { services }: RequestContext,
-): WriteTxnMarkersResponse {
-  const results: MarkerResult[] = [];
+): MaybePromise<WriteTxnMarkersResponse> {
+  const results: MaybePromise<MarkerResult[]>[] = [];
   for (const marker of markers) {
     const markerResults = writeMarker(marker, services);
     // Fail every marker in the response, although the markers already written stay in the log.
     if (markerResults === undefined) return buildResponse(markers, markers.flatMap(toFailedResults));
-    results.push(...markerResults);
+    results.push(markerResults);
   }
-  return buildResponse(markers, results);
+  return andThen(awaitAll(results), (resolved) => buildResponse(markers, resolved.flat()));
 }
 
 /**
  * Writes a marker to its partitions. Returns undefined if it lacks a producer ID or epoch and targets an existing
  * partition outside `__consumer_offsets`.
  */
-function writeMarker(marker: WritableTxnMarker, { markers }: BrokerServices): MarkerResult[] | undefined {
+function writeMarker(
+  marker: WritableTxnMarker,
+  { markers, metadata }: BrokerServices,
+): MaybePromise<MarkerResult[]> | undefined {
   const { producerId, producerEpoch, transactionResult, coordinatorEpoch, transactionVersion } = marker;
   const partitions = listPartitions(marker);
   const lacksProducer = producerId === NONE || producerEpoch === NONE;
+  const exists = (topicPartition: TopicPartition) => metadata.partition(topicPartition) !== undefined;
   const isDirectAppend = (topicPartition: TopicPartition) =>
-    topicPartition.topic !== CONSUMER_OFFSETS && markers.exists(topicPartition);
+    topicPartition.topic !== CONSUMER_OFFSETS && exists(topicPartition);
   if (lacksProducer && partitions.some(isDirectAppend)) return undefined;
   if (lacksProducer || transactionVersion === NONE) {
     return partitions.map((topicPartition) => ({
       producerId,
       ...topicPartition,
-      error: markers.exists(topicPartition) ? 'UNKNOWN_SERVER_ERROR' : 'UNKNOWN_TOPIC_OR_PARTITION',
+      error: exists(topicPartition) ? 'UNKNOWN_SERVER_ERROR' : 'UNKNOWN_TOPIC_OR_PARTITION',
     }));
   }
   const markerFields = { producerId, producerEpoch, coordinatorEpoch, transactionVersion, partitions };
-  const [errors] = markers.writeMarkers([{ ...markerFields, commit: transactionResult }]);
-  return partitions.map((topicPartition, i) => ({
-    producerId,
-    ...topicPartition,
-    error: errors?.[i] ?? 'UNKNOWN_SERVER_ERROR',
-  }));
+  return andThen(markers.write({ ...markerFields, commit: transactionResult }), (errors) =>
+    partitions.map((topicPartition, i) => ({
+      producerId,
+      ...topicPartition,
+      error: errors[i] ?? 'UNKNOWN_SERVER_ERROR',
+    })),
+  );
 }
 
 function toFailedResults(marker: WritableTxnMarker): MarkerResult[] {

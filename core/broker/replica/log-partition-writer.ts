@@ -1,14 +1,16 @@
 import { assert } from '#core/base/assert.ts';
+import type { MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type {
   CoordinatorAppendOptions,
   CoordinatorAppendResult,
   CoordinatorLog,
 } from '#core/coordinator/runtime/coordinator-log.ts';
+import type { ErrorName } from '#core/protocol/errors.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { ACKS_ALL, type ReplicaManager } from './replica-manager.ts';
 
-/** Gives the coordinators read and write access to the local partitions of the internal topics. */
+/** Reads and writes the partitions that this broker leads, for the coordinators' records and markers. Appends use acks=all. */
 export class LogPartitionWriter implements CoordinatorLog {
   readonly #replicas: ReplicaManager;
 
@@ -36,7 +38,11 @@ export class LogPartitionWriter implements CoordinatorLog {
     if (log !== undefined) yield* log.batchesFrom(log.logStartOffset);
   }
 
-  coordinatorEpoch(topicPartition: TopicPartition): number | undefined {
-    return this.#replicas.leaderLog(topicPartition)?.leaderEpoch;
+  awaitHighWatermark(
+    topicPartition: TopicPartition,
+    endOffset: number,
+    timeoutMs: number,
+  ): MaybePromise<ErrorName> {
+    return this.#replicas.awaitReplication(topicPartition, endOffset, timeoutMs);
   }
 }

@@ -1,26 +1,28 @@
-import { assert } from '#core/base/assert.ts';
 import type { Clock } from '#core/base/clock.ts';
+import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { GroupCoordinator } from '#core/coordinator/group/group-coordinator.ts';
-import type { MarkerLog, TransactionMarkers } from '#core/coordinator/transaction/marker-sender.ts';
+import type { CoordinatorLog } from '#core/coordinator/runtime/coordinator-log.ts';
+import type { TransactionMarkers } from '#core/coordinator/transaction/marker-sender.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
 import type { MetadataCache } from '../metadata/metadata-cache.ts';
-import { ACKS_ALL, type ReplicaManager } from '../replica/replica-manager.ts';
 
 export interface MarkerWriterOptions {
   readonly metadata: MetadataCache;
-  readonly replicas: ReplicaManager;
+  readonly log: CoordinatorLog;
   readonly groups: GroupCoordinator;
+  /** Maximum time that a marker waits for replication. */
+  readonly timeoutMs: number;
 }
 
 /**
- * Appends a transaction marker to each partition of a transaction. Markers for `__consumer_offsets` go through the
- * group coordinator, which commits or discards the pending offsets in the same step.
+ * Appends transaction markers to the partitions that this broker leads, as with acks=all. Markers for
+ * `__consumer_offsets` go through the group coordinator, which commits or discards the pending offsets in the same step.
  * @see Kafka's `KafkaApis.handleWriteTxnMarkersRequest`
  */
-export class MarkerWriter implements MarkerLog {
+export class MarkerWriter {
   readonly #clock: Clock;
   readonly #options: MarkerWriterOptions;
 
@@ -29,20 +31,14 @@ export class MarkerWriter implements MarkerLog {
     this.#options = options;
   }
 
-  /** Writes the markers and returns the errors, indexed by marker and then by partition. */
-  writeMarkers(markers: readonly TransactionMarkers[]): ErrorName[][] {
-    return markers.map((marker) =>
-      marker.partitions.map((topicPartition) => this.#write(marker, topicPartition)),
-    );
+  /** Writes the markers and waits for their replication. Returns one error per partition. */
+  write(markers: TransactionMarkers): MaybePromise<ErrorName[]> {
+    return awaitAll(markers.partitions.map((topicPartition) => this.#write(markers, topicPartition)));
   }
 
-  exists(topicPartition: TopicPartition): boolean {
-    return this.#options.metadata.partition(topicPartition) !== undefined;
-  }
-
-  #write(marker: TransactionMarkers, topicPartition: TopicPartition): ErrorName {
-    const { replicas } = this.#options;
-    if (!this.exists(topicPartition)) return 'UNKNOWN_TOPIC_OR_PARTITION';
+  #write(marker: TransactionMarkers, topicPartition: TopicPartition): MaybePromise<ErrorName> {
+    const { metadata, log, timeoutMs } = this.#options;
+    if (metadata.partition(topicPartition) === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION';
     if (topicPartition.topic === CONSUMER_OFFSETS)
       return this.#writeToGroupCoordinator(marker, topicPartition.partition);
     const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
@@ -53,18 +49,13 @@ export class MarkerWriter implements MarkerLog {
       coordinatorEpoch,
       timestamp: this.#clock.nowMs(),
     });
-    const result = replicas.append(topicPartition, batch, {
-      origin: 'coordinator',
-      requiredAcks: ACKS_ALL,
-      transactionVersion,
-    });
-    assert(!(result instanceof Promise), 'a marker must be appended synchronously');
-    return result.error;
+    const { error, lastOffset } = log.append(topicPartition, batch, { transactionVersion });
+    return error === 'NONE' ? log.awaitHighWatermark(topicPartition, lastOffset + 1, timeoutMs) : error;
   }
 
-  #writeToGroupCoordinator(marker: TransactionMarkers, partition: number): ErrorName {
+  #writeToGroupCoordinator(marker: TransactionMarkers, partition: number): MaybePromise<ErrorName> {
     const { producerId, producerEpoch, coordinatorEpoch, transactionVersion, commit } = marker;
-    const error = this.#options.groups.completeTransaction({
+    const result = this.#options.groups.completeTransaction({
       partition,
       producerId,
       producerEpoch,
@@ -72,14 +63,16 @@ export class MarkerWriter implements MarkerLog {
       isCommit: commit,
       transactionVersion,
     });
-    switch (error) {
-      case 'COORDINATOR_NOT_AVAILABLE':
-      case 'COORDINATOR_LOAD_IN_PROGRESS':
-      case 'NOT_COORDINATOR':
-        // Return an error that makes `MarkerSender` retry the write.
-        return 'NOT_LEADER_OR_FOLLOWER';
-      default:
-        return error;
-    }
+    return andThen(result, (error) => {
+      switch (error) {
+        case 'COORDINATOR_NOT_AVAILABLE':
+        case 'COORDINATOR_LOAD_IN_PROGRESS':
+        case 'NOT_COORDINATOR':
+          // Return an error that makes `MarkerSender` retry the write.
+          return 'NOT_LEADER_OR_FOLLOWER';
+        default:
+          return error;
+      }
+    });
   }
 }

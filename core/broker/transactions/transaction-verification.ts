@@ -1,15 +1,15 @@
 import type { Clock } from '#core/base/clock.ts';
 import { sleep } from '#core/base/clock.ts';
+import { andThen, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { CheckRecorder, ProduceCheck } from '#core/events/produce-checks.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
-import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import type { MetadataCache } from '../metadata/metadata-cache.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
+import type { AddPartitionsToTxnManager } from './add-partitions-to-txn-manager.ts';
 
 /**
  * The KIP-890 support of a request version: `defaultError` has none, `abortableError` supports TRANSACTION_ABORTABLE, and
@@ -41,15 +41,22 @@ export interface PartitionVerification {
   readonly guard: object | undefined;
 }
 
-/** Returns a partition's verification result. Partitions that needed no verification succeed. */
+/** Returns a partition's verification result, directly before its append. Partitions that needed no verification succeed. */
 export type VerificationLookup = (partition: TopicPartition) => PartitionVerification;
 
+/** The results by partition name, each with the leader epoch in which its verification started. */
+type VerificationResults = ReadonlyMap<
+  string,
+  PartitionVerification & { readonly leaderEpoch: number | undefined }
+>;
+
 const NOT_REQUIRED: PartitionVerification = { error: 'NONE', guard: undefined };
+const NOT_LEADER: PartitionVerification = { error: 'NOT_LEADER_OR_FOLLOWER', guard: undefined };
 
 export interface TransactionVerificationOptions {
   readonly bus: EventBus;
   readonly settings: BrokerSettings;
-  readonly metadata: MetadataCache;
+  readonly manager: AddPartitionsToTxnManager;
   readonly replicas: ReplicaManager;
   readonly transactions: TransactionCoordinator;
 }
@@ -59,14 +66,14 @@ export interface TransactionVerificationOptions {
  *
  * Older request versions only verify that the partition is in the transaction. Produce v12 and TxnOffsetCommit v5 add
  * it implicitly. In both cases the log first issues a verification guard that the append must present; a marker written
- * in between invalidates it.
+ * in between, or a new leader epoch, invalidates it.
  * @see Kafka's `ReplicaManager.handleProduceAppend`, `AddPartitionsToTxnManager`
  */
 export class TransactionVerification {
   readonly #clock: Clock;
   readonly #bus: EventBus;
   readonly #settings: BrokerSettings;
-  readonly #metadata: MetadataCache;
+  readonly #manager: AddPartitionsToTxnManager;
   readonly #replicas: ReplicaManager;
   readonly #transactions: TransactionCoordinator;
 
@@ -74,30 +81,28 @@ export class TransactionVerification {
     this.#clock = clock;
     this.#bus = options.bus;
     this.#settings = options.settings;
-    this.#metadata = options.metadata;
+    this.#manager = options.manager;
     this.#replicas = options.replicas;
     this.#transactions = options.transactions;
   }
 
   /**
-   * Verifies or adds the partitions. Synchronous unless an implicit add has to retry while the previous transaction
-   * completes.
+   * Verifies or adds the partitions. Synchronous unless the coordinator is on another broker, has to wait for
+   * replication, or is still completing the previous transaction.
    */
-  verify(request: VerificationRequest): VerificationLookup | Promise<VerificationLookup> {
+  verify(request: VerificationRequest): MaybePromise<VerificationLookup> {
     const isEnabled = this.#settings.values['transaction.partition.verification.enable'];
     if (!isEnabled && request.supportedOperation !== 'implicitAdd') return () => NOT_REQUIRED;
-    const results = this.#verifyOnce(request);
-    const mustRetry =
-      request.retriesConcurrentTransactions &&
-      request.supportedOperation === 'implicitAdd' &&
-      hasConcurrentTransactions(results);
-    return mustRetry ? this.#retry(request, results) : toLookup(results);
+    return andThen(this.#verifyOnce(request), (results) => {
+      const mustRetry =
+        request.retriesConcurrentTransactions &&
+        request.supportedOperation === 'implicitAdd' &&
+        hasConcurrentTransactions(results);
+      return mustRetry ? this.#retry(request, results) : this.#toLookup(results);
+    });
   }
 
-  async #retry(
-    request: VerificationRequest,
-    first: ReadonlyMap<string, PartitionVerification>,
-  ): Promise<VerificationLookup> {
+  async #retry(request: VerificationRequest, first: VerificationResults): Promise<VerificationLookup> {
     const settings = this.#settings.values;
     const backoffMs = settings['add.partitions.to.txn.retry.backoff.ms'];
     const limitMs = Math.min(
@@ -108,70 +113,93 @@ export class TransactionVerification {
     let results = first;
     while (hasConcurrentTransactions(results) && this.#clock.monotonicMs() < deadlineMs) {
       await sleep(this.#clock, backoffMs);
-      results = this.#verifyOnce(request);
+      results = await this.#verifyOnce(request);
     }
-    return toLookup(results);
+    return this.#toLookup(results);
   }
 
-  #verifyOnce(request: VerificationRequest): ReadonlyMap<string, PartitionVerification> {
-    const { producerId, producerEpoch, partitions } = request;
-    const results = new Map<string, PartitionVerification>();
-    const toVerify: PartitionToVerify[] = [];
-    for (const { topic, partition, baseSequence, checks } of partitions) {
-      const log = this.#replicas.leaderLog({ topic, partition });
-      const currentEpoch = log?.findProducerEpoch(producerId);
-      const isFenced = currentEpoch !== undefined && producerEpoch < currentEpoch;
-      checks?.record('epochBeforeVerification', !isFenced, { producerEpoch, currentEpoch });
-      if (isFenced) {
-        const fenced = { error: 'INVALID_PRODUCER_EPOCH', guard: undefined } as const;
-        results.set(partitionName({ topic, partition }), fenced);
-        continue;
-      }
-      const guard = log?.startVerification({
-        producerId,
-        producerEpoch,
-        baseSequence,
-        supportsEpochBump: request.supportedOperation === 'implicitAdd',
-      });
-      // No guard means that the transaction is already ongoing in this partition at this epoch.
-      if (guard === undefined) continue;
-      toVerify.push({ topic, partition, baseSequence, checks });
-      results.set(partitionName({ topic, partition }), { error: 'NONE', guard });
-    }
+  #toLookup(results: VerificationResults): VerificationLookup {
+    return (partition) => {
+      const result = results.get(partitionName(partition));
+      if (result === undefined) return NOT_REQUIRED;
+      return result.leaderEpoch === this.#replicas.leaderLog(partition)?.leaderEpoch ? result : NOT_LEADER;
+    };
+  }
+
+  #verifyOnce(request: VerificationRequest): MaybePromise<VerificationResults> {
+    const { transactionalId, producerId, producerEpoch, supportedOperation } = request;
+    const started = request.partitions.map((target) => ({
+      target,
+      leaderEpoch: this.#replicas.leaderLog(target)?.leaderEpoch,
+      ...this.#start(request, target),
+    }));
+    const results = new Map(started.map((entry) => [partitionName(entry.target), entry]));
+    // No guard means a rejection, or that the transaction is already ongoing in the partition at this epoch.
+    const toVerify = started.filter(({ guard }) => guard !== undefined);
     if (toVerify.length === 0) return results;
-    const errors = this.#callCoordinator(
-      request,
-      toVerify.map(({ topic, partition }) => ({ topic, partition })),
-    );
+    const partitions = toVerify.map(({ target: { topic, partition } }) => ({ topic, partition }));
+    const verifyOnly = supportedOperation !== 'implicitAdd';
+    const response = this.#manager.addOrVerify({
+      transactionalId,
+      producerId,
+      producerEpoch,
+      partitions,
+      verifyOnly,
+    });
+    return andThen(response, (errors) => {
+      this.#publishResult(request, partitions, errors);
+      for (const [index, entry] of toVerify.entries()) {
+        const error = errors[index] ?? 'UNKNOWN_SERVER_ERROR';
+        const check = verifyOnly ? 'coordinatorVerify' : 'coordinatorAdd';
+        entry.target.checks?.record(check, error === 'NONE', this.#describeInputs(request, error));
+        entry.error = toClientError(error, supportedOperation);
+      }
+      return results;
+    });
+  }
+
+  /** Rejects a fenced producer, or returns the log's verification guard. */
+  #start(request: VerificationRequest, target: PartitionToVerify): PartitionVerification {
+    const { producerId, producerEpoch } = request;
+    const log = this.#replicas.leaderLog(target);
+    if (log === undefined) return NOT_LEADER;
+    const currentEpoch = log.findProducerEpoch(producerId);
+    const isFenced = currentEpoch !== undefined && producerEpoch < currentEpoch;
+    target.checks?.record('epochBeforeVerification', !isFenced, { producerEpoch, currentEpoch });
+    if (isFenced) return { error: 'INVALID_PRODUCER_EPOCH', guard: undefined };
+    const guard = log.startVerification({
+      producerId,
+      producerEpoch,
+      baseSequence: target.baseSequence,
+      supportsEpochBump: request.supportedOperation === 'implicitAdd',
+    });
+    return { error: 'NONE', guard };
+  }
+
+  #publishResult(
+    request: VerificationRequest,
+    partitions: readonly TopicPartition[],
+    errors: readonly ErrorName[],
+  ): void {
     if (this.#bus.isObserved) {
       this.#bus.publish('txn.verified', {
         transactionalId: request.transactionalId,
-        partitions: toVerify.map(partitionName),
+        partitions: partitions.map(partitionName),
         isVerifyOnly: request.supportedOperation !== 'implicitAdd',
         errorCode: errorCode(errors.find((error) => error !== 'NONE') ?? 'NONE'),
       });
     }
-    const check = request.supportedOperation === 'implicitAdd' ? 'coordinatorAdd' : 'coordinatorVerify';
-    for (const [index, error] of errors.entries()) {
-      const target = toVerify[index] as PartitionToVerify;
-      target.checks?.record(check, error === 'NONE', this.#describeInputs(request, error));
-      const key = partitionName(target);
-      results.set(key, {
-        error: toClientError(error, request.supportedOperation),
-        guard: results.get(key)?.guard,
-      });
-    }
-    return results;
   }
 
   /**
-   * Returns the values that the coordinator compared. They can be read after a rejection, which leaves the
-   * coordinator's state unchanged.
+   * Returns the values that the coordinator compared. Its own are included only if it is on this broker. They can be read
+   * after a rejection, which leaves them unchanged.
    */
   #describeInputs(request: VerificationRequest, error: ErrorName): ProduceCheck['inputs'] {
     const { transactionalId, producerId, producerEpoch } = request;
     if (error === 'NONE') return { producerId, producerEpoch };
-    const current = this.#transactions.describe(transactionalId).transaction;
+    const { error: describeError, transaction: current } = this.#transactions.describe(transactionalId);
+    if (describeError === 'NOT_COORDINATOR') return { producerId, producerEpoch, coordinatorResult: error };
     return {
       producerId,
       currentProducerId: current?.producerId,
@@ -181,29 +209,10 @@ export class TransactionVerification {
       coordinatorResult: error,
     };
   }
-
-  #callCoordinator(
-    request: VerificationRequest,
-    partitions: readonly TopicPartition[],
-  ): readonly ErrorName[] {
-    const { transactionalId, producerId, producerEpoch } = request;
-    if (this.#metadata.topic(TRANSACTION_STATE) === undefined) {
-      return partitions.map(() => 'COORDINATOR_NOT_AVAILABLE');
-    }
-    const coordinatorRequest = { transactionalId, producerId, producerEpoch, partitions };
-    if (request.supportedOperation !== 'implicitAdd')
-      return this.#transactions.verifyPartitions(coordinatorRequest);
-    const error = this.#transactions.addPartitions({ ...coordinatorRequest, clientTransactionVersion: 2 });
-    return partitions.map(() => error);
-  }
 }
 
-function hasConcurrentTransactions(results: ReadonlyMap<string, PartitionVerification>): boolean {
+function hasConcurrentTransactions(results: VerificationResults): boolean {
   return [...results.values()].some(({ error }) => error === 'CONCURRENT_TRANSACTIONS');
-}
-
-function toLookup(results: ReadonlyMap<string, PartitionVerification>): VerificationLookup {
-  return (partition) => results.get(partitionName(partition)) ?? NOT_REQUIRED;
 }
 
 /** Maps a coordinator error to the error that this request version supports. */

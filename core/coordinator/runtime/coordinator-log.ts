@@ -19,7 +19,7 @@ export interface CoordinatorAppendResult {
 }
 
 /**
- * A coordinator's access to its internal topic, implemented by the broker. Appends are synchronous, so that append and
+ * A coordinator's access to the partitions that its broker leads, implemented by the broker. Appends are synchronous, so that append and
  * replay are atomic.
  * @see Kafka's `PartitionWriter`, `CoordinatorLoader`
  */

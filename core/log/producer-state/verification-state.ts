@@ -66,6 +66,11 @@ export class VerificationState {
     this.#entries.delete(batch.producerId);
   }
 
+  /** Removes all entries. A follower's appends do not update them, so they would be stale when it leads again. */
+  clear(): void {
+    this.#entries.clear();
+  }
+
   /** Removes entries older than `expirationMs`. */
   expire(nowMs: number, expirationMs: number): void {
     for (const [producerId, entry] of this.#entries) {
