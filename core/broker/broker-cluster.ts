@@ -97,7 +97,7 @@ export class BrokerCluster {
 
   /**
    * The controller. A single broker has its own, which a restart replaces.
-   * @throws {ControllerUnreachableError} If that broker is paused.
+   * @throws {ControllerUnreachableError} If that broker is not running.
    */
   get controller(): Controller {
     return this.#shared?.controller ?? requireNonNull(this.nodes[0], 'the broker').broker.controller;

@@ -168,7 +168,7 @@ export class Broker {
     return this.#components.services.channel;
   }
 
-  /** @throws {ControllerUnreachableError} While the broker is paused or isolated. */
+  /** @throws {ControllerUnreachableError} While the broker is paused, isolated or stopped. */
   get controller(): Controller {
     return this.channel.controller;
   }

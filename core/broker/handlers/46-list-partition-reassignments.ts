@@ -1,4 +1,4 @@
-/** ListPartitionReassignments (46), v0: returns an empty list, because a single broker never reassigns partitions. */
+/** ListPartitionReassignments (46), v0: returns an empty list, because partitions are never reassigned. */
 import { ListPartitionReassignments } from '#core/protocol/messages/46-list-partition-reassignments.ts';
 import { defineHandler } from '../handler.ts';
 

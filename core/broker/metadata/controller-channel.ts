@@ -4,7 +4,7 @@ import { Scope } from '#core/base/scope.ts';
 import type { ClusterState, ClusterStore } from '#core/log/directory/cluster-file.ts';
 import type { Controller, MetadataImage } from '../controller/controller.ts';
 
-/** Thrown when a paused or isolated broker calls the controller. */
+/** Thrown when a paused, isolated or stopped broker calls the controller. */
 export class ControllerUnreachableError extends Error {
   override readonly name = 'ControllerUnreachableError';
 }
@@ -93,10 +93,10 @@ export class ControllerChannel implements ClusterStore {
     this.#receive();
   }
 
-  /** Stops sending heartbeats and receiving images. */
+  /** Disconnects permanently. */
   close(): void {
     this.#scope.close();
-    this.#onImage = () => undefined;
+    this.#isConnected = false;
   }
 
   #receive(): void {

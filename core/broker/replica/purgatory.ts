@@ -16,6 +16,8 @@ interface Waiter {
 export class Purgatory {
   readonly #clock: Clock;
   readonly #waiters = new Map<string, Set<Waiter>>();
+  /** The keys that expired while nothing waited on them. */
+  readonly #expiredKeys = new Set<string>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -36,6 +38,8 @@ export class Purgatory {
     readonly timeoutMs: number;
     readonly onCancel: (cancel: () => void) => void;
   }): Promise<PurgatoryResult> {
+    if (this.#expiredKeys.size > 0 && options.keys.some((key) => this.#expiredKeys.delete(key)))
+      return Promise.resolve('timedOut');
     return new Promise((resolve) => {
       const complete = (reason: PurgatoryResult): void => {
         stopTimer();
@@ -64,8 +68,9 @@ export class Purgatory {
     for (const waiter of [...(this.#waiters.get(key) ?? [])]) waiter.complete('ready');
   }
 
-  /** Completes all waits on a key as if they had timed out. */
+  /** Completes all waits on a key as if they had timed out. If there is none, it completes the next one. */
   expire(key: string): void {
+    if (!this.#waiters.has(key)) this.#expiredKeys.add(key);
     for (const waiter of [...(this.#waiters.get(key) ?? [])]) waiter.complete('timedOut');
   }
 

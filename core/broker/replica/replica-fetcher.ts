@@ -121,7 +121,7 @@ export class ReplicaFetcher {
     for (const topic of response.responses) {
       for (const fetched of topic.partitions) {
         const position = session.positions.get(this.#toKey(topic, fetched.partitionIndex));
-        records ??= fetched.records;
+        if (fetched.records?.length) records = fetched.records;
         // The leader would not repeat a high watermark that it has sent in this session.
         if (position === undefined || !this.#isCurrent(position)) this.#resetSession();
         else if (errorName(fetched.errorCode) === 'OFFSET_OUT_OF_RANGE') outOfRange.push(position);

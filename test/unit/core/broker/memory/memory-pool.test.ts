@@ -128,3 +128,14 @@ describe('memory pool', () => {
     expect(granted.map(({ owner }) => owner)).toEqual([greedy, greedy, modest, greedy]);
   });
 });
+
+test('requests that wait for replication give up their reservations to other requests', async () => {
+  const { clock, handled, send } = await listen((_, connection) => {
+    connection.markDelayed();
+    return new Promise(() => undefined);
+  });
+  for (let i = 0; i < 3; i++) await send(0.75 * MIB);
+  expect(handled).toHaveLength(2);
+  await clock.advance(1000);
+  expect(handled).toHaveLength(3);
+});

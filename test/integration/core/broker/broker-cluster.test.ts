@@ -1,0 +1,246 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
+import { Broker } from '#core/broker/broker.ts';
+import { BrokerCluster, type BrokerClusterOptions } from '#core/broker/broker-cluster.ts';
+import { runControlCommand } from '#core/cli/broker-control.ts';
+import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
+import { formatStartFailure } from '#core/host/start-failure.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import { SimNetwork } from '#core/platform/sim/sim-network.ts';
+import { errorName } from '#core/protocol/errors.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
+import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
+import { buildBatch } from '#core/protocol/records/batch-builder.ts';
+import { readRecords } from '#core/protocol/records/batch-reader.ts';
+import type { ApiDefinition, EncodableRequest } from '#core/protocol/schema/api.ts';
+import { buildProduceRequest, TestClient } from '../../../support/broker/broker-harness.ts';
+import { SeededRandom } from '../../../support/fakes/seeded-random.ts';
+import { advanceUntilSettled } from '../../../support/fakes/simulated-time.ts';
+
+const ORDERS = { topic: 'orders', partition: 0 };
+const CONFIG = { 'replica.lag.time.max.ms': '4000', 'broker.session.timeout.ms': '7000' };
+
+let options: BrokerClusterOptions;
+let clock: SimClock;
+let cluster: BrokerCluster;
+let events: AnyEvent[];
+
+beforeEach(async () => {
+  clock = new SimClock();
+  events = [];
+  const bus = new EventBus(clock);
+  bus.subscribe((event) => events.push(event));
+  const platform = {
+    clock,
+    disk: new NodeDisk(),
+    network: new SimNetwork(clock),
+    random: new SeededRandom(1),
+  };
+  const directory = fs.mkdtempSync(
+    path.join(fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir(), 'cluster-'),
+  );
+  options = { platform, bus, config: CONFIG, directory, port: 9092, brokerCount: 3 };
+  cluster = await settle(BrokerCluster.start(options));
+  createOrders();
+});
+
+afterEach(async () => {
+  await settle(cluster.close());
+  fs.rmSync(options.directory, { recursive: true, force: true });
+  expect(events.filter(({ type }) => type === 'broker.handlerFailed')).toEqual([]);
+});
+
+function settle<T>(promise: Promise<T>): Promise<T> {
+  return advanceUntilSettled(clock, promise, 100);
+}
+
+/** Advances simulated time until `read` returns the expected value. */
+async function advanceUntil(read: () => unknown, expected: unknown): Promise<void> {
+  for (let step = 0; step < 600 && JSON.stringify(read()) !== JSON.stringify(expected); step++)
+    await settle(sleep(clock, 50));
+  expect(read()).toEqual(expected);
+}
+
+function createOrders(): void {
+  const overrides = { 'min.insync.replicas': '2' };
+  cluster
+    .node(1)
+    .broker.topicCreation.create({ name: 'orders', partitions: 1, overrides, assignments: [[1, 2, 3]] });
+}
+
+async function request<A extends ApiDefinition>(
+  nodeId: number,
+  api: A,
+  version: number,
+  body: EncodableRequest<A>,
+) {
+  const client = new TestClient(await options.platform.network.connect('', cluster.node(nodeId).port));
+  return settle(client.request(api, version, body));
+}
+
+async function produce(nodeId: number, value: string, acks = -1): Promise<string> {
+  const batch = buildBatch({ records: [{ timestamp: clock.nowMs(), key: null, value: Buffer.from(value) }] });
+  const { responses } = await request(nodeId, Produce, 11, buildProduceRequest('orders', batch, { acks }));
+  return errorName(responses[0]?.partitionResponses[0]?.errorCode ?? -1);
+}
+
+function getLog(nodeId: number) {
+  return cluster.node(nodeId).broker.partitions.log(ORDERS) ?? expect.unreachable();
+}
+
+function readValues(nodeId: number): string {
+  const log = getLog(nodeId);
+  return [...log.batchesFrom(log.logStartOffset)]
+    .flatMap((batch) => [...readRecords(batch)].map(({ value }) => value))
+    .join('');
+}
+
+function getState() {
+  return cluster.controller.image.state.topics[0]?.partitions?.[0] ?? expect.unreachable();
+}
+
+async function awaitReplicas(values: string): Promise<void> {
+  await advanceUntil(
+    () => [getState().isr.length, ...[1, 2, 3].map(readValues)],
+    [3, values, values, values],
+  );
+}
+
+async function control(...commands: string[]): Promise<void> {
+  for (const command of commands) expect(await settle(runControlCommand(cluster, command))).toBe('ok');
+}
+
+describe('replication', () => {
+  test('acks=all waits for a paused follower until it leaves the ISR, and fails below the minimum', async () => {
+    expect(await produce(1, 'a')).toBe('NONE');
+    await control('pause 3');
+    expect([await produce(1, 'b'), getLog(1).highWatermark]).toEqual(['REQUEST_TIMED_OUT', 1]);
+    await advanceUntil(() => [getState().isr, getLog(1).highWatermark], [[1, 2], 2]);
+    await control('stop 2');
+    expect([await produce(1, 'x'), await produce(1, 'c', 1)]).toEqual(['NOT_ENOUGH_REPLICAS', 'NONE']);
+    expect(getLog(1).highWatermark).toBe(2);
+    await control('resume 3', 'start 2');
+    await awaitReplicas('abc');
+  });
+
+  test('a killed leader truncates the records that it acknowledged with acks=1', async () => {
+    await produce(1, 'a');
+    await control('pause 2', 'pause 3');
+    expect(await produce(1, 'x', 1)).toBe('NONE');
+    await control('kill 1', 'resume 2', 'resume 3');
+    expect(await produce(2, 'b')).toBe('NONE');
+    await control('start 1');
+    await awaitReplicas('ab');
+    expect(events.filter(({ type }) => type === 'log.truncated')).toMatchObject([
+      { nodeId: 1, data: { previousEndOffset: 2, logEndOffset: 1 } },
+    ]);
+  });
+
+  test('a leader that is isolated from the controller cannot acknowledge acks=all after it is replaced', async () => {
+    await produce(1, 'a');
+    cluster.node(1).setIsolated(true);
+    await advanceUntil(() => getState().leader, 2);
+    expect([await produce(1, 'x'), await produce(2, 'b')]).toEqual(['REQUEST_TIMED_OUT', 'NONE']);
+    await settle(sleep(clock, 10_000));
+    expect(getLog(1).highWatermark).toBe(1);
+    cluster.node(1).setIsolated(false);
+    await awaitReplicas('ab');
+  });
+
+  test('DeleteRecords reaches the live followers before its response, and a follower that was down when it returns', async () => {
+    await control('stop 3');
+    for (const value of 'abc') await produce(1, value);
+    const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 2 }] }];
+    const response = await request(1, DeleteRecords, 2, { topics, timeoutMs: 5000 });
+    expect(response.topics[0]?.partitions).toMatchObject([{ errorCode: 0, lowWatermark: 2 }]);
+    expect(getLog(2).logStartOffset).toBe(2);
+    await control('start 3');
+    await awaitReplicas('c');
+  });
+
+  test.each(['kill', 'pause'])(
+    'a broker drops a topic that was deleted and recreated after "%s"',
+    async (command) => {
+      await produce(1, 'x');
+      await control(`${command} 3`);
+      cluster.controller.deleteTopics(['orders']);
+      createOrders();
+      await produce(1, 'a', 1);
+      await control(command === 'kill' ? 'start 3' : 'resume 3');
+      await awaitReplicas('a');
+    },
+  );
+
+  test('Kafka 2.8 replicates without topic IDs and broker epochs', async () => {
+    await settle(cluster.close());
+    cluster = await settle(BrokerCluster.start({ ...options, profile: '2.x' }));
+    await control('kill 1', 'start 1');
+    const batch = buildBatch({ records: [{ timestamp: clock.nowMs(), key: null, value: Buffer.from('a') }] });
+    await request(2, Produce, 9, buildProduceRequest('orders', batch));
+    await awaitReplicas('a');
+  });
+});
+
+describe('the cluster', () => {
+  test.each(['clean', 'crash'] as const)(
+    'keeps its leaders and their records after a %s shutdown',
+    async (mode) => {
+      await control('stop 1', 'start 1');
+      await produce(2, 'a');
+      await control('pause 1', 'pause 3');
+      await produce(2, 'b', 1);
+      await settle(cluster.close(mode));
+      cluster = await settle(BrokerCluster.start(options));
+      expect(getState().leader).toBe(2);
+      await awaitReplicas('ab');
+    },
+  );
+
+  test('stores per-broker configs separately and applies cluster-wide ones everywhere', async () => {
+    const resources = [
+      ['2', '200'],
+      ['', '100'],
+    ].map(([resourceName = '', value = '']) => ({
+      resourceType: 4,
+      resourceName,
+      configs: [{ name: 'log.retention.bytes', configOperation: 0, value }],
+    }));
+    await request(2, IncrementalAlterConfigs, 1, { resources, validateOnly: false });
+    await control('kill 2', 'start 2');
+    expect([1, 2, 3].map((nodeId) => getLog(nodeId).config['retention.bytes'])).toEqual([100, 200, 100]);
+  });
+
+  test('rejects a directory with another broker count and leaves it unchanged', async () => {
+    await settle(cluster.close());
+    const single = path.join(options.directory, 'single');
+    await settle((await settle(Broker.start({ ...options, directory: single }))).stop());
+    const listFiles = () =>
+      fs
+        .readdirSync(options.directory, { recursive: true, encoding: 'utf8' })
+        .map((name) => [name, fs.statSync(path.join(options.directory, name)).mtimeMs]);
+    const before = listFiles();
+    for (const change of [
+      { brokerCount: 1 },
+      { directory: single },
+      { brokerCount: 1, directory: cluster.node(2).directory },
+    ]) {
+      const error = await settle(BrokerCluster.start({ ...options, ...change }).catch((thrown) => thrown));
+      expect(error).toMatchObject({ problem: 'brokerCount' });
+      expect(formatStartFailure(error, { language: 'ko' })).toContain('열 수 없습니다');
+    }
+    expect(listFiles()).toEqual(before);
+  });
+
+  test.each([
+    ['resume 1', 'error broker 1 is running; resume requires it to be paused'],
+    ['kill 4', 'error expected kill|stop|start|pause|resume and a broker ID (1|2|3)'],
+    ['constructor 1', 'error expected kill|stop|start|pause|resume and a broker ID (1|2|3)'],
+  ])('rejects the control command "%s"', async (command, result) => {
+    expect(await runControlCommand(cluster, command)).toBe(result);
+  });
+});
