@@ -1,4 +1,4 @@
-import { findStorageError } from '#core/base/disk-error.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { BrokerConfig } from '#core/config/broker/broker-config.ts';
@@ -179,7 +179,7 @@ export class HostedPartitions {
       this.#changeRole(partition, (changed) => changed.applyState(state, config['min.insync.replicas']));
       return true;
     } catch (error) {
-      if (error instanceof KafkaError || findStorageError(error) !== undefined) return false;
+      if (error instanceof KafkaError || isDiskError(error)) return false;
       throw error;
     }
   }
