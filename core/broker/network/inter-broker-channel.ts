@@ -5,7 +5,6 @@ import { formatBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { ClientConnection, type ConnectionContext } from '#core/protocol/client-connection.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
-import type { ServedApi } from '../handler.ts';
 import type { MetadataCache } from '../metadata/metadata-cache.ts';
 
 /** The dependencies that a broker's channels share. */
@@ -15,7 +14,7 @@ export interface ChannelContext {
   readonly network: Network;
   readonly metadata: MetadataCache;
   /** The APIs that every broker of the cluster supports. */
-  readonly apis: readonly ServedApi[];
+  readonly apis: readonly { readonly api: ApiDefinition; readonly versions: ApiDefinition['versions'] }[];
   /** The limit for connecting, and for each request. */
   readonly timeoutMs: number;
   /** Aborted when the broker stops, which closes its channels. */
