@@ -3,7 +3,7 @@ import { connect, createServer, type Server, Socket, type SocketConstructorOpts 
 import type { ConnectOptions, Listener, Network, NetworkSocket } from '#core/base/network.ts';
 
 const LOOPBACK = '127.0.0.1';
-/** Receives the reads of all accepted sockets. The broker's memory budget assumes that a read is no larger than Node's own. */
+/** Receives the reads of all plaintext sockets. The broker's memory budget assumes that a read is no larger than Node's own. */
 const READ_BUFFER = Buffer.allocUnsafeSlow(64 * 1024);
 
 /**
@@ -84,19 +84,19 @@ class NodeSocket implements NetworkSocket {
 }
 
 /**
- * An inbound connection that reads into `READ_BUFFER`. By default Node allocates a buffer for every read, which costs a
+ * An unencrypted connection that reads into `READ_BUFFER`. By default Node allocates a buffer for every read, which costs a
  * quarter of the broker's CPU time under a produce load.
  */
-class AcceptedSocket extends NodeSocket {
+class PlaintextSocket extends NodeSocket {
   readonly #socket: Socket;
   #listener: ((chunk: Buffer) => void) | undefined;
   #isPaused = false;
   /** A paused socket reads until it has one chunk, so that it still detects a disconnect. */
   #heldChunk: Buffer | undefined;
 
-  /** @param accepted A socket that has not started reading. It must not be used afterwards. */
-  constructor(accepted: Socket) {
-    const socket = reopenWithReadBuffer(accepted, (size) => this.#receive(READ_BUFFER.subarray(0, size)));
+  /** @param original A connected socket that has not started reading. It must not be used afterwards. */
+  constructor(original: Socket) {
+    const socket = reopenWithReadBuffer(original, (size) => this.#receive(READ_BUFFER.subarray(0, size)));
     super(socket);
     this.#socket = socket;
   }
@@ -134,11 +134,11 @@ class AcceptedSocket extends NodeSocket {
  * Moves a connection to a new socket with the `onread` option, which `createServer` does not offer. This uses the
  * undocumented `_handle` property and `handle` option, as Node's own server and cluster modules do.
  */
-function reopenWithReadBuffer(accepted: Socket, callback: (size: number) => boolean): Socket {
-  const owner = accepted as Socket & { _handle: unknown };
+function reopenWithReadBuffer(original: Socket, callback: (size: number) => boolean): Socket {
+  const owner = original as Socket & { _handle: unknown };
   const options = { handle: owner._handle, onread: { buffer: READ_BUFFER, callback } };
   owner._handle = null;
-  accepted.destroy();
+  original.destroy();
   return new Socket(options as SocketConstructorOpts);
 }
 
@@ -146,7 +146,7 @@ function reopenWithReadBuffer(accepted: Socket, callback: (size: number) => bool
 export class NodeNetwork implements Network {
   listen(port: number, onConnection: (socket: NetworkSocket) => void, host = LOOPBACK): Promise<Listener> {
     const server = createServer({ pauseOnConnect: true }, (socket) =>
-      onConnection(new AcceptedSocket(socket)),
+      onConnection(new PlaintextSocket(socket)),
     );
     return new Promise((resolve, reject) => {
       server.once('error', reject);
@@ -159,7 +159,8 @@ export class NodeNetwork implements Network {
   }
 
   async connect(host: string, port: number, { tls, signal }: ConnectOptions = {}): Promise<NetworkSocket> {
-    if (tls === undefined) return new NodeSocket(await awaitOpen(connect({ host, port }), 'connect', signal));
+    if (tls === undefined)
+      return new PlaintextSocket(await awaitOpen(connect({ host, port }).pause(), 'connect', signal));
     // Loaded on demand, because node:tls adds to the start-up time of every process.
     const { startTls, toHandshakeError, findCertificateAlert } = await import('./node-tls.ts');
     const transport = await awaitOpen(connect({ host, port }), 'connect', signal);
