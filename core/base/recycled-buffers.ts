@@ -1,10 +1,11 @@
 /**
- * Reuses the large buffers of requests and responses. A new buffer costs a page fault per 4 KiB, and V8 runs a full garbage collection
+ * Reuses the large buffers of requests, responses and exports. A new buffer costs a page fault per 4 KiB, and V8 runs a full garbage collection
  * for every 64 MiB allocated. A buffer that is never recycled is collected as usual.
  */
 
-const BUFFER_BYTES_MIN = 4 * 1024;
-const BUFFER_BYTES_MAX = 2 * 1024 * 1024;
+const RECYCLABLE_BYTES_MIN = 4 * 1024;
+/** The size of the largest buffer that can be reused. */
+export const RECYCLABLE_BYTES_MAX = 2 * 1024 * 1024;
 const FREE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Recycled memory by size, which is a power of two. */
@@ -14,7 +15,7 @@ let freeBytes = 0;
 
 /** Like `Buffer.allocUnsafe`, but may return memory that was passed to `recycle`. */
 export function allocateRecyclable(size: number): Buffer {
-  if (size < BUFFER_BYTES_MIN || size > BUFFER_BYTES_MAX) return Buffer.allocUnsafe(size);
+  if (size < RECYCLABLE_BYTES_MIN || size > RECYCLABLE_BYTES_MAX) return Buffer.allocUnsafe(size);
   const capacity = 2 ** Math.ceil(Math.log2(size));
   const recycled = freeBySize.get(capacity)?.pop();
   if (recycled !== undefined) freeBytes -= capacity;

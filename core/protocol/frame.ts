@@ -1,5 +1,5 @@
 /** Kafka protocol framing: an int32 size followed by that many bytes. */
-import { allocateRecyclable } from '#core/base/recycled-buffers.ts';
+import { allocateRecyclable, recycle } from '#core/base/recycled-buffers.ts';
 
 /** Thrown for a negative or oversized frame size. The connection must be closed. */
 export class FrameError extends Error {
@@ -72,6 +72,7 @@ export class FrameSplitter {
       const fitsInitialBuffer = needed > TRUSTED_SIZE_MAX && total <= INITIAL_BUFFER_BYTES;
       const grown = allocateRecyclable(fitsInitialBuffer ? INITIAL_BUFFER_BYTES : needed);
       this.#partial.copy(grown, 0, 0, this.#bufferedBytes);
+      recycle(this.#partial);
       this.#partial = grown;
     }
     const collected = this.#partial;

@@ -9,7 +9,8 @@ import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts'
 import { type ArchiveFile, trackProgress, writeAtomically } from '../save/write-file.ts';
 import { type LogSnapshot, sumSizeBytes } from '../source/log-snapshot.ts';
 import { hasPart } from '../source/resolve-selection.ts';
-import { type StoredEntry, ZipWriter } from '../zip/zip-writer.ts';
+import type { StoredEntry } from '../zip/stored-entry.ts';
+import { ZipWriter } from '../zip/zip-writer.ts';
 import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';

@@ -4,7 +4,7 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 
 /** The result of one Fetch request. */
 export interface FetchedBatches {
-  /** Consecutive batches that share one buffer. May be empty. */
+  /** Consecutive batches that share one buffer, which the caller may pass to `recycle`. May be empty. */
   readonly batches: readonly RecordBatch[];
   readonly logStartOffset: number;
 }

@@ -1,4 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
+import { recycle } from '#core/base/recycled-buffers.ts';
 import type { Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
@@ -12,7 +13,7 @@ import { getLastOffset } from '#core/log/segment/stored-batch.ts';
 import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { crc32 } from '#core/protocol/records/checksum.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { StoredEntry } from '../zip/zip-writer.ts';
+import type { StoredEntry } from '../zip/stored-entry.ts';
 import type { LogFetcher } from './log-fetcher.ts';
 
 /** Kafka's default `segment.bytes`. The protocol does not reveal the broker's own segment boundaries. */
@@ -139,5 +140,6 @@ export class PartitionDownload {
     this.checksums.set(path, { uncompressedSize: segment.sizeBytes, crc32: segment.crc });
     this.endOffset = lastOffset + 1;
     task.advance(bytes.length);
+    recycle(bytes);
   }
 }

@@ -27,7 +27,7 @@ interface FetchedSnapshotOptions extends DownloadContext, Pick<Platform, 'clock'
   readonly sizeBytes: number;
 }
 
-/** A log snapshot whose segments are in a temporary directory until it is released. */
+/** A log snapshot whose segments are in a temporary directory until it is released. Read either `logs` or, once, `files`. */
 export interface FetchedSnapshot extends LogSnapshot {
   readonly logs: readonly CapturedPartition[];
 }
@@ -86,7 +86,7 @@ export async function snapshotFetchedLogs(options: FetchedSnapshotOptions): Prom
       point: 'fetched',
       clusterId,
       partitions,
-      files: markLargeSegmentsStored(files, downloads),
+      files: prepareLargeSegments(options, files, downloads),
       logs: logs.map(toCapturedPartition),
       checks: [
         ...checks,
@@ -105,7 +105,12 @@ export async function snapshotFetchedLogs(options: FetchedSnapshotOptions): Prom
   }
 }
 
-function markLargeSegmentsStored(
+/**
+ * Marks large segments to be archived uncompressed, and deletes each once it has been read. The rest of the archive then
+ * reuses its disk space and page cache.
+ */
+function prepareLargeSegments(
+  { disk, directory }: DownloadContext,
   files: readonly SnapshotFile[],
   downloads: readonly PartitionDownload[],
 ): readonly SnapshotFile[] {
@@ -115,7 +120,15 @@ function markLargeSegmentsStored(
     // A changed size means that log recovery truncated the segment, so the checksum from the download no longer
     // applies.
     const isIntact = stored?.uncompressedSize === file.sizeBytes;
-    return isIntact && file.sizeBytes > COMPRESSED_FILE_BYTES_MAX ? { ...file, stored } : file;
+    if (!isIntact || file.sizeBytes <= COMPRESSED_FILE_BYTES_MAX) return file;
+    return {
+      ...file,
+      stored,
+      *contents() {
+        yield* file.contents();
+        disk.remove(`${directory}/${file.path}`);
+      },
+    };
   });
 }
 

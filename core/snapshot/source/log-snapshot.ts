@@ -9,7 +9,7 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
-import type { StoredEntry } from '../zip/zip-writer.ts';
+import type { StoredEntry } from '../zip/stored-entry.ts';
 
 /** Bytes per read. Small enough that checksumming a chunk does not block the event loop. */
 const CHUNK_SIZE = 256 * 1024;

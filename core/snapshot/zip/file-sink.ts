@@ -1,4 +1,5 @@
 import type { DiskFile } from '#core/base/disk.ts';
+import { recycle } from '#core/base/recycled-buffers.ts';
 
 const FLUSH_INTERVAL_BYTES = 128 * 1024 * 1024;
 
@@ -17,7 +18,7 @@ export class FileSink {
     this.#file = file;
   }
 
-  /** Waits for the previous chunk and starts writing this one. */
+  /** Waits for the previous chunk and starts writing this one, which is then passed to `recycle`. */
   async write(chunk: Uint8Array): Promise<void> {
     await this.#write;
     if (this.#position - this.#flushedPosition >= FLUSH_INTERVAL_BYTES) {
@@ -25,7 +26,7 @@ export class FileSink {
       this.#flushedPosition = this.#position;
       this.#flush = markHandled(this.#file.sync());
     }
-    this.#write = markHandled(this.#file.writeAsync(this.#position, chunk));
+    this.#write = markHandled(this.#file.writeAsync(this.#position, chunk).then(() => recycle(chunk)));
     this.#position += chunk.length;
   }
 

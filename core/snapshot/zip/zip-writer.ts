@@ -1,16 +1,12 @@
 import type * as zipJs from '@zip.js/zip.js';
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { DiskFile } from '#core/base/disk.ts';
+import { allocateRecyclable } from '#core/base/recycled-buffers.ts';
 import { FileSink } from './file-sink.ts';
+import { type StoredEntry, wrapStoredEntry } from './stored-entry.ts';
 
 /** Favours speed, because the user waits for exports of a gigabyte or more. */
 const DEFLATE_LEVEL = 4;
-
-/** The size and CRC-32 of an entry to store without compression. zip.js's own CRC-32 is many times slower than ours. */
-export interface StoredEntry {
-  readonly uncompressedSize: number;
-  readonly crc32: number;
-}
 
 interface NewEntry {
   readonly name: string;
@@ -47,25 +43,26 @@ export class ZipWriter {
   async add({ name, modifiedMs, contents, stored }: NewEntry): Promise<{ readonly sha256: string }> {
     const digest = this.#codecs.sha256();
     const chunks = (async function* () {
-      yield* contents;
+      for await (const chunk of contents) {
+        digest.update(chunk);
+        // Copied because the stream reads ahead and the source may reuse its buffer.
+        const copy = allocateRecyclable(chunk.length);
+        copy.set(chunk);
+        yield copy;
+      }
     })();
-    const input = new ReadableStream<Uint8Array>({
+    const data = new ReadableStream<Uint8Array>({
       async pull(controller) {
         const { done, value } = await chunks.next();
-        if (done) return controller.close();
-        digest.update(value);
-        // Copied because the stream reads ahead and the source may reuse its buffer.
-        controller.enqueue(new Uint8Array(value));
+        if (done) controller.close();
+        else controller.enqueue(value);
       },
     });
     try {
       // biome-ignore lint/style/noRestrictedGlobals: converts a timestamp without reading the clock.
       const lastModDate = new Date(modifiedMs);
-      const method =
-        stored === undefined
-          ? { level: DEFLATE_LEVEL }
-          : { passThrough: true, compressionMethod: 0, ...stored };
-      await this.#zip.add(name, input, { lastModDate, ...method });
+      if (stored === undefined) await this.#zip.add(name, data, { lastModDate, level: DEFLATE_LEVEL });
+      else await this.#zip.appendZip(await wrapStoredEntry({ name, lastModDate, ...stored }, data));
     } finally {
       await chunks.return();
       await this.#sink.drain();

@@ -1,3 +1,4 @@
+import { RECYCLABLE_BYTES_MAX } from '#core/base/recycled-buffers.ts';
 import { awaitCancellable, type YieldingTask } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { AdminDriver } from '#core/client/admin/admin-driver.ts';
@@ -9,8 +10,11 @@ import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import type { FetchedBatches, FetchRange, LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { toReadError } from './remote-errors.ts';
 
-/** The fetch size starts at `min` and doubles up to `max`, because most scans read only one page of records. */
-const FETCH_BYTES = { min: 128 * 1024, max: 2 * 1024 * 1024 };
+/**
+ * The fetch size starts at `min` and doubles up to `max`, because most scans read only one page of records. `max` leaves room
+ * for the rest of the response in a recyclable buffer.
+ */
+const FETCH_BYTES = { min: 128 * 1024, max: RECYCLABLE_BYTES_MAX - 4096 };
 /**
  * The number of consecutive empty fetches below the high watermark after which a scan ends. One is not enough: it can
  * mean that compaction removed the remaining records, or that tiered storage is slow.

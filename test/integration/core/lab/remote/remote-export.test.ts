@@ -69,6 +69,7 @@ test('copies batches unchanged and rebuilds the transaction index', async () => 
   expect(statusCounts.get('t-0')).toMatchObject({ committed: 2, aborted: 1, open: 1, plain: 2 });
   expect(corruptions).toEqual([]);
   expect(fs.statSync(`${root}/a.fence`).size).toBeGreaterThan(1_200_000);
+  expect(fs.readdirSync(`${root}/download/t-0`).filter((name) => name.endsWith('.log'))).toEqual([]);
   expect(checks.map(({ check }) => check)).toEqual(['fetchedAtomically', 'openTransactions']);
   const { directory } = harness.broker.logs;
   await harness.stop();
