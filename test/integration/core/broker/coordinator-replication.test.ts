@@ -130,7 +130,7 @@ afterEach(async () => {
   expect(events.filter(({ type }) => type === 'broker.handlerFailed')).toEqual([]);
 });
 
-test('no coordinator API responds, and no marker is sent, while a follower lacks a record (INV-07, INV-19)', async () => {
+test('no coordinator API responds, and no marker is sent, while a follower lacks a record (INV-07, INV-23)', async () => {
   const { coordinator, second, third } = nodes;
   const group = await findCoordinator(0);
   await createOrders(coordinator);

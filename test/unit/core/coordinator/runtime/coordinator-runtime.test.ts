@@ -273,7 +273,7 @@ describe('a coordinator partition', () => {
   });
 });
 
-describe('a response (INV-19)', () => {
+describe('a response (INV-23)', () => {
   const whenCommitted = (response: string) => runtime.whenCommitted<string>(0, response, (error) => error);
   const whenDescribable = (response: string) =>
     runtime.whenDescribable<string>([0], response, (error) => error);
