@@ -26,6 +26,8 @@
   const COUNTDOWN_AFTER_MS = 1000;
   /** The grid line of the first lifeline, after the column of times. */
   const FIRST_LIFELINE_COLUMN = 2;
+  /** The blank space above and below an item's text. */
+  const ITEM_PADDING_PX = 2;
 
   const { view, scope, highlightAfterSeq, selectedKey, onSelect }: Props = $props();
   const text = useText();
@@ -53,7 +55,9 @@
   });
   $effect(() => {
     void [contentHeight, stepRow, endRow];
-    if (scroller && isFollowing && viewportHeight > 0) scrollToCurrent(scroller);
+    if (!scroller || !isFollowing || viewportHeight === 0) return;
+    scrollToCurrent(scroller);
+    markCoveredItems(scroller);
   });
 
   /**
@@ -66,6 +70,18 @@
     if (Math.abs(scrollTop - findCurrentScrollTop(element)) < 2) isFollowing = true;
     else if (scrollTop !== lastScroll.scrollTop && range === lastScroll.range) isFollowing = false;
     lastScroll = { scrollTop, range };
+    markCoveredItems(element);
+  }
+
+  /** Marks the items that extend under the participant headers or below the visible rows. */
+  function markCoveredItems(element: HTMLElement): void {
+    const top = (element.firstElementChild?.getBoundingClientRect().bottom ?? 0) - ITEM_PADDING_PX;
+    const bottom = element.getBoundingClientRect().bottom + ITEM_PADDING_PX;
+    const marks = [...element.querySelectorAll('.item, .time')];
+    // Measure all items first, because each change would force a style recalculation.
+    const measured = marks.map((mark) => ({ mark, box: mark.getBoundingClientRect() }));
+    for (const { mark, box } of measured)
+      mark.toggleAttribute('data-covered', box.top < top || box.bottom > bottom);
   }
 
   /**
@@ -100,6 +116,7 @@
   bind:this={scroller}
   bind:clientHeight={viewportHeight}
   onscroll={({ currentTarget }) => onScroll(currentTarget)}
+  class:following={isFollowing}
   class:roomy={heads.length <= 2}
 >
   <div class="heads" class:scrolled={lastScroll.scrollTop > 0}>
@@ -234,9 +251,11 @@
   }
   /* Indicates that earlier rows are hidden under the participant headers. */
   .heads.scrolled {
-    box-shadow:
-      0 1px var(--line-strong),
-      0 6px 8px 2px var(--bg-2);
+    box-shadow: 0 1px var(--line-strong);
+  }
+  /* A partly visible item is hidden until the user scrolls. */
+  .following :global([data-covered]:not(:focus-within)) {
+    opacity: 0;
   }
   .head {
     display: flex;
