@@ -71,6 +71,7 @@ export const drawingsEn = {
   'epochHistory.endTxnCommit': '{process} committed (EndTxn)',
   'epochHistory.endTxnAbort': '{process} aborted (EndTxn)',
   'epochHistory.fence': 'aborted by fencing',
+  'epochHistory.sameName': 'new {process} fenced old {process}',
   'epochHistory.timeout': 'aborted by timeout',
   'epochHistory.producerIdRotated': 'producer ID rotated',
   'epochHistory.unknown': 'unknown cause',

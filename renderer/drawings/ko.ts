@@ -73,6 +73,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'epochHistory.endTxnCommit': '{process:이/가} 트랜잭션 커밋',
   'epochHistory.endTxnAbort': '{process:이/가} 트랜잭션 중단',
   'epochHistory.fence': '펜싱으로 중단',
+  'epochHistory.sameName': '새 {process:이/가} 이전 {process:을/를} 펜싱',
   'epochHistory.timeout': '타임아웃으로 중단',
   'epochHistory.producerIdRotated': '프로듀서 ID 교체',
   'epochHistory.unknown': '원인을 알 수 없음',

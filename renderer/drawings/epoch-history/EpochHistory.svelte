@@ -24,7 +24,12 @@
   const rowHeight = $derived(height === undefined ? 26 : getEpochRowHeight(rows.length, height));
 
   function formatCause(entry: EpochHistoryEntry): string {
-    if (entry.fencing?.cause === 'newInstance') return formatFencing(text.t, entry.fencing);
+    const { fencing } = entry;
+    if (fencing?.cause === 'newInstance') {
+      return fencing.by === fencing.fenced
+        ? text.t('epochHistory.sameName', { process: toProcessLabel(fencing.fenced) })
+        : formatFencing(text.t, fencing);
+    }
     return text.t(`epochHistory.${entry.cause}`, {
       process: toProcessLabel(entry.process) ?? text.t('epochHistory.unknownClient'),
     });

@@ -41,7 +41,7 @@
   }
 </script>
 
-<div class="lanes">
+<div class="lanes" class:compact={size === 'compact'}>
   {#each lanes as lane, i (`${lane.topic}-${lane.partition}`)}
     <PartitionLane
       {lane}
@@ -65,5 +65,9 @@
     justify-content: space-evenly;
     gap: 6px;
     padding: 8px 12px 6px;
+  }
+  .compact {
+    gap: 2px;
+    padding-block: 2px 0;
   }
 </style>

@@ -25,7 +25,7 @@ export const logsEn = {
   'logs.hexViewFailed': 'These bytes could not be read.',
   'logs.hexViewEmpty': 'Select a batch to see its bytes.',
   'logs.filter': 'filter',
-  'logs.filterHint': 'e.g. pid:1000 status:aborted',
+  'logs.filterHint': 'e.g. status:aborted',
   'logs.filterBadStatus': '“{term}” is not a valid status filter. Valid statuses: {statuses}',
   'logs.filterBad':
     '“{term}” is not a valid filter. Filter by pid, epoch, status, key, offset or txn (for example, pid:1000), or press Enter to search the records for this text.',

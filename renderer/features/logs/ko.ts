@@ -24,7 +24,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.hexViewFailed': '선택한 항목의 바이트를 읽지 못했습니다.',
   'logs.hexViewEmpty': '배치를 선택하면 바이트를 볼 수 있습니다.',
   'logs.filter': '필터',
-  'logs.filterHint': '예: pid:1000 status:aborted',
+  'logs.filterHint': '예: status:aborted',
   'logs.filterBadStatus': '{term}의 상태 값이 올바르지 않습니다. 사용할 수 있는 상태: {statuses}',
   'logs.filterBad':
     '{term:은/는} 올바른 필터가 아닙니다. 텍스트로 검색하려면 Enter를 누르세요. 필터 항목: pid, epoch, status, key, offset, txn(예: pid:1000)',

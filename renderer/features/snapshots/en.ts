@@ -65,7 +65,7 @@ export const snapshotsEn = {
   'snapshots.span.reversed': 'The end time is before the start time.',
   'snapshots.span.invalidRange': 'enter a valid time range',
   'snapshots.span': 'Event time range',
-  'snapshots.span.all': 'all recorded events',
+  'snapshots.span.all': 'all events',
   'snapshots.span.minutes': '{minutes, plural, one {the last minute} other {the last # minutes}}',
   'snapshots.part.logs': 'Log directory',
   'snapshots.part.logsDetail':

@@ -8,10 +8,9 @@
     readonly tabs: readonly { readonly id: I; readonly label: string }[];
     readonly selected: I;
     readonly onSelect: (id: I) => void;
-    readonly isMono?: boolean;
   }
 
-  const { label, tabs, selected, onSelect, isMono = false }: Props = $props();
+  const { label, tabs, selected, onSelect }: Props = $props();
 
   function select(id: string): void {
     const tab = tabs.find((candidate) => candidate.id === id);
@@ -22,7 +21,7 @@
 </script>
 
 <Tabs.Root value={selected} onValueChange={select} style="min-width: 0">
-  <Tabs.List aria-label={label} class={['segments', { mono: isMono }]}>
+  <Tabs.List aria-label={label} class="segments">
     {#each tabs as tab (tab.id)}
       <Tabs.Trigger value={tab.id}>{tab.label}</Tabs.Trigger>
     {/each}

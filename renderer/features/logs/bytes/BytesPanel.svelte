@@ -105,7 +105,7 @@
     isFilled
   >
     {#snippet tools()}
-      <Tabs label={text.t('logs.files')} {tabs} selected={selectedTab} isMono onSelect={selectTab} />
+      <Tabs label={text.t('logs.files')} {tabs} selected={selectedTab} onSelect={selectTab} />
     {/snippet}
     {#if bytes === null}
       <EmptyState title={text.t(logs.hasReadFailed ? 'logs.hexViewFailed' : 'logs.hexViewEmpty')} />
@@ -143,7 +143,7 @@
   .bytes :global(header .subtitle) {
     min-width: calc(var(--range-digits) * 1ch);
   }
-  .bytes :global(header .root) {
+  .bytes :global(header [data-tabs-root]) {
     overflow-x: auto;
     scrollbar-width: thin;
   }

@@ -34,7 +34,7 @@
   );
   const columns = $derived(
     showsBatches
-      ? listBatchColumns(text, statusCell, hasFiles)
+      ? listBatchColumns(text, statusCell, hasFiles && !isNarrow)
       : listRecordColumns(text, statusCell, { topic, isNarrow, hasPositions: hasFiles }),
   );
   const matchingRows: readonly DataRow[] = $derived(
