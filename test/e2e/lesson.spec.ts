@@ -95,6 +95,25 @@ for (const [scenario, label] of [
   });
 }
 
+test('marks reprocessed records, draws compared lanes to one scale and hides rows under the headers', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const lesson = new LessonPage(page);
+  await new LabPage(page).open(lab.url);
+  await lesson.start('consume-process-produce');
+  await lesson.skipToResult();
+  await expect(page.getByRole('gridcell', { name: /duplicate$/ })).toHaveCount(2);
+  // Offset 6 starts a batch in both lanes, so the two cells have the same inset.
+  const cells = page.getByRole('gridcell', { name: /offset 6,/ });
+  expect((await cells.first().boundingBox())?.x).toBe((await cells.last().boundingBox())?.x);
+
+  await page.getByRole('tab', { name: 'Sequence' }).first().click();
+  const diagram = page.locator('[data-lifelines]').first();
+  await expect(diagram.locator('.item').first()).toHaveCSS('opacity', '0');
+  await diagram.evaluate((element) => element.scrollBy(0, -50));
+  await expect(diagram.locator('.item').first()).toHaveCSS('opacity', '1');
+});
+
 for (const [scenario, option, headline, drawn] of [
   ['coordinator-survives', 'ABORT', 'o-1 COMMIT o-2 o-3 ABORT', 'WriteTxnMarkers rejected'],
   ['zombie-is-fenced', 'billing', 'a total of 5 records', 'waits at LSO 0'],

@@ -275,7 +275,7 @@ export type LaneView = PartitionView & {
   readonly consumers: readonly ConsumerView[];
   /** The user's consumers of a sandbox topic. If there are any, they are drawn instead of `consumers`. */
   readonly members?: readonly LaneMemberView[];
-  /** The duplicate batches that producer retries wrote to a sandbox topic, by base offset. */
+  /** The duplicate batches of a sandbox or lesson topic, by base offset. */
   readonly duplicates?: { readonly [baseOffset: string]: ResendConfidence };
 };
 

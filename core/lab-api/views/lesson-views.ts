@@ -16,6 +16,8 @@ export type LessonParameter = { readonly value: string; readonly options: readon
 /** The presentation of a scenario. */
 export type LessonOutline = {
   readonly diagram: LessonDiagram;
+  /** The steps whose text states values that the diagram does not draw. Their observed values are listed below it. */
+  readonly valueSteps?: readonly string[];
   /** The producer configs that the user can edit, with the scenario's default values. An edit applies to every producer. */
   readonly settings: LessonSettings;
   /** The scenario parameters that the user can change, by their keys in `ScenarioText.parameters`. */

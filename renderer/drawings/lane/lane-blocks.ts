@@ -37,7 +37,7 @@ export interface CellBox {
   readonly text: string | null;
   /** Drawn on a second line. */
   readonly value?: string;
-  /** Whether the record was appended twice by a retry. In contrast, status `duplicate` means the broker deduplicated it. */
+  /** Whether the record was appended twice. In contrast, status `duplicate` means the broker deduplicated it. */
   readonly isDuplicate?: boolean;
 }
 
@@ -75,10 +75,11 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   const isNarrow = cellWidth < CELL_WIDTH_NARROW;
   const glyphSize = isNarrow ? Math.min(9.5, geometry.glyphSize) : geometry.glyphSize;
   const middle = geometry.blockY + geometry.blockHeight / 2;
+  const glyph = cell.isDuplicate ? 'duplicate' : cell.status;
   if (cellWidth < CELL_WIDTH_MIN || cell.text === null) {
     const x =
       cell.x + (cellWidth < CELL_WIDTH_MIN ? (cell.width - glyphSize) / 2 : cell.width - glyphSize - 4);
-    return drawGlyph(cell.status, { x, y: middle - glyphSize / 2, size: glyphSize });
+    return drawGlyph(glyph, { x, y: middle - glyphSize / 2, size: glyphSize });
   }
   const text = cell.text;
   const start = cell.x + (isNarrow ? 5 : 7);
@@ -94,7 +95,7 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
         size: 12,
       }),
       ...drawKey(cell, { x: start, y: middle + 12, text: value, size: 10 }),
-      ...drawGlyph(cell.isDuplicate ? 'duplicate' : cell.status, {
+      ...drawGlyph(glyph, {
         x: glyphX,
         y: middle - 7 - glyphSize / 2,
         size: glyphSize,
@@ -113,7 +114,7 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   const glyphY = isStacked ? middle + 2 : middle - glyphSize / 2;
   return [
     ...drawKey(cell, { x: start, y: baseline, text: fitText(text, textWidth, { size }), size }),
-    ...drawGlyph(cell.status, { x: glyphX, y: glyphY, size: glyphSize }),
+    ...drawGlyph(glyph, { x: glyphX, y: glyphY, size: glyphSize }),
   ];
 }
 
@@ -216,7 +217,7 @@ function drawBatch(
         }),
     });
   });
-  return from === 0 && context.showsValues
+  return from === 0 && (context.showsValues || isDuplicate)
     ? [...cells, ...drawBatchLabel(context, batch, batchColumns)]
     : cells;
 }

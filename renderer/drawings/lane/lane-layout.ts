@@ -49,7 +49,7 @@ export interface LaneLayoutOptions {
 }
 
 /** Returns the number of cells a lane needs for its offsets, a rejected write and the log end flag. */
-function countLaneCells(lane: LaneView, hasIncoming: boolean): number {
+export function countLaneCells(lane: LaneView, hasIncoming = false): number {
   const columns = new LaneColumns(lane.batches, lane, 1);
   const newest = lane.rejectedWrites.at(-1);
   const cellsAfterLogEnd = newest

@@ -71,7 +71,7 @@ export const scenariosEn = {
   'lesson.setup.title': 'In this lesson',
   'lesson.setup.note':
     'The scenario runs on the built-in broker. You then step through its recording at your own pace.',
-  'lesson.setup.producer': 'Producer {label} ({name})',
+  'lesson.setup.producer': 'Producer {label}',
   'lesson.setup.topic': 'Topic {name}',
   'lesson.setup.partitions': '{partitions, plural, one {# partition} other {# partitions}}',
   'lesson.inspectorNote': 'The inspector shows the state after the run.',

@@ -48,7 +48,7 @@ export class RunRecording {
     await this.#run.waitFor(async () => {
       const partitions = topics.flatMap((topic) => cluster.metadata.partitions(topic));
       const views = await Promise.all(partitions.map((log) => lanes.read(log, LANE_RECORDS_MAX)));
-      this.#lanesByStep.set(step, views);
+      this.#lanesByStep.set(step, views.map(markDuplicates));
       return views.every(hasCaughtUp);
     }, CATCH_UP_TIMEOUT_MS);
   }
@@ -57,6 +57,21 @@ export class RunRecording {
 /** Unwraps an event from a scenario's separate broker process, so that diagrams treat it like an event of the lab's broker. */
 function unwrapBrokerEvent(event: AnyEvent): AnyEvent {
   return event.type === 'scenario.brokerReported' ? ({ ...event, ...event.data } as AnyEvent) : event;
+}
+
+/**
+ * Marks the non-transactional batches that only repeat earlier records. A scenario gives each of its records a different key or
+ * value, so equal contents prove a duplicate.
+ */
+function markDuplicates(lane: LaneView): LaneView {
+  const seen = new Set<string>();
+  const duplicates: Record<number, 'certain'> = {};
+  for (const { baseOffset, records } of lane.batches.filter(({ verdict }) => verdict === 'plain')) {
+    const contents = records.map(({ key, value }) => JSON.stringify([key, value]));
+    if (contents.every((content) => seen.has(content))) duplicates[baseOffset] = 'certain';
+    for (const content of contents) seen.add(content);
+  }
+  return { ...lane, duplicates };
 }
 
 function hasCaughtUp({ consumers, highWatermark }: LaneView): boolean {

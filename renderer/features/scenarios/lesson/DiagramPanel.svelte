@@ -3,6 +3,7 @@
   import type { LessonDiagram, LessonPanel } from '#core/lab-api/views/lesson-views.ts';
   import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { countLaneCells } from '../../../drawings/lane/lane-layout.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Tabs from '../../../ui/controls/Tabs.svelte';
   import Panel from '../../../ui/Panel.svelte';
@@ -43,6 +44,8 @@
   const lanes = $derived(
     recorded.value?.filter(({ topic }) => topics.length === 0 || topics.includes(topic)) ?? [],
   );
+  /** Counted over all of the run's lanes, so that compared lanes share one scale. */
+  const cellCount = $derived(Math.max(1, ...(recorded.value ?? []).map((lane) => countLaneCells(lane))));
   const observation = $derived(
     page.kind === 'result' && topics.length > 0
       ? text.t('lesson.customRun.panel', sumTotals(run, topics))
@@ -67,6 +70,6 @@
   {:else if shown !== 'lanes'}
     <SequenceDiagram {...{ scope }} highlightAfterSeq={afterSeq} />
   {:else}
-    <Lanes {lanes} size={lanes.length === 1 ? 'large' : layout.laneSize} />
+    <Lanes {lanes} {cellCount} size={lanes.length === 1 ? 'large' : layout.laneSize} />
   {/if}
 </Panel>

@@ -19,6 +19,7 @@
   import LessonViews from './LessonViews.svelte';
   import { formatHeadline, formatPageLabel } from './lesson-headline.ts';
   import type { LessonPage } from './lesson-pages.ts';
+  import ObservedValues from './ObservedValues.svelte';
   import SettingsLine from './SettingsLine.svelte';
 
   interface Props {
@@ -130,6 +131,9 @@
     diagram={scenario.lesson.diagram}
     onShow={(panels) => (visiblePanels = panels)}
   />
+  {#if page.kind === 'step' && scenario.lesson.valueSteps?.includes(page.step.id)}
+    <div class="values"><ObservedValues checks={page.step.checks} {messages} isCompact /></div>
+  {/if}
 {:else}
   <EmptyState
     title={text.t('scenarios.noData')}
@@ -173,6 +177,10 @@
   }
   .controls {
     flex: none;
+  }
+  .values {
+    display: flex;
+    gap: var(--gutter);
   }
   h1 {
     font-size: 1.5rem;

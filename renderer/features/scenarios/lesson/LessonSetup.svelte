@@ -26,9 +26,9 @@
       {@const producers = labelled.filter(({ topic }) => topic === name)}
       {#if producers.length > 0}
         <div class="producers">
-          {#each producers as { label, name: producer, transactionalId, config }, i (i)}
+          {#each producers as { label, transactionalId, config }, i (i)}
             <div class="box">
-              <b>{text.t('lesson.setup.producer', { label, name: producer })}</b>
+              <b>{text.t('lesson.setup.producer', { label })}</b>
               <SettingsList
                 settings={transactionalId === null
                   ? config

@@ -31,6 +31,7 @@
   /** The user's choice of a panel, or of the charts if `panel` is undefined. */
   let choice: { readonly step: string; readonly panel: string | undefined } | undefined = $state.raw();
 
+  const reachedSteps = $derived(run.steps.slice(0, run.steps.findIndex(({ id }) => id === stepId) + 1));
   const charts = $derived(listCharts(run, page));
   const panels = $derived(diagram === 'none' ? [] : listPanels(run));
   const groups = $derived(groupPanels(panels, width >= SIDE_BY_SIDE_WIDTH_MIN_PX));
@@ -103,7 +104,7 @@
                 : undefined}
             />
           {:else}
-            <ObservedValues {run} {messages} {stepId} />
+            <ObservedValues checks={reachedSteps.flatMap(({ checks }) => checks)} {messages} />
           {/each}
         </div>
       </Panel>

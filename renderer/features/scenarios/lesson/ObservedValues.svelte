@@ -1,22 +1,22 @@
 <script lang="ts">
-  /** The values that a run observed up to a step, for lessons without a diagram. */
+  /** The labels and observed values of some checks. */
   import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
-  import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+  import type { ScenarioCheckView } from '#core/lab-api/views/scenario-views.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
 
   interface Props {
-    readonly run: ScenarioRunView;
+    readonly checks: readonly ScenarioCheckView[];
     readonly messages: ScenarioText;
-    readonly stepId: string;
+    /** Whether each value is below its label, so that several fit in one row. */
+    readonly isCompact?: boolean;
   }
 
-  const { run, messages, stepId }: Props = $props();
+  const { checks, messages, isCompact = false }: Props = $props();
   const text = useText();
-  const steps = $derived(run.steps.slice(0, run.steps.findIndex(({ id }) => id === stepId) + 1));
 </script>
 
-{#each steps.flatMap(({ checks }) => checks) as { id, observed }, i (i)}
-  <dl>
+{#each checks as { id, observed }, i (i)}
+  <dl class:compact={isCompact}>
     <dt>{messages.checks[id]}</dt>
     <dd class="mono">{observed}</dd>
   </dl>
@@ -36,6 +36,13 @@
     background: var(--bg-3);
     font-size: var(--fs-read);
     overflow-wrap: anywhere;
+  }
+  .compact {
+    flex: auto;
+    grid-template-columns: none;
+    gap: 0;
+    padding: 4px 12px;
+    font-size: var(--fs-dense);
   }
   dt {
     font-weight: var(--fw-strong);

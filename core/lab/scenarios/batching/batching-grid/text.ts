@@ -25,7 +25,7 @@ const en = {
     records: 'With linger.ms=0, each record leaves at once in its own request.',
     expiry: 'With a long linger.ms, they leave later but share one request.',
     grid: 'Four combinations send as fast as they can.',
-    compare: 'At 200 records per second, linger.ms adds to the latency.',
+    compare: 'At 200 records per second, waiting for a large batch adds latency.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -75,7 +75,7 @@ const ko: typeof en = {
     records: 'linger.ms=0이면 레코드마다 요청 하나로 바로 전송됩니다.',
     expiry: 'linger.ms가 길면 늦게 출발하지만 요청 하나로 충분합니다.',
     grid: '네 가지 조합으로 최대 속도로 보냅니다.',
-    compare: '초당 200개를 보낼 때는 linger.ms가 지연 시간을 늘립니다.',
+    compare: '초당 200개를 보낼 때는 큰 배치를 기다리는 만큼 지연 시간이 늘어납니다.',
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',

@@ -17,7 +17,7 @@ const en = {
   keywords: ['buffer memory', '32MB', 'backpressure', 'accumulator'],
   panels: {
     example: { title: 'A buffer for four batches' },
-    timeout: { title: 'No response' },
+    timeout: { title: 'No response', subtitle: 'counts include one warm-up record' },
     response: { title: 'Response in time' },
   },
   stepLabels: {
@@ -72,7 +72,7 @@ const ko: typeof en = {
   keywords: ['버퍼 메모리', '32MB', '백프레셔', '배압'],
   panels: {
     example: { title: '배치 4개 크기의 버퍼' },
-    timeout: { title: '응답이 없을 때' },
+    timeout: { title: '응답이 없을 때', subtitle: '워밍업 레코드 1개 포함' },
     response: { title: '제때 응답할 때' },
   },
   stepLabels: {

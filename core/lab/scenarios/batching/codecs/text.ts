@@ -19,7 +19,7 @@ const en = {
     compressed: { title: 'Compressed', subtitle: 'size estimated until sent' },
   },
   charts: {
-    ratio: { title: 'Compression ratio (higher is better)', unit: '×' },
+    ratio: { title: 'Compression ratio (higher is better)', unit: 'original size / compressed size' },
     micros: { title: 'Shortest time to compress 16 KB', unit: 'µs' },
   },
   stepLabels: { records: 'Three records', compress: 'Send', measure: 'Size', compare: 'Speed' },
@@ -28,7 +28,7 @@ const en = {
     compress:
       'The batch is compressed as a whole: {plainBytes, number} bytes become {compressedBytes, number} bytes.',
     measure: 'Each compression type compresses the same 16 KB of JSON.',
-    compare: 'A higher ratio takes more time.',
+    compare: 'gzip and zstd take more time for their higher ratio.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -72,7 +72,7 @@ const ko: typeof en = {
     compressed: { title: '압축함', subtitle: '전송 전 크기는 추정치' },
   },
   charts: {
-    ratio: { title: '압축률(높을수록 좋음)', unit: '배' },
+    ratio: { title: '압축률(높을수록 좋음)', unit: '원본 크기 / 압축 후 크기' },
     micros: { title: '16 KB를 압축하는 최소 시간', unit: 'µs' },
   },
   stepLabels: { records: '레코드 3개', compress: '전송', measure: '크기', compare: '속도' },
@@ -81,7 +81,7 @@ const ko: typeof en = {
     compress:
       '배치를 통째로 압축해 {plainBytes, number}바이트가 {compressedBytes, number}바이트로 줄어듭니다.',
     measure: '같은 16 KB JSON을 압축 방식별로 압축합니다.',
-    compare: '압축률이 높은 방식은 시간이 더 걸립니다.',
+    compare: '압축률이 높은 gzip과 zstd는 시간이 더 걸립니다.',
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',

@@ -22,7 +22,7 @@ const en = {
   parameters: { error: 'Error on the first request' },
   stepLabels: { frames: 'Send one record', load: 'Measure' },
   steps: {
-    frames: 'Both records are stored, but acks=0 gets no response.',
+    frames: 'The record is stored with acks=0 and with acks=all, but acks=0 gets no response.',
     load: 'Each gets the same load. With one broker, acks=1 and all differ only by noise.',
   },
   checks: {
@@ -71,7 +71,7 @@ const ko: typeof en = {
   parameters: { error: '첫 요청의 오류' },
   stepLabels: { frames: '레코드 전송', load: '측정' },
   steps: {
-    frames: '둘 다 저장되지만 acks=0에는 응답이 없습니다.',
+    frames: 'acks=0과 acks=all 모두 저장되지만 acks=0에는 응답이 없습니다.',
     load: '같은 부하로 측정합니다. 브로커가 1대이므로 acks=1과 all의 차이는 오차입니다.',
   },
   checks: {

@@ -37,7 +37,7 @@ export const idempotenceDefault: Scenario = {
   claims: ['C27'],
   variants: [KAFKA_4_TV2, createVariant('3.x', 2), createVariant('2.x', 2)],
   steps: ['nothing', 'acks', 'inFlight'],
-  lesson: { diagram: 'sequence', settings: { retries: '2147483647' } },
+  lesson: { diagram: 'sequence', valueSteps: ['inFlight'], settings: { retries: '2147483647' } },
   question: ['refused', 'idempotent', 'off'],
   text,
   run,

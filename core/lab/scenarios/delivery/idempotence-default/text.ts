@@ -36,7 +36,7 @@ const en = {
     options: {
       refused: {
         label: 'It fails with a ConfigException',
-        reason: 'That happens only if enable.idempotence=true is set explicitly.',
+        reason: 'With acks=1, that happens only if enable.idempotence=true is set explicitly.',
       },
       idempotent: { label: 'It runs with idempotence', reason: 'Idempotence requires acks=all.' },
       off: {
@@ -84,7 +84,7 @@ const ko: typeof en = {
     options: {
       refused: {
         label: 'ConfigException이 발생한다',
-        reason: 'enable.idempotence=true를 명시했을 때만 발생합니다.',
+        reason: 'acks=1에서는 enable.idempotence=true를 명시했을 때만 발생합니다.',
       },
       idempotent: { label: '멱등성이 켜진 채 실행된다', reason: '멱등성에는 acks=all이 필요합니다.' },
       off: {

@@ -24,6 +24,7 @@ export const consumeProcessProduce: Scenario = {
   steps: ['firstRound', 'crash', 'restart', 'without'],
   lesson: {
     diagram: 'lanes',
+    valueSteps: ['firstRound', 'crash'],
     settings: {},
     parameters: { recordsPerRound: { value: '2', options: ['1', '2', '3'] } },
   },

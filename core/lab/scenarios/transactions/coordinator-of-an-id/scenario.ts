@@ -36,6 +36,7 @@ export const coordinatorOfAnId: Scenario = {
   steps: ['find', 'hash', 'twin', 'topic'],
   lesson: {
     diagram: 'sequence',
+    valueSteps: ['topic'],
     settings: {},
     parameters: {
       id: { value: 'c30-shop', options: ['c30-shop', 'c30-shop-a', 'c30-shop-b', 'c30-billing'] },

@@ -84,7 +84,7 @@ function checkSession(
     observed: batches.map((batch) => batch.baseSequence),
     refs,
   });
-  Object.assign(context.textParams, { producerId, epochs, epochChange });
+  Object.assign(context.textParams, { producerId, epochs: epochs.replaceAll(' ', ', '), epochChange });
   if (bumpsEpoch) context.setConclusion('C40', { kind: 'doesNotHold' });
 }
 

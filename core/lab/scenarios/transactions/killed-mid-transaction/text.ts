@@ -12,7 +12,7 @@ const en = {
   steps: {
     kill: 'The producer sends two records and is killed. Its transaction stays open.',
     restart: 'It restarts with the same transactional.id. initTransactions() aborts the open transaction.',
-    again: 'It resends the orders and commits.',
+    again: 'The new instance (B) resends the orders and commits.',
   },
   checks: {
     killed: 'Signal that ended the process',
@@ -55,7 +55,7 @@ const ko: typeof en = {
   steps: {
     kill: '프로듀서가 레코드 2개를 보내고 강제 종료됩니다. 트랜잭션은 진행 중으로 남습니다.',
     restart: '같은 transactional.id로 재시작하면 initTransactions()가 남은 트랜잭션을 중단합니다.',
-    again: '같은 주문을 다시 보내고 커밋합니다.',
+    again: '재시작한 프로듀서(B)가 같은 주문을 다시 보내고 커밋합니다.',
   },
   checks: {
     killed: '프로세스를 종료한 시그널',

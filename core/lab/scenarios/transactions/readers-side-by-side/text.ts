@@ -55,7 +55,7 @@ const en = {
   },
   question: {
     prompt:
-      "An open transaction is followed by another producer's committed record. What does a read_committed consumer do?",
+      "Next, a committed record follows another producer's open transaction. What does read_committed do?",
     options: {
       waits: {
         label: 'It waits at the open transaction',
@@ -122,7 +122,7 @@ const ko: typeof en = {
   },
   question: {
     prompt:
-      '진행 중인 트랜잭션 뒤에 다른 프로듀서가 커밋한 레코드가 있습니다. read_committed 컨슈머는 어떻게 할까요?',
+      '이제 진행 중인 트랜잭션 뒤에 다른 프로듀서가 레코드를 커밋합니다. read_committed 컨슈머는 어떻게 할까요?',
     options: {
       waits: {
         label: '진행 중인 트랜잭션 앞에서 기다린다',

@@ -18,6 +18,7 @@ export const whatProduceCarries: Scenario = {
   steps: ['produce', 'frame', 'batch'],
   lesson: {
     diagram: 'sequence',
+    valueSteps: ['frame', 'batch'],
     settings: {},
     parameters: { id: { value: 'shop', options: ['shop', 'shop-checkout-seoul'] } },
   },
@@ -64,7 +65,6 @@ function checkRequest(context: ScenarioContext, sent: ProducedBatch, transaction
   Object.assign(context.textParams, {
     id: transactionalId,
     at: idPosition,
-    batchAt: batchPosition,
     requestBytes: sent.requestBytes.length,
   });
   context.check('field', { expected: transactionalId, observed: sent.transactionalId, requests: [sent] });

@@ -22,7 +22,7 @@ const en = {
   stepLabels: { produce: 'Send records', frame: 'Request', batch: 'Stored batch' },
   steps: {
     produce: 'A producer sends two records in a transaction with Produce v{version}.',
-    frame: 'In the request, {id} starts at byte {at} and the batch at byte {batchAt}.',
+    frame: 'In the request, {id} starts at byte {at}, before the batch.',
     batch: 'The stored batch has no transactional.id. Select it to see its bytes.',
   },
   checks: {
@@ -67,7 +67,7 @@ const ko: typeof en = {
   stepLabels: { produce: '레코드 전송', frame: '요청', batch: '저장된 배치' },
   steps: {
     produce: '트랜잭션 안에서 Produce v{version} 요청으로 레코드 2개를 보냅니다.',
-    frame: '요청에서 ID({id})는 {at}번 바이트, 배치는 {batchAt}번 바이트에서 시작합니다.',
+    frame: '요청에서 ID({id})는 배치보다 앞인 {at}번 바이트에서 시작합니다.',
     batch: '저장된 배치에는 transactional.id가 없습니다. 배치를 선택하면 바이트를 볼 수 있습니다.',
   },
   checks: {

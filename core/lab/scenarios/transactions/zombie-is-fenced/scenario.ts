@@ -29,7 +29,12 @@ export const zombieIsFenced: Scenario = {
   claims: ['C39'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['freeze', 'twin', 'rewrite', 'thaw', 'read', 'before27'],
-  lesson: { diagram: 'lanes', settings: {}, parameters: SECOND_ID_PARAMETER },
+  lesson: {
+    diagram: 'lanes',
+    valueSteps: ['thaw', 'before27'],
+    settings: {},
+    parameters: SECOND_ID_PARAMETER,
+  },
   question: ['both', 'zombie', 'twin'],
   text,
   run,
@@ -40,9 +45,9 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('shop');
   context.textParams['id'] = transactionalId;
   const zombie = await context.step('freeze', () => pauseMidTransaction(context, topic, transactionalId));
+  context.askQuestion();
   const successor = await context.step('twin', () => checkTakeover(context, zombie));
   await context.step('rewrite', () => writeOrdersInTransaction(context, successor, ['o-1', 'o-2']));
-  context.askQuestion();
   await context.step('thaw', () => resumeZombie(context, zombie));
   await context.step('read', () => checkRewrittenOrders(context, topic));
   context.endIfEdited();

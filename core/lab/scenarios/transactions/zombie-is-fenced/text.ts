@@ -49,7 +49,7 @@ const en = {
   },
   question: {
     prompt:
-      'The zombie resumes and continues its transaction. Whose records will a read_committed consumer receive?',
+      'A second instance commits, and then the zombie resumes. Whose records will read_committed receive?',
     options: {
       both: {
         label: "Both producers' records",
@@ -114,7 +114,7 @@ const ko: typeof en = {
     twinGoesOn: '새 프로듀서의 다음 트랜잭션 오류',
   },
   question: {
-    prompt: '좀비가 재개되어 트랜잭션을 이어 갑니다. read_committed 컨슈머는 누구의 레코드를 받을까요?',
+    prompt: '새 프로듀서가 커밋한 뒤 좀비가 재개됩니다. read_committed 컨슈머는 누구의 레코드를 받을까요?',
     options: {
       both: { label: '둘 다', reason: '그러면 주문이 중복됩니다. 펜싱이 이를 막습니다.' },
       zombie: { label: '좀비', reason: '새 프로듀서가 에포크를 올리면서 좀비의 트랜잭션은 중단되었습니다.' },
