@@ -2,15 +2,17 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { parsePort } from '#core/host/parse-port.ts';
 import type { StartLabOptions } from '#core/host/start-lab.ts';
+import { BROKER_COUNTS } from '#core/lab-api/views/lab-views.ts';
 
 /** The options of `fencepost lab` that apply to the desktop application. */
-export interface CommandLine extends Pick<StartLabOptions, 'listeners' | 'advertisedListeners'> {
+export interface CommandLine
+  extends Pick<StartLabOptions, 'brokerCount' | 'listeners' | 'advertisedListeners'> {
   readonly data: string | undefined;
   readonly port: number | undefined;
   /** Absolute paths to open read-only. */
   readonly paths: readonly string[];
   /** The option whose value is missing or invalid, if any. */
-  readonly invalidOption: 'data' | 'port' | undefined;
+  readonly invalidOption: 'data' | 'port' | 'brokers' | undefined;
 }
 
 /**
@@ -25,6 +27,7 @@ export function parseCommandLine(args: readonly string[], appPath: string | unde
     options: {
       data: { type: 'string' },
       port: { type: 'string' },
+      brokers: { type: 'string' },
       'ui-port': { type: 'string' },
       listeners: { type: 'string' },
       'advertised-listeners': { type: 'string' },
@@ -37,10 +40,13 @@ export function parseCommandLine(args: readonly string[], appPath: string | unde
   const options = {
     data,
     port,
+    brokerCount: BROKER_COUNTS.find((count) => String(count) === values.brokers),
     paths,
     listeners: values.listeners?.toString(),
     advertisedListeners: values['advertised-listeners']?.toString(),
   };
   if (data !== values.data) return { ...options, invalidOption: 'data' };
+  if (values.brokers !== undefined && options.brokerCount === undefined)
+    return { ...options, invalidOption: 'brokers' };
   return { ...options, invalidOption: Number.isNaN(port) ? 'port' : undefined };
 }

@@ -1,12 +1,8 @@
 /** Runs the lab in Electron's main process and stops it before the application quits. */
 
 import { app, MessageChannelMain, type MessagePortMain, type WebContents } from 'electron';
-import {
-  getChosenDataDirectory,
-  getDefaultDataDirectory,
-  type RunningLab,
-  startUserLab,
-} from '#core/host/start-lab.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#core/host/start-lab.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import type { CommandLine } from './command-line.ts';
 import { exitAfterDialog, monitorStartup, showStartFailure } from './startup.ts';
@@ -19,6 +15,7 @@ export class LabHost {
   static async start({
     data: dataOption,
     port,
+    brokerCount,
     listeners,
     advertisedListeners,
   }: CommandLine): Promise<LabHost | undefined> {
@@ -26,7 +23,7 @@ export class LabHost {
     try {
       return new LabHost(
         await monitorStartup(data ?? getDefaultDataDirectory(), (onRecovering) =>
-          startUserLab({ data, port, listeners, advertisedListeners, onRecovering }),
+          startUserLab({ data, port, brokerCount, listeners, advertisedListeners, onRecovering }),
         ),
       );
     } catch (error) {

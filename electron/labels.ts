@@ -43,6 +43,7 @@ const en = {
   json: 'JSON',
   cannotStart: 'Fencepost could not start',
   invalidOption: {
+    brokers: '--brokers needs 1 or 3, as in --brokers 3.',
     data: '--data needs a directory, as in --data my-lab.',
     port: '--port needs a number from 0 (any free port) to 65535.',
   },
@@ -110,6 +111,7 @@ const ko: DesktopLabels = {
   json: 'JSON',
   cannotStart: 'Fencepost를 시작하지 못했습니다',
   invalidOption: {
+    brokers: '--brokers 뒤에 1 또는 3을 지정하세요. 예: --brokers 3',
     data: '--data 뒤에 디렉터리를 지정하세요. 예: --data my-lab',
     port: '--port 뒤에 0(임의의 빈 포트)부터 65535 사이의 숫자를 지정하세요.',
   },

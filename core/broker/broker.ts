@@ -17,6 +17,7 @@ import { Dispatcher } from './network/dispatcher.ts';
 import { openSocketServer, type SocketServer } from './network/socket-server.ts';
 import type { HostedPartitions } from './replica/hosted-partitions.ts';
 import { createRevocableDisk, type RevocableDisk } from './revocable-disk.ts';
+import type { BrokerSettings } from './settings/broker-settings.ts';
 import type { TransactionVersion } from './settings/finalized-features.ts';
 import { type StorageFailure, StorageMonitor } from './storage-monitor.ts';
 import type { TopicCreation } from './topics/topic-creation.ts';
@@ -180,6 +181,10 @@ export class Broker {
 
   get partitions(): HostedPartitions {
     return this.#components.services.partitions;
+  }
+
+  get settings(): BrokerSettings {
+    return this.#components.services.settings;
   }
 
   get topicCreation(): TopicCreation {

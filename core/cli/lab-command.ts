@@ -13,6 +13,7 @@ import {
   startUserLab,
 } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import { BROKER_COUNTS } from '#core/lab-api/views/lab-views.ts';
 import {
   CommandError,
   EXIT_FAILED,
@@ -28,6 +29,7 @@ import { awaitShutdown, printStorageChange } from './storage-failures.ts';
 /** Options of `fencepost lab`. */
 export interface LabArguments extends Pick<StartLabOptions, 'listeners' | 'advertisedListeners'> {
   readonly port?: string | undefined;
+  readonly brokers?: string | undefined;
   readonly uiPort: string;
   readonly data?: string | undefined;
   readonly open: boolean;
@@ -49,7 +51,8 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
   const data = getChosenDataDirectory(args.data);
   const progress = new ProgressLine(process.stderr);
   const onRecovering = (event: LogRecoveryEvent): void => progress.show(formatRecoveryProgress(event));
-  const running = await startUserLab({ ...args, port, data, onRecovering })
+  const brokerCount = BROKER_COUNTS.find((count) => String(count) === args.brokers);
+  const running = await startUserLab({ ...args, port, brokerCount, data, onRecovering })
     .finally(() => progress.clear())
     .catch((error: unknown) => {
       throw new CommandError(formatStartFailure(error, { port, data }));
@@ -75,13 +78,18 @@ async function announceAndWait(lab: Lab, host: LoopbackHost, args: LabArguments)
   // Installs the signal handlers first: a script may send a signal as soon as it has read the address.
   const exitStatus = waitForTermination();
   warnIfTemporary(lab);
+  if (lab.brokerFallback !== null)
+    printError(
+      'lab',
+      `warning: the broker count is ${lab.brokerCount} instead of ${lab.brokerFallback.brokerCount}: ${lab.brokerFallback.reason.text}`,
+    );
   lab.bus.subscribe(({ type }) => {
     if (type === 'broker.storageChanged')
       printStorageChange('lab', lab.cluster.control?.storageFailure() ?? null);
   });
   warnIfExposed('lab', lab.cluster.control?.exposedAddresses() ?? []);
   const { bootstrap } = lab.cluster;
-  const data = lab.directory;
+  const data = lab.cluster.logs.path;
   process.stdout.write(
     args.json
       ? `${JSON.stringify({ open: host.address, bootstrap, data })}\n`

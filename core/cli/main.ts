@@ -114,6 +114,12 @@ function addLab(fencepost: Command): void {
     .description('Run the lab and serve its UI to a browser')
     .argument('[path...]', 'log snapshots, Kafka log directories or files to open read-only')
     .option('--port <port>', "the broker's port (default: 9092, or any free port if 9092 is unavailable)")
+    .addOption(
+      new Option(
+        '--brokers <count>',
+        'number of brokers, on consecutive ports (default: the choice in Settings)',
+      ).choices(['1', '3']),
+    )
     .option(
       '--listeners <list>',
       'additional broker listeners, such as DOCKER://0.0.0.0:29092; no authentication',

@@ -1,5 +1,6 @@
+import type { RunningLab } from '#core/host/running-lab.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
+import { startLab } from '#core/host/start-lab.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { CommandError, runInterruptibly } from './command.ts';
 

@@ -403,7 +403,9 @@ export const EVENTS = {
   ),
 
   'cluster.refreshed': event<Record<string, never>>('The last known state of a remote cluster changed.'),
-  'lab.reset': event<{ readonly startedAtMs: number }>('All data and history of the lab were deleted.'),
+  'lab.reset': event<{ readonly startedAtMs: number }>(
+    'The lab was reset, or replaced by one with another number of brokers.',
+  ),
   'remote.changed': event<Record<string, never>>(
     'A remote cluster was connected, selected, deselected or disconnected, or writing was enabled or disabled.',
   ),

@@ -118,9 +118,10 @@ export class FaultInjector {
     held.resume(outcome === 'released' ? PASS : { kind: 'close' });
   }
 
-  /** Drops every held message. */
-  dropHeld(): void {
-    for (const frame of this.#held.keys()) this.release(frame, 'dropped');
+  /** Drops the messages held at one broker, or all of them. */
+  dropHeld(nodeId?: number): void {
+    for (const [frame, { exchange }] of this.#held)
+      if (nodeId === undefined || nodeId === exchange.nodeId) this.release(frame, 'dropped');
   }
 
   /** Removes every rule and drops every held message. */
@@ -186,7 +187,8 @@ function matches({ match }: FaultRule, exchange: Exchange, topics: TopicNameReso
   return (
     (api === undefined || api === exchange.api.name) &&
     (clientId === undefined || clientId === (exchange.clientId ?? '')) &&
-    (fromBroker === undefined || fromBroker === isBrokerClientId(exchange.clientId)) &&
+    // A rule applies to requests between brokers only if it selects them.
+    (fromBroker ?? isBrokerClientId(clientId ?? null)) === isBrokerClientId(exchange.clientId) &&
     (topic === undefined || listTopics(exchange.request, topics).includes(topic)) &&
     (transactionalId === undefined || listTransactionalIds(exchange).includes(transactionalId))
   );

@@ -1,17 +1,14 @@
 import { arch, cpus, homedir, platform, totalmem } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import type { Cancel } from '#core/base/clock.ts';
 import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
 import { describeError } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { DEFAULT_PORT } from '#core/config/broker/listeners.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import { Lab } from '#core/lab/lab.ts';
-import { serveWindow } from '#core/lab/serve-window.ts';
-import type { LabTransport } from '#core/lab-api/transport.ts';
+import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
-import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import {
@@ -22,6 +19,7 @@ import {
 import { describeInstallation } from './installation.ts';
 import { ProcessHost } from './process-host.ts';
 import { ProcessScanWorker } from './process-scan-worker.ts';
+import { isListenError, RunningLab } from './running-lab.ts';
 
 /** Progress of log recovery. */
 export type LogRecoveryEvent = EventPayload<'log.recovering'>;
@@ -31,7 +29,9 @@ export interface StartLabOptions {
   readonly platform?: Platform;
   /** The data directory. Defaults to a temporary one that is removed when the lab stops. */
   readonly data?: string | undefined;
-  /** The broker's port, or 0 for any. Defaults to 9092, or to any free port if 9092 is unavailable. */
+  /** Defaults to the user's last choice in the window, or else to the count that the data directory was created with. */
+  readonly brokerCount?: BrokerCount | undefined;
+  /** The first broker's port, or 0 for any. Defaults to 9092, or to any free port if 9092 is unavailable. */
   readonly port?: number | undefined;
   /** Additional listeners, in the syntax of Kafka's `listeners`. */
   readonly listeners?: string | undefined;
@@ -42,15 +42,6 @@ export interface StartLabOptions {
   readonly onRecovering?: (recovering: LogRecoveryEvent) => void;
 }
 
-/** A lab on this machine. */
-export interface RunningLab {
-  readonly lab: Lab;
-  /** Serves one window's calls until it disconnects or the returned function is called. */
-  serveWindow(transport: LabTransport): Cancel;
-  /** Stops the processes and the broker and removes temporary files. Idempotent. */
-  stop(): Promise<void>;
-}
-
 /**
  * Starts a lab with real OS processes.
  *
@@ -58,10 +49,32 @@ export interface RunningLab {
  */
 export async function startLab(options: StartLabOptions = {}): Promise<RunningLab> {
   const temporary = options.data === undefined ? createTemporaryDirectory('lab') : undefined;
-  const removeTemporary = (): void => {
+  const onStopped = (): void => {
     if (temporary !== undefined) removeTemporaryDirectory(temporary);
   };
-  const directory = temporary ?? resolve(options.data ?? '.');
+  // A subdirectory, so that the sibling for another broker count is removed with it.
+  const directory = temporary === undefined ? resolve(options.data ?? '.') : join(temporary, 'data');
+  const host = options.platform ?? createNodePlatform();
+  try {
+    const running = await RunningLab.start({
+      disk: host.disk,
+      directory,
+      brokerCount: options.brokerCount,
+      startLab: (launch) => startWithProcesses(options, { ...launch, platform: host, directory }),
+      onStopped,
+    });
+    removeStaleTemporaryDirectories();
+    return running;
+  } catch (error) {
+    onStopped();
+    throw error;
+  }
+}
+
+async function startWithProcesses(
+  options: StartLabOptions,
+  launch: Pick<LabOptions, 'platform' | 'directory' | 'brokerCount' | 'previous' | 'restart'>,
+): Promise<Lab> {
   const launcher = new ProcessHost();
   const scanWorker = new ProcessScanWorker();
   const installation = describeInstallation();
@@ -70,15 +83,14 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
     // Use any free port if one of the user's listeners has the default port. The lab's clients need their own listener,
     // which advertises a loopback address.
     const isDefaultTaken = listeners.includes(`:${DEFAULT_PORT}`);
-    const lab = await startOnPort(options.port ?? (isDefaultTaken ? 0 : undefined), (port) =>
+    return await startOnPort(options.port ?? (isDefaultTaken ? 0 : undefined), (port) =>
       Lab.start({
-        platform: options.platform ?? createNodePlatform(),
+        ...launch,
         launcher,
         scanWorker,
         brokers: launcher.brokers,
         machine: describeMachine(),
         installation,
-        directory,
         port,
         brokerConfig: listeners === '' ? {} : { listeners, 'advertised.listeners': advertisedListeners },
         snapshotPlatform: {
@@ -90,26 +102,10 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
         transactionVersion: options.transactionVersion,
       }),
     );
-    removeStaleTemporaryDirectories();
-    let stopped: Promise<void> | undefined;
-    const stop = (): Promise<void> => {
-      stopped ??= lab.stop().finally(removeTemporary);
-      return stopped;
-    };
-    return { lab, serveWindow: (transport) => serveWindow(lab, transport), stop };
   } catch (error) {
     await launcher.close();
-    removeTemporary();
     throw error;
   }
-}
-
-/**
- * Returns whether an error came from binding a port. The error code alone is ambiguous, because file operations also
- * report EACCES.
- */
-function isListenError(error: unknown): boolean {
-  return error instanceof Error && 'syscall' in error && error.syscall === 'listen';
 }
 
 async function startOnPort(port: number | undefined, start: (port: number) => Promise<Lab>): Promise<Lab> {

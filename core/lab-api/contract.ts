@@ -70,6 +70,7 @@ import type {
   TimelineItem,
   TransactionView,
 } from './views/lab-views.ts';
+import { BROKER_COUNTS } from './views/lab-views.ts';
 import type { LogSourceView } from './views/log-source-views.ts';
 import type { ProducerDiagramView } from './views/producer-diagram-views.ts';
 import type { RequestDetailsView, RequestListView } from './views/request-views.ts';
@@ -180,6 +181,11 @@ export const labContract = {
    * obtained confirmation.
    */
   'lab.reset': command(object({ includeProgress: boolean() })).returns<null>(),
+  /**
+   * Restarts the lab with another number of brokers, and remembers it. Each count has its own logs. Clients, opened sources and the
+   * recorded history end, so the caller must have obtained confirmation. See `LabView.brokerFallback` for failures.
+   */
+  'lab.setBrokerCount': command(object({ brokerCount: picklist(BROKER_COUNTS) })).returns<null>(),
   /** Stores the given settings and leaves the others unchanged. */
   'lab.updateWindowSettings': command(WINDOW_SETTINGS).returns<null>(),
   'lab.setTransactionVersion': command(transactionVersion).returns<LabView>(),

@@ -3,6 +3,9 @@ import { defineMessages, type Message } from '#core/base/message.ts';
 /** The text of the Doctor's findings. */
 export const diagnosisMessage = defineMessages({
   'diagnosis.title.corrupt-file': 'Corrupt file',
+  'diagnosis.title.offline-partition': 'Offline partition',
+  'diagnosis.title.below-min-isr': 'ISR below the minimum',
+  'diagnosis.title.under-replicated': 'Under-replicated partition',
   'diagnosis.title.hanging-transaction': 'Hanging transaction',
   'diagnosis.title.lso-blocked': 'Blocked LSO',
   'diagnosis.title.stuck-in-prepare': 'Transaction stuck in Prepare',
@@ -21,6 +24,19 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.unknownDuration': 'an unknown time',
   'diagnosis.producer': 'PID {producerId} (epoch {epoch})',
   'diagnosis.namedProducer': '{transactionalId} (PID {producerId}, epoch {epoch})',
+
+  'diagnosis.offline-partition':
+    '{topic} has partitions without a leader (partitions: {count}; brokers with a replica: {brokers}).',
+  'diagnosis.offline-partition.advice':
+    'Clients can neither write nor read them, so start the broker that led them last; electing a replica from outside the ISR can lose acknowledged records.',
+  'diagnosis.below-min-isr':
+    '{topic} has partitions with fewer in-sync replicas than min.insync.replicas={minIsr} (partitions: {count}; brokers outside the ISR: {brokers}).',
+  'diagnosis.below-min-isr.advice':
+    'Writes with acks=all fail with NOT_ENOUGH_REPLICAS until enough replicas catch up, so start or repair these brokers.',
+  'diagnosis.under-replicated':
+    '{topic} has partitions with a replica that is not in sync (partitions: {count}; brokers outside the ISR: {brokers}).',
+  'diagnosis.under-replicated.advice':
+    'New records have fewer copies than the replication factor, so check whether these brokers are down, slow or still catching up.',
 
   'diagnosis.lso':
     'The LSO of {partition} stays at {lso} while the log ends at {end}: {producer} has an open transaction since offset {firstOffset}.',

@@ -41,6 +41,11 @@ export function formatDescribeGroupCommand(target: CommandTarget, groupId: strin
   return `${formatCommandPrefix(target, 'consumer-groups')}--describe --group ${quote(groupId)}`;
 }
 
+/** Returns the command that prints the leader, replicas and ISR of a topic's partitions. */
+export function formatDescribeTopicCommand(target: CommandTarget, topic: string): string {
+  return `${formatCommandPrefix(target, 'topics')}--describe --topic ${quote(topic)}`;
+}
+
 /** Returns the command that prints the end offsets of a topic's partitions. */
 export function formatGetOffsetsCommand(target: CommandTarget, topic: string): string {
   return `${formatCommandPrefix(target, 'get-offsets')}--topic ${quote(topic)}`;

@@ -13,7 +13,13 @@ import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
-import { type Cluster, createTopicResolver, getClientBootstrap, isBrokerRunning } from './cluster/cluster.ts';
+import {
+  areAllBrokersRunning,
+  type Cluster,
+  createTopicResolver,
+  getClientBootstrap,
+} from './cluster/cluster.ts';
+import { claimClusterDirectory } from './cluster/embedded/cluster-directories.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
@@ -52,12 +58,16 @@ export interface LabOptions {
   readonly launcher: ProcessLauncher;
   /** Launches additional broker processes. */
   readonly brokers: BrokerLauncher;
-  /** The data directory, in Kafka's layout. */
+  /** The data directory, in Kafka's layout. See `claimClusterDirectory`. */
   readonly directory: string;
-  /** The broker's port; 0 picks a free one. */
+  /** The first broker's port; 0 picks a free one. */
   readonly port: number;
   /** Defaults to 1. */
   readonly brokerCount?: BrokerCount | undefined;
+  /** Replaces this lab with one that has another number of brokers. */
+  readonly restart?: (brokerCount: BrokerCount) => Promise<void>;
+  /** The stopped lab that this one replaces. */
+  readonly previous?: Lab | undefined;
   /** Broker configs by Kafka name. */
   readonly brokerConfig?: { readonly [key: string]: string };
   readonly transactionVersion?: TransactionVersion | undefined;
@@ -86,6 +96,9 @@ export class Lab implements LabContext {
   /** Lab state that survives a restart. */
   readonly state: StateStore;
   readonly cluster: Cluster;
+  readonly brokerCount: BrokerCount;
+  /** Absent if the host cannot change the number of brokers. */
+  readonly restart: LabOptions['restart'];
   readonly brokers: BrokerLauncher;
   readonly bus: EventBus;
   readonly journal: Journal;
@@ -121,18 +134,21 @@ export class Lab implements LabContext {
   /** The ID of the log source to show first, if one was given on the command line. */
   launchTarget: LabView['launchSourceId'] = null;
   /** Set by the host if this lab is temporary because the user's data directory could not be opened. */
-  dataFallback: LabView['dataFallback'] = null;
+  dataFallback: LabView['dataFallback'];
+  /** Set by the host if the brokers that the user chose could not start. */
+  brokerFallback: LabView['brokerFallback'] = null;
   readonly #launcher: ProcessLauncher;
-  /** Cleanup actions that run when the lab stops: window connections and event subscriptions. */
+  /** Cleanup actions that run when the lab stops: event subscriptions and the data directory's lock. */
   readonly scope = new Scope();
   #stopped: Promise<void> | undefined;
 
   /**
-   * Starts the broker and the lab.
-   * @throws The error of `Broker.start` if the port is in use or the directory is unusable.
+   * Starts the brokers and the lab.
+   * @throws The error of `EmbeddedCluster.start` if a port is in use or the directory is unusable.
    */
   static async start(options: LabOptions): Promise<Lab> {
-    const { platform, directory, port, transactionVersion } = options;
+    const { platform, port, brokerCount = 1, transactionVersion } = options;
+    const { directory, release } = claimClusterDirectory(platform.disk, options.directory, brokerCount);
     const bus = new EventBus(platform.clock);
     const frames = new FrameStore();
     const journal = new Journal(bus, {
@@ -146,11 +162,17 @@ export class Lab implements LabContext {
       bus,
       directory,
       port,
-      brokerCount: options.brokerCount ?? 1,
+      brokerCount,
       config: { ...BROKER_DISK_LIMITS, ...options.brokerConfig },
       ...(transactionVersion === undefined ? {} : { transactionVersion }),
-    }).finally(unsubscribe);
+    })
+      .catch((error: unknown) => {
+        release();
+        throw error;
+      })
+      .finally(unsubscribe);
     const lab = new Lab(options, { bus, journal, frames, cluster });
+    lab.scope.add(release);
     // The coordinator may have resumed writing markers while the broker was starting.
     for (const event of journal.since(0)) lab.history.markerCauses.record(event);
     try {
@@ -176,7 +198,10 @@ export class Lab implements LabContext {
     this.platform = platform;
     this.clock = clock;
     this.directory = directory;
-    this.state = local?.state ?? new StateStore(disk, directory);
+    this.brokerCount = options.brokerCount ?? 1;
+    this.restart = options.restart;
+    this.dataFallback = options.previous?.dataFallback ?? null;
+    this.state = (local ?? options.previous)?.state ?? new StateStore(disk, directory);
     this.#local = local;
     this.remote =
       local?.remote ??
@@ -227,7 +252,7 @@ export class Lab implements LabContext {
     });
     this.scanWorker = options.scanWorker ?? new InlineScanWorker(platform);
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
-    this.recentPaths = local?.recentPaths ?? new RecentPaths(this.state, disk);
+    this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
     this.installation = options.installation;
     this.demo = new Demo(this);
     this.scenarios = new ScenarioRunner(this);
@@ -252,8 +277,8 @@ export class Lab implements LabContext {
     cluster.brokerEvents?.observe((exchange) => frames.add(exchange, topicNames));
     this.scope.add(bus.subscribe((event) => frames.record(event)));
     this.scope.add(
-      bus.subscribe(({ type, data }) => {
-        if (type === 'broker.stateChanged' && data.state !== 'running') this.faults.dropHeld();
+      bus.subscribe(({ type, data, nodeId }) => {
+        if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);
       }),
     );
     for (const listener of [
@@ -284,14 +309,17 @@ export class Lab implements LabContext {
     if (this.#local === undefined) {
       await this.remote.close();
       await this.experiments.cancel();
-      // Deleting scenario data needs a running broker. If the broker is down, the data is deleted when the lab next starts.
-      if (isBrokerRunning(this.cluster)) await this.scenarios.close();
+      // Deleting a run's data needs the brokers. If one is down, the data is deleted when the lab next starts.
+      if (areAllBrokersRunning(this.cluster)) {
+        await this.scenarios.close();
+        // After a failover, the next start could not tell the demo's records from an external client's by their leader epochs.
+        if (this.brokerCount > 1) await this.demo.stop().then(() => this.workspaces.clear('demo'));
+      }
       await this.#launcher.close();
       await this.opened.closeAll();
     }
     await this.consumers.close();
-    await this.cluster.close();
-    this.scope.close();
+    await this.cluster.close().finally(() => this.scope.close());
   }
 
   requireWritable(): void {

@@ -5,6 +5,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { OwnershipView, Workspace } from '#core/lab-api/workspace.ts';
+import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import type { Exchange } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
@@ -67,7 +68,8 @@ export class Workspaces {
     this.#options = options;
     this.isShared = options.namePrefix !== undefined;
     this.namePrefix = options.namePrefix ?? '';
-    this.#stateKey = this.isShared ? `${STATE_KEY}:${options.cluster.metadata.clusterId()}` : STATE_KEY;
+    const { metadata, control } = options.cluster;
+    this.#stateKey = control?.brokers().length === 1 ? STATE_KEY : `${STATE_KEY}:${metadata.clusterId()}`;
     const stored = options.state.read(this.#stateKey, v.array(OWNERSHIP_CLAIM)) ?? [];
     // On a shared cluster, drop claims on user-named transactional IDs and groups: another application may use them by now.
     this.#claims = stored.filter(
@@ -323,9 +325,9 @@ export class Workspaces {
     }
   }
 
-  /** Returns whether a client is a lab process or runs inside the lab. */
+  /** Returns whether a client is a lab process, a broker or runs inside the lab. */
   isLabClient(clientId: string): boolean {
-    const isInternal = isLabConsumer(clientId) || this.#clientIds.has(clientId);
+    const isInternal = isLabConsumer(clientId) || isBrokerClientId(clientId) || this.#clientIds.has(clientId);
     return isInternal || this.#options.processes.findProcessId(clientId) !== null;
   }
 

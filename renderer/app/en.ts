@@ -12,6 +12,8 @@ export const appEn = {
   'area.experiments': 'Experiments',
   'area.scenarios': 'Scenarios',
 
+  'bar.brokers': '{count, plural, one {# broker} other {{running} of # brokers running}}',
+  'bar.brokers.hint': 'Choose one or three brokers in Settings',
   'bar.rules': 'Kafka {version} behaviour',
   'bar.transactionVersion': 'transaction.version {version}',
   'bar.search': 'Jump to a record, transaction or producer',

@@ -126,6 +126,8 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
       const categories = new Set(batch.events.map(({ type }) => type.slice(0, type.indexOf('.'))));
       // The types of dropped events are unknown, so assume that they included log and produce events.
       if (batch.dropped > 0) categories.add('log').add('produce');
+      // With replicas, the high watermark and the leader change independently of appends.
+      if (categories.has('replica') || categories.has('partition')) categories.add('log');
       const affectsAll = hasClusterChange(batch);
       if (affectsAll) void retryFailedRefreshes();
       for (const feature of features) feature.onEvents?.(batch);

@@ -14,6 +14,8 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'area.experiments': '실험',
   'area.scenarios': '시나리오',
 
+  'bar.brokers': '{count, plural, =1 {브로커 1대} other {브로커 #대 중 {running}대 실행 중}}',
+  'bar.brokers.hint': '설정에서 브로커 수(1대 또는 3대)를 선택합니다',
   'bar.rules': 'Kafka {version} 기준 동작',
   'bar.transactionVersion': 'transaction.version {version}',
   'bar.search': '레코드, 트랜잭션, 프로듀서로 이동하기',

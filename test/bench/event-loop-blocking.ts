@@ -85,7 +85,7 @@ try {
   fs.writeFileSync(path.join(wide, LOG), buildTestBatch({ count, valueSize: 100 }));
   const { lab, stop } = await startLab({ port: 0 });
   const [windowEnd, labEnd] = createTransportPair();
-  serveWindow(lab, labEnd);
+  serveWindow(() => lab, labEnd);
   const client = new LabClient(windowEnd);
   await report('nothing', () => new Promise((resolve) => setTimeout(resolve, 1_000)));
   const topicPartition = { topic: 'big', partition: 0 };
@@ -164,7 +164,7 @@ try {
   });
   if (restarted !== undefined) {
     const [ownWindow, ownLab] = createTransportPair();
-    serveWindow(restarted.lab, ownLab);
+    restarted.serveWindow(ownLab);
     const own = new LabClient(ownWindow);
     for (const unit of ['records', 'batches'] as const) {
       await report(`${PAGES} pages of ${unit} of a live log`, async () => {

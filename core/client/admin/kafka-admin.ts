@@ -3,6 +3,7 @@ import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { DeleteTopics } from '#core/protocol/messages/20-delete-topics.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
+import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
 import { DeleteGroups } from '#core/protocol/messages/42-delete-groups.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
@@ -25,6 +26,9 @@ import {
   type TransactionFilter,
   type TransactionListing,
 } from './transaction-queries.ts';
+
+/** Kafka's `ConfigResource.Type.TOPIC`. */
+const TOPIC_RESOURCE_TYPE = 2;
 
 /** A topic to create. */
 export interface NewTopic {
@@ -65,6 +69,16 @@ export class KafkaAdmin {
       validateOnly,
     };
     await this.#requestController({ api: CreateTopics, body }, (response) => response.topics);
+  }
+
+  /** Returns the effective value of one of a topic's configs, or null if it has none. */
+  describeTopicConfig(topic: string, key: string): Promise<string | null> {
+    const resources = [{ resourceType: TOPIC_RESOURCE_TYPE, resourceName: topic, configurationKeys: [key] }];
+    return this.#driver.withRetries(async () => {
+      const { results } = await this.#driver.requestAny({ api: DescribeConfigs, body: { resources } });
+      results.forEach(throwIfError);
+      return results[0]?.configs.find(({ name }) => name === key)?.value ?? null;
+    });
   }
 
   /** Raises the partition count of a topic to `count`. */

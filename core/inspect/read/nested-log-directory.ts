@@ -6,15 +6,15 @@ import { baseName, NotALogError, readPartitionDirectory } from './partition-file
 import { pathMessage } from './path-messages.ts';
 
 /**
- * Returns the log directory directly inside `parent`, if there is one. A broker's own directory, which has
- * `meta.properties`, takes precedence over copied partitions.
- * @throws {NotALogError} If there are several.
+ * Returns the log directory directly inside `parent`, if there is one, or those of all brokers if `parent` is the data directory
+ * of a cluster. A broker's own directory, which has `meta.properties`, takes precedence over copied partitions.
+ * @throws {NotALogError} If there are several others.
  */
-export async function findNestedLogDirectory(
+export async function findNestedLogDirectories(
   disk: Disk,
   parent: string,
   task: YieldingTask,
-): Promise<string | undefined> {
+): Promise<readonly string[]> {
   const formatted: string[] = [];
   const copied: string[] = [];
   for (const { name, isDirectory } of tryListDirectory(disk, parent)) {
@@ -24,10 +24,11 @@ export async function findNestedLogDirectory(
     else if (hasSegments(disk, path)) copied.push(path);
     await task.yieldIfDue();
   }
-  const [first, ...others] = formatted.length > 0 ? formatted : copied;
-  if (first === undefined || others.length === 0) return first;
+  const found = (formatted.length > 0 ? formatted : copied).sort();
+  const [first = ''] = found;
+  if (found.length <= 1 || found.every((path) => /\/broker-\d$/.test(path))) return found;
   throw new NotALogError(
-    pathMessage('path.severalLogDirectories', { name: baseName(parent), count: others.length + 1, first }),
+    pathMessage('path.severalLogDirectories', { name: baseName(parent), count: found.length, first }),
   );
 }
 

@@ -1,7 +1,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
 import {
   dirName,
   findPartitions,
@@ -30,10 +30,24 @@ export interface OffsetSummaryOptions {
 
 /** A partition's offsets and segment sizes as reported by a running broker. */
 export interface LivePartitionOffsets {
+  /** The directory of the replica to scan. With several brokers, it is not directly inside `path`. */
+  readonly directory: string;
   readonly logStartOffset: number;
   readonly highWatermark: number;
   /** Fully written bytes of each segment, by base offset. An append may be in progress beyond them. */
   readonly sizes: { readonly [baseOffset: string]: number };
+}
+
+function findScannedPartitions(
+  disk: Disk,
+  { path, liveOffsets = {} }: OffsetSummaryOptions,
+): readonly PartitionFiles[] {
+  const directories = new Set(Object.values(liveOffsets).map(({ directory }) => directory));
+  if (directories.size === 0) return findPartitions(disk, path);
+  return [...new Set([...directories].map(dirName))]
+    .flatMap((logDirectory) => findPartitions(disk, logDirectory))
+    .filter(({ directory }) => directories.has(directory))
+    .sort(comparePartitions);
 }
 
 function selectPartitions(
@@ -75,7 +89,7 @@ export async function computeOffsetSummary(
   task: Task,
 ): Promise<OffsetSummaryView> {
   const startedAtMs = clock.monotonicMs();
-  const all = findPartitions(disk, options.path);
+  const all = findScannedPartitions(disk, options);
   const found = selectPartitions(all, options);
   const stateLogs = all.filter(isTransactionStateLog);
   task.setRemaining(sumSegmentBytes(found) + sumSegmentBytes(stateLogs));

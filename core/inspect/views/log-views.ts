@@ -88,11 +88,20 @@ export type FileKind =
   | 'leader-epoch-checkpoint'
   | 'partition-metadata';
 
+/** The placement of a partition in a cluster. */
+export type ReplicationView = {
+  readonly leader: number;
+  readonly replicas: readonly number[];
+  readonly isr: readonly number[];
+};
+
 export type PartitionView = {
   readonly topic: string;
   readonly partition: number;
   readonly isInternal: boolean;
   readonly leaderEpoch: number;
+  /** The node IDs of the leader (−1 if there is none) and the replicas. Absent for files and for a single embedded broker. */
+  readonly replication?: ReplicationView | undefined;
   /** −1 if a remote cluster does not report it. */
   readonly sizeBytes: number;
   readonly logStartOffset: number;

@@ -1,9 +1,13 @@
 /** The result of diagnosing a log source. `doctor --json` prints the codes and field names, so they are fixed. */
 import type { Message } from '#core/base/message.ts';
 
+/** The checks that need a running cluster. */
+export const REPLICA_CODES = ['offline-partition', 'below-min-isr', 'under-replicated'] as const;
+
 /** The checks, in the order in which findings of equal severity are listed. */
 export const FINDING_CODES = [
   'corrupt-file',
+  ...REPLICA_CODES,
   'hanging-transaction',
   'lso-blocked',
   'stuck-in-prepare',

@@ -31,7 +31,13 @@ export type TransactionVersion = 0 | 1 | 2;
 export type BrokerState = EventPayload<'broker.stateChanged'>['state'];
 
 /** An embedded broker. */
-export type BrokerView = { readonly nodeId: number; readonly port: number; readonly state: BrokerState };
+export type BrokerView = {
+  readonly nodeId: number;
+  readonly port: number;
+  readonly state: BrokerState;
+  /** The log directory. */
+  readonly directory: string;
+};
 
 /** The sizes of the embedded cluster that the lab offers. */
 export const BROKER_COUNTS = [1, 3] as const;
@@ -75,6 +81,8 @@ export type LabView = {
     readonly reason: 'locked' | 'unwritable' | 'unusable';
     readonly detail: Message;
   } | null;
+  /** Set if the lab runs with another number of brokers because `brokerCount` brokers could not start. */
+  readonly brokerFallback: { readonly brokerCount: BrokerCount; readonly reason: Message } | null;
   readonly corruptSettings: CorruptSettingsView | null;
   /** Set while the broker cannot write to a `directory`. `reason` includes a remedy. */
   readonly storageFailure: { readonly directory: string; readonly reason: Message } | null;
@@ -340,8 +348,25 @@ export type FrameView = {
   readonly partitions: readonly string[];
 };
 
+type ClusterEventType = 'broker.stateChanged' | 'partition.changed' | 'log.truncated';
+
+/** A timeline item for a change of a broker's state, of a partition's leader or ISR, or for a follower's truncation. */
+export type ClusterEventItem = {
+  [Type in ClusterEventType]: {
+    readonly kind: 'cluster';
+    readonly id: string;
+    readonly type: Type;
+    readonly data: EventPayload<Type>;
+    /** The broker that published the event. Undefined for the controller and for a single broker. */
+    readonly nodeId?: number | undefined;
+    readonly atMs: number;
+    readonly seq: number;
+  };
+}[ClusterEventType];
+
 /** An item on the timeline. */
 export type TimelineItem =
+  | ClusterEventItem
   | {
       readonly kind: 'process';
       readonly id: string;

@@ -3,6 +3,8 @@ import type { FrameView } from './lab-views.ts';
 
 /** A captured request, paired with its response. */
 export type RequestView = FrameView & {
+  /** The broker that received the request. Undefined in a log snapshot. */
+  readonly nodeId?: number | undefined;
   readonly topics: readonly string[];
   /** `pending` while a fault holds or delays it; `acksZero` if the client expects no response. */
   readonly outcome: 'responded' | 'pending' | 'acksZero' | 'noResponse';

@@ -1,3 +1,4 @@
+import { requireNonNull } from '#core/base/assert.ts';
 import { CAPABILITIES, type LabView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import { type BrokerControl, requireCapability } from '../cluster/cluster.ts';
@@ -25,6 +26,10 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
     'lab.describe': () => toLabView(lab),
     'lab.ownership': () => lab.workspaces.describe(),
     'lab.reset': (options) => lab.reset(options),
+    'lab.setBrokerCount': ({ brokerCount }) => {
+      requireIdleControl();
+      return requireNonNull(lab.restart, "the host's restart function")(brokerCount);
+    },
     'lab.updateWindowSettings': (changes) => {
       lab.state.write(WINDOW_SETTINGS_KEY, {
         ...lab.state.read(WINDOW_SETTINGS_KEY, WINDOW_SETTINGS),
@@ -57,6 +62,7 @@ function toLabView(lab: Lab): LabView {
     clusterId: metadata.clusterId(),
     dataDirectory: lab.directory,
     dataFallback: lab.dataFallback,
+    brokerFallback: lab.brokerFallback,
     storageFailure: control?.storageFailure() ?? null,
     corruptSettings: lab.state.corruption,
     windowSettings,

@@ -41,7 +41,7 @@ export interface Cluster extends Partial<ClusterCapabilities> {
   refresh?(): Promise<void>;
   /** Downloads logs with Fetch requests. Present if the `files` capability is missing. */
   readonly fetcher?: LogFetcher;
-  /** Releases the cluster. An embedded broker shuts down cleanly. */
+  /** Releases the cluster. Embedded brokers shut down cleanly. */
   close(): Promise<void>;
 }
 
@@ -91,6 +91,8 @@ export interface ClusterAdmin {
   createTopic(topic: TopicSpec): Promise<ClusterTopic>;
   /** Deletes those of the topics that exist, and resolves when their names can be reused. */
   deleteTopics(names: readonly string[]): Promise<void>;
+  /** Returns a topic's effective `min.insync.replicas`. */
+  getMinInSyncReplicas(topic: string): Promise<number>;
   /** Aborts an ID's transaction if `metadata` shows it as open and, if the cluster allows it, expires the ID. */
   releaseTransactionalId(transactionalId: string): Promise<void>;
   listGroups(): Promise<readonly string[]>;
@@ -203,12 +205,17 @@ export function getClientBootstrap({ bootstrap, brokerAddresses = [] }: Cluster)
   return [...new Set([...bootstrap.split(/\s*,\s*/), ...brokerAddresses])].join(',');
 }
 
-/** Returns false while the user has the broker stopped. */
-export function isBrokerRunning({ control }: Cluster): boolean {
+/** Returns false while any embedded broker is paused or down. */
+export function areAllBrokersRunning({ control }: Cluster): boolean {
+  return control?.brokers().every(({ state }) => state === 'running') ?? true;
+}
+
+/** Returns false while every embedded broker is paused or down. */
+function isBrokerRunning({ control }: Cluster): boolean {
   return control === undefined || control.state() === 'running';
 }
 
-/** Throws at once while the broker is down, so that no client has to time out. @throws {LabError} BROKER_DOWN */
+/** Throws at once while no broker is running, so that no client has to time out. @throws {LabError} BROKER_DOWN */
 export function requireRunningBroker(cluster: Cluster): void {
   if (!isBrokerRunning(cluster))
     throw labError('BROKER_DOWN', labMessage('lab.brokerDown'), 'hint.startBroker');

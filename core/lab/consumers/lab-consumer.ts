@@ -67,7 +67,13 @@ export class LabConsumer {
       if (type === 'topic.deleted') this.#forget(data.topic);
       if (type === 'cluster.refreshed')
         for (const watched of this.#partitions.values()) if (!watched.hasFailed) this.#enqueue(watched);
-      if (type !== 'log.appended' && type !== 'log.startRaised') return;
+      if (
+        type !== 'log.appended' &&
+        type !== 'log.startRaised' &&
+        type !== 'replica.highWatermarkChanged' &&
+        type !== 'partition.changed'
+      )
+        return;
       const progress = this.#partitions.get(partitionName(data));
       if (progress?.hasFailed === false) this.#enqueue(progress);
     });

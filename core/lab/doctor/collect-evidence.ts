@@ -41,7 +41,9 @@ export interface DiagnosisOptions extends TaskControl {
   readonly source: LogSource;
   readonly clock: Clock;
   /** The cluster that the source reads. Omitted for files. */
-  readonly cluster?: Pick<Cluster, 'bootstrap' | 'clientPlatform' | 'refresh' | 'failure'> | undefined;
+  readonly cluster?:
+    | Pick<Cluster, 'bootstrap' | 'clientPlatform' | 'admin' | 'refresh' | 'failure'>
+    | undefined;
   /** The epoch bumps that the lab observed on this source. */
   readonly epochHistory?: EpochHistory | undefined;
   /** If given, verifies every batch. Otherwise only the corruption that the source has already found is reported. */
@@ -74,6 +76,7 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
   const evidence = {
     ...state,
     target: { bootstrap: cluster?.bootstrap ?? 'localhost:9092', isSecured: Boolean(tls ?? sasl) },
+    degradedPartitions: await readDegradedPartitions(context, partitions),
     histories: await readTransactionStateHistories(context, partitions, state.transactions?.length !== 0),
     lags: await readLags(context),
     samples: mapPaths(await readSamples(context, partitions)),
@@ -94,6 +97,25 @@ async function listPartitions({ source, task, coverage }: Context): Promise<Part
     coverage.skip([...OPEN_TRANSACTION_CHECKS, ...TRAFFIC_CHECKS], reason);
   }
   return partitions;
+}
+
+async function readDegradedPartitions(
+  { cluster, coverage }: Context,
+  partitions: Partitions,
+): Promise<Evidence['degradedPartitions']> {
+  if (cluster === undefined) return [];
+  const degraded = partitions
+    .flatMap(({ topic, partition, replication }) => (replication ? { topic, partition, ...replication } : []))
+    .filter(({ leader, replicas, isr }) => leader < 0 || isr.length < replicas.length);
+  const topics = new Set(degraded.filter(({ leader }) => leader >= 0).map(({ topic }) => topic));
+  const minIsrs = new Map(
+    await coverage.readEach(
+      ['below-min-isr'],
+      [...topics],
+      async (topic) => [topic, await cluster.admin.getMinInSyncReplicas(topic)] as const,
+    ),
+  );
+  return degraded.map((each) => ({ ...each, minIsr: minIsrs.get(each.topic) }));
 }
 
 async function listOpenTransactions(

@@ -17,11 +17,15 @@ import {
   findHangingTransactions,
   findPendingOffsets,
 } from './rules/open-transaction-rules.ts';
+import { createReplicaRule } from './rules/replica-rules.ts';
 import type { Rule } from './rules/rule.ts';
 import { findKeySkew, findLagWithoutRecords, findTinyBatches } from './rules/traffic-rules.ts';
 
 const RULES: Record<FindingCode, Rule> = {
   'corrupt-file': findCorruptFiles,
+  'offline-partition': createReplicaRule('offline-partition'),
+  'below-min-isr': createReplicaRule('below-min-isr'),
+  'under-replicated': createReplicaRule('under-replicated'),
   'hanging-transaction': findHangingTransactions,
   'lso-blocked': findBlockedLsos,
   'stuck-in-prepare': findStuckInPrepare,

@@ -2,6 +2,7 @@ import type { Message } from '#core/base/message.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { StoredTransaction } from '#core/inspect/transactions/transaction-log.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
+import type { ReplicationView } from '#core/inspect/views/log-views.ts';
 import type { CommandTarget } from '#core/lab-api/kafka-commands.ts';
 import type { LagCounts } from '#core/lab-api/views/group-views.ts';
 import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
@@ -25,6 +26,13 @@ export interface Evidence {
   readonly lags: readonly LagEvidence[];
   readonly samples: readonly TopicSample[];
   readonly corruptFiles: readonly CorruptFileEvidence[];
+  readonly degradedPartitions: readonly DegradedPartition[];
+}
+
+/** A partition that has no leader, or a replica outside its ISR. */
+export interface DegradedPartition extends TopicPartition, ReplicationView {
+  /** The topic's `min.insync.replicas`. Undefined if it could not be read. */
+  readonly minIsr: number | undefined;
 }
 
 /** A transaction that was open in a partition both before and after the coordinators' state was read. */

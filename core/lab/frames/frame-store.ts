@@ -18,6 +18,8 @@ export const IDLE_FRAMES_MAX = 1_000;
 export interface StoredFrame {
   readonly frame: number;
   readonly connection: number;
+  /** The broker that received the request. Undefined in a log snapshot. */
+  readonly nodeId: number | undefined;
   /** Time at which the request was received. */
   readonly atMs: number;
   readonly tookMs: number;
@@ -83,6 +85,7 @@ export class FrameStore {
     (isIdle ? this.#idle : this.#active).add({
       frame,
       connection,
+      nodeId: exchange.nodeId,
       clientId,
       correlationId,
       api,

@@ -4,7 +4,7 @@ import { Heartbeat } from '#core/protocol/messages/12-heartbeat.ts';
 import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 
-/** Returns true for what an idle consumer keeps sending: a successful heartbeat or a fetch that returns no records. */
+/** Returns true for what an idle consumer or follower keeps sending: a successful heartbeat or a fetch that returns no records. */
 export function isIdleExchange({ api, request, response }: CompletedExchange): boolean {
   if (response === null || response['errorCode']) return false;
   // Under KIP-848, heartbeats also join (epoch 0), leave (negative epoch) and deliver assignments.
@@ -12,6 +12,9 @@ export function isIdleExchange({ api, request, response }: CompletedExchange): b
   if (api !== Fetch) return api === Heartbeat;
   const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
   return responses.every(({ partitions }) =>
-    partitions.every(({ errorCode, records }) => !errorCode && !records?.length),
+    partitions.every(
+      ({ errorCode, records, divergingEpoch }) =>
+        !errorCode && !records?.length && (divergingEpoch?.epoch ?? -1) < 0,
+    ),
   );
 }

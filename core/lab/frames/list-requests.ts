@@ -51,7 +51,13 @@ export function toRequestView(stored: StoredFrame, findProcessId: ProcessLookup)
     producerEpoch: NONE,
     partitions: [],
   };
-  return { ...toFrameView(summary, findProcessId), topics, faults, outcome: getOutcome(stored) };
+  return {
+    ...toFrameView(summary, findProcessId),
+    nodeId: stored.nodeId,
+    topics,
+    faults,
+    outcome: getOutcome(stored),
+  };
 }
 
 function getOutcome({ completion, response, expectsResponse }: StoredFrame): RequestView['outcome'] {

@@ -47,8 +47,8 @@ export class ExternalClients {
   readonly #bus: EventBus;
   readonly #isInternal: (clientId: string) => boolean;
   readonly #clients = new Map<string, ObservedClient>();
-  /** The open connections, with the external client that uses each. */
-  readonly #connections = new Map<number, string | null>();
+  /** The open connections, with the broker that accepted each and the external client that uses it. */
+  readonly #connections = new Map<number, { readonly nodeId: number | undefined; clientId?: string }>();
 
   /** @param isInternal Returns whether a client.id belongs to the lab or one of its processes. */
   constructor(bus: EventBus, { brokerEvents }: Cluster, isInternal: (clientId: string) => boolean) {
@@ -80,22 +80,26 @@ export class ExternalClients {
     this.#clients.clear();
   }
 
-  #onEvent({ type, data }: AnyEvent): void {
-    if (type === 'connection.opened') this.#connections.set(data.connection, null);
+  #onEvent({ type, data, nodeId }: AnyEvent): void {
+    if (type === 'connection.opened') this.#connections.set(data.connection, { nodeId });
     else if (type === 'connection.closed') this.#disconnect(data.connection);
     else if (type === 'frame.exchanged') this.#onFrame(data);
-    else if (type === 'broker.stopped')
-      for (const connection of this.#connections.keys()) this.#disconnect(connection);
-    else if (type === 'topic.deleted') {
+    else if (type === 'broker.stopped') {
+      for (const [connection, open] of this.#connections)
+        if (open.nodeId === nodeId) this.#disconnect(connection);
+    } else if (type === 'topic.deleted') {
       for (const { clientId, topics } of this.#clients.values())
         this.#update(clientId, { topics: topics.filter((topic) => topic !== data.topic) });
     }
   }
 
   #disconnect(connection: number): void {
-    const clientId = this.#connections.get(connection);
+    const clientId = this.#connections.get(connection)?.clientId;
     this.#connections.delete(connection);
-    if (clientId) this.#update(clientId, { isConnected: [...this.#connections.values()].includes(clientId) });
+    if (clientId)
+      this.#update(clientId, {
+        isConnected: [...this.#connections.values()].some((open) => open.clientId === clientId),
+      });
   }
 
   /** Runs on arrival, so that a client whose request is held or lost is listed too. */
@@ -103,12 +107,12 @@ export class ExternalClients {
     if (!clientId || this.#isInternal(clientId)) return;
     const client = this.#clients.get(clientId) ?? this.#add(clientId);
     if (client === undefined) return;
-    const isOpen = this.#connections.has(connection);
-    if (isOpen) this.#connections.set(connection, clientId);
+    const open = this.#connections.get(connection);
+    if (open) open.clientId = clientId;
     const { clientSoftwareName: name, clientSoftwareVersion: version, groupId, transactionalId } = request;
     const role = ROLE_BY_API[api.name];
     this.#update(clientId, {
-      ...(isOpen && { isConnected: true }),
+      ...(open && { isConnected: true }),
       ...(name ? { software: `${name} ${version}` } : {}),
       ...(role && { role: (client.role ?? role) === role ? role : 'processor' }),
       ...(role && typeof groupId === 'string' && { groupId }),

@@ -4,7 +4,7 @@ import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { Task, TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import { findNestedLogDirectory } from '#core/inspect/read/nested-log-directory.ts';
+import { findNestedLogDirectories } from '#core/inspect/read/nested-log-directory.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { pathMessage } from '#core/inspect/read/path-messages.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
@@ -68,9 +68,16 @@ export class LogSourceRegistry {
         .catch(async (error: unknown) => {
           if (!(error instanceof NotALogError)) throw error;
           const { disk, clock } = this.#options;
-          const nested = await findNestedLogDirectory(disk, normalizedPath, new Task({ clock }));
-          if (nested === undefined) throw error;
-          return this.open(nested);
+          const [first, ...others] = await findNestedLogDirectories(
+            disk,
+            normalizedPath,
+            new Task({ clock }),
+          );
+          if (first === undefined) throw error;
+          const source = await this.open(first);
+          // A broker that has no partitions yet cannot be opened.
+          for (const other of others) await this.open(other).catch(() => undefined);
+          return source;
         });
     });
   }

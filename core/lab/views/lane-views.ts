@@ -69,6 +69,7 @@ export class LaneViews {
     // The cache key includes the size, because compaction changes the size but none of the offsets.
     const key = [
       topicId,
+      log.leaderEpoch,
       logStartOffset,
       lastStableOffset,
       highWatermark,

@@ -1,5 +1,6 @@
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { FrameView, ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 
 /** Returns the ID of the process that uses a client ID. */
 export type ProcessLookup = (clientId: string | null) => string | null;
@@ -43,6 +44,15 @@ export function toTimelineItems(event: AnyEvent, findProcessId: ProcessLookup): 
       const position = { topic, partition, baseOffset, lastOffset: baseOffset };
       return [{ kind: 'append', id, seq, atMs, ...position, producerId, producerEpoch, mark: 'duplicate' }];
     }
+    case 'broker.stateChanged':
+      return ['starting', 'stopping'].includes(event.data.state) ? [] : [{ kind: 'cluster', id, ...event }];
+    case 'partition.changed':
+      // One broker failure changes all 100 partitions of the internal topics.
+      if (isInternalTopic(event.data.topic) || ['created', 'clusterStarted'].includes(event.data.cause))
+        return [];
+      return [{ kind: 'cluster', id, ...event }];
+    case 'log.truncated':
+      return [{ kind: 'cluster', id, ...event }];
     default:
       return [];
   }

@@ -2,11 +2,17 @@ import type { Cancel } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { findPartitionsAsync, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import { readClusterId } from '#core/log/directory/meta-properties.ts';
+import { type MetaProperties, readClusterId } from '#core/log/directory/meta-properties.ts';
 import type { LogCapture } from '#core/log/log-capture.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
+import type { PartitionLog } from '#core/log/partition-log.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { assertDirectoryReadable, assertPartitionReadable } from './assert-readable.ts';
+
+/** The logs of a running broker, or the leaders' logs of a cluster. */
+export interface LiveLogs extends MetaProperties, Pick<LogManager, 'directory' | 'get' | 'hold'> {
+  partitions(): Iterable<PartitionLog>;
+}
 
 /** The segment files of one partition at the time of capture. */
 export interface CapturedPartition extends PartitionFiles {
@@ -61,7 +67,7 @@ export async function captureDirectory(
  * Captures the end positions of all of a running broker's logs in one event-loop tick. The caller must release the
  * source.
  */
-export async function captureLiveLogs(logs: LogManager): Promise<CapturedLogs> {
+export async function captureLiveLogs(logs: LiveLogs): Promise<CapturedLogs> {
   const release = await logs.hold();
   const partitions = [...logs.partitions()].map((log) => toCapturedPartition(log.capture()));
   return { label: logs.directory, clusterId: logs.clusterId, partitions, release };

@@ -95,7 +95,7 @@ export function tryReadClusterState(disk: Disk, directory: string): ClusterState
 
 /**
  * Returns `fencepost.json` for the selected topics, so that a Fencepost broker started on the export uses the source's
- * settings and producer IDs.
+ * settings and producer IDs. It omits the brokers and replicas of a cluster, because an export holds one copy of each partition.
  */
 export function createClusterFile(
   state: ClusterState | undefined,
@@ -103,13 +103,15 @@ export function createClusterFile(
 ): readonly SnapshotFile[] {
   // The transaction version is undefined only if the source directory has no readable cluster metadata.
   if (state?.transactionVersion === undefined) return [];
-  const topics = state.topics.filter(({ name, leaderEpochs }) =>
-    leaderEpochs.some((_, partition) => options.partitionFilter({ topic: name, partition })),
-  );
+  const topics = state.topics
+    .filter(({ name, leaderEpochs }) =>
+      leaderEpochs.some((_, partition) => options.partitionFilter({ topic: name, partition })),
+    )
+    .map(({ partitions: _, ...topic }) => topic);
   return [
     createMemoryFile(
       CLUSTER_FILE,
-      formatClusterState({ ...state, topics, hasUnknownDefaults: true }),
+      formatClusterState({ ...state, members: undefined, topics, hasUnknownDefaults: true }),
       options.nowMs,
     ),
   ];

@@ -22,7 +22,7 @@ import {
 } from '#core/log/directory/meta-properties.ts';
 import { formatPartitionMetadata } from '#core/log/directory/partition-metadata.ts';
 import type { LogCapture, SegmentCapture } from '#core/log/log-capture.ts';
-import type { LogManager } from '#core/log/log-manager.ts';
+import type { LiveLogs } from './captured-logs.ts';
 import { createCheckpointFiles, createClusterFile, tryReadClusterState } from './directory-files.ts';
 import {
   createMemoryFile,
@@ -39,7 +39,7 @@ import { checkIncompleteTransactions } from './prepared-transactions.ts';
 export interface LiveSnapshotOptions {
   readonly disk: Disk;
   readonly clock: Clock;
-  readonly logs: LogManager;
+  readonly logs: LiveLogs;
   readonly partitionFilter: PartitionFilter;
   /** Returns the transactions that are currently in PrepareCommit or PrepareAbort. */
   readonly listPreparedTransactions: () => readonly PreparedTransactionView[];

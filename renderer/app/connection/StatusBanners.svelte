@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Status banners: a lost connection, a failed refresh, an uncaught error, an unwritable disk, temporary data or corrupt settings. */
+  /** Status banners: a lost connection, a failed refresh, an uncaught error, an unwritable disk, a fallback at start-up or corrupt settings. */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
@@ -12,6 +12,7 @@
   const text = useText();
   const failed = $derived([...refreshFailures.values()][0]);
   let isFallbackDismissed = $state(false);
+  let isBrokerFallbackDismissed = $state(false);
   let isCorruptionDismissed = $state(false);
 </script>
 
@@ -54,6 +55,15 @@
     title={text.t('dataFallback.title')}
     text={text.t(`dataFallback.${reason}`, { directory, detail: text.format(detail) })}
     onClose={() => (isFallbackDismissed = true)}
+  />
+{/if}
+{#if session.lab?.brokerFallback && !isBrokerFallbackDismissed}
+  {@const { brokerCount: count, reason } = session.lab.brokerFallback}
+  <ErrorBlock
+    isBar
+    title={text.t('brokerCount.failed', { count })}
+    text={text.format(reason)}
+    onClose={() => (isBrokerFallbackDismissed = true)}
   />
 {/if}
 {#if session.lab?.corruptSettings && !isCorruptionDismissed}

@@ -1,5 +1,5 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterEventItem, FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
 
 /** A timeline item for a transaction state change. */
@@ -10,6 +10,7 @@ export type SelectedItem =
   | { readonly kind: 'claim'; readonly claim: ClaimId }
   | { readonly kind: 'frame'; readonly frame: FrameView }
   | { readonly kind: 'state'; readonly state: StateChangeItem }
+  | { readonly kind: 'clusterEvent'; readonly item: ClusterEventItem }
   | { readonly kind: 'transaction'; readonly transactionalId: string }
   | {
       readonly kind: 'batch';
@@ -46,6 +47,8 @@ export function getSelectionKey(selected: SelectedItem): string {
       return `claim ${selected.claim}`;
     case 'frame':
       return `frame ${selected.frame.frame}`;
+    case 'clusterEvent':
+      return `clusterEvent ${selected.item.id}`;
     case 'state':
       return `state ${selected.state.id}`;
     case 'transaction':

@@ -13,6 +13,7 @@
   import CorruptionBanner from './opened/CorruptionBanner.svelte';
   import PartialCheckNotice from './opened/PartialCheckNotice.svelte';
   import PartitionTree from './PartitionTree.svelte';
+  import ReplicaBar from './ReplicaBar.svelte';
   import SegmentsPanel from './segments/SegmentsPanel.svelte';
   import RecordsPanel from './table/RecordsPanel.svelte';
 
@@ -56,6 +57,9 @@
   <PartitionTree />
   <div class="main fill-column">
     <FindingBanner {partition} />
+    {#if partition?.replication}
+      <ReplicaBar {partition} replication={partition.replication} />
+    {/if}
     {#if partition && source.kind === 'remote' && !partition.isEndKnown}
       <Panel title={text.t('logs.records')} isFilled>
         <EmptyState title={text.t('logs.remote.offline')} text={text.t('logs.remote.offline.body')} />

@@ -24,9 +24,15 @@
   const labWindow = useLabWindow();
   const { selection } = labWindow;
   const { requests, matchCount, lastFrame } = $derived(store.list.value);
+  const hasSeveralBrokers = $derived(
+    labWindow.source.isLive && (labWindow.session.lab?.brokers.length ?? 0) > 1,
+  );
   const columns: TableColumn<RequestView>[] = $derived([
     createMonoColumn(t('requests.time'), ({ atMs }) => formatRelativeTime(atMs, labWindow.runStartMs)),
     createMonoColumn(t('requests.clientIds'), () => '', { cell: clientCell, width: '22%' }),
+    ...(hasSeveralBrokers
+      ? [createMonoColumn<RequestView>(t('inspector.broker'), ({ nodeId }) => String(nodeId ?? '–'))]
+      : []),
     createMonoColumn(t('requests.request'), ({ api, version }) => `${api} v${version}`),
     createMonoColumn(t('requests.topics'), () => '', { cell: topicCell, width: '22%' }),
     { title: t('requests.response'), text: () => '', cell: outcomeCell },

@@ -39,6 +39,18 @@ export const settingsEn = {
   'about.notices': 'Third-party notices',
   'about.noNotices': 'This build does not include the third-party notices.',
 
+  'brokerCount.name': 'Number of brokers',
+  'brokerCount.help':
+    'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each choice keeps its own topics.',
+  'brokerCount.option': '{count, plural, one {# broker} other {# brokers}}',
+  'brokerCount.title': 'Restart the lab with {count, plural, one {# broker} other {# brokers}}?',
+  'brokerCount.warning':
+    'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline, the demo run and experiment results.',
+  'brokerCount.kept':
+    'Your topics and offsets stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
+  'brokerCount.confirm': 'Restart',
+  'brokerCount.failed': 'The lab could not start with {count, plural, one {# broker} other {# brokers}}.',
+
   'reset.action': 'Reset lab',
   'reset.title': 'Reset the lab?',
   'reset.warning': 'Resetting stops everything that runs in the lab and permanently deletes:',

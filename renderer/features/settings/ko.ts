@@ -41,6 +41,17 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'about.notices': '오픈 소스 고지',
   'about.noNotices': '이 빌드에는 오픈 소스 고지가 포함되어 있지 않습니다.',
 
+  'brokerCount.name': '브로커 수',
+  'brokerCount.help':
+    '브로커 3대는 모든 파티션을 복제하므로 리더를 강제 종료하고 ISR 변화를 관찰할 수 있습니다. 토픽은 브로커 수마다 따로 보관됩니다.',
+  'brokerCount.option': '브로커 {count}대',
+  'brokerCount.title': '브로커 {count}대로 실습을 다시 시작할까요?',
+  'brokerCount.warning':
+    '실습의 프로듀서와 컨슈머가 종료되고 외부 클라이언트의 연결이 끊어집니다. 열어 둔 로그와 원격 클러스터는 닫히고, 타임라인과 데모 진행 상태, 실험 결과는 지워집니다.',
+  'brokerCount.kept': '토픽과 오프셋은 디스크에 남아 있으며 브로커 {count}대로 되돌리면 다시 나타납니다.',
+  'brokerCount.confirm': '다시 시작',
+  'brokerCount.failed': '브로커 {count}대로 실습을 시작하지 못했습니다.',
+
   'reset.action': '실습 초기화',
   'reset.title': '실습을 초기화할까요?',
   'reset.warning': '실행 중인 작업을 모두 멈추고 다음 항목을 영구 삭제합니다.',

@@ -18,6 +18,7 @@
   const text = useText();
   const id = $props.id();
   const isUp = $derived(session.connectionState === 'connected' && lab.broker.state === 'running');
+  const running = $derived(lab.brokers.filter(({ state }) => state === 'running').length);
 
   const checkStatus = $derived.by(() => {
     const { check, view } = source;
@@ -72,12 +73,16 @@
     </li>
   {:else}
     <li>
-      <i class={{ up: isUp }}></i>
-      <span class="mono">{lab.bootstrap}</span>
+      <i class={{ up: isUp, degraded: isUp && running < lab.brokers.length }}></i>
+      <span class="mono" title={lab.bootstrap}>{lab.bootstrap.split(',')[0]}</span>
       {#if session.connectionState === 'lost'}
         <span>{text.t('bar.disconnected')}</span>
-      {:else if lab.broker.state !== 'running'}
-        <span>{text.t('broker.state', { state: lab.broker.state })}</span>
+      {:else}
+        <button type="button" title={text.t('bar.brokers.hint')} onclick={() => labWindow.goTo('settings')}>
+          {lab.brokers.length === 1 && !isUp
+            ? text.t('broker.state', { state: lab.broker.state })
+            : text.t('bar.brokers', { running, count: lab.brokers.length })}
+        </button>
       {/if}
     </li>
     <li>{text.t('bar.rules', { version: lab.kafkaVersion })}</li>
@@ -123,5 +128,16 @@
   }
   i.up {
     background: var(--process-running);
+  }
+  i.degraded {
+    background: var(--status-open);
+  }
+  button {
+    min-height: 24px;
+    text-decoration: underline dotted;
+    text-underline-offset: 3px;
+  }
+  button:hover {
+    color: var(--text-1);
   }
 </style>

@@ -35,6 +35,15 @@ export const timelineEn = {
   'timeline.kindAppend': 'append',
   'timeline.describeRequest':
     '{api} v{version} from {client}{code, select, none {} other { returned {code}}}, {took} ms',
+  'timeline.cluster': 'brokers',
+  'timeline.kindBroker': 'broker',
+  'timeline.kindReplica': 'replication',
+  'timeline.describeBroker':
+    'Broker {nodeId} {state, select, paused {paused} stopped {stopped} crashed {crashed} other {running}}',
+  'timeline.describeLeader':
+    '{partition}: {leader, plural, =-1 {no leader} other {leader is broker {leader}}}{isUnclean, select, true { (unclean election)} other {}}, leader epoch {leaderEpoch}, ISR [{isr}]',
+  'timeline.describeTruncation':
+    'Broker {nodeId} truncated {partition} to match the leader: LEO {from} → {to}',
   'timeline.describeState': '{state}, PID {producerId}, epoch {epoch}',
   'timeline.describeProcess': '{process} {state}',
   'timeline.describeAppend':

@@ -1,5 +1,6 @@
 import PanelBottom from '@lucide/svelte/icons/panel-bottom';
-import type { FeatureFactory } from '../../app/feature.ts';
+import { type FeatureFactory, withProps } from '../../app/feature.ts';
+import ClusterEvent from './inspector/ClusterEvent.svelte';
 import { findAdjacentItem, toSelection } from './timeline-selection.ts';
 
 /** Registers the timeline, which is docked below every area. */
@@ -15,6 +16,7 @@ export const createTimelineFeature: FeatureFactory = (
   }
 
   return {
+    inspector: { clusterEvent: ({ item }) => withProps(ClusterEvent, { item }) },
     onSourceChanged: () => void timeline.reload(),
     onEvents: () => timeline.invalidate(),
     commands: () => [{ title: t('palette.foldTimeline'), hint: '`', icon: PanelBottom, run: toggleFolded }],

@@ -36,6 +36,15 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
   'timeline.kindAppend': '배치 추가',
   'timeline.describeRequest':
     '{api} v{version}, 클라이언트 {client}{code, select, none {} other {, 응답 {code}}}, {took} ms 소요',
+  'timeline.cluster': '브로커',
+  'timeline.kindBroker': '브로커',
+  'timeline.kindReplica': '복제',
+  'timeline.describeBroker':
+    '브로커 {nodeId} {state, select, paused {일시 정지됨} stopped {중지됨} crashed {강제 종료됨} other {실행 중}}',
+  'timeline.describeLeader':
+    '{partition}: {leader, plural, =-1 {리더 없음} other {리더는 브로커 {leader}}}{isUnclean, select, true {(언클린 리더 선출)} other {}}, 리더 에포크 {leaderEpoch}, ISR [{isr}]',
+  'timeline.describeTruncation':
+    '브로커 {nodeId}에서 {partition} 로그를 리더에 맞춰 잘라 냄: LEO {from} → {to}',
   'timeline.describeState': '{state}, PID {producerId}, 에포크 {epoch}',
   'timeline.describeProcess': '{process} {state}',
   'timeline.describeAppend':

@@ -33,6 +33,11 @@ export function filterItems(items: readonly TimelineItem[], filter: TimelineFilt
   return items.filter((item) => {
     if (item.kind === 'process') return processes.has(item.process);
     if (item.kind === 'frame') return matchesFrame(item);
+    if (item.kind === 'cluster')
+      return (
+        item.type === 'broker.stateChanged' ||
+        (filter.kind === 'partition' && partitionName(item.data) === filter.partition)
+      );
     if (item.kind === 'state') {
       return filter.kind === 'producerId'
         ? item.producerId === filter.producerId
@@ -87,6 +92,8 @@ export function scopeTimeline(
     resources.processes.map((resource) => ({ name: resource.id, workspace: resource.workspace })),
   );
   const topics = select(resources.topics);
+  const isInScope = (topic: string): boolean =>
+    topics.has(topic) || (workspace === null && topic.startsWith('__'));
   const transactionalIds = select(resources.transactionalIds);
   return items.filter((item) => {
     if (item.kind === 'process') return processes.has(item.process);
@@ -97,6 +104,7 @@ export function scopeTimeline(
       return process === null || processes.has(process);
     }
     if (item.kind === 'state') return transactionalIds.has(item.transactionalId);
-    return topics.has(item.topic) || (workspace === null && item.topic.startsWith('__'));
+    if (item.kind === 'append') return isInScope(item.topic);
+    return item.type === 'broker.stateChanged' || isInScope(item.data.topic);
   });
 }

@@ -1,6 +1,6 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterEventItem, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { formatErrorLabel } from '../../drawings/error-labels.ts';
 import { formatOffsets } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -38,6 +38,8 @@ export function formatItemKind(item: TimelineItem, t: Translate): string {
       return t('timeline.kindRequest');
     case 'state':
       return t('timeline.kindState');
+    case 'cluster':
+      return t(item.type === 'broker.stateChanged' ? 'timeline.kindBroker' : 'timeline.kindReplica');
     case 'append':
       return t(item.mark === 'rejected' ? 'glyph.rejected' : 'timeline.kindAppend');
   }
@@ -52,6 +54,8 @@ export function formatItemSource(item: TimelineItem): string {
       return toProcessLabel(item.frame.process) ?? item.frame.clientId ?? '';
     case 'state':
       return item.transactionalId;
+    case 'cluster':
+      return item.type === 'broker.stateChanged' ? `broker-${item.nodeId ?? 1}` : partitionName(item.data);
     case 'append':
       return partitionName(item);
   }
@@ -83,6 +87,8 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
         producerId: item.producerId,
         epoch: item.epoch,
       });
+    case 'cluster':
+      return formatClusterEvent(item, t);
     case 'append': {
       const mark = item.mark === 'transactional' ? t('timeline.transactional') : t(`glyph.${item.mark}`);
       return t('timeline.describeAppend', {
@@ -96,4 +102,24 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
       });
     }
   }
+}
+
+function formatClusterEvent({ type, data, nodeId = 1 }: ClusterEventItem, t: Translate): string {
+  if (type === 'broker.stateChanged') return t('timeline.describeBroker', { nodeId, state: data.state });
+  const partition = partitionName(data);
+  if (type === 'log.truncated')
+    return t('timeline.describeTruncation', {
+      nodeId,
+      partition,
+      from: String(data.previousEndOffset),
+      to: String(data.logEndOffset),
+    });
+  const { leader, leaderEpoch, isr, isUnclean } = data;
+  return t('timeline.describeLeader', {
+    partition,
+    leader,
+    leaderEpoch,
+    isr: isr.join(', '),
+    isUnclean: String(isUnclean),
+  });
 }

@@ -110,6 +110,8 @@ export function formatRowLabel(row: TimelineRow, t: Translate): string {
     }
     case 'frames':
       return row.client === undefined ? t('timeline.frames') : toProcessLabel(row.client);
+    case 'cluster':
+      return t('timeline.cluster');
     case 'states':
       return row.transactionalId;
     case 'appends':

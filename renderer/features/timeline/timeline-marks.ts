@@ -1,6 +1,6 @@
 import { findFirstIndex } from '#core/base/find-first-index.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
-import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterEventItem, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { getErrorColour } from '../../drawings/error-labels.ts';
 import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
 import { getStateStyle } from '../../drawings/glyphs/state-style.ts';
@@ -16,6 +16,7 @@ import type {
   TimelineAppend,
   TimelineRow,
 } from './timeline-rows.ts';
+import { getTickStyle } from './timeline-strip.ts';
 
 /** Inputs for drawing a row. `x` maps Unix time in milliseconds to body pixels, and `y` is the row's centre. */
 export interface RowContext {
@@ -56,6 +57,8 @@ export function drawRow(row: TimelineRow, context: RowContext): RowDrawing {
       return context.isMerged
         ? drawMerged(sliceVisible(row.frames, context), context, (item) => item)
         : drawFrames(row.frames, context);
+    case 'cluster':
+      return drawClusterEvents(row.events, context);
     case 'states':
       return drawStates(row.spans, context);
     case 'appends':
@@ -165,6 +168,29 @@ function drawFrames(frames: readonly FrameItem[], context: RowContext): RowDrawi
     );
   }
   return { marks: [...marks, ...codes], hits };
+}
+
+/** Draws a tick per event. Those of a broker's state are taller and show its node ID. */
+function drawClusterEvents(events: readonly ClusterEventItem[], context: RowContext): RowDrawing {
+  const marks: Mark[] = [];
+  const hits: HitArea[] = [];
+  const { y } = context;
+  for (const item of sliceVisible(events, context)) {
+    const x = context.x(item.atMs);
+    const { colour, isTall } = getTickStyle(item);
+    const half = isTall ? 7 : 4;
+    marks.push(drawLine([x, y - half], [x, y + half], { stroke: colour, width: 2 }));
+    hits.push({ x: x - 3, y: y - 7, w: 6, h: 14, item });
+    if (isTall && item.nodeId !== undefined)
+      marks.push(
+        drawText(String(item.nodeId), [x - 4, y + 3.5], {
+          size: LABEL_FONT_SIZE,
+          fill: colour,
+          anchor: 'end',
+        }),
+      );
+  }
+  return { marks, hits };
 }
 
 function drawStates(spans: readonly StateSpan<string, StateItem>[], context: RowContext): RowDrawing {

@@ -1,9 +1,9 @@
-/** Groups events into rows: one for requests, and one per process, external client, transactional ID and partition. */
+/** Groups events into rows: one for requests, one for the brokers, and one per process, external client, transactional ID and partition. */
 
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { isExternalProcess } from '#core/lab-api/process-id.ts';
-import type { ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterEventItem, ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 
 export type ProcessItem = TimelineItem & { kind: 'process' };
@@ -34,6 +34,7 @@ export interface TimelineAppend {
 }
 
 export type TimelineRow =
+  | { readonly kind: 'cluster'; readonly key: string; readonly events: readonly ClusterEventItem[] }
   | {
       readonly kind: 'process';
       readonly key: string;
@@ -71,6 +72,7 @@ export function buildTimelineRows(
 ): TimelineRow[] {
   const byProcess = new Map<string, ProcessItem[]>(processes.map(({ id }) => [id, []]));
   const frames: FrameItem[] = [];
+  const events: ClusterEventItem[] = [];
   const byClient = new Map<string, FrameItem[]>();
   const byId = new Map<string, StateItem[]>(expectedIds.map((id) => [id, []]));
   const byPartition = new Map<string, AppendItem[]>();
@@ -80,6 +82,7 @@ export function buildTimelineRows(
       push(byClient, item.frame.process, item);
     else if (item.kind === 'frame') frames.push(item);
     else if (item.kind === 'state') push(byId, item.transactionalId, item);
+    else if (item.kind === 'cluster') events.push(item);
     else push(byPartition, partitionName(item), item);
   }
   const workspaces = new Map(processes.map(({ id, workspace }) => [id, workspace]));
@@ -92,6 +95,7 @@ export function buildTimelineRows(
         spans: toSpans(list),
       }),
     ),
+    ...(events.length === 0 ? [] : [{ kind: 'cluster', key: 'cluster', events } as const]),
     { kind: 'frames', key: 'frames', frames },
     ...[...byClient].map(
       ([client, list]): TimelineRow => ({ kind: 'frames', key: `frames ${client}`, client, frames: list }),
@@ -165,6 +169,8 @@ function toInitialStatus(mark: AppendItem['mark']): RecordStatus {
 export function isRelated(row: TimelineRow, selected: TimelineItem | undefined): boolean {
   if (selected === undefined) return false;
   switch (row.kind) {
+    case 'cluster':
+      return selected.kind === 'cluster';
     case 'process':
       return selected.kind === 'process'
         ? selected.process === row.process.id

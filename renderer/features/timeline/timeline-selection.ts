@@ -11,6 +11,8 @@ export function toSelection(item: TimelineItem): SelectedItem {
       return { kind: 'frame', frame: item.frame };
     case 'state':
       return { kind: 'state', state: item };
+    case 'cluster':
+      return { kind: 'clusterEvent', item };
     case 'append': {
       const { topic, partition, baseOffset } = item;
       if (item.mark === 'rejected') return { kind: 'rejectedWrite', topic, partition, id: item.seq };
@@ -25,6 +27,8 @@ function matchesSelection(selected: SelectedItem, item: TimelineItem): boolean {
       return item.kind === 'frame' && item.frame.frame === selected.frame.frame;
     case 'state':
       return item.id === selected.state.id;
+    case 'clusterEvent':
+      return item.id === selected.item.id;
     case 'batch':
       return (
         item.kind === 'append' &&

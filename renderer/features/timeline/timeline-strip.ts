@@ -10,7 +10,8 @@ export interface StripPath {
   readonly d: string;
 }
 
-function getTickStyle(item: TimelineItem): { readonly colour: string; readonly isTall: boolean } {
+/** Returns the colour token and height of an event's tick. */
+export function getTickStyle(item: TimelineItem): { readonly colour: string; readonly isTall: boolean } {
   switch (item.kind) {
     case 'append':
       if (item.mark === 'transactional' || item.mark === 'plain') return { colour: 'text-2', isTall: false };
@@ -19,6 +20,13 @@ function getTickStyle(item: TimelineItem): { readonly colour: string; readonly i
       return item.frame.errorCode === 0
         ? { colour: 'text-3', isTall: false }
         : { colour: getErrorColour(item.frame.errorCode), isTall: false };
+    case 'cluster': {
+      if (item.type === 'partition.changed') return { colour: 'text-2', isTall: false };
+      const state = item.type === 'log.truncated' ? undefined : item.data.state;
+      const colour =
+        state === 'running' ? 'process-running' : state === 'paused' ? 'process-paused' : 'status-aborted';
+      return { colour, isTall: state !== undefined };
+    }
     case 'process':
       return { colour: GLYPH_COLOURS[item.state], isTall: false };
     case 'state':

@@ -4,6 +4,9 @@ import type { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 /** The Korean text of the Doctor's findings. */
 export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.title.corrupt-file': '손상된 파일',
+  'diagnosis.title.offline-partition': '오프라인 파티션',
+  'diagnosis.title.below-min-isr': '최소 ISR 미달',
+  'diagnosis.title.under-replicated': '복제가 부족한 파티션',
   'diagnosis.title.hanging-transaction': '행잉 트랜잭션',
   'diagnosis.title.lso-blocked': '멈춘 LSO',
   'diagnosis.title.stuck-in-prepare': 'Prepare 상태에 멈춘 트랜잭션',
@@ -22,6 +25,19 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.unknownDuration': '알 수 없는 시간',
   'diagnosis.producer': 'PID {producerId} (에포크 {epoch})',
   'diagnosis.namedProducer': '{transactionalId} (PID {producerId}, 에포크 {epoch})',
+
+  'diagnosis.offline-partition':
+    '{topic} 토픽의 파티션 {count}개에 리더가 없습니다(레플리카가 있는 브로커: {brokers}).',
+  'diagnosis.offline-partition.advice':
+    '클라이언트가 읽거나 쓸 수 없으므로 마지막 리더였던 브로커를 시작하세요. ISR 밖의 레플리카를 리더로 선출하면 ACK를 받은 레코드도 유실될 수 있습니다.',
+  'diagnosis.below-min-isr':
+    '{topic} 토픽의 파티션 {count}개에서 ISR 크기가 min.insync.replicas={minIsr}보다 작습니다(ISR에서 빠진 브로커: {brokers}).',
+  'diagnosis.below-min-isr.advice':
+    '레플리카가 충분히 따라잡을 때까지 acks=all 쓰기가 NOT_ENOUGH_REPLICAS로 실패하므로 해당 브로커를 시작하거나 복구하세요.',
+  'diagnosis.under-replicated':
+    '{topic} 토픽의 파티션 {count}개에 동기화되지 않은 레플리카가 있습니다(ISR에서 빠진 브로커: {brokers}).',
+  'diagnosis.under-replicated.advice':
+    '새 레코드의 복사본 수가 복제 팩터보다 적습니다. 해당 브로커가 중단되었는지, 느린지, 아직 따라잡는 중인지 확인하세요.',
 
   'diagnosis.lso':
     '{producer}의 트랜잭션이 오프셋 {firstOffset}부터 열려 있어 {partition}의 LSO가 {lso}에 멈춰 있습니다(로그 끝 {end}).',

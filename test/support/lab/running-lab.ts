@@ -1,6 +1,6 @@
 import { vi } from 'vitest';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
-import { serveWindow } from '#core/lab/serve-window.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import { startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import type { ProcessView, ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { createTransportPair } from './transport-pair.ts';
@@ -11,7 +11,7 @@ export async function startLabWithClient(
 ): Promise<{ readonly running: RunningLab; readonly client: LabClient }> {
   const running = await startLab({ port: 0, transactionVersion });
   const [windowEnd, labEnd] = createTransportPair();
-  serveWindow(running.lab, labEnd);
+  running.serveWindow(labEnd);
   return { running, client: new LabClient(windowEnd) };
 }
 

@@ -5,6 +5,7 @@ import { onTestFinished } from 'vitest';
 import { describeInstallation } from '#core/host/installation.ts';
 import { describeMachine } from '#core/host/start-lab.ts';
 import { Lab } from '#core/lab/lab.ts';
+import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
@@ -23,7 +24,7 @@ export class SimLab {
   readonly #clock: SimClock;
 
   /** Starts a lab that is stopped when the current test ends. */
-  static async start(): Promise<SimLab> {
+  static async start(brokerCount: BrokerCount = 1): Promise<SimLab> {
     const directory = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-lab-'));
     const clock = new SimClock();
     const random = new SeededRandom(1);
@@ -40,6 +41,7 @@ export class SimLab {
       installation: describeInstallation(),
       directory,
       port: 0,
+      brokerCount,
     });
     const lab = await advanceUntilSettled(clock, starting, STEP_MS);
     onTestFinished(async () => {

@@ -1,242 +1,155 @@
-import { requireNonNull } from '#core/base/assert.ts';
-import { type Clock, sleep } from '#core/base/clock.ts';
-import type { Disk } from '#core/base/disk.ts';
+import { sleep } from '#core/base/clock.ts';
 import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
 import { describeError } from '#core/base/message.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
 import type { Broker } from '#core/broker/broker.ts';
-import { BrokerCluster } from '#core/broker/broker-cluster.ts';
+import { BrokerCluster, type BrokerClusterOptions } from '#core/broker/broker-cluster.ts';
 import type { BrokerNode } from '#core/broker/broker-node.ts';
-import type { BrokerOptions } from '#core/broker/broker-options.ts';
-import { INITIAL_LEADER_EPOCH } from '#core/broker/controller/partition-state.ts';
-import { namesCollide } from '#core/broker/topics/topic-names.ts';
+import { resolveTopicConfig } from '#core/broker/settings/topic-settings.ts';
 import { LOOPBACK_HOST } from '#core/config/broker/listeners.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { captureLiveLogs } from '#core/snapshot/source/captured-logs.ts';
-import { findPreparedTransactions } from '#core/snapshot/source/prepared-transactions.ts';
-import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
-import {
-  type BrokerControl,
-  type Cluster,
-  type ClusterAdmin,
-  type ClusterCapabilities,
-  type ClusterFiles,
-  type ClusterMetadata,
-  requireRunningBroker,
-} from '../cluster.ts';
-import type { ClusterTransaction } from '../cluster-transaction.ts';
-
-import { describeGroups } from './embedded-groups.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import type { BrokerControl, Cluster, ClusterAdmin, ClusterCapabilities } from '../cluster.ts';
+import { BrokerRouter } from './broker-router.ts';
+import { createEmbeddedFiles } from './embedded-files.ts';
 import { createEmbeddedLogs } from './embedded-logs.ts';
+import { createEmbeddedMetadata } from './embedded-metadata.ts';
 
 const MARKER_POLL_MS = 5;
 const MARKER_POLLS_MAX = 1_000;
 
-interface CoordinatorState {
-  readonly transactions: readonly ClusterTransaction[];
-  readonly groups: ReturnType<ClusterMetadata['groups']>;
-}
-
-/** A cluster of one broker that runs in the lab's process. It has every capability. */
+/** A cluster of one or more brokers that run in the lab's process. It has every capability. */
 export class EmbeddedCluster implements Cluster {
   readonly bootstrap: string;
   readonly port: number;
   readonly clientPlatform: Cluster['clientPlatform'];
+  readonly metadata: Cluster['metadata'];
   readonly logs: Cluster['logs'];
+  readonly files: ClusterCapabilities['files'];
   readonly faults: ClusterCapabilities['faults'];
   readonly brokerEvents: ClusterCapabilities['brokerEvents'];
-  readonly #clock: Clock;
-  readonly #disk: Disk;
   readonly #cluster: BrokerCluster;
-  readonly #node: BrokerNode;
-  /** The restart count at which `admin` created each topic, by topic ID. */
-  readonly #createdAtRestart = new Map<string, number>();
-  #stateAtStop: CoordinatorState | undefined;
+  readonly #router: BrokerRouter;
+  readonly #createdTopicIds = new Set<string>();
 
   /**
-   * Starts the broker.
-   * @throws The error of `Broker.start` if the port is in use or the directory is unusable.
+   * Starts the brokers.
+   * @throws The error of `BrokerCluster.start` if a port is in use or the directory is unusable.
    */
-  static async start(options: BrokerOptions & { readonly brokerCount?: number }): Promise<EmbeddedCluster> {
+  static async start(options: BrokerClusterOptions): Promise<EmbeddedCluster> {
     return new EmbeddedCluster(await BrokerCluster.start(options), options);
   }
 
-  private constructor(cluster: BrokerCluster, options: BrokerOptions) {
+  private constructor(cluster: BrokerCluster, { platform, directory }: BrokerClusterOptions) {
+    const router = new BrokerRouter(cluster);
+    const metadata = createEmbeddedMetadata(router);
     this.#cluster = cluster;
-    this.#node = requireNonNull(cluster.nodes[0], 'the broker');
-    this.#node.onStopping = () => {
-      this.#stateAtStop = { transactions: this.metadata.transactions(), groups: this.metadata.groups() };
-    };
-    const { broker } = this.#node;
-    this.bootstrap = `${LOOPBACK_HOST}:${broker.port}`;
-    this.port = broker.port;
-    this.clientPlatform = options.platform;
-    this.logs = createEmbeddedLogs(this.#node, options.platform.disk, options.directory);
-    this.faults = broker.interceptor;
-    this.brokerEvents = broker.interceptor;
-    this.#disk = options.platform.disk;
-    this.#clock = options.platform.clock;
+    this.#router = router;
+    this.bootstrap = cluster.nodes.map(({ port }) => `${LOOPBACK_HOST}:${port}`).join(',');
+    this.port = router.anyNode.port;
+    this.clientPlatform = platform;
+    this.metadata = metadata;
+    this.logs = createEmbeddedLogs(router, platform.disk, directory);
+    this.files = createEmbeddedFiles(router, {
+      platform,
+      directory,
+      metadata,
+      createdTopicIds: this.#createdTopicIds,
+    });
+    this.faults = cluster.interceptor;
+    this.brokerEvents = cluster.interceptor;
   }
 
-  /** The running broker. A restart replaces it, so its components must not be kept. @throws {LabError} BROKER_DOWN */
+  /** The first running broker. A restart replaces it, so its components must not be kept. @throws {LabError} BROKER_DOWN */
   get broker(): Broker {
-    requireRunningBroker(this);
-    return this.#latest;
+    return this.#router.requireRunning();
   }
 
-  get #latest(): Broker {
-    return this.#node.broker;
-  }
-
-  /** The coordinators' state, saved before the broker stopped and unloaded them. Undefined while the broker is running. */
-  get #lastKnown(): CoordinatorState | undefined {
-    return this.#node.state === 'running' ? undefined : this.#stateAtStop;
-  }
-
-  readonly metadata: ClusterMetadata = {
-    clusterId: () => this.#latest.clusterId,
-    transactionVersion: () => this.#latest.transactionVersion,
-    topics: () => this.#latest.metadata.topics(),
-    topic: (name) => this.#latest.metadata.topic(name),
-    partitions: (topic) =>
-      Array.from(
-        { length: this.metadata.topic(topic)?.partitionCount ?? 0 },
-        (_, partition) => this.metadata.partition({ topic, partition }) ?? [],
-      ).flat(),
-    partition: (partition) => {
-      const log = this.#latest.partitions.log(partition);
-      if (log === undefined) return undefined;
-      const {
-        topicPartition,
-        topicId,
-        logStartOffset,
-        lastStableOffset,
-        highWatermark,
-        logEndOffset,
-        sizeBytes,
-      } = log;
-      return {
-        topicPartition,
-        topicId,
-        leader: 1,
-        leaderEpoch: log.leaderEpoch,
-        replicas: [1],
-        isr: [1],
-        logStartOffset,
-        lastStableOffset,
-        highWatermark,
-        logEndOffset,
-        sizeBytes,
-      };
-    },
-    isTopicNameTaken: (name) =>
-      this.#latest.partitions.whenRemoved(name) !== undefined ||
-      this.metadata.topics().some((topic) => namesCollide(topic.name.toLowerCase(), name.toLowerCase())),
-    transactions: () => this.#lastKnown?.transactions ?? this.#latest.transactions.transactions(),
-    transaction: (id) =>
-      this.#lastKnown?.transactions.find(({ transactionalId }) => transactionalId === id) ??
-      this.#latest.transactions.describe(id).transaction,
-    findTransactionalId: (producerId) =>
-      this.#lastKnown?.transactions.find((entry) => entry.producerId === producerId)?.transactionalId ??
-      this.#latest.transactions.findTransactionalId(producerId),
-    coordinatorPartition: (id) => this.#latest.transactions.partitionFor(id),
-    groups: () => this.#lastKnown?.groups ?? describeGroups(this.#latest),
-  };
-
-  /** Calls the broker directly, so that the lab's housekeeping does not appear among the recorded requests. */
+  /** Calls the brokers directly, so that the lab's housekeeping does not appear among the recorded requests. */
   readonly admin: ClusterAdmin = {
-    validateTopic: async (name) => this.#latest.validateNewTopic(name),
-    createTopic: async (topic) => {
-      const created = this.broker.topicCreation.create(topic);
-      this.#createdAtRestart.set(created.id, this.#node.restartCount);
+    validateTopic: async (name) => this.#router.anyNode.broker.validateNewTopic(name),
+    createTopic: async ({ replicas: assignments, replicationFactor, ...topic }) => {
+      const created = this.broker.topicCreation.create({
+        ...topic,
+        ...(assignments && { assignments }),
+        ...(replicationFactor && { replicationFactor }),
+      });
+      this.#createdTopicIds.add(created.id);
       return created;
     },
     deleteTopics: async (names) => {
-      const { metadata, controller } = this.broker;
-      const deleted = names.flatMap((name) => metadata.topic(name) ?? []);
+      const { controller } = this.broker;
+      for (const name of names) this.#createdTopicIds.delete(this.metadata.topic(name)?.id ?? '');
       controller.deleteTopics(names);
-      for (const { id } of deleted) this.#createdAtRestart.delete(id);
-      // Queued so that the broker cannot stop meanwhile, which would cancel the timers that this operation waits for.
-      await this.#node.enqueue(() =>
-        Promise.all(names.map((name) => this.broker.partitions.whenRemoved(name))),
+      // Queued so that a broker cannot stop meanwhile, which would cancel the timers that this operation waits for.
+      await this.#forNodes(undefined, (node) =>
+        node.enqueue(async () => {
+          if (node.state === 'running')
+            await Promise.all(names.map((name) => node.broker.partitions.whenRemoved(name)));
+        }),
       );
+    },
+    getMinInSyncReplicas: async (topic) => {
+      const overrides = this.metadata.topic(topic)?.overrides ?? {};
+      return resolveTopicConfig(overrides, this.#router.anyNode.broker.settings)['min.insync.replicas'];
     },
     releaseTransactionalId: async (id) => {
       // The coordinator writes markers asynchronously, and an ID cannot expire before they are written.
       for (let poll = 0; poll < MARKER_POLLS_MAX; poll++) {
-        this.broker.transactions.abortNow(id, 'admin');
-        if (this.broker.transactions.expireNow(id) !== 'CONCURRENT_TRANSACTIONS') return;
-        await sleep(this.#clock, MARKER_POLL_MS);
+        const { transactions } = this.#requireCoordinator(TRANSACTION_STATE, id);
+        transactions.abortNow(id, 'admin');
+        const error = transactions.expireNow(id);
+        if (error !== 'CONCURRENT_TRANSACTIONS' && error !== 'COORDINATOR_LOAD_IN_PROGRESS') return;
+        await sleep(this.clientPlatform.clock, MARKER_POLL_MS);
       }
     },
-    listGroups: async () => this.broker.groups.list().groups.map(({ groupId }) => groupId),
+    listGroups: async () => this.metadata.groups().map(({ groupId }) => groupId),
     deleteGroups: async (ids) => {
-      for (const id of ids) this.broker.groups.delete(id);
-    },
-  };
-
-  readonly files: ClusterFiles = {
-    capture: () => this.#node.whenReadable().then(() => captureLiveLogs(this.#latest.logs)),
-    snapshot: async (partitionFilter) => {
-      const { logs, transactions } = this.broker;
-      const listPreparedTransactions = () =>
-        findPreparedTransactions(
-          transactions
-            .transactions()
-            .map((entry) => ({ ...entry, partitions: entry.partitions.map(partitionName) })),
-        );
-      const snapshot = await snapshotLiveLogs({
-        disk: this.#disk,
-        clock: this.#clock,
-        logs,
-        partitionFilter,
-        listPreparedTransactions,
-      });
-      // Fail the export after a broker restart, because recovery may rebuild or delete the captured files.
-      const assertUnchanged = (): void => {
-        if (this.broker.logs !== logs)
-          throw labError('SOURCE_CHANGED', labMessage('lab.brokerRestarted'), 'hint.exportAgain');
-      };
-      return { ...snapshot, assertUnchanged };
-    },
-    warnings: () => this.#latest.warnings,
-    hasRecordsFromLaterRun: (topicId) => {
-      const { restartCount } = this.#node;
-      const ownRestarts = restartCount - (this.#createdAtRestart.get(topicId) ?? restartCount);
-      return hasRecordsFromLaterRun(this.#latest, topicId, INITIAL_LEADER_EPOCH + ownRestarts);
-    },
-    readBatches: (partition, fromOffset) => {
-      const log = this.#latest.partitions.log(partition);
-      return log === undefined ? [] : [...log.batchesFrom(Math.max(fromOffset, log.logStartOffset))];
+      for (const id of ids) this.#requireCoordinator(CONSUMER_OFFSETS, id).groups.delete(id);
     },
   };
 
   readonly control: BrokerControl = {
-    exposedAddresses: () => this.#latest.exposedAddresses,
-    storageFailure: () => this.#latest.storageFailure,
-    brokers: () => [{ nodeId: 1, port: this.port, state: this.#node.state }],
-    pause: () => this.#node.pause(),
-    resume: () => this.#node.resume(),
-    state: () => this.#node.state,
-    stop: (mode) => (mode === 'clean' ? this.#node.stop() : this.#node.kill()),
-    start: () => this.#node.start().catch(throwStartFailure),
+    brokers: () =>
+      this.#cluster.nodes.map(({ nodeId, port, state, directory }) => ({ nodeId, port, state, directory })),
+    state: () => this.#router.anyNode.state,
+    exposedAddresses: () => this.#router.anyNode.broker.exposedAddresses,
+    storageFailure: () =>
+      this.#cluster.nodes.map(({ broker }) => broker.storageFailure).find(Boolean) ?? null,
+    stop: (mode, nodeId) => this.#forNodes(nodeId, (node) => (mode === 'clean' ? node.stop() : node.kill())),
+    start: (nodeId) =>
+      this.#forNodes(nodeId, (node) => Promise.all([node.resume(), node.start().catch(throwStartFailure)])),
+    pause: (nodeId) => this.#forNodes(nodeId, (node) => node.pause()),
+    resume: (nodeId) => this.#forNodes(nodeId, (node) => node.resume()),
     setTransactionVersion: (version) => {
       this.broker.transactionVersion = version;
     },
     skipToTimeout: (transactionalId) => {
-      const error = this.broker.transactions.abortNow(transactionalId, 'timeout');
+      const { transactions } = this.#requireCoordinator(TRANSACTION_STATE, transactionalId);
+      const error = transactions.abortNow(transactionalId, 'timeout');
       if (error === 'NONE') return;
       throw labError(
         'NOT_ABORTED',
         labMessage('lab.abortFailed', { transactionalId, error }),
-        'hint.checkDisk',
+        this.control.storageFailure() === null ? 'hint.checkBrokers' : 'hint.checkDisk',
       );
     },
   };
 
   close(): Promise<void> {
     return this.#cluster.close();
+  }
+
+  #requireCoordinator(topic: string, key: string): Broker {
+    return this.#router.requireRunning(this.#router.findCoordinator(topic, key));
+  }
+
+  /** Runs an operation on one broker, or on all of them if `nodeId` is undefined. */
+  async #forNodes(nodeId: number | undefined, run: (node: BrokerNode) => Promise<unknown>): Promise<void> {
+    const nodes = this.#cluster.nodes.filter((node) => node.nodeId === (nodeId ?? node.nodeId));
+    if (nodes.length === 0)
+      throw labError('BAD_INPUT', labMessage('lab.noBroker', { nodeId: String(nodeId) }));
+    await Promise.all(nodes.map(run));
   }
 }
 
@@ -249,22 +162,4 @@ function throwStartFailure(error: unknown): never {
     labMessage('lab.brokerStartFailed', { reason: describeError(error) }),
     'hint.freeBrokerPort',
   );
-}
-
-/**
- * Returns true if a topic has data batches with a leader epoch above `lastOwnEpoch`. Every broker start bumps the leader
- * epochs, so these were written after the lab that created the topic had exited.
- */
-function hasRecordsFromLaterRun(broker: Broker, topicId: string, lastOwnEpoch: number): boolean {
-  const logs = [...broker.logs.partitions()].filter((log) => log.topicId === topicId);
-  const topicEpoch = Math.max(...logs.map(({ leaderEpoch }) => leaderEpoch));
-  return logs.some((log) => {
-    // A partition with a lower leader epoch than the others was added after a broker restart, so all its records count.
-    const firstRunEndOffset =
-      log.leaderEpoch < topicEpoch ? 0 : log.endOffsetForEpoch(lastOwnEpoch).endOffset;
-    const fromOffset = Math.max(firstRunEndOffset, log.logStartOffset);
-    if (fromOffset >= log.logEndOffset) return false;
-    for (const batch of log.batchesFrom(fromOffset)) if (!batch.isControl) return true;
-    return false;
-  });
 }

@@ -1,6 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
 import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { BrokerNode } from '#core/broker/broker-node.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
@@ -11,6 +10,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ClusterLogs } from '../../logs/log-source.ts';
+import type { BrokerRouter } from './broker-router.ts';
 import { createLiveReader, listOpenTransactions } from './live-partition-reader.ts';
 
 /** The files that belong to a partition rather than to one segment. */
@@ -22,18 +22,18 @@ const PARTITION_FILES: readonly { readonly name: string; readonly kind: FileKind
 /** A broker holds its partition state in memory, and its logs get no background integrity check. */
 const LOAD_STATUS = { isEndKnown: true, isLsoKnown: true, isChecked: false, corruptions: [] };
 
-/** Creates the log source of the embedded broker, whose data is in `directory`. */
-export function createEmbeddedLogs(
-  node: Pick<BrokerNode, 'broker' | 'whenReadable'>,
-  disk: Disk,
-  directory: string,
-): ClusterLogs {
+/** Creates the log source of the embedded brokers, whose data is in `directory`. It reads each partition from its leader. */
+export function createEmbeddedLogs(router: BrokerRouter, disk: Disk, directory: string): ClusterLogs {
   let summary: RunningScan<OffsetSummaryView> | undefined;
-  /** False while a log's topic is being created, and once it is deleted. */
-  const isServed = (log: PartitionLog): boolean => node.broker.partitions.log(log.topicPartition) === log;
-  const listLogs = (): readonly PartitionLog[] => [...node.broker.logs.partitions()].filter(isServed);
+  const toView = (log: PartitionLog): PartitionView => {
+    const view = toPartitionView(log, disk);
+    const state = router.metadata.partition(log.topicPartition);
+    if (state === undefined || router.nodes.length === 1) return view;
+    const { leader, leaderEpoch, replicas, isr } = state;
+    return { ...view, leaderEpoch, replication: { leader, replicas, isr } };
+  };
   const getLog = (partition: TopicPartition): PartitionLog => {
-    const log = node.broker.partitions.log(partition);
+    const log = router.findReplica(partition)?.log;
     if (log !== undefined) return log;
     throw labError(
       'NO_SUCH_PARTITION',
@@ -43,19 +43,20 @@ export function createEmbeddedLogs(
   };
   return {
     path: directory,
-    describePartition: (partition) => toPartitionView(getLog(partition), disk),
+    describePartition: (partition) => toView(getLog(partition)),
     async openPartition(partition) {
-      await node.whenReadable();
+      await router.whenReadable();
       const opened = getLog(partition);
       return createLiveReader(() => {
-        const current = node.broker.partitions.log(partition);
+        const current = router.findReplica(partition)?.log;
         return current?.topicId === opened.topicId ? current : opened;
       });
     },
     async listPartitions(task) {
       const views: SourcePartitionView[] = [];
-      for (const log of listLogs()) {
-        if (isServed(log)) views.push({ ...toPartitionView(log, disk), ...LOAD_STATUS });
+      for (const listed of router.listReplicas()) {
+        const log = router.findReplica(listed.log.topicPartition)?.log;
+        if (log !== undefined) views.push({ ...toView(log), ...LOAD_STATUS });
         // The internal topics alone have 100 partitions, and every file needs a stat call.
         await task.yieldIfDue();
       }
@@ -66,7 +67,7 @@ export function createEmbeddedLogs(
       findPartition: async (partition) => toPartitionFiles(getLog(partition)),
       summarize(start) {
         const liveOffsets = Object.fromEntries(
-          listLogs().map((log) => [partitionName(log.topicPartition), toOffsets(log)]),
+          router.listReplicas().map(({ log }) => [partitionName(log.topicPartition), toOffsets(log)]),
         );
         summary?.cancel();
         summary = start({ path: directory, depth: 'contents', liveOffsets });
@@ -117,5 +118,6 @@ function toOffsets(log: PartitionLog): LivePartitionOffsets {
   const sizes = Object.fromEntries(
     log.segments().map(({ baseOffset, sizeBytes }) => [baseOffset, sizeBytes]),
   );
-  return { logStartOffset: log.logStartOffset, highWatermark: log.highWatermark, sizes };
+  const { directory, logStartOffset, highWatermark } = log;
+  return { directory, logStartOffset, highWatermark, sizes };
 }

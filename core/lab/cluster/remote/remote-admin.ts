@@ -33,6 +33,9 @@ export function createRemoteAdmin(admin: KafkaAdmin, cluster: PolledCluster): Cl
       for (const name of names)
         await awaitPropagation(cluster, name, () => metadata.topic(name) === undefined);
     },
+    async getMinInSyncReplicas(topic) {
+      return Number((await admin.describeTopicConfig(topic, 'min.insync.replicas')) ?? 1);
+    },
     async releaseTransactionalId(id) {
       // Kafka has no API that expires an ID, and InitProducerId would create a missing one.
       if (metadata.transaction(id)?.state !== 'Ongoing') return;

@@ -16,7 +16,9 @@ export function createRemoteLogs(
     const { topics, partitions } = getState();
     const info = topics.get(partition.topic)?.partitions[partition.partition];
     if (info === undefined) throw createNoPartitionError(partition);
-    return partitions.get(partitionName(info)) ?? toPartitionView(info);
+    const { leader, leaderEpoch, replicas, inSyncReplicas: isr } = info;
+    const view = partitions.get(partitionName(info)) ?? toPartitionView(info);
+    return { ...view, leaderEpoch, replication: { leader, replicas, isr } };
   };
   return {
     describePartition,

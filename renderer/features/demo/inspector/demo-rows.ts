@@ -8,7 +8,9 @@ import type { DemoStore } from '../demo-store.svelte.ts';
 
 /** Returns the rows shown before producer A is started. */
 export function listSetupRows(lab: LabView, { values }: DemoView, text: Translator): readonly KeyValueRow[] {
-  const files = text.t('inspector.filesLocation', { directory: lab.dataDirectory });
+  const files = text.t('inspector.filesLocation', {
+    directory: lab.brokers.map(({ directory }) => directory).join(', '),
+  });
   return [
     { label: text.t('inspector.broker'), value: lab.bootstrap },
     ...(lab.capabilities.includes('files') ? [{ label: text.t('inspector.files'), value: files }] : []),

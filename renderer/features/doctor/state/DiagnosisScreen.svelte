@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The findings for the selected source, followed by the checks that passed or could not run. */
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
-  import { FINDING_CODES, type FindingView } from '#core/lab-api/views/diagnosis-views.ts';
+  import { FINDING_CODES, type FindingView, REPLICA_CODES } from '#core/lab-api/views/diagnosis-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../../i18n/format-errors.ts';
@@ -26,6 +26,7 @@
   const passed = $derived(
     FINDING_CODES.filter(
       (code) =>
+        (result?.isLive || !REPLICA_CODES.some((each) => each === code)) &&
         !result?.findings.some((each) => each.code === code) &&
         !result?.skipped.some(({ codes }) => codes.includes(code)),
     ),

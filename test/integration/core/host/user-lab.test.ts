@@ -4,10 +4,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { RunningLab } from '#core/host/running-lab.ts';
 import {
   getChosenDataDirectory,
   getDefaultDataDirectory,
-  type RunningLab,
   type StartLabOptions,
   startLab,
   startUserLab,

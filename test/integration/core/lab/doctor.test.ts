@@ -99,9 +99,7 @@ simulate('finds and aborts a transaction that completed without its marker', asy
   expect(await list({ cluster, source: toLogSource(cluster) })).toEqual(await list());
   await cluster.close();
   const { failure } = labError('BROKER_DOWN', labMessage('lab.brokerDown'));
-  expect(await list({ cluster: { bootstrap, failure, clientPlatform: lab.platform } })).toEqual([
-    'warning lso-blocked',
-  ]);
+  expect(await list({ cluster: { ...lab.cluster, bootstrap, failure } })).toEqual(['warning lso-blocked']);
 
   const calls = createDoctorCalls(lab);
   expect(await calls['doctor.planAbort'](TARGET)).toMatchObject({ method: 'marker' });
@@ -123,7 +121,7 @@ simulate('does not offer a marker while a coordinator is offline', async ({ lab,
 simulate('suggests --command-config only on a secured cluster', async ({ lab, begin, run }) => {
   await begin();
   const clientPlatform = { ...lab.platform, security: { tls: { verifiesHostName: true } } };
-  const secured = await run({ cluster: { bootstrap: 'kafka:9093', clientPlatform } });
+  const secured = await run({ cluster: { ...lab.cluster, bootstrap: 'kafka:9093', clientPlatform } });
   expect(secured.findings[0]?.command).toContain('kafka:9093 --command-config client.properties');
   expect((await run({ cluster: lab.cluster })).findings[0]?.command).not.toContain('--command-config');
 });
@@ -178,7 +176,7 @@ simulate(
     restore();
     await wait(20_000);
     const outdated = { ...source, listTransactions: async () => polled };
-    const cluster = { bootstrap: lab.cluster.bootstrap, clientPlatform: lab.platform };
+    const { cluster } = lab;
     expect(await list({ source: outdated, cluster })).toEqual(['error stuck-in-prepare']);
 
     const { failure } = labError('BROKER_DOWN', labMessage('lab.brokerDown'));

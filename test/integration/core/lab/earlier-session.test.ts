@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import { startLab } from '#core/host/start-lab.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createProducerSettings, waitForProcess } from '../../../support/lab/running-lab.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
@@ -18,7 +18,7 @@ describe('a lab restarted on an existing data directory', () => {
   async function startAndConnect(): Promise<void> {
     running = await startLab({ port: 0, data: directory });
     const [windowEnd, labEnd] = createTransportPair();
-    serveWindow(running.lab, labEnd);
+    running.serveWindow(labEnd);
     client = new LabClient(windowEnd);
   }
 

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { RunningLab } from '#core/host/start-lab.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { renderPartition } from '#core/inspect/render-text.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';

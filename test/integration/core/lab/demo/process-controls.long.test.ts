@@ -2,8 +2,10 @@
  * Kills, pauses and restarts the producers at every demo step. `playDemo` checks each narration against the broker's
  * state.
  */
+
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import { startLab } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import { chooseAction, type DemoPath, type DemoRole } from '#core/lab-api/views/demo-views.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TaskCancelledError } from '#core/base/task.ts';
-import type { RunningLab } from '#core/host/start-lab.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { measureIdempotenceCost } from '#core/lab/experiments/idempotence-cost.ts';
 import { runBenchmark } from '#core/lab/experiments/run-benchmark.ts';

@@ -1,8 +1,10 @@
 import { dirname } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { YieldingTask } from '#core/base/task.ts';
+import type { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { type BatchPageRequest, readBatchPage, readBatchRange } from '#core/inspect/pages/read-page.ts';
+import { BrokerRouter } from '#core/lab/cluster/embedded/broker-router.ts';
 import { createEmbeddedLogs } from '#core/lab/cluster/embedded/embedded-logs.ts';
 import { createLiveReader } from '#core/lab/cluster/embedded/live-partition-reader.ts';
 import { ProducerHistory } from '#core/lab/history/producer-history.ts';
@@ -86,8 +88,15 @@ async function readPage(
   request: Omit<BatchPageRequest, 'direction'>,
   task = NEVER_YIELDS,
 ) {
+  const node = {
+    nodeId: 1,
+    state: 'running',
+    broker: testBroker.broker,
+    whenReadable: async () => undefined,
+  };
+  const cluster = { nodes: [node] } as unknown as BrokerCluster;
   const logs = createEmbeddedLogs(
-    { broker: testBroker.broker, whenReadable: async () => undefined },
+    new BrokerRouter(cluster),
     testBroker.platform.disk,
     dirname(log.directory),
   );

@@ -18,7 +18,7 @@ const expectFailure = (call: unknown, code: string) =>
 test('routes calls and events to the selected cluster, and shares the settings', async () => {
   const { server, local } = await startRemoteLab();
   const [windowEnd, labEnd] = createTransportPair();
-  serveWindow(local.lab, labEnd);
+  serveWindow(() => local.lab, labEnd);
   const client = new LabClient(windowEnd);
   const { seq: sinceSeq, value } = await client.call('transactions.list', {});
   expect(value).toMatchObject([{ transactionalId: 'theirs-1' }]);

@@ -1,6 +1,8 @@
 /** Runs every scenario with real processes and sockets, in one lab as `scenario run --all` does. */
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type RunningLab, startLab } from '#core/host/start-lab.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import { startLab } from '#core/host/start-lab.ts';
 import { expectSuccessfulRun, SCENARIO_RUNS } from '../../../../support/lab/scenario-runs.ts';
 
 let running: RunningLab;

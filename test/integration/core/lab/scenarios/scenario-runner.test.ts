@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TaskCancelledError } from '#core/base/task.ts';
-import type { RunningLab } from '#core/host/start-lab.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import { text } from '#core/lab/scenarios/delivery/at-least-once/text.ts';

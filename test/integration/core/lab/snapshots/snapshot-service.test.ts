@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TaskControl, TaskProgress } from '#core/base/task.ts';
-import type { RunningLab } from '#core/host/start-lab.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type {
   ExportedFileView,

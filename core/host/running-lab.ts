@@ -1,0 +1,123 @@
+import * as v from 'valibot';
+import { requireNonNull } from '#core/base/assert.ts';
+import type { Cancel } from '#core/base/clock.ts';
+import type { Disk } from '#core/base/disk.ts';
+import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
+import { describeError, type Message } from '#core/base/message.ts';
+import { Scope } from '#core/base/scope.ts';
+import { SerialQueue } from '#core/base/serial-queue.ts';
+import { readBrokerCount } from '#core/lab/cluster/embedded/cluster-directories.ts';
+import type { Lab, LabOptions } from '#core/lab/lab.ts';
+import { serveWindow } from '#core/lab/serve-window.ts';
+import { StateStore } from '#core/lab/state-store.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { LabTransport } from '#core/lab-api/transport.ts';
+import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
+
+/** The name of the settings file that is read before the lab starts. */
+const LAUNCH_SETTINGS = 'fencepost-launch';
+const BROKER_COUNT_KEY = 'brokerCount';
+
+interface RunningLabOptions {
+  readonly disk: Disk;
+  readonly directory: string;
+  /** Defaults to the user's last choice in the window, or else to the count that the directory was created with. */
+  readonly brokerCount: BrokerCount | undefined;
+  startLab(options: Pick<LabOptions, 'brokerCount' | 'previous' | 'restart'>): Promise<Lab>;
+  onStopped(): void;
+}
+
+/** A lab on this machine, and its windows. Changing the number of brokers replaces the `Lab`; the windows stay connected. */
+export class RunningLab {
+  readonly #options: RunningLabOptions;
+  readonly #windows = new Scope();
+  readonly #queue = new SerialQueue();
+  #lab: Lab | undefined;
+  #stopped: Promise<void> | undefined;
+
+  /** @throws The error of `options.startLab`. */
+  static async start(options: RunningLabOptions): Promise<RunningLab> {
+    const { disk, directory, brokerCount } = options;
+    const running = new RunningLab(options);
+    const chosen = new StateStore(disk, directory, LAUNCH_SETTINGS).read(
+      BROKER_COUNT_KEY,
+      v.picklist(BROKER_COUNTS),
+    );
+    const fallback = brokerCount ?? readBrokerCount(disk, directory) ?? 1;
+    await running.#launch(brokerCount ?? chosen ?? fallback, fallback);
+    return running;
+  }
+
+  private constructor(options: RunningLabOptions) {
+    this.#options = options;
+  }
+
+  /** The current lab. */
+  get lab(): Lab {
+    return requireNonNull(this.#lab, 'the lab');
+  }
+
+  /** Serves one window's calls until it disconnects, the lab stops or the returned function is called. */
+  readonly serveWindow = (transport: LabTransport): Cancel => {
+    const disconnect = serveWindow(() => this.lab, transport);
+    this.#windows.add(disconnect);
+    return disconnect;
+  };
+
+  /** Stops the processes and the brokers and removes temporary files. Idempotent. */
+  readonly stop = (): Promise<void> => {
+    this.#stopped ??= this.#queue.enqueue(() =>
+      this.lab.stop().finally(() => {
+        this.#windows.close();
+        this.#options.onStopped();
+      }),
+    );
+    return this.#stopped;
+  };
+
+  /** Starts a lab with `brokerCount` brokers. If that fails, starts one with `fallback` brokers that reports the reason. */
+  async #launch(brokerCount: BrokerCount, fallback: BrokerCount): Promise<void> {
+    const start = (count: BrokerCount) =>
+      this.#options.startLab({
+        brokerCount: count,
+        previous: this.#lab,
+        restart: (next) => this.#restart(next),
+      });
+    try {
+      this.#lab = await start(brokerCount);
+    } catch (error) {
+      if (fallback === brokerCount) throw error;
+      this.#lab = await start(fallback);
+      this.#lab.brokerFallback = { brokerCount, reason: describeLaunchFailure(error) };
+    }
+  }
+
+  #restart(brokerCount: BrokerCount): Promise<void> {
+    return this.#queue.enqueue(async () => {
+      const previous = this.lab;
+      if (this.#stopped !== undefined || previous.brokerCount === brokerCount) return;
+      const { bus } = previous.remote.selected;
+      // After a failed shutdown, the next start of those brokers runs log recovery.
+      await previous.stop().catch(() => undefined);
+      await this.#launch(brokerCount, previous.brokerCount);
+      const { disk, directory } = this.#options;
+      new StateStore(disk, directory, LAUNCH_SETTINGS).tryWrite(BROKER_COUNT_KEY, this.lab.brokerCount);
+      // The windows are still subscribed to the previous lab's events.
+      bus.publish('lab.reset', { startedAtMs: this.lab.startedAtMs });
+    });
+  }
+}
+
+/**
+ * Returns whether an error came from binding a port. The error code alone is ambiguous, because file operations also
+ * report EACCES.
+ */
+export function isListenError(error: unknown): error is Error & { readonly port?: number } {
+  return error instanceof Error && 'syscall' in error && error.syscall === 'listen';
+}
+
+function describeLaunchFailure(error: unknown): Message {
+  if (isListenError(error)) return labMessage('lab.portUnavailable', { port: String(error.port) });
+  const cause = findStorageError(error);
+  return cause === undefined ? describeError(error) : describeDiskError(cause);
+}

@@ -1,0 +1,39 @@
+/**
+ * A data directory holds the logs for one broker count. The logs for another count are in a sibling directory, because Kafka
+ * rejects a log directory that contains an unknown folder.
+ */
+import type { Disk } from '#core/base/disk.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { lockDirectory } from '#core/log/directory/log-directory.ts';
+import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
+import { tryReadClusterState } from '#core/snapshot/source/directory-files.ts';
+
+/** Returns the broker count that a directory was created with, or undefined if it is new or unreadable. */
+export function readBrokerCount(disk: Disk, directory: string): BrokerCount | undefined {
+  try {
+    if (disk.exists(`${directory}/${META_PROPERTIES_FILE}`)) return 1;
+    const count = tryReadClusterState(disk, directory)?.members?.brokers.length;
+    return BROKER_COUNTS.find((offered) => offered === count);
+  } catch (error) {
+    if (isDiskError(error)) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Returns the directory in which `brokerCount` brokers run. If it is a sibling, the data directory is locked until `release` is
+ * called, because the lab keeps its settings there.
+ * @throws {LogDirectoryError} If another lab or broker uses the data directory.
+ */
+export function claimClusterDirectory(
+  disk: Disk,
+  dataDirectory: string,
+  brokerCount: BrokerCount,
+): { readonly directory: string; release(): void } {
+  if ((readBrokerCount(disk, dataDirectory) ?? brokerCount) === brokerCount)
+    return { directory: dataDirectory, release: () => undefined };
+  const lock = lockDirectory(disk, dataDirectory);
+  const suffix = brokerCount === 1 ? '1-broker' : `${brokerCount}-brokers`;
+  return { directory: `${dataDirectory}-${suffix}`, release: () => lock.release() };
+}

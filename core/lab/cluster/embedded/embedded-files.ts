@@ -1,0 +1,105 @@
+import type { Cancel } from '#core/base/clock.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { BrokerNode } from '#core/broker/broker-node.ts';
+import type { BrokerOptions } from '#core/broker/broker-options.ts';
+import { INITIAL_LEADER_EPOCH } from '#core/broker/controller/partition-state.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { PartitionLog } from '#core/log/partition-log.ts';
+import { captureLiveLogs, type LiveLogs } from '#core/snapshot/source/captured-logs.ts';
+import { findPreparedTransactions } from '#core/snapshot/source/prepared-transactions.ts';
+import { snapshotLiveLogs } from '#core/snapshot/source/snapshot-live-logs.ts';
+import type { ClusterFiles, ClusterMetadata } from '../cluster.ts';
+import type { BrokerRouter } from './broker-router.ts';
+
+interface EmbeddedFilesOptions extends Pick<BrokerOptions, 'platform' | 'directory'> {
+  readonly metadata: ClusterMetadata;
+  /** The IDs of the topics that were created since the lab started. */
+  readonly createdTopicIds: ReadonlySet<string>;
+}
+
+/** Creates the `files` capability of the embedded brokers. It reads each partition from its leader. */
+export function createEmbeddedFiles(
+  router: BrokerRouter,
+  { platform: { disk, clock }, directory, metadata, createdTopicIds }: EmbeddedFilesOptions,
+): ClusterFiles {
+  const listPreparedTransactions = () =>
+    findPreparedTransactions(
+      metadata.transactions().map((entry) => ({ ...entry, partitions: entry.partitions.map(partitionName) })),
+    );
+  const countRestarts = () => router.nodes.reduce((sum, { restartCount }) => sum + restartCount, 0);
+  return {
+    capture: () => router.whenReadable().then(() => captureLiveLogs(toLeaderLogs(router, directory))),
+    async snapshot(partitionFilter) {
+      router.requireRunning();
+      const restartCount = countRestarts();
+      const logs = toLeaderLogs(router, directory);
+      const snapshot = await snapshotLiveLogs({
+        disk,
+        clock,
+        logs,
+        partitionFilter,
+        listPreparedTransactions,
+      });
+      // Fail the export after a broker restart, because recovery may rebuild or delete the captured files.
+      const assertUnchanged = (): void => {
+        router.requireRunning();
+        if (countRestarts() !== restartCount || router.nodes.some(({ state }) => state === 'starting'))
+          throw labError('SOURCE_CHANGED', labMessage('lab.brokerRestarted'), 'hint.exportAgain');
+      };
+      return { ...snapshot, assertUnchanged };
+    },
+    warnings: () => router.anyNode.broker.warnings,
+    hasRecordsFromLaterRun: (topicId) =>
+      !createdTopicIds.has(topicId) &&
+      hasRecordsAfterFirstEpoch(
+        router.listReplicas().flatMap(({ log }) => (log.topicId === topicId ? log : [])),
+      ),
+    readBatches(partition, fromOffset) {
+      const log = router.findReplica(partition)?.log;
+      return log === undefined ? [] : [...log.batchesFrom(Math.max(fromOffset, log.logStartOffset))];
+    },
+  };
+}
+
+/** Presents the leaders' logs as those of a single broker with the identity of the first. */
+function toLeaderLogs(router: BrokerRouter, directory: string): LiveLogs {
+  const { clusterId, nodeId, directoryId } = (router.nodes[0] ?? router.anyNode).broker.logs;
+  return {
+    directory,
+    clusterId,
+    nodeId,
+    directoryId,
+    partitions: () => router.listReplicas().map(({ log }) => log),
+    get: (partition) => router.findReplica(partition)?.log,
+    async hold() {
+      const releases = await Promise.all(router.nodes.map(holdLogs));
+      return () => {
+        for (const release of releases) release();
+      };
+    },
+  };
+}
+
+async function holdLogs({ broker, state }: BrokerNode): Promise<Cancel> {
+  const held = broker.logs.hold();
+  // A paused broker does not finish its cleaning round, for which `hold` waits.
+  return state === 'paused' ? () => void held.then((release) => release()) : held;
+}
+
+/**
+ * Returns true if a topic's logs have data batches from a later leader epoch than the first. Every broker start bumps the leader
+ * epochs, so these may have been written after the lab that created the topic had exited.
+ */
+function hasRecordsAfterFirstEpoch(logs: readonly PartitionLog[]): boolean {
+  const topicEpoch = Math.max(...logs.map(({ leaderEpoch }) => leaderEpoch));
+  return logs.some((log) => {
+    // A partition with a lower leader epoch than the others may have been added after a restart, so all its records count.
+    const firstRunEndOffset =
+      log.leaderEpoch < topicEpoch ? 0 : log.endOffsetForEpoch(INITIAL_LEADER_EPOCH).endOffset;
+    const fromOffset = Math.max(firstRunEndOffset, log.logStartOffset);
+    if (fromOffset >= log.logEndOffset) return false;
+    for (const batch of log.batchesFrom(fromOffset)) if (!batch.isControl) return true;
+    return false;
+  });
+}

@@ -1,0 +1,49 @@
+/** Rules about the leaders and in-sync replicas of a cluster. Each reports a topic once, and a partition matches at most one. */
+import { groupBy } from '#core/base/group-by.ts';
+import { verbatim } from '#core/base/message.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { formatDescribeTopicCommand } from '#core/lab-api/kafka-commands.ts';
+import type { REPLICA_CODES } from '#core/lab-api/views/diagnosis-views.ts';
+import type { DegradedPartition } from '../evidence.ts';
+import type { Rule } from './rule.ts';
+
+type ReplicaCode = (typeof REPLICA_CODES)[number];
+
+const LINKS_MAX = 3;
+
+function classify({ leader, isr, replicas, minIsr = 1 }: DegradedPartition): ReplicaCode {
+  if (leader < 0) return 'offline-partition';
+  // Kafka caps min.insync.replicas at the number of replicas.
+  return isr.length < Math.min(minIsr, replicas.length) ? 'below-min-isr' : 'under-replicated';
+}
+
+/** Returns the rule that reports offline, below-min-ISR or under-replicated partitions. */
+export function createReplicaRule(code: ReplicaCode): Rule {
+  return ({ degradedPartitions, target }) => {
+    const matching = degradedPartitions.filter((each) => classify(each) === code);
+    return [...groupBy(matching, ({ topic }) => topic)].map(([topic, partitions]) => {
+      const missing = partitions.flatMap(({ replicas, isr }) => replicas.filter((id) => !isr.includes(id)));
+      const brokers = code === 'offline-partition' ? partitions.flatMap(({ replicas }) => replicas) : missing;
+      return {
+        severity: code === 'under-replicated' ? 'warning' : 'error',
+        topic,
+        partition: partitions.length === 1 ? partitions[0]?.partition : undefined,
+        observation: diagnosisMessage(`diagnosis.${code}`, {
+          topic,
+          count: partitions.length,
+          brokers: [...new Set(brokers)].sort((a, b) => a - b).join(', '),
+          minIsr: partitions[0]?.minIsr ?? 1,
+        }),
+        advice: diagnosisMessage(`diagnosis.${code}.advice`),
+        evidence: partitions.slice(0, LINKS_MAX).map(({ partition }) => ({
+          label: verbatim(partitionName({ topic, partition })),
+          topic,
+          partition,
+          offset: null,
+        })),
+        command: formatDescribeTopicCommand(target, topic),
+      };
+    });
+  };
+}

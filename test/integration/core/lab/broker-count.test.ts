@@ -1,0 +1,97 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
+import { LabClient } from '#core/lab-api/client.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { createTransportPair } from '../../../support/lab/transport-pair.ts';
+
+const RECORDS = [0, 1, 2].map((partition) => ({ partition, key: 'k', value: 'v' }));
+
+function createFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'broker-count-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+async function start(options: StartLabOptions) {
+  const running = await startLab({ port: 0, ...options });
+  onTestFinished(running.stop);
+  const [windowEnd, labEnd] = createTransportPair();
+  running.serveWindow(labEnd);
+  return { running, client: new LabClient(windowEnd) };
+}
+
+test('each broker count keeps its topics, and the choice survives a restart', async () => {
+  const data = join(createFolder(), 'data');
+  const first = await start({ data });
+  await first.client.call('topics.create', { topic: 'on-one', partitions: 1 });
+  await first.client.call('lab.updateWindowSettings', { language: 'ko' });
+  await first.client.call('lab.setBrokerCount', { brokerCount: 3 });
+  await first.client.call('topics.create', { topic: 'on-three', partitions: 1 });
+  await expect(startLab({ data, port: 0, brokerCount: 1 })).rejects.toThrow('is in use');
+  await first.running.stop();
+
+  const { running, client } = await start({ data });
+  expect(await client.call('lab.describe', null)).toMatchObject({
+    brokers: [{ nodeId: 1 }, { nodeId: 2 }, { nodeId: 3 }],
+    windowSettings: { language: 'ko' },
+  });
+  expect(running.lab.topicNames()).toEqual(['on-three']);
+  await client.call('lab.setBrokerCount', { brokerCount: 1 });
+  expect(running.lab.topicNames()).toEqual(['on-one']);
+});
+
+test('returns to one broker and reports the reason if a port is taken', async () => {
+  const platform = createNodePlatform();
+  const taken = await platform.network.listen(0, () => undefined);
+  onTestFinished(() => taken.close());
+  let listenCount = 0;
+  const network: typeof platform.network = {
+    connect: (...args) => platform.network.connect(...args),
+    // The third listener is that of broker 2.
+    listen: (port, ...rest) => platform.network.listen(++listenCount === 3 ? taken.port : port, ...rest),
+  };
+  const { client } = await start({ platform: { ...platform, network } });
+  await client.call('lab.setBrokerCount', { brokerCount: 3 });
+  expect(await client.call('lab.describe', null)).toMatchObject({
+    brokers: [{ state: 'running' }],
+    brokerFallback: {
+      brokerCount: 3,
+      reason: { text: expect.stringContaining(`Port ${taken.port} is in use`) },
+    },
+  });
+});
+
+test("a snapshot and an offset summary read each partition's leader, and the snapshot boots on one broker", async () => {
+  const folder = createFolder();
+  const data = join(folder, 'data');
+  const { running, client } = await start({ data, brokerCount: 3 });
+  await client.call('topics.create', { topic: 'orders', partitions: 3 });
+  await running.lab.writeSeedRecords('orders', RECORDS);
+  await client.call('broker.crash', { nodeId: 1 });
+  await running.lab.writeSeedRecords('orders', RECORDS);
+  const { value: summary } = await client.call('logs.summary', { topic: null, partition: 0 });
+  expect(summary.partitions.map(({ logEndOffset }) => logEndOffset)).toEqual([2, 2, 2]);
+
+  const path = join(folder, 'orders.fence');
+  const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+  await client.call('snapshots.export', { ...selection, path, scenario: null });
+  const { directory, checks } = await client.call('snapshots.open', { path, upload: null });
+  expect(checks.filter(({ outcome }) => outcome !== 'good')).toEqual([]);
+  const { lab } = (await start({ data: directory })).running;
+  await lab.writeSeedRecords('orders', RECORDS);
+  expect(lab.cluster.metadata.partitions('orders')).toMatchObject(
+    RECORDS.map(() => ({ replicas: [1], highWatermark: 3 })),
+  );
+  await lab.stop();
+
+  await client.call('opened.open', { path: data });
+  const { value: opened } = await client.call('opened.list', null);
+  expect(opened.map((source) => source.path.split('/').at(-1)).slice(1)).toEqual([
+    'broker-1',
+    'broker-2',
+    'broker-3',
+  ]);
+});

@@ -1,0 +1,142 @@
+import { describe, expect, test } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
+import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import { toLogSource } from '#core/lab/logs/cluster-source.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
+
+const ORDERS = { topic: 'orders', partition: 0 };
+/** Simulated time in which each follower completes at least one empty fetch and learns the high watermark. */
+const FETCH_WAIT_MS = 1000;
+
+/** Starts three brokers with the topic `orders`, which broker 2 leads, and the external client `app`. */
+async function start(config: { readonly [key: string]: string } = {}) {
+  const sim = await SimLab.start(3);
+  const { lab } = sim;
+  const overrides = { 'min.insync.replicas': '2' };
+  await lab.cluster.admin.createTopic({ name: 'orders', partitions: 1, replicas: [[2, 3, 1]], overrides });
+  const producer = new KafkaProducer({
+    platform: lab.platform,
+    config: { 'bootstrap.servers': lab.cluster.bootstrap, 'client.id': 'app', ...config },
+  });
+  const settle = <T>(result: T | Promise<T>) => sim.settle(Promise.resolve(result));
+  const calls = createLabHandlers(lab);
+  return {
+    sim,
+    lab,
+    calls,
+    producer,
+    settle,
+    send: () => settle(producer.send({ ...ORDERS, value: 'v' })),
+    kill: (nodeId: number) => settle(calls['broker.crash']({ nodeId })),
+  };
+}
+
+describe('a lab with three brokers', () => {
+  test('follows the leader and the coordinator, and keeps their last state while they are down', async () => {
+    const { sim, lab, calls, producer, settle, send, kill } = await start({ 'transactional.id': 'tx' });
+    const { metadata } = lab.cluster;
+    await settle(producer.initTransactions());
+    producer.beginTransaction();
+    await send();
+    await kill(2);
+    await send();
+    const offsets = { lastStableOffset: 0, highWatermark: 2, logEndOffset: 2 };
+    expect(metadata.partition(ORDERS)).toMatchObject({ leader: 3, isr: [3, 1], ...offsets });
+
+    await settle(sleep(lab.clock, FETCH_WAIT_MS));
+    for (const nodeId of [3, 1]) await kill(nodeId);
+    expect(metadata.partition(ORDERS)).toMatchObject({ leader: -1, ...offsets });
+    expect(metadata.transactions()).toMatchObject([{ transactionalId: 'tx', state: 'Ongoing' }]);
+
+    await settle(calls['broker.start'](null));
+    await settle(producer.commitTransaction());
+    await sim.waitFor(() => expect(metadata.transaction('tx')?.state).toBe('CompleteCommit'));
+    await settle(producer.close(0));
+  });
+
+  test("shows a record to the lab's consumers only when the high watermark passes it", async () => {
+    const { sim, lab, calls, producer, settle, send } = await start({
+      acks: '1',
+      'enable.idempotence': 'false',
+    });
+    const countDelivered = () => lab.delivery('orders', 0, 'read_uncommitted')?.count;
+    lab.watch('orders');
+    await send();
+    await sim.waitFor(() => expect(countDelivered()).toBe(1));
+    await settle(calls['broker.pause']({ nodeId: 3 }));
+    await send();
+    expect([lab.cluster.metadata.partition(ORDERS)?.highWatermark, countDelivered()]).toEqual([1, 1]);
+    await settle(calls['broker.resume']({ nodeId: 3 }));
+    await sim.waitFor(() => expect(countDelivered()).toBe(2));
+    await settle(producer.close(0));
+  });
+
+  test('keeps replication out of the external clients, the faults and the timeline', async () => {
+    const { lab, calls, producer, settle, send, kill } = await start();
+    lab.faults.add({ match: { api: 'Fetch' }, action: { kind: 'hold' }, when: { kind: 'always' } });
+    await send();
+    expect(lab.faults.held).toEqual([]);
+    await kill(1);
+    expect(lab.externalClients.list(lab.epochHistory)).toMatchObject([
+      { clientId: 'app', isConnected: true },
+    ]);
+
+    const { value: items } = await calls['timeline.read']({ sinceSeq: 0 });
+    const sinceSeq = lab.bus.seq;
+    await settle(sleep(lab.clock, FETCH_WAIT_MS));
+    expect((await calls['timeline.read']({ sinceSeq })).value).toEqual([]);
+    expect(items.filter(({ kind }) => kind === 'cluster')).toMatchObject([
+      { type: 'partition.changed', data: { topic: 'orders', isr: [2, 3] } },
+      { type: 'broker.stateChanged', nodeId: 1, data: { state: 'crashed' } },
+    ]);
+    expect(lab.frames.list().find(({ api }) => api.name === 'Produce')?.nodeId).toBe(2);
+    await settle(producer.close(0));
+  });
+
+  test('resets, but runs no lesson, while a broker is paused and another is down', async () => {
+    const { sim, lab, calls, settle, kill } = await start();
+    await settle(calls['broker.pause']({ nodeId: 1 }));
+    await kill(2);
+    expect(() => calls['scenarios.runAll'](null)).toThrow('need every broker');
+    await settle(lab.cluster.admin.deleteTopics(['orders']));
+    await lab.cluster.admin.createTopic({ name: 'orders', partitions: 1, replicas: [[1, 3]], overrides: {} });
+    expect(lab.cluster.metadata.partition(ORDERS)?.topicId).toBe(lab.cluster.metadata.topic('orders')?.id);
+    await settle(calls['lab.reset']({ includeProgress: false }));
+    await sim.waitFor(() => expect(lab.topicNames()).not.toContain('orders'));
+    expect(lab.cluster.control?.brokers().map(({ state }) => state)).toEqual([
+      'running',
+      'running',
+      'running',
+    ]);
+  });
+
+  test.each(['embedded', 'remote'])(
+    'the Doctor reports degraded partitions of the %s cluster',
+    async (kind) => {
+      const { lab, settle, kill } = await start();
+      const { platform, clock } = lab;
+      await lab.cluster.admin.createTopic({
+        name: 'single',
+        partitions: 1,
+        replicas: [[3]],
+        overrides: { 'min.insync.replicas': '2' },
+      });
+      const list = async () => {
+        const settings = { bootstrap: lab.cluster.bootstrap };
+        const cluster =
+          kind === 'remote' ? await settle(RemoteCluster.connect({ platform, settings })) : lab.cluster;
+        const { findings } = await settle(diagnose({ source: toLogSource(cluster), cluster, clock }));
+        if (kind === 'remote') await settle(cluster.close());
+        return findings.map(({ code, topic }) => `${code} ${topic}`);
+      };
+      expect(await list()).toEqual([]);
+      await kill(2);
+      expect(await list()).toEqual(['under-replicated orders']);
+      await kill(3);
+      expect(await list()).toEqual(['offline-partition single', 'below-min-isr orders']);
+    },
+  );
+});
