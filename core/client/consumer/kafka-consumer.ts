@@ -12,11 +12,7 @@ import type {
   GroupComponents,
   KafkaConsumerOptions,
 } from './create-consumer-components.ts';
-import {
-  createConsumerComponents,
-  getConsumedOffsets,
-  getGroupMetadata,
-} from './create-consumer-components.ts';
+import { createConsumerComponents, getConsumedOffsets } from './create-consumer-components.ts';
 import type { ListOffsetData, TimestampQuery } from './fetch/offset-fetcher.ts';
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from './subscription-state.ts';
 
@@ -162,8 +158,9 @@ export class KafkaConsumer {
     return partitions.map((partition) => found.get(partitionName(partition)));
   }
 
+  /** Returns the identity to pass to `sendOffsetsToTransaction`, as of the latest assignment. */
   groupMetadata(): ConsumerGroupMetadata {
-    return getGroupMetadata(this.#components.subscription, this.#requireGroup().membership);
+    return this.#requireGroup().membership.assignedMetadata;
   }
 
   /** Returns the log start offsets, in the order of `partitions`. */

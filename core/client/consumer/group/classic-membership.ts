@@ -47,6 +47,8 @@ export class ClassicMembership {
   readonly #join: GroupJoin;
   readonly #heartbeat: ClassicHeartbeat;
   #generation: Generation = NO_GENERATION;
+  /** The generation of the latest assignment. Unlike `#generation`, it is never reset. */
+  #assignedGeneration: Generation = NO_GENERATION;
   #isRejoinNeeded = true;
   #rejoinReason = '';
   /** True until partitions have been revoked for the next rebalance. */
@@ -86,6 +88,16 @@ export class ClassicMembership {
     const { generationId, memberId } = this.#generation;
     const groupInstanceId = this.#config['group.instance.id'];
     return { groupId: this.#deps.coordinator.groupId, generationId, memberId, groupInstanceId };
+  }
+
+  /**
+   * The member identity for transactional offset commits. An expelled member keeps its stale generation, so that the coordinator
+   * rejects the commit (KIP-447). Without a generation and member ID, it would be accepted as a commit from outside the group.
+   * @see Kafka's `ConsumerCoordinator.groupMetadata`
+   */
+  get assignedMetadata(): ConsumerGroupMetadata {
+    const { generationId, memberId } = this.#assignedGeneration;
+    return { ...this.metadata, generationId, memberId };
   }
 
   get commitBlocker(): CommitBlocker | undefined {
@@ -206,6 +218,7 @@ export class ClassicMembership {
     this.#needsJoinPrepare = true;
     // Discard the assignment if the generation was reset between the join and this poll.
     if (this.#generation.generationId !== joined.generationId) return;
+    this.#assignedGeneration = this.#generation;
     const { partitions } = joined;
     if (!partitions.every((partition) => subscription.isSubscribedTo(partition))) {
       this.requestRejoin('received assignment does not match the current subscription');

@@ -203,6 +203,15 @@ describe('a consumer in a classic group', () => {
     },
   );
 
+  test('keeps its stale group metadata after it is expelled, so that its transaction is fenced', async () => {
+    const consumer = scripted.consumer();
+    consumer.subscribe(['t']);
+    await scripted.poll(consumer, 1000);
+    scripted.heartbeat = 'UNKNOWN_MEMBER_ID';
+    await harness.advance(4000);
+    expect(consumer.groupMetadata()).toMatchObject({ generationId: 1, memberId: 'm-1' });
+  });
+
   test('throws CommitFailedException when committing with a stale generation', async () => {
     const consumer = scripted.consumer();
     consumer.subscribe(['t']);
