@@ -9,6 +9,7 @@ import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { createKafkaError } from '../client-error.ts';
+import { nextClientNumber } from '../client-number.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import { Deadline } from '../deadline.ts';
@@ -25,9 +26,6 @@ const UNKNOWN_TOPIC_RETRIES = 4;
 /** The number of brokers that `requestAny` tries in addition to the bootstrap addresses. */
 const FAILOVER_NODES = 2;
 const KEY_TYPES = { group: 0, transaction: 1 } as const;
-
-/** Process-wide counter for generated client IDs. */
-let nextClientNumber = 1;
 
 export interface AdminOptions {
   readonly platform: ClientPlatform;
@@ -70,7 +68,7 @@ export class AdminDriver {
     this.#platform = platform;
     this.config = readClientConfig(ADMIN_CONFIG, config);
     this.#core = createClientCore(platform, this.config, {
-      clientId: this.config['client.id'] || `adminclient-${nextClientNumber++}`,
+      clientId: this.config['client.id'] || `adminclient-${nextClientNumber(platform, 'admin')}`,
       maxInFlightRequests: Number.POSITIVE_INFINITY,
       observer,
       allowAutoTopicCreation: false,

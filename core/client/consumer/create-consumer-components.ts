@@ -2,6 +2,7 @@ import type { ConsumerConfig } from '#core/config/client/consumer-config.ts';
 import { readConsumerConfig } from '#core/config/client/read-client-config.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import type { RawConfig } from '#core/config/definition/raw-config.ts';
+import { nextClientNumber } from '../client-number.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import { type ClientCore, createClientCore } from '../network/client-core.ts';
@@ -20,9 +21,6 @@ import { SubscriptionState } from './subscription-state.ts';
 
 /** Maximum in-flight requests per connection. */
 const MAX_IN_FLIGHT_REQUESTS = 100;
-
-/** Process-wide counter for generated client IDs. */
-let nextClientNumber = 1;
 
 export interface KafkaConsumerOptions {
   readonly platform: ClientPlatform;
@@ -80,7 +78,7 @@ export function createConsumerComponents(options: KafkaConsumerOptions): Consume
   const subscription = new SubscriptionState();
   const requestedTopics = new Set<string>();
   const core = createClientCore(platform, config, {
-    clientId: resolveClientId(config),
+    clientId: resolveClientId(platform, config),
     maxInFlightRequests: MAX_IN_FLIGHT_REQUESTS,
     observer,
     allowAutoTopicCreation: config['allow.auto.create.topics'],
@@ -205,7 +203,7 @@ function createGroupComponents(
  * Returns the group metadata for offset commits. With manual assignment, the generation is -1 and the member ID is
  * empty.
  */
-export function getGroupMetadata(
+function getGroupMetadata(
   subscription: SubscriptionState,
   membership: ClassicMembership,
 ): ConsumerGroupMetadata {
@@ -222,8 +220,8 @@ export function getConsumedOffsets(subscription: SubscriptionState): readonly Pa
   );
 }
 
-function resolveClientId(config: ConsumerConfig): string {
+function resolveClientId(platform: ClientPlatform, config: ConsumerConfig): string {
   if (config['client.id'] !== '') return config['client.id'];
   const { 'group.id': groupId, 'group.instance.id': instanceId } = config;
-  return `consumer-${groupId ?? 'null'}-${instanceId ?? nextClientNumber++}`;
+  return `consumer-${groupId ?? 'null'}-${instanceId ?? nextClientNumber(platform, 'consumer')}`;
 }

@@ -2,6 +2,7 @@ import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import { readProducerConfig } from '#core/config/client/read-client-config.ts';
 import type { RawConfig } from '#core/config/definition/raw-config.ts';
 import { CODEC, type CodecName, getCompressionLevel } from '#core/protocol/compression/compression.ts';
+import { nextClientNumber } from '../client-number.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
 import {
@@ -81,7 +82,7 @@ export function createProducerComponents(options: KafkaProducerOptions): Produce
   const { values, notes } = readProducerConfig(config, toClientProfile(behavior.release));
   const topics = trackActiveTopics(options, values);
   const core = createClientCore(platform, values, {
-    clientId: resolveClientId(values),
+    clientId: resolveClientId(platform, values),
     maxInFlightRequests: values['max.in.flight.requests.per.connection'],
     observer,
     allowAutoTopicCreation: true,
@@ -229,10 +230,7 @@ function createSendQueue(
   );
 }
 
-/** Process-wide counter for generated client IDs. */
-let nextClientNumber = 1;
-
-function resolveClientId(config: ProducerConfig): string {
+function resolveClientId(platform: ClientPlatform, config: ProducerConfig): string {
   if (config['client.id'] !== '') return config['client.id'];
-  return `producer-${config['transactional.id'] ?? nextClientNumber++}`;
+  return `producer-${config['transactional.id'] ?? nextClientNumber(platform, 'producer')}`;
 }
