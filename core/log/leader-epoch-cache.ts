@@ -1,7 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
 import { LEADER_EPOCH_FILE } from '#core/format/file-names.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
-import { formatCheckpoint, readCheckpoint } from './directory/checkpoint-file.ts';
+import { CheckpointError, formatCheckpoint, readCheckpoint } from './directory/checkpoint-file.ts';
 import type { EpochEndOffset } from './log-types.ts';
 import { syncFile } from './sync-file.ts';
 
@@ -20,6 +20,8 @@ const UNDEFINED_EPOCH_END: EpochEndOffset = { leaderEpoch: -1, endOffset: -1 };
  * @see Kafka's `LeaderEpochFileCache`
  */
 export class LeaderEpochCache {
+  /** True if an OS crash emptied or tore the file, so that recovery must read the epochs from every segment. */
+  readonly wasLost: boolean;
   readonly #disk: Disk;
   readonly #path: string;
   readonly #entries: EpochEntry[] = [];
@@ -29,15 +31,22 @@ export class LeaderEpochCache {
   /** True if the file was written since the last fsync. */
   #isDirty = false;
 
-  /** @throws {CheckpointError} when the file is malformed. */
-  constructor(disk: Disk, directory: string) {
+  /** @throws {CheckpointError} If the file is malformed after a clean shutdown. */
+  constructor(disk: Disk, directory: string, hadCleanShutdown = true) {
     this.#disk = disk;
     this.#path = `${directory}/${LEADER_EPOCH_FILE}`;
-    for (const { epoch, startOffset } of readCheckpoint(disk, this.#path, parseEpochCheckpoint)) {
-      this.#put({ epoch, startOffset: Number(startOffset) });
-      this.#hasFile = true;
+    // `store` renames the file before it is synced.
+    this.wasLost = !hadCleanShutdown && disk.stat(this.#path)?.size === 0;
+    try {
+      for (const { epoch, startOffset } of readCheckpoint(disk, this.#path, parseEpochCheckpoint))
+        this.#put({ epoch, startOffset: Number(startOffset) });
+    } catch (error) {
+      if (hadCleanShutdown || !(error instanceof CheckpointError)) throw error;
+      this.wasLost = true;
     }
-    this.#isStored = true;
+    // A lost file stays until the next `store`, so that an interrupted recovery starts from the first segment again.
+    this.#hasFile = this.wasLost || this.#entries.length > 0;
+    this.#isStored = !this.wasLost;
   }
 
   get entries(): readonly EpochEntry[] {

@@ -2,7 +2,8 @@
  * Loads a partition's log: completes interrupted swaps and deletions, loads the segments, recovers them after an
  * unclean shutdown, finds the log end offset and rebuilds the producer state.
  *
- * The resulting files match Kafka's, but loading is safer in three ways:
+ * The resulting files match Kafka's, but loading is safer in four ways:
+ * - A leader epoch checkpoint that is empty or malformed after an unclean shutdown is rebuilt from the batches.
  * - If the last segment does not match its index, it is recovered even after a clean shutdown.
  * - Offsets that decrease or are out of range for the segment are treated as corruption.
  * - The producer state built during recovery is kept, with five batches per producer. Kafka reloads it from a producer
@@ -60,13 +61,13 @@ interface Truncation {
 
 /**
  * Loads and, if necessary, recovers a log, yielding to the event loop periodically.
- * @throws {CheckpointError} If `leader-epoch-checkpoint` is malformed.
+ * @throws {CheckpointError} If `leader-epoch-checkpoint` is malformed after a clean shutdown.
  * @throws On an I/O error.
  */
 export async function loadLog(options: LoadLogOptions): Promise<LogState> {
   // Run this before listing the directory, because it deletes files.
   recoverTemporaryFiles(options.environment.disk, options.directory);
-  const state = createLogState(options);
+  const state = createLogState(options, options.hadCleanShutdown);
   const truncation: Truncation = { bytes: 0, reason: '' };
   await loadSegments(state, options, truncation);
   if (!options.hadCleanShutdown) await recoverUnflushed(state, options, truncation);
@@ -110,7 +111,7 @@ export function createLog(options: CreateLogOptions): LogState {
   return state;
 }
 
-function createLogState(options: CreateLogOptions): LogState {
+function createLogState(options: CreateLogOptions, hadCleanShutdown = true): LogState {
   const { environment, directory } = options;
   const snapshots = new ProducerSnapshotFiles(environment.disk, directory);
   return new LogState({
@@ -121,7 +122,7 @@ function createLogState(options: CreateLogOptions): LogState {
     config: options.config,
     snapshots,
     producers: new ProducerStateManager(snapshots, environment.settings),
-    epochs: new LeaderEpochCache(environment.disk, directory),
+    epochs: new LeaderEpochCache(environment.disk, directory, hadCleanShutdown),
   });
 }
 
@@ -151,7 +152,7 @@ async function recoverUnflushed(
 ): Promise<void> {
   if (state.segments.count === 0) return;
   let isTruncated = false;
-  const unflushed = state.segments.from(options.recoveryPoint);
+  const unflushed = state.segments.from(state.epochs.wasLost ? 0 : options.recoveryPoint);
   options.task.setRemaining(unflushed.reduce((bytes, { size }) => bytes + size, 0));
   for (const segment of unflushed) {
     if (isTruncated) deleteSegment(state, segment, truncation);

@@ -313,6 +313,16 @@ describe('cleanup of interrupted operations', () => {
   });
 });
 
+test.each([
+  ['empty', ''],
+  ['filled with zeros', '\0'.repeat(8)],
+])('rebuilds a leader epoch checkpoint that a power loss left %s from all segments', async (_, contents) => {
+  rmSync(join(harness.directory, '.kafka_cleanshutdown'), { force: true });
+  writeFileSync(file('leader-epoch-checkpoint'), contents);
+  await withOpenedLog(() => undefined);
+  expect(readFileSync(file('leader-epoch-checkpoint'), 'utf8')).toBe('0\n1\n0 0\n');
+});
+
 test('fsyncs segments recovered after a crash before the recovery point passes them', async () => {
   const synced: string[] = [];
   const disk = new FailingDisk(harness.disk);
