@@ -177,7 +177,8 @@ export class MarkerSender {
     const { shard, metadata } = transaction;
     const error = this.#init.complete(shard, metadata.transactionalId);
     if (error === 'NONE') return;
-    if (error === 'COORDINATOR_NOT_AVAILABLE') {
+    // A storage error is NOT_COORDINATOR. Kafka then moves the partition, but here this coordinator keeps it.
+    if (error === 'COORDINATOR_NOT_AVAILABLE' || error === 'NOT_COORDINATOR') {
       schedule(transaction, 'complete', backoffMs(attempt), () => this.#complete(transaction, attempt + 1));
       return;
     }

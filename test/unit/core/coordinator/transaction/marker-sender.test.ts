@@ -248,12 +248,12 @@ describe('a failed marker write', () => {
 });
 
 describe('the Complete state record', () => {
-  test('is retried while the log is unavailable', async () => {
+  test('is retried while the log is unavailable or the disk is full', async () => {
     const harness = await startInPrepareCommit();
-    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS', 'REQUEST_TIMED_OUT');
+    harness.log.injectedErrors.push('NOT_ENOUGH_REPLICAS', 'KAFKA_STORAGE_ERROR', 'REQUEST_TIMED_OUT');
     await harness.settle(1);
     expect(getState(harness)).toBe('PrepareCommit');
-    await harness.settle(100);
+    await harness.settle(200);
     expect(getState(harness)).toBe('CompleteCommit');
     expect(harness.markers.attempts).toBe(2);
   });
