@@ -1,13 +1,13 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
+import { findFirstIndex } from '#core/base/find-first-index.ts';
 
 interface Timer {
   readonly atMs: number;
-  readonly order: number;
   readonly task: () => void;
 }
 
 /**
- * A deterministic clock that moves only through `advance`. Timers run by due time, then in scheduling order, and
+ * A deterministic clock that moves only when the caller advances it. Timers run by due time, then in scheduling order, and
  * microtasks are drained between them.
  *
  * Wall-clock and monotonic time have different origins so that tests detect code that confuses them.
@@ -15,8 +15,8 @@ interface Timer {
 export class SimClock implements Clock {
   readonly #startMs: number;
   #elapsedMs = 0;
-  #order = 0;
-  readonly #timers = new Set<Timer>();
+  /** The next timer to run is last. */
+  readonly #timers: Timer[] = [];
 
   /** @param startMs The initial wall-clock time, in ms since the Unix epoch. */
   constructor(startMs = 1_700_000_000_000) {
@@ -33,41 +33,44 @@ export class SimClock implements Clock {
 
   /** The number of pending timers. */
   get pendingCount(): number {
-    return this.#timers.size;
+    return this.#timers.length;
   }
 
   schedule(delayMs: number, task: () => void): Cancel {
-    const timer = { atMs: this.#elapsedMs + Math.max(0, delayMs), order: this.#order++, task };
-    this.#timers.add(timer);
-    return () => this.#timers.delete(timer);
+    const timer = { atMs: this.#elapsedMs + Math.max(0, delayMs), task };
+    const timers = this.#timers;
+    timers.splice(
+      findFirstIndex(timers, ({ atMs }) => atMs <= timer.atMs),
+      0,
+      timer,
+    );
+    return () => {
+      const index = timers.lastIndexOf(timer);
+      if (index >= 0) timers.splice(index, 1);
+    };
   }
 
   /** Advances the clock by `byMs`, running the timers that become due. */
   async advance(byMs: number): Promise<void> {
     const untilMs = this.#elapsedMs + byMs;
     await drainMicrotasks();
-    for (let timer = this.#nextDue(untilMs); timer !== undefined; timer = this.#nextDue(untilMs)) {
-      this.#timers.delete(timer);
-      this.#elapsedMs = Math.max(this.#elapsedMs, timer.atMs);
-      timer.task();
-      await drainMicrotasks();
-    }
+    while (this.runNext(untilMs)) await drainMicrotasks();
     this.#elapsedMs = untilMs;
   }
 
-  #nextDue(untilMs: number): Timer | undefined {
-    let next: Timer | undefined;
-    for (const timer of this.#timers) {
-      if (timer.atMs > untilMs) continue;
-      if (
-        next === undefined ||
-        timer.atMs < next.atMs ||
-        (timer.atMs === next.atMs && timer.order < next.order)
-      ) {
-        next = timer;
-      }
-    }
-    return next;
+  /** Advances to the next timer and runs it, without draining microtasks. Returns false if none is due by the monotonic time `untilMs`. */
+  runNext(untilMs: number): boolean {
+    const timer = this.#timers.at(-1);
+    if (timer === undefined || timer.atMs > untilMs) return false;
+    this.#timers.pop();
+    this.#elapsedMs = Math.max(this.#elapsedMs, timer.atMs);
+    timer.task();
+    return true;
+  }
+
+  /** Advances the clock without running timers, as a blocked event loop does. */
+  stall(byMs: number): void {
+    this.#elapsedMs += byMs;
   }
 }
 

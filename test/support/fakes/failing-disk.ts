@@ -10,6 +10,7 @@ export type DiskOperation =
   | 'truncate'
   | 'replace'
   | 'rename'
+  | 'remove'
   | 'sync';
 
 /** A `Disk` wrapper that injects I/O errors. */
@@ -70,6 +71,7 @@ export class FailingDisk implements Disk {
     return this.#disk.statVolume(path);
   }
   remove(path: string): void {
+    this.check('remove', path);
     this.#disk.remove(path);
   }
   removeDirectory(path: string): void {

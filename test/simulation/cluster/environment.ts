@@ -1,0 +1,65 @@
+import { setImmediate } from 'node:timers/promises';
+import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import { FaultyNetwork } from './faulty-network.ts';
+import { SimProcess } from './sim-process.ts';
+import { SimRandom } from './sim-random.ts';
+import { Violation } from './violation.ts';
+
+/** Far more than a run needs. The limit detects a loop that never advances the clock. */
+const TICKS_MAX = 1_000_000;
+
+/** The clock, randomness, network and event loop that all processes of one simulation share. */
+export class Environment {
+  readonly clock = new SimClock();
+  readonly random: SimRandom;
+  readonly network: FaultyNetwork;
+  /** Receives the trace. Tracing does not change the run. */
+  readonly onTrace: ((line: string) => void) | undefined;
+  #failure: Violation | undefined;
+
+  constructor(seed: number, onTrace: ((line: string) => void) | undefined) {
+    this.random = new SimRandom(seed);
+    this.network = new FaultyNetwork(this.clock, this.random, (line) => this.trace(line));
+    this.onTrace = onTrace;
+  }
+
+  createProcess(name: string): SimProcess {
+    return new SimProcess(name, this.clock, this.random);
+  }
+
+  /** Adds a line to the trace, prefixed with the simulated time in ms. */
+  trace(line: string): void {
+    this.onTrace?.(`${this.clock.monotonicMs().toFixed(0).padStart(6)} ${line}`);
+  }
+
+  /** Ends the run. Any error other than a `Violation` is reported as unexpected. */
+  readonly fail = (error: unknown): void => {
+    this.#failure ??=
+      error instanceof Violation
+        ? error
+        : new Violation('errors', error instanceof Error ? `${error.stack}` : `${error}`);
+  };
+
+  /** Runs timers until `main` settles or something fails, and returns the first failure. Runs must not overlap. */
+  async run(main: () => Promise<void>): Promise<Violation | undefined> {
+    let isDone = false;
+    process.on('unhandledRejection', this.fail);
+    main().then(() => {
+      isDone = true;
+    }, this.fail);
+    try {
+      for (let tick = 0; !isDone && this.#failure === undefined; tick++) {
+        // Called from a microtask, `nextTick` waits for the microtask queue to empty. Unlike `setImmediate`, it makes no system call.
+        await new Promise((resolve) => process.nextTick(resolve));
+        if (tick === TICKS_MAX || !this.clock.runNext(Number.POSITIVE_INFINITY))
+          throw new Violation('progress', `the run is stuck after ${tick} ticks`);
+      }
+    } catch (error) {
+      this.fail(error);
+    }
+    // Node reports unhandled rejections only when control returns to its own event loop.
+    await setImmediate();
+    process.off('unhandledRejection', this.fail);
+    return this.#failure;
+  }
+}

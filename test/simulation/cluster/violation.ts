@@ -1,0 +1,21 @@
+/** The name of a checker. See docs/simulation.md. */
+export type CheckerName =
+  | 'durability'
+  | 'idempotence'
+  | 'atomicity'
+  | 'isolation'
+  | 'offsets'
+  | 'replicas'
+  | 'progress'
+  | 'errors';
+
+/** A guarantee that did not hold in a simulation. */
+export class Violation extends Error {
+  override readonly name = 'Violation';
+  readonly checker: CheckerName;
+
+  constructor(checker: CheckerName, message: string) {
+    super(`${checker}: ${message}`);
+    this.checker = checker;
+  }
+}
