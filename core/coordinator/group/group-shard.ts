@@ -30,9 +30,9 @@ import {
 } from './group-records.ts';
 import type { GroupResult } from './group-result.ts';
 import { GroupTable } from './group-table.ts';
-import { createTopicTombstones } from './offsets/offset-deletion.ts';
 import { prepareOffsetExpiry } from './offsets/offset-expiry.ts';
 import { OffsetStore } from './offsets/offset-store.ts';
+import { createTopicTombstones } from './offsets/topic-tombstones.ts';
 
 /** Delay before a failed timer-initiated write is retried. */
 const WRITE_RETRY_BACKOFF_MS = 500;

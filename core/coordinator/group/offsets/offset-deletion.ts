@@ -1,16 +1,14 @@
 /**
- * Deletes committed offsets, including pending transactional offsets, by partition, group or topic.
+ * Deletes committed offsets, including pending transactional offsets, by partition or group.
  * @see Kafka's `OffsetMetadataManager.deleteOffsets`, `ClassicGroup.validateOffsetDelete`
  */
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
-import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { CoordinatorResult } from '../../runtime/coordinator-shard.ts';
 import { CONSUMER_PROTOCOL_TYPE } from '../classic/classic-group.ts';
 import { createConsumerGroupTombstones } from '../consumer/member-records.ts';
-import type { TopicImage } from '../consumer/topic-image.ts';
-import type { GroupRecord, OffsetEntry } from '../group-records.ts';
+import type { GroupRecord } from '../group-records.ts';
 import type { GroupResult } from '../group-result.ts';
 import { GroupResultDraft, responseOnly } from '../group-result.ts';
 import type { GroupShard } from '../group-shard.ts';
@@ -75,33 +73,6 @@ export function prepareGroupDeletion(shard: GroupShard, groupId: string): GroupR
     draft.afterAppend(() => shard.closeGroup(group));
   }
   return draft.build('NONE');
-}
-
-/**
- * Returns tombstones for every group's committed and pending offsets of deleted topics.
- * @param deletedTopics The names of the deleted topics, by topic ID.
- */
-export function createTopicTombstones(
-  { groups, offsets }: GroupShard,
-  deletedTopics: ReadonlyMap<string, string>,
-  topics: TopicImage,
-): GroupRecord[] {
-  const deletedNames = new Set(deletedTopics.values());
-  // Transactional commits have no topic ID, so they are kept if they could belong to a new topic with the same name.
-  const matchesDeletedTopic = ({
-    topic,
-    entry,
-  }: TopicPartition & { readonly entry: OffsetEntry }): boolean =>
-    entry.topicId === ZERO_UUID
-      ? deletedNames.has(topic) && topics.byName(topic) === undefined
-      : deletedTopics.has(entry.topicId);
-  return [...groups.all()].flatMap(({ groupId }) => {
-    const topicPartitions = new Map<string, TopicPartition>();
-    for (const stored of [...offsets.all(groupId), ...offsets.allPending(groupId)]) {
-      if (matchesDeletedTopic(stored)) topicPartitions.set(partitionName(stored), stored);
-    }
-    return [...topicPartitions.values()].map((topicPartition) => createTombstone(groupId, topicPartition));
-  });
 }
 
 function createTombstone(group: string, { topic, partition }: TopicPartition): GroupRecord {
