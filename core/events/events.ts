@@ -120,6 +120,18 @@ export const EVENTS = {
     readonly assigned?: { readonly producerId: number; readonly producerEpoch: number } | undefined;
     /** The size of the record batches in a Fetch response. */
     readonly fetchedBytes?: number | undefined;
+    /** The offsets that a Fetch response with records returned to a consumer, for up to 20 partitions. `toOffset` is exclusive. */
+    readonly fetched?:
+      | {
+          readonly isReadCommitted: boolean;
+          readonly ranges: readonly {
+            readonly topic: string;
+            readonly partition: number;
+            readonly fromOffset: number;
+            readonly toOffset: number;
+          }[];
+        }
+      | undefined;
     /** The node ID of the first coordinator in a FindCoordinator response. */
     readonly coordinatorId?: number | undefined;
   }>('The broker completed a request.', 'high'),

@@ -72,6 +72,7 @@ import type {
 } from './views/lab-views.ts';
 import { BROKER_COUNTS } from './views/lab-views.ts';
 import type { LogSourceView } from './views/log-source-views.ts';
+import type { ReplicaDiagramView } from './views/replica-views.ts';
 import type { ProducerDiagramView } from './views/producer-diagram-views.ts';
 import type { RequestDetailsView, RequestListView } from './views/request-views.ts';
 import type { CourseText } from './views/scenario-text.ts';
@@ -412,6 +413,8 @@ export const labContract = {
 
   /** Returns the producer diagram, or null if no producer in the scope has reported a record. */
   'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),
+  /** Returns the replica diagram of a partition of the scope's first topic, or null if it does not exist or there is one broker. */
+  'diagrams.replicas': query(object({ ...diagramScope.entries, partition: integerBetween(0, PARTITIONS_MAX) })).returns<ReplicaDiagramView | null>(),
 
   /** Lists the consumer groups, or returns null if the source lacks `__consumer_offsets`. */
   'groups.list': query(object(sourceRef)).returns<readonly GroupView[] | null>(),

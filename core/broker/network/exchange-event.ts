@@ -2,9 +2,11 @@
 
 import type { EventPayload } from '#core/events/events.ts';
 import type { SentBatch } from '#core/events/sent-batch.ts';
+import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import {
   findTopicName,
@@ -19,6 +21,7 @@ type Message = { readonly [field: string]: unknown };
 const PARTITIONS_MAX = 20;
 /** Maximum nesting depth of topics and partitions in a message. */
 const DEPTH_MAX = 4;
+const READ_COMMITTED = 1;
 
 /** The APIs whose arrival is published. Polling requests such as Fetch and Heartbeat would flood the journal. */
 export const ARRIVAL_APIS: ReadonlySet<string> = new Set([
@@ -85,7 +88,7 @@ export function toExchangeEvent(
     transactionalId: listTransactionalIds(exchange)[0] ?? null,
     ...findProducer(exchange),
     partitions: listPartitions(request, topics),
-    ...describeResult(exchange),
+    ...describeResult(exchange, topics),
   };
 }
 
@@ -97,17 +100,34 @@ function listPartitions(request: Message, topics: TopicNameResolver): readonly s
   return partitions;
 }
 
-function describeResult({
-  api,
-  version,
-  response,
-}: CompletedExchange): Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes' | 'coordinatorId'> {
+function describeFetch(
+  { clientId, request, response }: CompletedExchange,
+  topics: TopicNameResolver,
+): Pick<EventPayload<'frame.exchanged'>, 'fetchedBytes' | 'fetched'> {
+  const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
+  const fetched = responses.flatMap((topic) =>
+    topic.partitions.flatMap(({ partitionIndex: partition, records }) =>
+      records?.length ? { topic, partition, records } : [],
+    ),
+  );
+  const fetchedBytes = fetched.reduce((sum, { records }) => sum + records.length, 0);
+  if (fetchedBytes === 0 || isBrokerClientId(clientId)) return { fetchedBytes };
+  const ranges = fetched.slice(0, PARTITIONS_MAX).map(({ topic, partition, records }) => {
+    const batches = [...iterateBatches(records)];
+    const fromOffset = batches[0]?.baseOffset ?? 0;
+    const toOffset = (batches.at(-1)?.lastOffset ?? -1) + 1;
+    return { topic: findTopicName(topic, topics) ?? '', partition, fromOffset, toOffset };
+  });
+  return { fetchedBytes, fetched: { isReadCommitted: request['isolationLevel'] === READ_COMMITTED, ranges } };
+}
+
+function describeResult(
+  exchange: CompletedExchange,
+  topics: TopicNameResolver,
+): Pick<EventPayload<'frame.exchanged'>, 'assigned' | 'fetchedBytes' | 'fetched' | 'coordinatorId'> {
+  const { api, version, response } = exchange;
   if (response === null) return {};
-  if (api.key === Fetch.key) {
-    const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
-    const fetched = responses.flatMap(({ partitions }) => partitions);
-    return { fetchedBytes: fetched.reduce((sum, { records }) => sum + (records?.length ?? 0), 0) };
-  }
+  if (api.key === Fetch.key) return describeFetch(exchange, topics);
   if (api.key === FindCoordinator.key) {
     const { coordinators, nodeId } = response as Partial<ResponseData<typeof FindCoordinator>>;
     return { coordinatorId: coordinators?.[0]?.nodeId ?? nodeId };

@@ -4,7 +4,7 @@ import type { ProduceCheck } from '#core/events/produce-checks.ts';
 import type { RecordPreview, SentBatch } from '#core/events/sent-batch.ts';
 import type { FencingView } from './client-views.ts';
 
-/** A role of the broker. Each has its own lifeline, although one broker performs them all. */
+/** A role of a broker. Each has its own lifeline, even if one broker performs them all. */
 export type BrokerRole = 'leader' | 'transactionCoordinator' | 'groupCoordinator';
 /** A broker role, or an index into `SequenceView.clients`. */
 export type Lifeline = BrokerRole | number;
@@ -50,6 +50,8 @@ type LeaderNote = PartitionNote & {
 
 type ItemFields = {
   request: ClientMessage & {
+    /** The broker that received it, if there are several. */
+    readonly nodeId?: number | undefined;
     /** Null for a polling request, such as Fetch. */
     readonly details: EventPayload<'frame.received'> | null;
     readonly resend: ResendConfidence | null;
@@ -108,7 +110,19 @@ type ItemFields = {
     readonly isTimeout: boolean;
   };
   sendFailed: { readonly client: number; readonly error: string };
-  broker: { readonly change: 'stopped' | 'crashed' | 'started' };
+  broker: {
+    readonly change: 'stopped' | 'crashed' | 'started' | 'paused' | 'resumed';
+    /** Set if there are several brokers. */
+    readonly nodeId?: number;
+  };
+  leaderChanged: PartitionNote & {
+    readonly role: Exclude<BrokerRole, 'groupCoordinator'>;
+    /** −1 if the partition has no leader. */
+    readonly leader: number;
+    readonly leaderEpoch: number;
+    /** The new leader's log end offset, if it lacks records that the previous leader had appended. */
+    readonly missingFromOffset: number | undefined;
+  };
   fold: {
     /** The number of requests that this item collapses, by API. */
     readonly counts: { readonly [api: string]: number };
@@ -171,7 +185,12 @@ export type SequenceView = {
   readonly clients: readonly SequenceClient[];
   readonly omittedClients: number;
   /** The broker's lifelines, each with the partitions, transactional IDs or groups that it serves. */
-  readonly roles: readonly { readonly role: BrokerRole; readonly subjects: readonly string[] }[];
+  readonly roles: readonly {
+    readonly role: BrokerRole;
+    readonly subjects: readonly string[];
+    /** The brokers that are known to have the role after the last item. Empty if there is only one broker. */
+    readonly nodeIds: readonly number[];
+  }[];
   /** The origin of the displayed times. */
   readonly startedAtMs: number;
   /** Oldest first. */

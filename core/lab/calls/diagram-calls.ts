@@ -1,12 +1,17 @@
 import { Task } from '#core/base/task.ts';
 import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
+import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
 import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers that build diagrams from recorded events. */
 export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
+  const findLiveCluster = ({ runId, untilSeq }: DiagramScope) => (runId === null && untilSeq === null ? lab.cluster : undefined);
   return {
+    'diagrams.replicas': (query) =>
+      buildReplicaView(lab.recordedEvents(query.runId), query, findLiveCluster(query), new Task({ clock: lab.clock })),
     'diagrams.producer': (scope) => buildProducerDiagram(lab.recordedEvents(scope.runId).events, scope),
     'diagrams.sequence': (query) =>
       buildSequenceView(
@@ -16,7 +21,7 @@ export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
           findProcessId: (clientId) => lab.processes.findProcessId(clientId),
           epochHistory: lab.epochHistory,
           startedAtMs: lab.startedAtMs,
-          metadata: lab.cluster.metadata,
+          live: findLiveCluster(query),
         },
         new Task({ clock: lab.clock }),
       ),

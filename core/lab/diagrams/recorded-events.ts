@@ -1,4 +1,8 @@
+import type { YieldingTask } from '#core/base/task.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+
+/** Events replayed between checks for whether to yield. Reading the clock costs about as much as replaying an event. */
+const YIELD_CHECK_EVENTS = 256;
 
 /** The retained events of the lab or of one scenario run. */
 export interface RecordedEvents {
@@ -8,4 +12,21 @@ export interface RecordedEvents {
   readonly isComplete: boolean;
   /** True if the broker events come from a broker other than the lab's. */
   readonly isSeparateBroker?: boolean;
+}
+
+/**
+ * Passes the events up to a sequence number to `apply`, or all of them if it is null. Yields to the event loop periodically,
+ * so that the broker is not blocked.
+ */
+export async function replayEvents(
+  events: readonly AnyEvent[],
+  untilSeq: number | null,
+  task: YieldingTask,
+  apply: (event: AnyEvent) => void,
+): Promise<void> {
+  for (const [index, event] of events.entries()) {
+    if (index % YIELD_CHECK_EVENTS === 0) await task.yieldIfDue();
+    if (untilSeq !== null && event.seq > untilSeq) return;
+    apply(event);
+  }
 }

@@ -17,7 +17,7 @@ export interface Attempt {
    * The base offsets at which the batch was appended. Shared by all its attempts, because a delayed original can be appended
    * after its retry.
    */
-  readonly stored: { readonly offsets: number[]; resend?: ResendConfidence };
+  readonly stored: { offsets: number[]; resend?: ResendConfidence };
   /** True once no further retry of this attempt is expected: it succeeded, used acks=0, or has been resent. */
   isSettled: boolean;
 }
@@ -39,6 +39,11 @@ export function recordAttempt(attempts: Attempt[], request: Request, batch: Sent
 /** Records that an attempt was appended. Returns the evidence that it duplicates a stored batch, if any. */
 export function recordAppend({ stored }: Attempt, baseOffset: number): ResendConfidence | null {
   return stored.offsets.push(baseOffset) > 1 ? (stored.resend ?? null) : null;
+}
+
+/** Discards the appends at or above an offset after the log has lost them, so that a retry is not taken for a duplicate. */
+export function forgetAppends(attempts: readonly Attempt[], fromOffset: number): void {
+  for (const { stored } of attempts) stored.offsets = stored.offsets.filter((offset) => offset < fromOffset);
 }
 
 function isSameBatch(earlier: Attempt, request: Request, batch: SentBatch): boolean {

@@ -7,7 +7,7 @@ import type { Attempt } from '../../history/batch-attempts.ts';
 import { findBrokerRole, type Participants } from './participants.ts';
 import { PartitionReplay } from './partition-replay.ts';
 
-type Position = Pick<AnyEvent, 'seq' | 'atMs'>;
+type Position = Pick<AnyEvent, 'seq' | 'atMs' | 'nodeId'>;
 
 const FAULT_DELIVERIES = {
   loseRequest: 'lost',
@@ -95,17 +95,24 @@ export class ExchangeReplay {
         this.#onSendResult(event);
         break;
       case 'log.recovered':
-        this.#findPartition(event.data)?.truncate(event.data.logEndOffset);
+        if (event.nodeId === undefined) this.#findPartition(event.data)?.truncate(event.data.logEndOffset);
         break;
       case 'topic.deleted':
         for (const [name, log] of this.partitions)
           if (log.toView().topic === event.data.topic) this.partitions.delete(name);
         break;
       case 'broker.stopped':
-        for (const { held } of this.#open.values()) if (held !== undefined) held.delivery = 'lost';
-        this.#open.clear();
-        this.#awaited.clear();
+        this.#onBrokerStopped(event);
     }
+  }
+
+  #onBrokerStopped({ nodeId }: Position): void {
+    for (const [frame, { held, request }] of this.#open) {
+      if (request.nodeId !== nodeId) continue;
+      if (held !== undefined) held.delivery = 'lost';
+      this.#open.delete(frame);
+    }
+    for (const [connection, { request }] of this.#awaited) if (request.nodeId === nodeId) this.#awaited.delete(connection);
   }
 
   #onReceived(event: LabEvent<'frame.received'>): void {
@@ -123,12 +130,12 @@ export class ExchangeReplay {
   }
 
   #onExchanged(event: LabEvent<'frame.exchanged'>): void {
-    const { seq, data } = event;
+    const { data } = event;
     const { frame, assigned, fetchedBytes, coordinatorId, partitionErrors } = data;
     const isShownPolling = !this.#attempts.has(frame) && (this.#showsPolling || Boolean(fetchedBytes));
     const exchange =
       this.#open.get(frame) ??
-      (isShownPolling ? this.#addRequest({ seq, atMs: data.receivedAtMs }, data, null) : undefined);
+      (isShownPolling ? this.#addRequest({ ...event, atMs: data.receivedAtMs }, data, null) : undefined);
     this.#completedAttempts = this.#attempts.get(frame) ?? [];
     this.#open.delete(frame);
     this.#attempts.delete(frame);
@@ -342,7 +349,7 @@ export class ExchangeReplay {
 
   /** Draws a request, unless its client is out of scope. */
   #addRequest(
-    { seq, atMs }: Position,
+    { seq, atMs, nodeId }: Position,
     { frame, api, clientId }: Pick<EventPayload<'frame.received'>, 'frame' | 'api' | 'clientId'>,
     details: EventPayload<'frame.received'> | null,
   ): OpenExchange | undefined {
@@ -360,6 +367,7 @@ export class ExchangeReplay {
         frame,
         api,
         delivery: 'delivered',
+        nodeId,
         details,
         resend: null,
       },

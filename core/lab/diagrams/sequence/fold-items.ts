@@ -46,7 +46,7 @@ function isNotable(item: SequenceItem): boolean {
     case 'process':
       return item.change !== 'began';
     default:
-      return ['deduplicated', 'rejected', 'markerRejected', 'noResponse', 'sendFailed', 'broker'].includes(
+      return ['deduplicated', 'rejected', 'markerRejected', 'noResponse', 'sendFailed', 'broker', 'leaderChanged'].includes(
         item.kind,
       );
   }

@@ -7,7 +7,7 @@ type ProcessEvent = Extract<
   { type: 'process.started' | 'process.stateChanged' | 'process.belief' }
 >;
 
-/** Turns the state changes of the lab's processes and of the broker into notes. */
+/** Turns the state changes of the lab's processes and of a single broker into notes. */
 export class LifecycleReplay {
   readonly #items: SequenceItem[];
   readonly #clients: Participants['clients'];
@@ -26,7 +26,7 @@ export class LifecycleReplay {
       const client = this.#clients.findIndex(({ process }) => process === data.process);
       const change = client < 0 ? undefined : this.#toChange(event);
       if (change !== undefined) this.#add({ kind: 'process', seq, atMs, client, change });
-    } else if (this.#items.length > 0) {
+    } else if (this.#items.length > 0 && event.nodeId === undefined) {
       if (type === 'broker.started') {
         // The coordinator loads its state while the broker is still starting.
         const last = this.#items.findLastIndex(

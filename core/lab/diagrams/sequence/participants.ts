@@ -2,6 +2,7 @@ import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type { BrokerRole, SequenceClient } from '#core/lab-api/views/sequence-views.ts';
+import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 
 const CLIENTS_MAX = 4;
 const TRANSACTION_APIS = new Set(['AddPartitionsToTxn', 'AddOffsetsToTxn', 'EndTxn']);
@@ -100,6 +101,7 @@ function collectActivity(events: readonly AnyEvent[]): ReadonlyMap<string, Clien
   for (const { type, data } of events) {
     if (type === 'process.started') getActivity(data.clientId).process = data.process;
     if (type !== 'frame.received' && type !== 'frame.exchanged') continue;
+    if (isBrokerClientId(data.clientId)) continue;
     const activity = getActivity(data.clientId);
     if (type === 'frame.exchanged' && data.api !== 'Fetch') continue;
     activity.apis.add(data.api);

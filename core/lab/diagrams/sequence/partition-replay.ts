@@ -9,7 +9,7 @@ import type {
   ResendConfidence,
 } from '#core/lab-api/views/sequence-views.ts';
 import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
-import { type Attempt, recordAppend, recordAttempt } from '../../history/batch-attempts.ts';
+import { type Attempt, forgetAppends, recordAppend, recordAttempt } from '../../history/batch-attempts.ts';
 
 const CELLS_MAX = 12;
 const PRODUCERS_MAX = 3;
@@ -77,8 +77,10 @@ export class PartitionReplay {
     return batches.slice(batches.indexOf(stored) + 1).some(({ offsets }) => offsets.length > 0);
   }
 
-  /** Removes the cells at or above an offset, as log recovery does. */
+  /** Removes the cells at or above an offset, which log recovery removed or a new leader does not have. */
   truncate(offset: number): void {
+    for (const attempts of this.#attemptsByClient.values()) forgetAppends(attempts, offset);
+    if (this.outcome !== null && 'offset' in this.outcome && this.outcome.offset >= offset) this.outcome = null;
     this.#cells = this.#cells.filter((cell) => cell.offset < offset);
   }
 

@@ -2,11 +2,12 @@ import type { YieldingTask } from '#core/base/task.ts';
 import { comparePartitions, parsePartitionName } from '#core/base/topic-partition.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { PartitionLogTail, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
-import type { ClusterMetadata } from '../../cluster/cluster.ts';
 import type { EpochHistory } from '../../history/epoch-history.ts';
-import type { RecordedEvents } from '../recorded-events.ts';
+import { ClusterReplay, type LiveCluster } from '../cluster-replay.ts';
+import { type RecordedEvents, replayEvents } from '../recorded-events.ts';
 import { CoordinatorReplay } from './coordinator-replay.ts';
 import { ExchangeReplay } from './exchange-replay.ts';
+import { FailoverReplay } from './failover-replay.ts';
 import { foldItems } from './fold-items.ts';
 import { LifecycleReplay } from './lifecycle-replay.ts';
 import { findParticipants, type Participants } from './participants.ts';
@@ -14,8 +15,8 @@ import { orderPipelinedResponses } from './pipelined-responses.ts';
 
 const ITEMS_MAX = 200;
 const LOGS_MAX = 3;
-/** Events replayed between checks for whether to yield. Reading the clock costs about as much as replaying an event. */
-const YIELD_CHECK_EVENTS = 256;
+
+type RoleSubjects = Omit<SequenceView['roles'][number], 'nodeIds'>;
 
 interface SequenceContext {
   readonly findProcessId: (clientId: string) => string | null;
@@ -26,10 +27,10 @@ interface SequenceContext {
    */
   readonly startedAtMs: number;
   /**
-   * The source of the open transaction's start time. Unlike the time in a recorded event, it is adjusted when the system
-   * clock is set back.
+   * Supplies the current leaders and the open transaction's start time if the diagram follows the latest events. Unlike
+   * the time in a recorded event, that time is adjusted when the system clock is set back.
    */
-  readonly metadata?: Pick<ClusterMetadata, 'transaction'>;
+  readonly live?: LiveCluster | undefined;
 }
 
 /**
@@ -39,28 +40,28 @@ interface SequenceContext {
 export async function buildSequenceView(
   { events, isComplete, isSeparateBroker }: RecordedEvents,
   query: InputOf<'diagrams.sequence'>,
-  { findProcessId, epochHistory, startedAtMs, metadata }: SequenceContext,
+  { findProcessId, epochHistory, startedAtMs, live }: SequenceContext,
   task: YieldingTask,
 ): Promise<SequenceView> {
   const participants = findParticipants(events, query, findProcessId);
   const all: SequenceItem[] = [];
   const exchanges = new ExchangeReplay(all, participants, query.showsPolling ?? false);
   const coordinator = new CoordinatorReplay(all, participants.transactionalIds, epochHistory);
+  const cluster = new ClusterReplay(participants);
   const lifecycle = new LifecycleReplay(all, participants.clients);
-  for (const [index, event] of events.entries()) {
-    if (index % YIELD_CHECK_EVENTS === 0) await task.yieldIfDue();
-    if (query.untilSeq !== null && event.seq > query.untilSeq) break;
+  const failovers = new FailoverReplay(all, participants, cluster, exchanges);
+  await replayEvents(events, query.untilSeq, task, (event) => {
+    failovers.apply(event);
+    cluster.apply(event);
     exchanges.apply(event);
     coordinator.apply(event);
     lifecycle.apply(event);
-  }
+  });
+  if (live !== undefined) cluster.update(live);
   const folded = foldItems(all, query.expanded ?? []);
   const items = folded.slice(-ITEMS_MAX);
   const state = all.findLast((item) => item.kind === 'state')?.change;
-  const current =
-    state && query.runId === null && query.untilSeq === null
-      ? metadata?.transaction(state.transactionalId)
-      : undefined;
+  const current = state && live?.metadata.transaction(state.transactionalId);
   const logs = selectLogs(participants, exchanges);
   return {
     clients: participants.clients.map((client, index) => ({
@@ -68,7 +69,7 @@ export async function buildSequenceView(
       producerId: findProducerId(all, index),
     })),
     omittedClients: participants.omittedClients,
-    roles: listRoles(participants, items),
+    roles: listRoles(participants, items).map((role) => ({ ...role, nodeIds: cluster.listBrokers(role.role) })),
     startedAtMs: (query.runId !== null && isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
     // Reorder only scenario recordings. In a live diagram, rows would move whenever a late producer report arrived.
     items: query.runId === null ? items : orderPipelinedResponses(items, events),
@@ -99,8 +100,8 @@ function findProducerId(items: readonly SequenceItem[], client: number): number 
 function listRoles(
   { partitions, transactionalIds, groupIds }: Participants,
   items: readonly SequenceItem[],
-): SequenceView['roles'] {
-  const roles: SequenceView['roles'] = [
+): readonly RoleSubjects[] {
+  const roles: readonly RoleSubjects[] = [
     { role: 'leader', subjects: [...partitions].sort() },
     { role: 'transactionCoordinator', subjects: [...transactionalIds] },
     { role: 'groupCoordinator', subjects: [...groupIds] },

@@ -1,0 +1,88 @@
+/** The views of the replica diagram. Null stands for a value that the recorded events do not reveal. */
+import type { RecordPreview } from '#core/events/sent-batch.ts';
+import type { BrokerState } from './lab-views.ts';
+import type { BrokerRole, LogCell } from './sequence-views.ts';
+
+/** The controller's state of a partition. */
+export type Leadership = {
+  /** −1 if the partition has no leader. */
+  readonly leader: number;
+  readonly leaderEpoch: number;
+  readonly replicas: readonly number[];
+  readonly isr: readonly number[];
+  /** The eligible leader replicas (KIP-966). */
+  readonly elr?: readonly number[] | undefined;
+};
+
+/** A record, a marker, or a whole batch if it has too many records to show. Its offset and leader epoch identify it. */
+export type ReplicaCell = Pick<LogCell, 'baseOffset' | 'offset' | 'lastOffset'> & {
+  readonly leaderEpoch: number;
+  readonly record: RecordPreview | null;
+  readonly marker: '' | 'COMMIT' | 'ABORT';
+  /** True if it was acknowledged to its producer, and the current leader does not have it. */
+  readonly isLost: boolean;
+};
+
+/** A cell in the log of one replica. */
+export type StoredCell = ReplicaCell & {
+  /** The transaction status according to this replica's markers. */
+  readonly status: LogCell['status'];
+  /** `replicated` if the leader has it below the high watermark. */
+  readonly replication: 'replicated' | 'unreplicated' | 'truncated' | 'unknown';
+};
+
+/** The broker's response to the Produce request that wrote or retried a cell. */
+export type AckView = ReplicaCell & {
+  readonly frame: number;
+  readonly nodeId: number;
+  readonly status: 'waiting' | 'acknowledged' | 'deduplicated' | 'failed' | 'noResponse';
+  readonly errorCode: number;
+};
+
+/** A broker and its replica of the partition. */
+export type ReplicaView = {
+  readonly nodeId: number;
+  readonly state: BrokerState | null;
+  /** The roles that it has for the transactions and groups of the diagram's clients. */
+  readonly coordinates: readonly Exclude<BrokerRole, 'leader'>[];
+  readonly logEndOffset: number | null;
+  /** The cells in the diagram's columns, including truncated ones. */
+  readonly cells: readonly StoredCell[];
+};
+
+/** The acknowledged records that the current leader does not have. */
+export type LossView = {
+  readonly first: ReplicaCell;
+  readonly recordCount: number;
+  /** The broker that acknowledged the first one. */
+  readonly nodeId: number;
+  /** True if no replica has the first one any more. */
+  readonly isTruncated: boolean;
+};
+
+/** The replica diagram: one partition's ACKs, replicas and fetched records on a common offset axis. */
+export type ReplicaDiagramView = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly leadership: Leadership;
+  /** The high watermark of the leader, or of the last one if there is none. */
+  readonly highWatermark: number | null;
+  /** In ascending order. A gap stands for the omitted offsets up to the next column. */
+  readonly columns: readonly { readonly offset: number; readonly isGap: boolean }[];
+  readonly brokers: readonly ReplicaView[];
+  readonly acks: readonly AckView[];
+  /** The `acks` setting of the latest Produce request; −1 means all. */
+  readonly requiredAcks: number | null;
+  readonly acknowledgedCount: number;
+  /** The latest Produce request, if the broker rejected it without appending. */
+  readonly rejection: { readonly frame: number; readonly errorCode: number } | null;
+  /** The records in Fetch responses to consumers, without those that a consumer skips: markers and, with read_committed, aborted records. */
+  readonly fetched: readonly ReplicaCell[];
+  /** Null if no consumer has fetched from the partition. */
+  readonly fetchedCount: number | null;
+  readonly loss: LossView | null;
+  /** False if the partition is older than the recorded events, so that cells and counts cover only its end. */
+  readonly isComplete: boolean;
+  /** Whether the UI can open the bytes of requests and batches. */
+  readonly hasBytes: boolean;
+};

@@ -1,0 +1,66 @@
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+import type { ClusterReplay } from '../cluster-replay.ts';
+import type { ExchangeReplay } from './exchange-replay.ts';
+import type { Participants } from './participants.ts';
+
+/** Turns the state changes of several brokers, and the leader changes that affect the participants, into notes. */
+export class FailoverReplay {
+  readonly #items: SequenceItem[];
+  readonly #participants: Participants;
+  readonly #cluster: ClusterReplay;
+  readonly #exchanges: ExchangeReplay;
+  /** By node ID and partition name. */
+  readonly #logEndOffsets = new Map<string, number>();
+  /** The offsets that the leaders appended since the first recorded event, by partition name. The end is exclusive. */
+  readonly #appended = new Map<string, { readonly start: number; end: number }>();
+
+  /**
+   * @param items Receives the items.
+   * @param cluster Must receive each event after this object, so that it still has the previous state.
+   */
+  constructor(items: SequenceItem[], participants: Participants, cluster: ClusterReplay, exchanges: ExchangeReplay) {
+    this.#items = items;
+    this.#participants = participants;
+    this.#cluster = cluster;
+    this.#exchanges = exchanges;
+  }
+
+  apply(event: AnyEvent): void {
+    const { seq, atMs, nodeId, type, data } = event;
+    if (type === 'partition.changed') this.#onPartitionChanged(event);
+    if (nodeId === undefined) return;
+    if (type === 'log.appended' || type === 'replica.appended' || type === 'log.truncated') {
+      const name = partitionName(data);
+      const end = type === 'log.truncated' ? data.logEndOffset : data.lastOffset + 1;
+      this.#logEndOffsets.set(`${nodeId} ${name}`, end);
+      if (type === 'log.appended') this.#appended.set(name, { start: this.#appended.get(name)?.start ?? data.baseOffset, end });
+    } else if (this.#items.length === 0) return;
+    else if (type === 'broker.started') this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: 'started' });
+    else if (type === 'broker.stopped')
+      this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: data.clean ? 'stopped' : 'crashed' });
+    else if (type === 'broker.stateChanged') {
+      const hasResumed = data.state === 'running' && this.#cluster.states.get(nodeId) === 'paused';
+      if (hasResumed || data.state === 'paused')
+        this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: hasResumed ? 'resumed' : 'paused' });
+    }
+  }
+
+  #onPartitionChanged({ seq, atMs, data }: LabEvent<'partition.changed'>): void {
+    const { topic, partition, leader, leaderEpoch, cause } = data;
+    const name = partitionName(data);
+    const role = this.#cluster.storesTransactions(data) ? 'transactionCoordinator' : 'leader';
+    if (role === 'leader' && !this.#participants.partitions.has(name)) return;
+    if (this.#items.length === 0 || cause === 'created' || cause === 'isrShrunk' || cause === 'isrExpanded') return;
+    if (this.#cluster.partitions.get(name)?.leader === leader) return;
+    const appended = role === 'leader' && leader >= 0 ? this.#appended.get(name) : undefined;
+    const end = this.#logEndOffsets.get(`${leader} ${name}`) ?? appended?.start ?? 0;
+    const missingFromOffset = appended !== undefined && end < appended.end ? end : undefined;
+    if (appended !== undefined && missingFromOffset !== undefined) {
+      appended.end = end;
+      this.#exchanges.partitions.get(name)?.truncate(end);
+    }
+    this.#items.push({ kind: 'leaderChanged', seq, atMs, role, topic, partition, leader, leaderEpoch, missingFromOffset });
+  }
+}
