@@ -4,6 +4,7 @@ import { hexViewEn } from '../drawings/hex-view/en.ts';
 import { demoEn } from '../features/demo/en.ts';
 import { diagramsEn } from '../features/diagrams/en.ts';
 import { producerDiagramEn } from '../features/diagrams/producer/en.ts';
+import { replicaEn } from '../features/diagrams/replica/en.ts';
 import { sequenceEn } from '../features/diagrams/sequence/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
 import { findingsEn } from '../features/doctor/state/en.ts';
@@ -46,6 +47,7 @@ export const en = {
   ...logsEn,
   ...clientsEn,
   ...producerDiagramEn,
+  ...replicaEn,
   ...sandboxEn,
   ...scenariosEn,
   ...snapshotsEn,

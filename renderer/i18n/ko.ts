@@ -4,6 +4,7 @@ import { drawingsKo } from '../drawings/ko.ts';
 import { demoKo } from '../features/demo/ko.ts';
 import { diagramsKo } from '../features/diagrams/ko.ts';
 import { producerDiagramKo } from '../features/diagrams/producer/ko.ts';
+import { replicaKo } from '../features/diagrams/replica/ko.ts';
 import { sequenceKo } from '../features/diagrams/sequence/ko.ts';
 import { doctorKo } from '../features/doctor/ko.ts';
 import { findingsKo } from '../features/doctor/state/ko.ts';
@@ -47,6 +48,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...logsKo,
   ...clientsKo,
   ...producerDiagramKo,
+  ...replicaKo,
   ...sandboxKo,
   ...scenariosKo,
   ...snapshotsKo,

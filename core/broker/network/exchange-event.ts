@@ -112,13 +112,23 @@ function describeFetch(
   );
   const fetchedBytes = fetched.reduce((sum, { records }) => sum + records.length, 0);
   if (fetchedBytes === 0 || isBrokerClientId(clientId)) return { fetchedBytes };
-  const ranges = fetched.slice(0, PARTITIONS_MAX).map(({ topic, partition, records }) => {
-    const batches = [...iterateBatches(records)];
-    const fromOffset = batches[0]?.baseOffset ?? 0;
-    const toOffset = (batches.at(-1)?.lastOffset ?? -1) + 1;
-    return { topic: findTopicName(topic, topics) ?? '', partition, fromOffset, toOffset };
-  });
+  const ranges = fetched.slice(0, PARTITIONS_MAX).map(({ topic, partition, records }) => ({ topic: findTopicName(topic, topics) ?? '', partition, ...findOffsetRange(records) }));
   return { fetchedBytes, fetched: { isReadCommitted: request['isolationLevel'] === READ_COMMITTED, ranges } };
+}
+
+/** Returns the offsets of the complete batches, up to the first one that is corrupt or in a legacy format. */
+function findOffsetRange(records: Buffer): { fromOffset: number; toOffset: number } {
+  const range = { fromOffset: 0, toOffset: 0 };
+  try {
+    for (const batch of iterateBatches(records)) {
+      if (batch.magic < 2) break;
+      if (batch.start === 0) range.fromOffset = batch.baseOffset;
+      range.toOffset = batch.lastOffset + 1;
+    }
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error;
+  }
+  return range;
 }
 
 function describeResult(

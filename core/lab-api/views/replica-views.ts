@@ -19,6 +19,9 @@ export type ReplicaCell = Pick<LogCell, 'baseOffset' | 'offset' | 'lastOffset'> 
   readonly leaderEpoch: number;
   readonly record: RecordPreview | null;
   readonly marker: '' | 'COMMIT' | 'ABORT';
+  /** The number of the request that wrote it. Absent for a marker, or if it is unknown. */
+  readonly produceFrame: number | undefined;
+  readonly isOnLeader: boolean;
   /** True if it was acknowledged to its producer, and the current leader does not have it. */
   readonly isLost: boolean;
 };

@@ -4,6 +4,8 @@ const SPELLINGS = {
   hw: ['HW', 'high watermark', '하이 워터마크'],
   leo: ['LEO', 'log end offset', '로그 끝 오프셋'],
   isr: ['ISR'],
+  elr: ['ELR'],
+  minIsr: ['min.insync.replicas'],
   pid: ['PID', 'producer ID', '프로듀서 ID'],
   epoch: ['epoch', '에포크'],
   leaderEpoch: ['leader epoch', '리더 에포크'],

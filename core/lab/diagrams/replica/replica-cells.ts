@@ -106,7 +106,7 @@ export class ReplicaCells {
   /** Returns a cell per record if all of them have previews, and otherwise one cell for the batch. */
   #toCells(batch: ReplicatedBatch): readonly ReplicaCell[] {
     const { baseOffset, lastOffset, leaderEpoch, records } = batch;
-    const cell = { baseOffset, leaderEpoch, marker: batch.append?.marker ?? '', isLost: this.#isLost(batch) };
+    const cell = { baseOffset, leaderEpoch, marker: batch.append?.marker ?? '', produceFrame: batch.append?.frame, isOnLeader: this.#isOnLeader(batch), isLost: this.#isLost(batch) };
     if (records.length < countRecords([batch]))
       return [{ ...cell, offset: baseOffset, lastOffset, record: records[0] ?? null }];
     return records.map((record, i) => ({ ...cell, offset: baseOffset + i, lastOffset: baseOffset + i, record }));
@@ -115,9 +115,12 @@ export class ReplicaCells {
   #findReplication(batch: ReplicatedBatch): StoredCell['replication'] {
     const { highWatermark } = this.#leaderLog;
     if (highWatermark === null) return 'unknown';
+    return this.#isOnLeader(batch) && batch.lastOffset < highWatermark ? 'replicated' : 'unreplicated';
+  }
+
+  #isOnLeader(batch: ReplicatedBatch): boolean {
     // The leader's copy of a batch can precede the recorded events only if the original append does.
-    const isOnLeader = this.#onLeader.has(batch) || batch.append === undefined;
-    return isOnLeader && batch.lastOffset < highWatermark ? 'replicated' : 'unreplicated';
+    return this.#onLeader.has(batch) || batch.append === undefined;
   }
 
   #isLost(batch: ReplicatedBatch): boolean {

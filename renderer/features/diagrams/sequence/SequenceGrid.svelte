@@ -120,7 +120,7 @@
   class:roomy={heads.length <= 2}
 >
   <div class="heads" class:scrolled={lastScroll.scrollTop > 0}>
-    {#each heads as { title, detail }, index (index)}
+    {#each heads as { title, detail, remark }, index (index)}
       <div
         class="head"
         class:client={index < view.clients.length}
@@ -129,6 +129,9 @@
       >
         <b>{title}</b>
         <span class="mono truncate">{detail}</span>
+        {#if remark}
+          <span class="truncate">{remark}</span>
+        {/if}
       </div>
     {/each}
   </div>

@@ -5,6 +5,7 @@
   import { GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import type { SequenceLabel } from './sequence-labels.ts';
+  import { isBand } from './sequence-layout.ts';
 
   interface Props {
     readonly item: SequenceItem;
@@ -24,7 +25,7 @@
   class="note"
   class:client={'client' in item}
   class:leader={'producers' in item}
-  class:band={item.kind === 'fold' || item.kind === 'broker'}
+  class:band={isBand(item)}
   style:--tone={label.glyph && `var(--${GLYPH_COLOURS[label.isFailure ? 'fails' : label.glyph]})`}
 >
   <b class="title">

@@ -13,7 +13,7 @@ import type { Translate } from '../../../i18n/use-text.svelte.ts';
 export interface SequenceLabel {
   readonly title: string;
   readonly detail?: string | undefined;
-  /** A fault that affected a message, or the cause of a note. */
+  /** A fault that affected a message, the cause of a note, or the brokers that have a lifeline's role. */
   readonly remark?: string | undefined;
   /** The icon. It also determines the colour, unless `isFailure` is set. */
   readonly glyph?: GlyphName | undefined;
@@ -30,6 +30,8 @@ const PROCESS_GLYPHS = {
   restarted: 'running',
   failed: 'fenced',
 } as const;
+
+const BROKER_GLYPHS = { stopped: 'dead', crashed: 'dead', started: 'running', paused: 'frozen', resumed: 'running' } as const;
 
 const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
 
@@ -54,8 +56,9 @@ export function describeLifelines({ clients, roles }: SequenceView, t: Translate
         ? { title: clientId || name, detail: pid || name }
         : { title: `${name} ${label}`, detail: pid || clientId };
     }),
-    ...roles.map(({ role, subjects }) => ({
+    ...roles.map(({ role, subjects, nodeIds }) => ({
       title: t(role === 'leader' && subjects.length === 0 ? 'sequence.broker' : `sequence.role.${role}`),
+      remark: nodeIds.length > 0 ? t('sequence.brokers', { count: nodeIds.length, nodeIds: nodeIds.join(', ') }) : undefined,
       detail:
         role === 'leader'
           ? formatPartitions(subjects, t)
@@ -72,8 +75,11 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
     roles.some(({ role, subjects }) => role === lifeline && subjects.length > 1);
   const detail = isShared('leader') && 'topic' in item ? partitionName(item) : undefined;
   switch (item.kind) {
-    case 'request':
-      return { ...describeRequest(item, t), remark: describeDelivery(item, t) };
+    case 'request': {
+      const label = describeRequest(item, t);
+      const target = item.nodeId === undefined ? '' : ` → ${t('sequence.brokers', { count: 1, nodeIds: item.nodeId })}`;
+      return { ...label, title: label.title + target, remark: describeDelivery(item, t) };
+    }
     case 'response': {
       const label = describeResponse(item, t);
       const subject = item.inReplyTo ? `${formatRecords(item.inReplyTo, 1, t).trimEnd()}: ` : '';
@@ -129,7 +135,7 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
 }
 
 function describeNotice(
-  item: SequenceItem<'process' | 'noResponse' | 'sendFailed' | 'broker' | 'fold'>,
+  item: SequenceItem<'process' | 'noResponse' | 'sendFailed' | 'broker' | 'leaderChanged' | 'fold'>,
   t: Translate,
 ): SequenceLabel {
   switch (item.kind) {
@@ -153,10 +159,19 @@ function describeNotice(
       return { title: t('sequence.sendFailed', item), glyph: 'fails' };
     case 'broker':
       return {
-        title: t(`sequence.broker.${item.change}`),
-        glyph: item.change === 'started' ? 'running' : 'dead',
+        title: t(`sequence.broker.${item.change}`, { nodeId: item.nodeId ?? 'only' }),
+        glyph: BROKER_GLYPHS[item.change],
         isFailure: item.change === 'crashed',
       };
+    case 'leaderChanged': {
+      const { role, leader, leaderEpoch, missingFromOffset: offset } = item;
+      const params = { role, leader, leaderEpoch, partition: partitionName(item) };
+      return {
+        title: t(leader < 0 ? 'sequence.noLeader' : 'sequence.leaderChanged', params),
+        remark: offset === undefined ? undefined : t('sequence.missingRecords', { offset }),
+        glyph: leader < 0 || offset !== undefined ? 'fails' : 'running',
+      };
+    }
     case 'fold':
       return {
         title: join(...Object.entries(item.counts).map(([api, count]) => `${api} × ${formatCount(count)}`)),

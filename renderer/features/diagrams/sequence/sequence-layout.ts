@@ -36,6 +36,11 @@ export function getSpacerName(item: SequenceItem): string | undefined {
   return item.kind === 'request' && ALIGNED_APIS.has(item.api) ? item.api : undefined;
 }
 
+/** Returns true for an item that spans all lifelines. */
+export function isBand({ kind }: SequenceItem): boolean {
+  return kind === 'fold' || kind === 'broker' || kind === 'leaderChanged';
+}
+
 function isOtherExchange(a: SequenceItem, b: SequenceItem): boolean {
   return 'frame' in a && 'frame' in b && a.frame !== b.frame;
 }
@@ -51,8 +56,7 @@ export function placeItems({ clients, roles, items }: SequenceView): readonly Pl
       : clients.length + roles.findIndex(({ role }) => role === lifeline);
   const placed: PlacedItem[] = [];
   for (const item of items) {
-    const isBand = item.kind === 'fold' || item.kind === 'broker';
-    const shape = 'to' in item ? 'arrow' : isBand ? 'band' : 'note';
+    const shape = 'to' in item ? 'arrow' : isBand(item) ? 'band' : 'note';
     const from = toIndex('to' in item ? item.from : findLifeline(item));
     const to = 'to' in item ? toIndex(item.to) : from;
     const last = placed.at(-1);
@@ -92,7 +96,10 @@ export function findSpans(
     } else if (item.kind === 'process') {
       update('paused', from, row, item.change === 'paused');
       update('down', from, row, item.change === 'killed' || item.change === 'exited');
-    } else if (item.kind === 'broker') {
+    } else if (item.kind === 'leaderChanged') {
+      const index = roles.findIndex(({ role, subjects }) => role === item.role && subjects.length === 1);
+      if (index >= 0) update('down', clients.length + index, row, item.leader < 0);
+    } else if (item.kind === 'broker' && item.nodeId === undefined) {
       for (const index of roles.keys())
         update('down', clients.length + index, row, item.change !== 'started');
     } else if (item.kind === 'noResponse') {

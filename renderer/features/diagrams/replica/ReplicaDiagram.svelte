@@ -1,0 +1,92 @@
+<script lang="ts">
+  /** The replicas of one partition, between the ACKs to its producers and the records that its consumers fetched. */
+  import type { Snippet } from 'svelte';
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import TermText from '../../../ui/terms/TermText.svelte';
+  import DiagramFrame from '../DiagramFrame.svelte';
+  import { useDiagrams } from '../diagrams-store.svelte.ts';
+  import ReplicaRows from './ReplicaRows.svelte';
+  import ReplicaTable from './ReplicaTable.svelte';
+  import type { SelectMark } from './replica-labels.ts';
+
+  interface Props {
+    /** Its first topic is drawn. */
+    readonly scope: DiagramScope;
+    readonly partition?: number;
+    /** Replaces the partition's name. */
+    readonly chooser?: Snippet;
+    /** The controls of a broker. */
+    readonly controls?: Snippet<[nodeId: number]>;
+  }
+
+  const { scope, partition = 0, chooser, controls }: Props = $props();
+  const { t } = useText();
+  const labWindow = useLabWindow();
+  const { session, selection } = labWindow;
+  const diagram = useDiagrams().watch(
+    () => ({ ...scope, partition }),
+    (current) => session.call('diagrams.replicas', { ...current, partition }),
+  );
+  const view = $derived(diagram.value);
+
+  /** Opens a request, or a batch that the leader's log has. */
+  const select: SelectMark = (mark) => {
+    if (!view?.hasBytes) return;
+    if ('frame' in mark) labWindow.selectFrame(mark.frame);
+    else if (mark.isOnLeader) selection.selectBatch(view, mark.baseOffset, mark.offset);
+    else if (mark.produceFrame !== undefined) labWindow.selectFrame(mark.produceFrame);
+  };
+</script>
+
+{#snippet table()}
+  {#if view}
+    <ReplicaTable {view} onSelect={select} />
+  {/if}
+{/snippet}
+
+{#snippet note()}
+  <TermText text={t(view?.isComplete === false ? 'replica.incomplete' : 'replica.legend')} />
+{/snippet}
+
+{#if view}
+  {@const { leader, leaderEpoch, replicas, isr, elr = [] } = view.leadership}
+  <div class="summary">
+    {#if chooser}
+      {@render chooser()}
+    {:else}
+      <b class="mono truncate">{partitionName(view)}</b>
+    {/if}
+    <span class="space">{t('replica.factor', { count: replicas.length })}</span>
+    <span>{t('replica.leader')} <b>{leader < 0 ? t('replica.none') : t('replica.broker', { nodeId: leader })}</b></span>
+    <span><TermText text={t('replica.leaderEpoch')} /> <b>{leaderEpoch}</b></span>
+    <span><TermText text="ISR" /> <b>{isr.toSorted((a, b) => a - b).join(', ') || t('replica.none')}</b></span>
+    {#if elr.length > 0}
+      <span><TermText text="ELR" /> <b>{elr.toSorted((a, b) => a - b).join(', ')}</b></span>
+    {/if}
+  </div>
+  <DiagramFrame label={t('replica.name')} {table} {note}>
+    <ReplicaRows {view} {controls} onSelect={select} />
+  </DiagramFrame>
+{:else if diagram.isLoaded}
+  <EmptyState title={t('replica.empty')} />
+{/if}
+
+<style>
+  .summary {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 14px;
+    padding: 3px var(--pad-panel);
+    border-bottom: 1px solid var(--line);
+    color: var(--text-2);
+    white-space: nowrap;
+  }
+  b {
+    color: var(--text-1);
+  }
+</style>

@@ -1,0 +1,169 @@
+<script lang="ts">
+  /** The log of one replica, with its leader epochs above, and its log end offset and the high watermark below. */
+  import type { Snippet } from 'svelte';
+  import type { ReplicaDiagramView, ReplicaView, StoredCell } from '#core/lab-api/views/replica-views.ts';
+  import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
+  import { formatOffsets } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
+  import { findColumn, formatCell, formatStatus, listFlags, type SelectMark } from './replica-labels.ts';
+
+  interface Props {
+    readonly view: ReplicaDiagramView;
+    readonly broker: ReplicaView;
+    readonly onSelect: SelectMark;
+    /** Shown after the last column. */
+    readonly notice: Snippet | undefined;
+  }
+
+  const { view, broker, onSelect, notice }: Props = $props();
+  const { t } = useText();
+  const stored = $derived(broker.cells.filter(({ replication }) => replication !== 'truncated'));
+  const epochStarts = $derived(stored.filter((cell, i) => cell.leaderEpoch !== stored[i - 1]?.leaderEpoch));
+
+  /** Returns true for a truncated record whose offset has been written again. */
+  const isReplaced = ({ replication, offset }: StoredCell) =>
+    replication === 'truncated' && offset < (broker.logEndOffset ?? 0);
+</script>
+
+<div class="lane" {@attach attachRovingTabindex}>
+  {#each epochStarts as { offset, leaderEpoch }, index (offset)}
+    {@const next = epochStarts[index + 1]}
+    <span
+      class="epoch truncate"
+      style:grid-column="{findColumn(view, offset)} / {next ? findColumn(view, next.offset) : -1}"
+      title={t('replica.epochStart', { leaderEpoch })}
+      >{t('replica.epochStart', { leaderEpoch })}</span
+    >
+  {/each}
+  {#each view.columns as { offset, isGap }, index (offset)}
+    {#if isGap && offset < (broker.logEndOffset ?? 0)}
+      <span class="gap" style:grid-column={index + 1} title={t('replica.gap')}>…</span>
+    {/if}
+  {/each}
+  {#each broker.cells as cell (`${cell.leaderEpoch} ${cell.offset} ${cell.replication === 'truncated'}`)}
+    {@const tone = cell.isLost ? 'fails' : cell.status}
+    {@const offsets = formatOffsets(cell.offset, cell.lastOffset)}
+    {@const description = `${formatCell(cell, t)}, ${t('sequence.offset', { count: cell.lastOffset - cell.offset + 1, offsets })}: ${formatStatus(cell, t)}`}
+    <button
+      type="button"
+      class={[cell.replication, { replaced: isReplaced(cell), toned: tone !== 'plain' }]}
+      style:grid-column={findColumn(view, cell.offset)}
+      style:--tone="var(--{GLYPH_COLOURS[tone]})"
+      style:--tint="var(--{GLYPH_BACKGROUNDS[tone]})"
+      title={description}
+      aria-label={description}
+      onclick={() => onSelect(cell)}
+    >
+      <b class="mono truncate">{formatCell(cell, t)}</b>
+      <span class="truncate"
+        >{cell.replication === 'truncated'
+          ? t('replica.replication.truncated')
+          : t('replica.offset', { offsets, status: cell.status })}</span
+      >
+    </button>
+  {/each}
+  {#each listFlags(view, broker) as { offset, label } (offset)}
+    <div class="flag" style:grid-column={findColumn(view, offset)}><b class="mono">{label}</b></div>
+  {/each}
+  {#if broker.logEndOffset === null && view.leadership.replicas.includes(broker.nodeId)}
+    <span class="unknown">{t('replica.unknownEnd')}</span>
+  {/if}
+  {#if notice}
+    <div class="notice">{@render notice()}</div>
+  {/if}
+</div>
+
+<style>
+  .lane {
+    display: grid;
+    grid-template: 1fr auto [cell] minmax(auto, 3.25rem) [flag] auto 1fr / var(--columns);
+    padding: 1px 0 1px var(--pad-panel);
+  }
+  .epoch {
+    grid-row: 2;
+    padding-left: 5px;
+    color: var(--text-2);
+    font-size: var(--fs-micro);
+  }
+  .gap,
+  .unknown {
+    grid-row: cell;
+    place-self: center;
+    color: var(--text-2);
+  }
+  .unknown {
+    grid-column: 1 / -1;
+  }
+  button {
+    display: grid;
+    grid-row: cell;
+    align-content: center;
+    min-width: 0;
+    min-height: 2.25rem;
+    margin-inline: 3px;
+    padding-inline: 6px;
+    border: 1px solid var(--tone);
+    border-radius: var(--r-1);
+    background: var(--tint);
+    color: var(--text-2);
+    font-size: var(--fs-micro);
+    line-height: 1.25;
+    text-align: left;
+  }
+  button b {
+    color: var(--text-1);
+    font-size: var(--fs-base);
+  }
+  .replicated {
+    border-bottom-width: 3px;
+  }
+  .toned {
+    color: var(--tone);
+  }
+  .unreplicated {
+    border-style: dashed;
+    background: none;
+  }
+  .truncated {
+    border: 2px dotted var(--tone);
+  }
+  .truncated b {
+    color: inherit;
+    text-decoration: line-through;
+  }
+  .replaced {
+    grid-row: 1;
+    align-self: end;
+    min-height: var(--hit-min);
+  }
+  .replaced span {
+    display: none;
+  }
+  .flag {
+    display: grid;
+    grid-row: 1 / -1;
+    align-content: end;
+    justify-content: start;
+    width: 0;
+    border-left: 2px dotted var(--offset-hw);
+    margin: -1px 0 -1px -1px;
+  }
+  .flag b {
+    padding-inline: 4px;
+    background: var(--bg-4);
+    font-size: var(--fs-micro);
+    white-space: nowrap;
+  }
+  .lane::after {
+    content: "";
+    grid-area: flag / 1;
+    height: 1rem;
+  }
+  .notice {
+    grid-area: 1 / -2 / 5;
+    align-self: center;
+    padding-inline: 14px;
+    contain: inline-size;
+  }
+</style>

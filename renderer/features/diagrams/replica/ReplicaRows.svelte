@@ -1,0 +1,205 @@
+<script lang="ts">
+  /** The rows of the replica diagram. They share one set of columns, so that an offset is a vertical line. */
+  import type { Snippet } from 'svelte';
+  import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
+  import { formatErrorLabel } from '../../../drawings/error-labels.ts';
+  import Glyph from '../../../drawings/glyphs/Glyph.svelte';
+  import { GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
+  import ReplicaHeader from './ReplicaHeader.svelte';
+  import ReplicaLane from './ReplicaLane.svelte';
+  import { ACK_GLYPHS, findColumn, formatAck, formatCell, type SelectMark } from './replica-labels.ts';
+
+  interface Props {
+    readonly view: ReplicaDiagramView;
+    readonly controls: Snippet<[nodeId: number]> | undefined;
+    readonly onSelect: SelectMark;
+  }
+
+  /** The width that the row headers and the loss notice need beside the columns, and the width of a column at full size. */
+  const SIDES_WIDTH_PX = 580;
+  const COLUMN_WIDTH_PX = 110;
+
+  const { view, controls, onSelect }: Props = $props();
+  const { t } = useText();
+  let width = $state(0);
+  const { loss, rejection } = $derived(view);
+  const isWide = $derived(width >= SIDES_WIDTH_PX + view.columns.length * COLUMN_WIDTH_PX);
+  const columns = $derived(view.columns.map(({ isGap }) => (isGap ? '1.5rem' : 'minmax(3.5rem, 7.5rem)')).join(' '));
+  /** The broker whose row has the loss notice. Without room, the notice is below the rows. */
+  const noticeNodeId = $derived(isWide ? loss?.nodeId : undefined);
+</script>
+
+{#snippet lossNotice()}
+  {#if loss}
+    {@const params = { nodeId: loss.nodeId, record: formatCell(loss.first, t, loss.recordCount), offset: loss.first.offset }}
+    {@const kind = loss.isTruncated ? 'truncated' : 'pending'}
+    <p class="loss">
+      <b><Glyph name="fails" size={14} /> {t(`replica.loss.${kind}`, params)}</b>
+      {t(`replica.loss.${kind}.detail`, params)}
+    </p>
+  {/if}
+{/snippet}
+
+<div class="rows" class:narrow={width < 760} style:--columns="{columns} minmax(6rem, 1fr)" bind:clientWidth={width}>
+  <div class="row" role="group" aria-label={t('sequence.role.producer')}>
+    <div class="head">
+      <b>{t('sequence.role.producer')}</b>
+      {#if view.requiredAcks !== null}<span class="mono">acks={view.requiredAcks < 0 ? 'all' : view.requiredAcks}</span>{/if}
+      <p>{t('replica.acknowledged', { count: view.acknowledgedCount })}</p>
+    </div>
+    <div class="marks" {@attach attachRovingTabindex}>
+      {#each view.acks as ack (`${ack.frame} ${ack.offset}`)}
+        {@const isLost = ack.isLost && ACK_GLYPHS[ack.status] === 'holds'}
+        <button
+          type="button"
+          class:lost={isLost}
+          style:grid-column={findColumn(view, ack.offset)}
+          style:color={ACK_GLYPHS[ack.status] === 'holds' ? undefined : `var(--${GLYPH_COLOURS[ACK_GLYPHS[ack.status]]})`}
+          title="{formatCell(ack, t)}: {formatAck(ack, t)}"
+          onclick={() => onSelect(ack)}
+        >
+          <Glyph name={ACK_GLYPHS[ack.status]} isInherited />
+          <span class="truncate">{t(`replica.ack.${ack.status}`, { record: formatCell(ack, t) })}</span>
+        </button>
+      {/each}
+      {#if rejection}
+        <button type="button" class="rejection" onclick={() => onSelect(rejection)}>
+          <Glyph name="rejected" isInherited />
+          {t('replica.rejected', { error: formatErrorLabel(rejection.errorCode) })}
+        </button>
+      {/if}
+    </div>
+  </div>
+  {#each view.brokers as broker (broker.nodeId)}
+    <div
+      class="row broker {broker.state}"
+      class:leader={broker.nodeId === view.leadership.leader}
+      role="group"
+      aria-label={t('replica.broker', { nodeId: broker.nodeId })}
+    >
+      <div class="head"><ReplicaHeader {broker} leadership={view.leadership} {controls} /></div>
+      <ReplicaLane {view} {broker} {onSelect} notice={broker.nodeId === noticeNodeId ? lossNotice : undefined} />
+    </div>
+  {/each}
+  {#if view.fetchedCount !== null}
+    <div class="row" role="group" aria-label={t('sequence.role.consumer')}>
+      <div class="head">
+        <b>{t('sequence.role.consumer')}</b>
+        <span>{t('replica.fetched', { count: view.fetchedCount })}</span>
+      </div>
+      <div class="marks" {@attach attachRovingTabindex}>
+        {#each view.fetched as cell (`${cell.leaderEpoch} ${cell.offset}`)}
+          <button
+            type="button"
+            class="mono"
+            style:grid-column={findColumn(view, cell.offset)}
+            title={formatCell(cell, t)}
+            onclick={() => onSelect(cell)}
+          >
+            <span class="truncate">{formatCell(cell, t)}</span>
+          </button>
+        {/each}
+      </div>
+    </div>
+  {/if}
+</div>
+{#if !isWide && loss}
+  <div class="notice">{@render lossNotice()}</div>
+{/if}
+
+<style>
+  .rows {
+    --head-width: 15.5rem;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    overflow: auto;
+    font-size: var(--fs-dense);
+  }
+  .narrow {
+    --head-width: 11.5rem;
+  }
+  .row {
+    display: grid;
+    grid-template-columns: var(--head-width) 1fr;
+  }
+  .row + .row {
+    border-top: 1px solid var(--line);
+  }
+  .broker {
+    flex: 1;
+  }
+  .leader {
+    background: var(--bg-well);
+  }
+  .paused {
+    background: repeating-linear-gradient(135deg, var(--hatch) 0 2px, transparent 2px 8px);
+  }
+  .crashed,
+  .stopped {
+    background: var(--process-dead-tint);
+  }
+  .head {
+    align-content: center;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 2px 6px;
+    padding: 3px 8px 3px var(--pad-panel);
+    border-right: 1px solid var(--line);
+    color: var(--text-2);
+  }
+  .head > b {
+    color: var(--text-1);
+    font-size: var(--fs-read);
+  }
+  .head > p {
+    width: 100%;
+  }
+  .marks {
+    display: grid;
+    grid-auto-flow: dense;
+    grid-template-columns: var(--columns);
+    align-content: center;
+    gap: 2px 0;
+    padding: 3px 0 3px var(--pad-panel);
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    min-width: 0;
+    height: var(--hit-min);
+    margin-inline: 3px;
+    padding-inline: 6px;
+    border-radius: var(--r-1);
+    background: var(--bg-3);
+    white-space: nowrap;
+  }
+  .lost {
+    border: 1px solid;
+    background: var(--status-aborted-tint);
+    color: var(--result-fails);
+    font-weight: var(--fw-strong);
+  }
+  .rejection {
+    grid-column: 1 / -1;
+    justify-self: start;
+    color: var(--status-rejected);
+  }
+  .notice {
+    padding: 3px var(--pad-panel);
+    border-top: 1px solid var(--line);
+  }
+  .loss {
+    color: var(--text-2);
+    font-size: var(--fs-base);
+  }
+  .loss b {
+    display: block;
+    color: var(--result-fails);
+    font-size: var(--fs-lead);
+  }
+</style>
