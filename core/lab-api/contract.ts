@@ -72,8 +72,8 @@ import type {
 } from './views/lab-views.ts';
 import { BROKER_COUNTS } from './views/lab-views.ts';
 import type { LogSourceView } from './views/log-source-views.ts';
-import type { ReplicaDiagramView } from './views/replica-views.ts';
 import type { ProducerDiagramView } from './views/producer-diagram-views.ts';
+import type { ReplicaDiagramView } from './views/replica-views.ts';
 import type { RequestDetailsView, RequestListView } from './views/request-views.ts';
 import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
@@ -85,6 +85,7 @@ import type { OwnershipView } from './workspace.ts';
 const PARTITIONS_MAX = 100_000;
 
 const noInput = null_();
+const replicaCount = integerBetween(1, 2 ** 15 - 1);
 const nodeId = integerBetween(0, 2 ** 31 - 1);
 const processRef = object({ process: pipe(string(), minLength(1), maxLength(16)) });
 /** Selects one embedded broker, or all of them if null. */
@@ -322,7 +323,13 @@ export const labContract = {
 
   'topics.list': query(noInput).returns<readonly SandboxTopicView[]>(),
   /** Creates a sandbox topic with size-based retention. */
-  'topics.create': command(object({ topic, partitions: partitionCount })).returns<null>(),
+  'topics.create': command(
+    object({
+      topic,
+      partitions: partitionCount,
+      replication: optional(object({ replicationFactor: replicaCount, minIsr: replicaCount })),
+    }),
+  ).returns<null>(),
   /** Raises the partition count of a sandbox topic to `partitions`. */
   'topics.grow': command(object({ topic, partitions: partitionCount })).returns<null>(),
   /** Deletes a sandbox topic and the lab processes that write to it. The caller must have obtained confirmation. */
@@ -414,7 +421,9 @@ export const labContract = {
   /** Returns the producer diagram, or null if no producer in the scope has reported a record. */
   'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),
   /** Returns the replica diagram of a partition of the scope's first topic, or null if it does not exist or there is one broker. */
-  'diagrams.replicas': query(object({ ...diagramScope.entries, partition: integerBetween(0, PARTITIONS_MAX) })).returns<ReplicaDiagramView | null>(),
+  'diagrams.replicas': query(
+    object({ ...diagramScope.entries, partition: integerBetween(0, PARTITIONS_MAX) }),
+  ).returns<ReplicaDiagramView | null>(),
 
   /** Lists the consumer groups, or returns null if the source lacks `__consumer_offsets`. */
   'groups.list': query(object(sourceRef)).returns<readonly GroupView[] | null>(),

@@ -21,15 +21,19 @@ export interface LabClientOptions {
   readonly cluster: Cluster;
 }
 
-/** Creates a topic with the cluster's default replication factor through the admin client, so that the request is validated and recorded. */
+/**
+ * Creates a topic through the admin client, so that the request is validated and recorded.
+ * @param replicationFactor −1 selects the cluster's default.
+ */
 export function createTopic(
   options: LabClientOptions,
   name: string,
   partitions: number,
   configs?: NewTopic['configs'],
+  replicationFactor = -1,
 ): Promise<void> {
   return withAdmin(options, (admin) =>
-    admin.createTopics([{ name, partitions, replicationFactor: -1, configs }]),
+    admin.createTopics([{ name, partitions, replicationFactor, configs }]),
   );
 }
 

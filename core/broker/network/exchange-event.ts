@@ -3,6 +3,7 @@
 import type { EventPayload } from '#core/events/events.ts';
 import type { SentBatch } from '#core/events/sent-batch.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
+import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
@@ -112,7 +113,13 @@ function describeFetch(
   );
   const fetchedBytes = fetched.reduce((sum, { records }) => sum + records.length, 0);
   if (fetchedBytes === 0 || isBrokerClientId(clientId)) return { fetchedBytes };
-  const ranges = fetched.slice(0, PARTITIONS_MAX).map(({ topic, partition, records }) => ({ topic: findTopicName(topic, topics) ?? '', partition, ...findOffsetRange(records) }));
+  const ranges = fetched
+    .slice(0, PARTITIONS_MAX)
+    .map(({ topic, partition, records }) => ({
+      topic: findTopicName(topic, topics) ?? '',
+      partition,
+      ...findOffsetRange(records),
+    }));
   return { fetchedBytes, fetched: { isReadCommitted: request['isolationLevel'] === READ_COMMITTED, ranges } };
 }
 

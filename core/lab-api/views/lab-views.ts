@@ -236,6 +236,15 @@ export type SandboxTopicView = {
   readonly retentionBytes: number | null;
   /** Set for a topic of a remote cluster that the lab did not create, and so cannot change. */
   readonly isForeign?: true | undefined;
+  /** Set if the lab has several brokers. `minIsr` is the effective `min.insync.replicas`, and `leader` is −1 if there is none. */
+  readonly replication?: {
+    readonly minIsr: number;
+    readonly partitions: readonly {
+      readonly leader: number;
+      readonly replicas: readonly number[];
+      readonly isr: readonly number[];
+    }[];
+  };
 };
 
 /** A batch that the broker rejected. The UI shows it after the end of the partition's log. */

@@ -1,6 +1,6 @@
 import { Task } from '#core/base/task.ts';
-import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
 import type { Lab } from '../lab.ts';
@@ -8,10 +8,16 @@ import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers that build diagrams from recorded events. */
 export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
-  const findLiveCluster = ({ runId, untilSeq }: DiagramScope) => (runId === null && untilSeq === null ? lab.cluster : undefined);
+  const findLiveCluster = ({ runId, untilSeq }: DiagramScope) =>
+    runId === null && untilSeq === null ? lab.cluster : undefined;
   return {
     'diagrams.replicas': (query) =>
-      buildReplicaView(lab.recordedEvents(query.runId), query, findLiveCluster(query), new Task({ clock: lab.clock })),
+      buildReplicaView(
+        lab.recordedEvents(query.runId),
+        query,
+        findLiveCluster(query),
+        new Task({ clock: lab.clock }),
+      ),
     'diagrams.producer': (scope) => buildProducerDiagram(lab.recordedEvents(scope.runId).events, scope),
     'diagrams.sequence': (query) =>
       buildSequenceView(

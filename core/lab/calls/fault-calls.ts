@@ -13,12 +13,17 @@ export function createFaultCalls({ faults, bus, cluster }: Lab): NamespaceHandle
     'faults.list': () =>
       withSequence(bus, {
         rules: faults.rules,
-        held: faults.held.map(({ exchange: { frame, clientId, api }, response }) => ({
-          frame,
-          clientId,
-          api: api.name,
-          phase: response === undefined ? 'request' : 'response',
-        })),
+        // The messages of a `fromBroker` rule are released together, by removing the rule.
+        held: faults.held
+          .filter(
+            ({ faultId }) => !faults.rules.some(({ id, rule }) => id === faultId && rule.match.fromBroker),
+          )
+          .map(({ exchange: { frame, clientId, api }, response }) => ({
+            frame,
+            clientId,
+            api: api.name,
+            phase: response === undefined ? 'request' : 'response',
+          })),
       }),
     'faults.choices': () => ({
       apis: FAULT_APIS.toSorted(),

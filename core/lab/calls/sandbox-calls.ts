@@ -16,7 +16,8 @@ import { startProcess } from './producer-calls.ts';
 export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'topics'> {
   return {
     'topics.list': () => listSandboxTopics(lab),
-    'topics.create': ({ topic, partitions }) => createSandboxTopic(lab, topic, partitions),
+    'topics.create': ({ topic, partitions, replication }) =>
+      createSandboxTopic(lab, topic, partitions, replication),
     'topics.grow': async ({ topic, partitions }) => {
       await checkSandboxTopic(lab, topic);
       await growTopic(lab, topic, partitions);

@@ -29,8 +29,7 @@ export class ClusterReplay {
   apply({ type, data, nodeId }: AnyEvent): void {
     if (type === 'partition.changed') {
       this.partitions.set(partitionName(data), data);
-      if (this.storesTransactions(data))
-        this.#transactionCoordinators.set(data.partition, data.leader);
+      if (this.storesTransactions(data)) this.#transactionCoordinators.set(data.partition, data.leader);
     } else if (type === 'broker.fencingChanged' && data.isFenced) {
       for (const [clientId, coordinator] of this.#groupCoordinators)
         if (coordinator === data.nodeId) this.#groupCoordinators.delete(clientId);

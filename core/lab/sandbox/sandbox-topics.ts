@@ -1,3 +1,4 @@
+import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
@@ -27,8 +28,16 @@ export async function checkSandboxTopic(lab: Lab, topic: string): Promise<void> 
   lab.workspaces.checkProcess('sandbox', { topic, transactionalId: null });
 }
 
-/** Creates a topic with size-based retention. */
-export async function createSandboxTopic(lab: Lab, topic: string, partitions: number): Promise<void> {
+/**
+ * Creates a topic with size-based retention.
+ * @param replication Replaces the defaults of the embedded brokers.
+ */
+export async function createSandboxTopic(
+  lab: Lab,
+  topic: string,
+  partitions: number,
+  replication?: InputOf<'topics.create'>['replication'],
+): Promise<void> {
   await checkSandboxTopic(lab, topic);
   if (lab.workspaces.isShared)
     await lab.workspaces.createClaimedTopic('sandbox', {
@@ -36,7 +45,13 @@ export async function createSandboxTopic(lab: Lab, topic: string, partitions: nu
       partitions,
       overrides: TOPIC_DISK_LIMITS,
     });
-  else await createTopic(lab, topic, partitions, TOPIC_DISK_LIMITS);
+  else {
+    const configs = {
+      ...TOPIC_DISK_LIMITS,
+      ...(replication && { 'min.insync.replicas': String(replication.minIsr) }),
+    };
+    await createTopic(lab, topic, partitions, configs, replication?.replicationFactor);
+  }
 }
 
 /** Creates a sandbox topic for a new client, unless the topic exists. */
@@ -60,8 +75,8 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
 }
 
 /** Returns the sandbox's topics, sorted by name. */
-export function listSandboxTopics({ workspaces }: Lab): readonly SandboxTopicView[] {
-  return workspaces
+export async function listSandboxTopics({ workspaces, cluster }: Lab): Promise<readonly SandboxTopicView[]> {
+  const topics = workspaces
     .listTopics()
     .filter(({ name }) => workspaces.findOwner(name) === 'sandbox')
     .map(({ id, name, partitionCount, overrides }) => {
@@ -70,4 +85,16 @@ export function listSandboxTopics({ workspaces }: Lab): readonly SandboxTopicVie
       return { name, partitionCount, retentionBytes: limit < 0 ? null : limit, isForeign };
     })
     .sort((a, b) => (a.name < b.name ? -1 : 1));
+  if ((cluster.control?.brokers().length ?? 0) < 2) return topics;
+  return Promise.all(
+    topics.map(async (topic) => {
+      const partitions = cluster.metadata
+        .partitions(topic.name)
+        .map(({ leader, replicas, isr }) => ({ leader, replicas, isr }));
+      return {
+        ...topic,
+        replication: { partitions, minIsr: await cluster.admin.getMinInSyncReplicas(topic.name) },
+      };
+    }),
+  );
 }

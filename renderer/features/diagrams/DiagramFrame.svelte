@@ -11,9 +11,11 @@
     readonly table: Snippet;
     /** A remark in the footer. */
     readonly note?: Snippet | undefined;
+    /** Buttons at the start of the footer. */
+    readonly tools?: Snippet | undefined;
   }
 
-  const { label, children, table, note }: Props = $props();
+  const { label, children, table, note, tools }: Props = $props();
   const text = useText();
   const diagrams = useDiagrams();
 </script>
@@ -21,6 +23,7 @@
 <figure class="diagram" aria-label={label}>
   <div class="content">{@render (diagrams.isTable ? table : children)()}</div>
   <div class="footer">
+    {@render tools?.()}
     <div class="note">{@render note?.()}</div>
     <Button kind="quiet" size="small" keyHint="L" onclick={() => (diagrams.isTable = !diagrams.isTable)}>
       {text.t(diagrams.isTable ? 'diagram.showDiagram' : 'diagram.showTable')}

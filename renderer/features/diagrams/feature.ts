@@ -1,7 +1,7 @@
 import type { FeatureFactory } from '../../app/feature.ts';
 import { DiagramsStore, setDiagrams } from './diagrams-store.svelte.ts';
 
-/** Registers the producer and sequence diagrams, which lessons and the sandbox embed. */
+/** Registers the producer, sequence and replica diagrams, which lessons and the sandbox embed. */
 export const createDiagramsFeature: FeatureFactory = () => {
   const diagrams = setDiagrams(new DiagramsStore());
   return {

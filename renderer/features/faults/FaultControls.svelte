@@ -6,6 +6,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import FaultDialog from './FaultDialog.svelte';
   import { findPreset, PRESETS } from './fault-rules.ts';
+  import { useFaultToggle } from './fault-toggle.ts';
   import { useFaults } from './feature.ts';
 
   interface Props {
@@ -22,6 +23,7 @@
   const { session } = labWindow;
   const { t } = useText();
   const faults = useFaults();
+  const toggle = useFaultToggle();
   const isPresetApplicable = $derived({
     loseResponse: expectsAcks,
     loseRequest: true,
@@ -29,19 +31,6 @@
   });
   /** The APIs, errors and ranges that the fault editor offers. Undefined while it is closed. */
   let choices: FaultChoicesView | undefined = $state.raw();
-  let isToggling = false;
-
-  async function toggle({ kind, api }: (typeof PRESETS)[number], id: number | undefined): Promise<void> {
-    if (isToggling) return;
-    isToggling = true;
-    await labWindow.attempt(() =>
-      id === undefined
-        ? session.call('faults.add', { match: { api, clientId }, action: { kind } })
-        : session.call('faults.remove', { id }),
-    );
-    await faults.reload();
-    isToggling = false;
-  }
 
   async function openEditor(): Promise<void> {
     choices = await session.call('faults.choices', null);
@@ -60,7 +49,8 @@
         isPressed={active !== undefined}
         disabled={!isPresetApplicable[preset.kind] && active === undefined}
         title={t(`fault.hint.${preset.kind}`)}
-        onclick={() => toggle(preset, active?.id)}
+        onclick={() =>
+          toggle({ match: { api: preset.api, clientId }, action: { kind: preset.kind } }, active?.id)}
       >
         {t(`fault.preset.${preset.kind}`)}
       </Button>

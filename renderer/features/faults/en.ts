@@ -5,6 +5,14 @@ export const faultsEn = {
   'fault.preset.loseResponse': 'Lose next ACK',
   'fault.preset.loseRequest': 'Lose next request',
   'fault.preset.hold': 'Hold next EndTxn',
+  'fault.preset.replication': 'Hold replication',
+  'fault.preset.marker': 'Hold marker',
+  'fault.hint.replication':
+    'Followers receive no Fetch responses, in any topic, until you press this button again.',
+  'fault.hint.marker':
+    'WriteTxnMarkers requests wait until you press this button again. Commit or abort a transaction to send one.',
+  'fault.pending.replication': 'Replication is held: followers receive no records.',
+  'fault.pending.marker': 'Transaction markers (WriteTxnMarkers) are held.',
   'fault.hint.loseResponse':
     'The broker stores the batch, but the producer gets no response. With acks=0 there is no ACK to lose.',
   'fault.hint.loseRequest': 'The next Produce request does not reach the broker.',

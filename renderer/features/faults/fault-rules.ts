@@ -1,5 +1,6 @@
 /** Builds fault injection rules from the editor’s fields, and formats active rules for display. */
 import type { InputOf } from '#core/lab-api/contract.ts';
+import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { FaultChoicesView, FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
@@ -25,9 +26,24 @@ export function findPreset({
   return PRESETS.find(({ kind, api }) => kind === action.kind && api === match.api);
 }
 
+/** The one-click faults for requests between brokers. */
+export const BROKER_HOLDS = [
+  { name: 'replication', rule: HOLD_REPLICATION },
+  { name: 'marker', rule: HOLD_MARKERS },
+] as const;
+
+/** Returns the name of the entry in `BROKER_HOLDS` from which a rule was added, if any. */
+export function findBrokerHold({
+  rule: { match },
+}: Fault): (typeof BROKER_HOLDS)[number]['name'] | undefined {
+  return match.fromBroker ? BROKER_HOLDS.find(({ rule }) => rule.match.api === match.api)?.name : undefined;
+}
+
 /** Describes an active rule in one line. */
 export function describeFault(fault: Fault, t: Translate): string {
   const { match, action, when = { kind: 'once' } } = fault.rule;
+  const hold = findBrokerHold(fault);
+  if (hold !== undefined) return t(`fault.pending.${hold}`);
   const preset = findPreset(fault);
   if (preset !== undefined) return t(`fault.pending.${preset.kind}`, { client: match.clientId ?? '' });
   const conditions = Object.entries({

@@ -7,6 +7,13 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'fault.preset.loseResponse': '다음 ACK 유실',
   'fault.preset.loseRequest': '다음 요청 유실',
   'fault.preset.hold': '다음 EndTxn 보류',
+  'fault.preset.replication': '복제 보류',
+  'fault.preset.marker': '마커 보류',
+  'fault.hint.replication': '이 버튼을 다시 누를 때까지 모든 토픽의 팔로워가 Fetch 응답을 받지 못합니다.',
+  'fault.hint.marker':
+    '이 버튼을 다시 누를 때까지 WriteTxnMarkers 요청을 보류합니다. 이 요청은 트랜잭션을 커밋하거나 중단할 때 전송됩니다.',
+  'fault.pending.replication': '복제 보류 중: 팔로워가 레코드를 받지 못합니다.',
+  'fault.pending.marker': '트랜잭션 마커(WriteTxnMarkers)를 보류합니다.',
   'fault.hint.loseResponse':
     '브로커는 배치를 저장하지만 프로듀서는 응답을 받지 못합니다. acks=0이면 유실될 ACK가 없습니다.',
   'fault.hint.loseRequest': '다음 Produce 요청이 브로커에 도달하지 않습니다.',

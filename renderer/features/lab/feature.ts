@@ -55,7 +55,7 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       // Reload on log events too, because the demo's topic moves to the sandbox when an external client writes to it.
       { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },
-      { view: labStore.sandboxTopics, invalidatedBy: ['topic', 'demo', 'scenario', 'process'] },
+      { view: labStore.sandboxTopics, invalidatedBy: ['topic', 'partition', 'demo', 'scenario', 'process'] },
       { view: labStore.processes, invalidatedBy: ['topic', 'group', 'log', 'txn', 'process', 'producer'] },
       { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },

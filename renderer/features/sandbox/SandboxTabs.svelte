@@ -9,16 +9,18 @@
   import ProducerDiagram from '../diagrams/producer/ProducerDiagram.svelte';
   import SequenceDiagram from '../diagrams/sequence/SequenceDiagram.svelte';
   import ProcessOutput from '../lab/process/ProcessOutput.svelte';
+  import ReplicasTab from './ReplicasTab.svelte';
   import Suggestions from './Suggestions.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
   import TopicPartitions from './topics/TopicPartitions.svelte';
   import TopicTools from './topics/TopicTools.svelte';
 
   const labWindow = useLabWindow();
-  const { selection } = labWindow;
+  const { selection, session } = labWindow;
   const sandbox = useSandbox();
   const text = useText();
   const { process, clientId, topic, tab } = $derived(sandbox);
+  const hasReplicas = $derived((session.lab?.brokers.length ?? 0) > 1);
 </script>
 
 <section aria-label={text.t('sandbox.views')}>
@@ -30,19 +32,26 @@
       onSelect={(id) => (sandbox.tab = id)}
     />
     <span class="space"></span>
-    {#if tab === 'partitions'}
+    {#if tab === 'partitions' || (tab === 'replicas' && hasReplicas)}
       <TopicTools />
     {/if}
   </div>
   <div class="body" role="tabpanel" aria-label={text.t(`sandbox.tab.${tab}`)}>
     {#if tab === 'partitions' && topic}
       <TopicPartitions {topic} />
-    {:else if tab === 'partitions' || clientId === undefined}
+    {:else if tab === 'replicas' && !hasReplicas}
+      <EmptyState
+        title={text.t(session.isRemote ? 'replicas.remote' : 'replicas.oneBroker')}
+        text={text.t(session.isRemote ? 'remoteLab.noEvents' : 'replicas.oneBroker.body')}
+      />
+    {:else if tab === 'replicas' && topic}
+      <ReplicasTab {topic} />
+    {:else if tab === 'partitions' || tab === 'replicas' || clientId === undefined}
       <div class="empty">
         <h2>{text.t('sandbox.suggestions')}</h2>
         <Suggestions />
       </div>
-    {:else if tab === 'sequence' && labWindow.session.lacks('brokerEvents')}
+    {:else if tab === 'sequence' && session.lacks('brokerEvents')}
       <EmptyState title={text.t('remoteLab.noSequence')} text={text.t('remoteLab.noEvents')} />
     {:else if tab === 'sequence'}
       <SequenceDiagram {...{ scope: createClientScope(clientId) }} />
@@ -52,7 +61,7 @@
       <EmptyState title={text.t('sandbox.noBatches')} text={text.t('sandbox.noBatches.body')} />
     {/if}
   </div>
-  {#if process}
+  {#if process && tab !== 'replicas'}
     {@const label = text.t('process.output', { id: toProcessLabel(process.id) })}
     <div class="output">
       <ProcessOutput

@@ -74,6 +74,8 @@ export const sandboxEn = {
   'topic.label': 'Topic',
   'topic.name': 'name',
   'topic.partitions': 'partitions',
+  'topic.replicationFactor': 'replication factor',
+  'topic.problem.replicas': 'Enter a number from 1 to {max}.',
   'topic.edit': 'Edit topic',
   'topic.create': 'Create topic',
   'topic.create.title': 'Add a topic',
@@ -108,6 +110,14 @@ export const sandboxEn = {
   'sandbox.tab.partitions': 'Partitions',
   'sandbox.tab.sequence': 'Sequence',
   'sandbox.tab.batches': 'Batches',
+  'sandbox.tab.replicas': 'Replicas',
+  'replicas.partition': 'Partition',
+  'replicas.underReplicated': '{name} (under-replicated)',
+  'replicas.start': 'Start',
+  'replicas.remote': 'No replica diagram on a remote cluster',
+  'replicas.oneBroker': 'Replication needs three brokers',
+  'replicas.oneBroker.body':
+    'With one broker, each partition has one copy and acks=all behaves like acks=1. With three, you can kill a leader and see which records survive.',
   'sandbox.noBatches': 'Select a lab producer',
   'sandbox.noBatches.body':
     'Batches fill inside the producer’s process, so only the lab’s own producers report them.',
@@ -242,6 +252,26 @@ export const sandboxEn = {
   'status.lateRejected': 'The coordinator rejected the delayed EndTxn from {client}.',
   'status.lateRejected.detail':
     'The EndTxn request belongs to an earlier transaction and returned {error}. No marker was written.',
+  'status.noLeader': '{partition} has no leader.',
+  'status.noLeader.detail':
+    'No replica in the ISR or ELR is running, so clients cannot write or read. Start or resume the brokers in the Replicas tab.',
+  'status.underMinIsr': 'The ISR of {partition} is too small.',
+  'status.underMinIsr.detail':
+    'It has {count, plural, one {# replica} other {# replicas}}, but min.insync.replicas is {minIsr}. The leader rejects acks=all writes, and the high watermark does not advance.',
+  'status.replicationHeld': 'Replication is held.',
+  'status.replicationHeld.detail':
+    'With acks=1 the leader still acknowledges new records; with acks=all the producer waits. Followers leave the ISR after replica.lag.time.max.ms.',
+  'status.markerHeld': 'A transaction marker is held.',
+  'status.markerHeld.detail':
+    'The coordinator has recorded its decision, but the LSO cannot advance until the marker is written. Clear the fault, or kill the coordinator first.',
+  'status.brokerAbsent':
+    'Broker {nodeId} {state, select, crashed {was killed} starting {is starting} stopping {is shutting down} paused {is paused} other {is stopped}}.',
+  'status.brokerAbsent.detail':
+    '{state, select, paused {The controller removes it from the ISR and elects new leaders when its session times out.} other {Other replicas in the ISR lead its partitions. It rejoins the ISR once it runs and has caught up.}}',
+  'status.lostInFailover':
+    '{subject} lost {count, plural, one {an acknowledged record} other {# acknowledged records}}.',
+  'status.lostInFailover.detail':
+    'The leader of {partition} sent the ACK for offset {offset} and failed before the new leader had fetched it. The Replicas tab shows both logs.',
   'status.brokerDown':
     'The broker {state, select, crashed {has crashed} starting {is starting} stopping {is shutting down} other {is stopped}}.',
   'status.brokerDown.detail':

@@ -15,7 +15,10 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   return {
     views: [
       { view: sandbox.externalClients, invalidatedBy: ['client', 'txn'] },
-      { view: sandbox.lastWrite, invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn'] },
+      {
+        view: sandbox.lastWrite,
+        invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'partition'],
+      },
     ],
     commands: () => [
       { title: t('demo.sandbox'), hint: t('area.lab'), icon: Fence, run: () => labWindow.openLab('sandbox') },

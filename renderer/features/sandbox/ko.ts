@@ -75,6 +75,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'topic.label': '토픽',
   'topic.name': '이름',
   'topic.partitions': '파티션 수',
+  'topic.replicationFactor': '복제 팩터',
+  'topic.problem.replicas': '1~{max} 범위의 정수를 입력하세요.',
   'topic.edit': '토픽 수정',
   'topic.create': '토픽 만들기',
   'topic.create.title': '토픽 추가',
@@ -109,6 +111,14 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'sandbox.tab.partitions': '파티션',
   'sandbox.tab.sequence': '시퀀스',
   'sandbox.tab.batches': '배치',
+  'sandbox.tab.replicas': '레플리카',
+  'replicas.partition': '파티션',
+  'replicas.underReplicated': '{name} (복제 부족)',
+  'replicas.start': '시작',
+  'replicas.remote': '원격 클러스터에서는 레플리카 다이어그램을 볼 수 없습니다',
+  'replicas.oneBroker': '복제를 보려면 브로커 3대가 필요합니다',
+  'replicas.oneBroker.body':
+    '브로커가 1대이면 파티션의 사본도 하나뿐이라 acks=all과 acks=1이 똑같이 동작합니다. 3대로 바꾸면 리더를 강제 종료하고 어떤 레코드가 남는지 확인할 수 있습니다.',
   'sandbox.noBatches': '실습 프로듀서를 선택하세요',
   'sandbox.noBatches.body': '배치는 프로듀서 프로세스 안에서 채워지므로 실습 프로듀서에서만 볼 수 있습니다.',
   'sandbox.details': '전체 출력과 상세 정보',
@@ -242,6 +252,25 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.lateRejected': '코디네이터가 늦게 도착한 {client}의 EndTxn을 거부했습니다.',
   'status.lateRejected.detail':
     '이전 트랜잭션의 요청이므로 {error} 오류를 반환했습니다. 마커는 쓰지 않았습니다.',
+  'status.noLeader': '{partition}에 리더가 없습니다.',
+  'status.noLeader.detail':
+    'ISR과 ELR에 실행 중인 레플리카가 없어 쓰기와 읽기가 모두 멈춥니다. 레플리카 탭에서 브로커를 시작하거나 재개하세요.',
+  'status.underMinIsr': '{partition}의 ISR이 부족합니다.',
+  'status.underMinIsr.detail':
+    'min.insync.replicas={minIsr}인데 ISR의 레플리카는 {count, number}개입니다. 리더는 acks=all 쓰기를 거부하고, 하이 워터마크는 올라가지 않습니다.',
+  'status.replicationHeld': '복제가 보류 중입니다.',
+  'status.replicationHeld.detail':
+    'acks=1이면 리더가 계속 ACK를 보내고, acks=all이면 프로듀서가 기다립니다. replica.lag.time.max.ms가 지나면 팔로워가 ISR에서 빠집니다.',
+  'status.markerHeld': '트랜잭션 마커가 보류 중입니다.',
+  'status.markerHeld.detail':
+    '코디네이터는 결정을 기록했지만 마커가 쓰이기 전에는 LSO가 올라가지 않습니다. 장애를 해제하거나, 그 전에 코디네이터를 강제 종료해 보세요.',
+  'status.brokerAbsent':
+    '{nodeId}번 브로커가 {state, select, crashed {강제 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} paused {일시 정지되었습니다} other {중지되었습니다}}.',
+  'status.brokerAbsent.detail':
+    '{state, select, paused {세션이 만료되면 컨트롤러가 이 브로커를 ISR에서 빼고 새 리더를 선출합니다.} other {ISR의 다른 레플리카가 리더를 이어받습니다. 이 브로커는 다시 실행되어 리더를 따라잡으면 ISR에 복귀합니다.}}',
+  'status.lostInFailover': '{subject}의 레코드 {count, number}개가 ACK를 받고도 유실되었습니다.',
+  'status.lostInFailover.detail':
+    '{partition}의 리더가 오프셋 {offset}에 대한 ACK를 보낸 뒤, 새 리더가 복제하기 전에 멈췄습니다. 레플리카 탭에서 두 로그를 비교할 수 있습니다.',
   'status.brokerDown':
     '브로커가 {state, select, crashed {강제 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} other {중지되었습니다}}.',
   'status.brokerDown.detail':

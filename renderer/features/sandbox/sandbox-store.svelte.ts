@@ -16,7 +16,7 @@ import { describeLastWrite } from './status/last-write.ts';
 import type { Status } from './status/status.ts';
 
 /** The tabs of the main panel. */
-export const TABS = ['partitions', 'sequence', 'batches'] as const;
+export const TABS = ['partitions', 'sequence', 'batches', 'replicas'] as const;
 
 /** Returns the diagram scope of one client's live events. */
 export function createClientScope(clientId: string): DiagramScope {

@@ -83,6 +83,7 @@ export const scenariosEn = {
   'lesson.view.none': 'Observed values',
   'lesson.view.charts': 'Measurements',
   'lesson.tab.lanes': 'Partitions',
+  'lesson.tab.replicas': 'Replicas',
   'lesson.tab.sequence': 'Sequence',
   'lesson.chartLegend': 'Bar: median. Line: minimum to maximum.',
   'lesson.prediction.correct': 'Correct prediction',

@@ -82,6 +82,7 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.view.none': '관찰한 값',
   'lesson.view.charts': '측정 결과',
   'lesson.tab.lanes': '파티션',
+  'lesson.tab.replicas': '레플리카',
   'lesson.tab.sequence': '시퀀스',
   'lesson.chartLegend': '막대는 중앙값, 선은 최솟값부터 최댓값까지입니다.',
   'lesson.prediction.correct': '예측이 맞았습니다',

@@ -6,8 +6,10 @@ export const termsEn = {
     'High watermark (HW): all in-sync replicas have the records below this offset. Consumers read only below it.',
   'term.leo': 'Log end offset (LEO): the offset that the next record in the partition will get.',
   'term.isr': 'In-sync replicas (ISR): the leader and the followers that are caught up with it.',
-  'term.elr': 'Eligible leader replicas (ELR): replicas that left an ISR below min.insync.replicas. They have every record below the high watermark, so one can safely become the leader.',
-  'term.minIsr': 'min.insync.replicas: the smallest ISR with which the leader accepts acks=all writes and advances the high watermark.',
+  'term.elr':
+    'Eligible leader replicas (ELR): replicas that left an ISR below min.insync.replicas. They have every record below the high watermark, so one can safely become the leader.',
+  'term.minIsr':
+    'min.insync.replicas: the smallest ISR with which the leader accepts acks=all writes and advances the high watermark.',
   'term.pid':
     'Producer ID (PID): the number that the broker assigns to an idempotent or transactional producer. It is not an OS process ID.',
   'term.epoch':

@@ -8,8 +8,10 @@ export const termsKo: Record<keyof typeof termsEn, string> = {
     '하이 워터마크(HW): 이 오프셋 직전까지는 ISR의 모든 레플리카에 복제되었습니다. 컨슈머는 그 범위만 읽을 수 있습니다.',
   'term.leo': '로그 끝 오프셋(LEO): 파티션에 다음으로 기록될 레코드의 오프셋입니다.',
   'term.isr': 'ISR(In-Sync Replicas): 리더와, 리더에 뒤처지지 않고 복제 중인 팔로워의 집합입니다.',
-  'term.elr': 'ELR(Eligible Leader Replicas): ISR이 min.insync.replicas보다 작아질 때 ISR에서 빠진 레플리카입니다. 하이 워터마크까지의 레코드를 모두 갖고 있어 안전하게 리더가 될 수 있습니다.',
-  'term.minIsr': 'min.insync.replicas: 리더가 acks=all 쓰기를 받고 하이 워터마크를 올리는 데 필요한 최소 ISR 크기입니다.',
+  'term.elr':
+    'ELR(Eligible Leader Replicas): ISR이 min.insync.replicas보다 작아질 때 ISR에서 빠진 레플리카입니다. 하이 워터마크까지의 레코드를 모두 갖고 있어 안전하게 리더가 될 수 있습니다.',
+  'term.minIsr':
+    'min.insync.replicas: 리더가 acks=all 쓰기를 받고 하이 워터마크를 올리는 데 필요한 최소 ISR 크기입니다.',
   'term.pid':
     '프로듀서 ID(PID): 브로커가 멱등성 프로듀서나 트랜잭션 프로듀서에 부여하는 번호입니다. OS 프로세스 ID와는 다릅니다.',
   'term.epoch':

@@ -20,7 +20,9 @@ export class ReplicaCells {
     this.#replay = replay;
     this.#leaderLog = leaderLog;
     this.#onLeader = new Set(leaderLog.batches);
-    const successes = replay.acks.filter(({ status }) => status === 'acknowledged' || status === 'deduplicated');
+    const successes = replay.acks.filter(
+      ({ status }) => status === 'acknowledged' || status === 'deduplicated',
+    );
     this.#acknowledged = new Map(successes.map((ack) => [ack.batch, ack]));
     const lost = [...this.#acknowledged.values()].filter(({ batch }) => this.#isLost(batch));
     this.#lost = lost.filter(({ batch }) => batch.leaderEpoch === lost.at(-1)?.batch.leaderEpoch);
@@ -49,7 +51,9 @@ export class ReplicaCells {
     const [lost] = this.#lost;
     const [first] = lost === undefined ? [] : this.#toCells(lost.batch);
     return {
-      acks: this.columns.flatMap(({ offset }) => visible.filter((ack) => ack.offset === offset).slice(-ACKS_PER_COLUMN_MAX)),
+      acks: this.columns.flatMap(({ offset }) =>
+        visible.filter((ack) => ack.offset === offset).slice(-ACKS_PER_COLUMN_MAX),
+      ),
       acknowledgedCount: countRecords([...this.#acknowledged.keys()]),
       loss:
         lost === undefined || first === undefined
@@ -70,7 +74,10 @@ export class ReplicaCells {
     const received = [...fetched].flatMap(([batch, isReadCommitted]) =>
       batch.append?.marker || (isReadCommitted && statuses.get(batch) === 'aborted') ? [] : batch,
     );
-    return { fetched: received.flatMap((batch) => this.#listVisible(batch)), fetchedCount: countRecords(received) };
+    return {
+      fetched: received.flatMap((batch) => this.#listVisible(batch)),
+      fetchedCount: countRecords(received),
+    };
   }
 
   #chooseColumns(): ReplicaDiagramView['columns'] {
@@ -79,7 +86,9 @@ export class ReplicaCells {
     const tails = logs.map(({ batches, logStartOffset }) =>
       toCells(batches.slice(-TAIL_COLUMNS)).filter(({ lastOffset }) => lastOffset >= logStartOffset),
     );
-    const latest = [...new Set(tails.flat().map(({ offset }) => offset))].sort((a, b) => b - a).slice(0, TAIL_COLUMNS);
+    const latest = [...new Set(tails.flat().map(({ offset }) => offset))]
+      .sort((a, b) => b - a)
+      .slice(0, TAIL_COLUMNS);
     const cells = [
       ...tails.flatMap((tail) => tail.filter((cell) => latest.includes(cell.offset) || cell === tail.at(-1))),
       ...logs.flatMap(({ truncated }) => toCells(truncated.slice(0, 1)).slice(0, 1)),
@@ -92,7 +101,8 @@ export class ReplicaCells {
       if (offset !== columns.at(-1)?.offset) columns.push({ offset, isGap: false });
       end = Math.max(end, lastOffset + 1);
     }
-    if (logs.some(({ logEndOffset }) => (logEndOffset ?? 0) > end)) columns.push({ offset: end, isGap: true });
+    if (logs.some(({ logEndOffset }) => (logEndOffset ?? 0) > end))
+      columns.push({ offset: end, isGap: true });
     return columns;
   }
 
@@ -106,10 +116,22 @@ export class ReplicaCells {
   /** Returns a cell per record if all of them have previews, and otherwise one cell for the batch. */
   #toCells(batch: ReplicatedBatch): readonly ReplicaCell[] {
     const { baseOffset, lastOffset, leaderEpoch, records } = batch;
-    const cell = { baseOffset, leaderEpoch, marker: batch.append?.marker ?? '', produceFrame: batch.append?.frame, isOnLeader: this.#isOnLeader(batch), isLost: this.#isLost(batch) };
+    const cell = {
+      baseOffset,
+      leaderEpoch,
+      marker: batch.append?.marker ?? '',
+      produceFrame: batch.append?.frame,
+      isOnLeader: this.#isOnLeader(batch),
+      isLost: this.#isLost(batch),
+    };
     if (records.length < countRecords([batch]))
       return [{ ...cell, offset: baseOffset, lastOffset, record: records[0] ?? null }];
-    return records.map((record, i) => ({ ...cell, offset: baseOffset + i, lastOffset: baseOffset + i, record }));
+    return records.map((record, i) => ({
+      ...cell,
+      offset: baseOffset + i,
+      lastOffset: baseOffset + i,
+      record,
+    }));
   }
 
   #findReplication(batch: ReplicatedBatch): StoredCell['replication'] {
@@ -124,7 +146,11 @@ export class ReplicaCells {
   }
 
   #isLost(batch: ReplicatedBatch): boolean {
-    return this.#acknowledged.has(batch) && !this.#onLeader.has(batch) && batch.lastOffset >= this.#leaderLog.logStartOffset;
+    return (
+      this.#acknowledged.has(batch) &&
+      !this.#onLeader.has(batch) &&
+      batch.lastOffset >= this.#leaderLog.logStartOffset
+    );
   }
 }
 
@@ -133,7 +159,9 @@ function countRecords(batches: readonly ReplicatedBatch[]): number {
 }
 
 /** Returns the transaction status of each batch in a log, according to the markers that follow it there. */
-function findStatuses(batches: readonly ReplicatedBatch[]): ReadonlyMap<ReplicatedBatch, StoredCell['status']> {
+function findStatuses(
+  batches: readonly ReplicatedBatch[],
+): ReadonlyMap<ReplicatedBatch, StoredCell['status']> {
   const outcomes = new Map<number, 'committed' | 'aborted'>();
   return new Map(
     batches.toReversed().map((batch): [ReplicatedBatch, StoredCell['status']] => {

@@ -97,7 +97,8 @@ export class ReplicaReplay {
       this.#open.set(data.frame, { request: data, nodeId });
       if (this.#isTracked(data.clientId)) this.requiredAcks = data.acks ?? null;
     } else if (type === 'frame.exchanged') this.#onExchanged(data, nodeId);
-    else if (type === 'connection.closed') this.#abandon(({ request }) => request.connection === data.connection);
+    else if (type === 'connection.closed')
+      this.#abandon(({ request }) => request.connection === data.connection);
     else if (type === 'broker.stopped') this.#abandon((open) => open.nodeId === nodeId);
     else if (type === 'partition.changed' && this.#isOwn(data)) this.#onChanged(data);
     else if (nodeId !== NONE && 'topic' in data && 'partition' in data && this.#isOwn(data))
@@ -133,7 +134,8 @@ export class ReplicaReplay {
         break;
       }
       case 'log.duplicate':
-        for (const batch of log.read(data.baseOffset, data.baseOffset + 1)) this.#addAck(data.frame, batch, true);
+        for (const batch of log.read(data.baseOffset, data.baseOffset + 1))
+          this.#addAck(data.frame, batch, true);
         break;
       case 'replica.highWatermarkChanged':
         log.highWatermark = data.highWatermark;
@@ -153,7 +155,14 @@ export class ReplicaReplay {
   #addAck(frame: number | undefined, batch: ReplicatedBatch, isDuplicate: boolean): void {
     const open = this.#open.get(frame);
     if (open === undefined || !this.#isTracked(open.request.clientId) || open.request.acks === 0) return;
-    open.ack = { frame: open.request.frame, nodeId: open.nodeId, batch, isDuplicate, status: 'waiting', errorCode: 0 };
+    open.ack = {
+      frame: open.request.frame,
+      nodeId: open.nodeId,
+      batch,
+      isDuplicate,
+      status: 'waiting',
+      errorCode: 0,
+    };
     this.acks.push(open.ack);
   }
 
@@ -185,7 +194,9 @@ export class ReplicaReplay {
   }
 
   #isTracked(clientId: string | null): boolean {
-    return this.#clientIds.length === 0 ? !isBrokerClientId(clientId) : this.#clientIds.includes(clientId ?? '');
+    return this.#clientIds.length === 0
+      ? !isBrokerClientId(clientId)
+      : this.#clientIds.includes(clientId ?? '');
   }
 
   readonly #isOwn = (other: TopicPartition): boolean => isSamePartition(other, this.#partition);

@@ -112,7 +112,8 @@ export class ExchangeReplay {
       if (held !== undefined) held.delivery = 'lost';
       this.#open.delete(frame);
     }
-    for (const [connection, { request }] of this.#awaited) if (request.nodeId === nodeId) this.#awaited.delete(connection);
+    for (const [connection, { request }] of this.#awaited)
+      if (request.nodeId === nodeId) this.#awaited.delete(connection);
   }
 
   #onReceived(event: LabEvent<'frame.received'>): void {

@@ -20,7 +20,12 @@ export class FailoverReplay {
    * @param items Receives the items.
    * @param cluster Must receive each event after this object, so that it still has the previous state.
    */
-  constructor(items: SequenceItem[], participants: Participants, cluster: ClusterReplay, exchanges: ExchangeReplay) {
+  constructor(
+    items: SequenceItem[],
+    participants: Participants,
+    cluster: ClusterReplay,
+    exchanges: ExchangeReplay,
+  ) {
     this.#items = items;
     this.#participants = participants;
     this.#cluster = cluster;
@@ -35,9 +40,11 @@ export class FailoverReplay {
       const name = partitionName(data);
       const end = type === 'log.truncated' ? data.logEndOffset : data.lastOffset + 1;
       this.#logEndOffsets.set(`${nodeId} ${name}`, end);
-      if (type === 'log.appended') this.#appended.set(name, { start: this.#appended.get(name)?.start ?? data.baseOffset, end });
+      if (type === 'log.appended')
+        this.#appended.set(name, { start: this.#appended.get(name)?.start ?? data.baseOffset, end });
     } else if (this.#items.length === 0) return;
-    else if (type === 'broker.started') this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: 'started' });
+    else if (type === 'broker.started')
+      this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: 'started' });
     else if (type === 'broker.stopped')
       this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: data.clean ? 'stopped' : 'crashed' });
     else if (type === 'broker.stateChanged') {
@@ -52,7 +59,8 @@ export class FailoverReplay {
     const name = partitionName(data);
     const role = this.#cluster.storesTransactions(data) ? 'transactionCoordinator' : 'leader';
     if (role === 'leader' && !this.#participants.partitions.has(name)) return;
-    if (this.#items.length === 0 || cause === 'created' || cause === 'isrShrunk' || cause === 'isrExpanded') return;
+    if (this.#items.length === 0 || cause === 'created' || cause === 'isrShrunk' || cause === 'isrExpanded')
+      return;
     if (this.#cluster.partitions.get(name)?.leader === leader) return;
     const appended = role === 'leader' && leader >= 0 ? this.#appended.get(name) : undefined;
     const end = this.#logEndOffsets.get(`${leader} ${name}`) ?? appended?.start ?? 0;
@@ -61,6 +69,16 @@ export class FailoverReplay {
       appended.end = end;
       this.#exchanges.partitions.get(name)?.truncate(end);
     }
-    this.#items.push({ kind: 'leaderChanged', seq, atMs, role, topic, partition, leader, leaderEpoch, missingFromOffset });
+    this.#items.push({
+      kind: 'leaderChanged',
+      seq,
+      atMs,
+      role,
+      topic,
+      partition,
+      leader,
+      leaderEpoch,
+      missingFromOffset,
+    });
   }
 }

@@ -46,9 +46,15 @@ function isNotable(item: SequenceItem): boolean {
     case 'process':
       return item.change !== 'began';
     default:
-      return ['deduplicated', 'rejected', 'markerRejected', 'noResponse', 'sendFailed', 'broker', 'leaderChanged'].includes(
-        item.kind,
-      );
+      return [
+        'deduplicated',
+        'rejected',
+        'markerRejected',
+        'noResponse',
+        'sendFailed',
+        'broker',
+        'leaderChanged',
+      ].includes(item.kind);
   }
 }
 

@@ -80,7 +80,8 @@ export class PartitionReplay {
   /** Removes the cells at or above an offset, which log recovery removed or a new leader does not have. */
   truncate(offset: number): void {
     for (const attempts of this.#attemptsByClient.values()) forgetAppends(attempts, offset);
-    if (this.outcome !== null && 'offset' in this.outcome && this.outcome.offset >= offset) this.outcome = null;
+    if (this.outcome !== null && 'offset' in this.outcome && this.outcome.offset >= offset)
+      this.outcome = null;
     this.#cells = this.#cells.filter((cell) => cell.offset < offset);
   }
 

@@ -69,7 +69,10 @@ export async function buildSequenceView(
       producerId: findProducerId(all, index),
     })),
     omittedClients: participants.omittedClients,
-    roles: listRoles(participants, items).map((role) => ({ ...role, nodeIds: cluster.listBrokers(role.role) })),
+    roles: listRoles(participants, items).map((role) => ({
+      ...role,
+      nodeIds: cluster.listBrokers(role.role),
+    })),
     startedAtMs: (query.runId !== null && isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
     // Reorder only scenario recordings. In a live diagram, rows would move whenever a late producer report arrived.
     items: query.runId === null ? items : orderPipelinedResponses(items, events),

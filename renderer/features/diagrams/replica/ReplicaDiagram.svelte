@@ -17,13 +17,17 @@
     /** Its first topic is drawn. */
     readonly scope: DiagramScope;
     readonly partition?: number;
+    /** The topic's `min.insync.replicas`. */
+    readonly minIsr?: number | undefined;
+    /** Shown in the footer. */
+    readonly tools?: Snippet;
     /** Replaces the partition's name. */
     readonly chooser?: Snippet;
     /** The controls of a broker. */
     readonly controls?: Snippet<[nodeId: number]>;
   }
 
-  const { scope, partition = 0, chooser, controls }: Props = $props();
+  const { scope, partition = 0, minIsr, tools, chooser, controls }: Props = $props();
   const { t } = useText();
   const labWindow = useLabWindow();
   const { session, selection } = labWindow;
@@ -60,15 +64,25 @@
     {:else}
       <b class="mono truncate">{partitionName(view)}</b>
     {/if}
-    <span class="space">{t('replica.factor', { count: replicas.length })}</span>
-    <span>{t('replica.leader')} <b>{leader < 0 ? t('replica.none') : t('replica.broker', { nodeId: leader })}</b></span>
+    <span class="space"
+      >{t('replica.factor', { count: replicas.length })}
+      {#if minIsr !== undefined}
+        , <TermText text="min.insync.replicas={minIsr}" />
+      {/if}</span
+    >
+    <span
+      >{t('replica.leader')}
+      <b>{leader < 0 ? t('replica.none') : t('replica.broker', { nodeId: leader })}</b></span
+    >
     <span><TermText text={t('replica.leaderEpoch')} /> <b>{leaderEpoch}</b></span>
-    <span><TermText text="ISR" /> <b>{isr.toSorted((a, b) => a - b).join(', ') || t('replica.none')}</b></span>
+    <span
+      ><TermText text="ISR" /> <b>{isr.toSorted((a, b) => a - b).join(', ') || t('replica.none')}</b></span
+    >
     {#if elr.length > 0}
       <span><TermText text="ELR" /> <b>{elr.toSorted((a, b) => a - b).join(', ')}</b></span>
     {/if}
   </div>
-  <DiagramFrame label={t('replica.name')} {table} {note}>
+  <DiagramFrame label={t('replica.name')} {table} {note} {tools}>
     <ReplicaRows {view} {controls} onSelect={select} />
   </DiagramFrame>
 {:else if diagram.isLoaded}

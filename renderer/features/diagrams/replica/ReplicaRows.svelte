@@ -26,14 +26,20 @@
   let width = $state(0);
   const { loss, rejection } = $derived(view);
   const isWide = $derived(width >= SIDES_WIDTH_PX + view.columns.length * COLUMN_WIDTH_PX);
-  const columns = $derived(view.columns.map(({ isGap }) => (isGap ? '1.5rem' : 'minmax(3.5rem, 7.5rem)')).join(' '));
+  const columns = $derived(
+    view.columns.map(({ isGap }) => (isGap ? '1.5rem' : 'minmax(3.5rem, 7.5rem)')).join(' '),
+  );
   /** The broker whose row has the loss notice. Without room, the notice is below the rows. */
   const noticeNodeId = $derived(isWide ? loss?.nodeId : undefined);
 </script>
 
 {#snippet lossNotice()}
   {#if loss}
-    {@const params = { nodeId: loss.nodeId, record: formatCell(loss.first, t, loss.recordCount), offset: loss.first.offset }}
+    {@const params = {
+      nodeId: loss.nodeId,
+      record: formatCell(loss.first, t, loss.recordCount),
+      offset: loss.first.offset,
+    }}
     {@const kind = loss.isTruncated ? 'truncated' : 'pending'}
     <p class="loss">
       <b><Glyph name="fails" size={14} /> {t(`replica.loss.${kind}`, params)}</b>
@@ -42,11 +48,18 @@
   {/if}
 {/snippet}
 
-<div class="rows" class:narrow={width < 760} style:--columns="{columns} minmax(6rem, 1fr)" bind:clientWidth={width}>
+<div
+  class="rows"
+  class:narrow={width < 760}
+  style:--columns="{columns} minmax(6rem, 1fr)"
+  bind:clientWidth={width}
+>
   <div class="row" role="group" aria-label={t('sequence.role.producer')}>
     <div class="head">
       <b>{t('sequence.role.producer')}</b>
-      {#if view.requiredAcks !== null}<span class="mono">acks={view.requiredAcks < 0 ? 'all' : view.requiredAcks}</span>{/if}
+      {#if view.requiredAcks !== null}
+        <span class="mono">acks={view.requiredAcks < 0 ? 'all' : view.requiredAcks}</span>
+      {/if}
       <p>{t('replica.acknowledged', { count: view.acknowledgedCount })}</p>
     </div>
     <div class="marks" {@attach attachRovingTabindex}>
@@ -56,7 +69,9 @@
           type="button"
           class:lost={isLost}
           style:grid-column={findColumn(view, ack.offset)}
-          style:color={ACK_GLYPHS[ack.status] === 'holds' ? undefined : `var(--${GLYPH_COLOURS[ACK_GLYPHS[ack.status]]})`}
+          style:color={ACK_GLYPHS[ack.status] === 'holds'
+            ? undefined
+            : `var(--${GLYPH_COLOURS[ACK_GLYPHS[ack.status]]})`}
           title="{formatCell(ack, t)}: {formatAck(ack, t)}"
           onclick={() => onSelect(ack)}
         >
@@ -80,7 +95,12 @@
       aria-label={t('replica.broker', { nodeId: broker.nodeId })}
     >
       <div class="head"><ReplicaHeader {broker} leadership={view.leadership} {controls} /></div>
-      <ReplicaLane {view} {broker} {onSelect} notice={broker.nodeId === noticeNodeId ? lossNotice : undefined} />
+      <ReplicaLane
+        {view}
+        {broker}
+        {onSelect}
+        notice={broker.nodeId === noticeNodeId ? lossNotice : undefined}
+      />
     </div>
   {/each}
   {#if view.fetchedCount !== null}

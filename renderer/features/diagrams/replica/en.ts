@@ -2,8 +2,10 @@
 export const replicaEn = {
   'replica.name': 'Replica diagram',
   'replica.empty': 'The partition does not exist yet',
-  'replica.legend': 'ISR: in-sync replicas · LEO: log end offset · HW: high watermark · Dashed records are not below the HW yet',
-  'replica.incomplete': 'The partition is older than the recorded events. Earlier records are not drawn or counted.',
+  'replica.legend':
+    'ISR: in-sync replicas · LEO: log end offset · HW: high watermark · Dashed records are not below the HW yet',
+  'replica.incomplete':
+    'The partition is older than the recorded events. Earlier records are not drawn or counted.',
   'replica.factor': 'replication factor {count}',
   'replica.leader': 'Leader',
   'replica.leaderEpoch': 'Leader epoch',
@@ -17,7 +19,8 @@ export const replicaEn = {
   'replica.membership.none': 'not in ISR',
   'replica.state': '{state, select, crashed {killed} other {{state}}}',
   'replica.epochStart': 'leader epoch {leaderEpoch}',
-  'replica.offset': '{status, select, open {{offsets} · open} committed {{offsets} · committed} aborted {{offsets} · aborted} other {offset {offsets}}}',
+  'replica.offset':
+    '{status, select, open {{offsets} · open} committed {{offsets} · committed} aborted {{offsets} · aborted} other {offset {offsets}}}',
   'replica.gap': 'Offsets that are not drawn',
   'replica.unknownEnd': 'LEO unknown: no recorded event concerns this replica’s log.',
   'replica.replication.replicated': 'below the high watermark',
@@ -36,9 +39,11 @@ export const replicaEn = {
     '{status, select, waiting {waiting for the ACK from broker {nodeId}} acknowledged {acknowledged by broker {nodeId}} deduplicated {broker {nodeId} acknowledged the retry without appending it} failed {broker {nodeId} returned {error}} other {no response from broker {nodeId}}}',
   'replica.rejected': 'Last request rejected: {error}',
   'replica.loss.pending': '{record}: acknowledged, but not on the new leader',
-  'replica.loss.pending.detail': 'Broker {nodeId} sent the ACK before the new leader had fetched offset {offset}. It truncates its copy when it rejoins as a follower.',
+  'replica.loss.pending.detail':
+    'Broker {nodeId} sent the ACK before the new leader had fetched offset {offset}. It truncates its copy when it rejoins as a follower.',
   'replica.loss.truncated': '{record}: acknowledged, then lost',
-  'replica.loss.truncated.detail': 'Broker {nodeId} truncated its log to match the new leader. No replica has the original offset {offset} any more.',
+  'replica.loss.truncated.detail':
+    'Broker {nodeId} truncated its log to match the new leader. No replica has the original offset {offset} any more.',
   'replica.table.owner': 'client or broker',
   'replica.table.offset': 'offset',
   'replica.table.leaderEpoch': 'leader epoch',

@@ -4,8 +4,10 @@ import type { replicaEn } from './en.ts';
 export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.name': '레플리카 다이어그램',
   'replica.empty': '파티션이 아직 없습니다',
-  'replica.legend': 'ISR: 동기화된 레플리카 · LEO: 로그 끝 오프셋 · HW: 하이 워터마크 · 점선 레코드는 아직 HW에 포함되지 않음',
-  'replica.incomplete': '이벤트 기록보다 먼저 만들어진 파티션입니다. 그 이전의 레코드는 그림과 개수에서 빠집니다.',
+  'replica.legend':
+    'ISR: 동기화된 레플리카 · LEO: 로그 끝 오프셋 · HW: 하이 워터마크 · 점선 레코드는 아직 HW에 포함되지 않음',
+  'replica.incomplete':
+    '이벤트 기록보다 먼저 만들어진 파티션입니다. 그 이전의 레코드는 그림과 개수에서 빠집니다.',
   'replica.factor': '복제 팩터 {count}',
   'replica.leader': '리더',
   'replica.leaderEpoch': '리더 에포크',
@@ -20,7 +22,8 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.state':
     '{state, select, starting {시작 중} running {실행 중} paused {일시 정지} stopping {종료 중} crashed {강제 종료} other {중지됨}}',
   'replica.epochStart': '리더 에포크 {leaderEpoch}',
-  'replica.offset': '{status, select, open {{offsets} · 진행 중} committed {{offsets} · 커밋됨} aborted {{offsets} · 중단됨} other {오프셋 {offsets}}}',
+  'replica.offset':
+    '{status, select, open {{offsets} · 진행 중} committed {{offsets} · 커밋됨} aborted {{offsets} · 중단됨} other {오프셋 {offsets}}}',
   'replica.gap': '생략된 오프셋',
   'replica.unknownEnd': 'LEO 알 수 없음: 이 레플리카의 로그에 대해 기록된 이벤트가 없습니다.',
   'replica.replication.replicated': '하이 워터마크에 포함됨',
@@ -39,9 +42,11 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
     '브로커 {nodeId}{status, select, waiting {의 ACK를 기다리는 중} acknowledged {에서 ACK를 받음} deduplicated {에서 재시도를 저장하지 않고 ACK만 보냄} failed {에서 {error} 반환} other {의 응답을 받지 못함}}',
   'replica.rejected': '마지막 요청 거부됨: {error}',
   'replica.loss.pending': '{record}: ACK를 받았지만 새 리더에는 없습니다',
-  'replica.loss.pending.detail': '새 리더가 오프셋 {offset}의 레코드를 복제하기 전에 브로커 {nodeId}에서 ACK를 보냈습니다. 이 브로커는 팔로워로 복귀할 때 그 레코드를 잘라 냅니다.',
+  'replica.loss.pending.detail':
+    '새 리더가 오프셋 {offset}의 레코드를 복제하기 전에 브로커 {nodeId}에서 ACK를 보냈습니다. 이 브로커는 팔로워로 복귀할 때 그 레코드를 잘라 냅니다.',
   'replica.loss.truncated': '{record}: ACK를 받은 뒤 유실되었습니다',
-  'replica.loss.truncated.detail': '브로커 {nodeId}에서 새 리더에 맞춰 로그를 잘라 냈습니다. 오프셋 {offset}에 있던 레코드는 이제 어느 레플리카에도 없습니다.',
+  'replica.loss.truncated.detail':
+    '브로커 {nodeId}에서 새 리더에 맞춰 로그를 잘라 냈습니다. 오프셋 {offset}에 있던 레코드는 이제 어느 레플리카에도 없습니다.',
   'replica.table.owner': '클라이언트 또는 브로커',
   'replica.table.offset': '오프셋',
   'replica.table.leaderEpoch': '리더 에포크',

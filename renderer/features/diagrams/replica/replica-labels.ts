@@ -1,5 +1,12 @@
 /** The text and positions of the replica diagram's marks. */
-import type { AckView, Leadership, ReplicaCell, ReplicaDiagramView, ReplicaView, StoredCell } from '#core/lab-api/views/replica-views.ts';
+import type {
+  AckView,
+  Leadership,
+  ReplicaCell,
+  ReplicaDiagramView,
+  ReplicaView,
+  StoredCell,
+} from '#core/lab-api/views/replica-views.ts';
 import { formatErrorLabel } from '../../../drawings/error-labels.ts';
 import type { Translate } from '../../../i18n/use-text.svelte.ts';
 import { formatRecords } from '../sequence/sequence-labels.ts';
@@ -39,18 +46,31 @@ export function listFlags(
   { nodeId, logEndOffset }: ReplicaView,
 ): readonly { readonly offset: number; readonly label: string }[] {
   const shownWatermark = leadership.isr.includes(nodeId) ? highWatermark : null;
-  const flags = shownWatermark === logEndOffset ? { 'HW = LEO': logEndOffset } : { HW: shownWatermark, LEO: logEndOffset };
-  return Object.entries(flags).flatMap(([name, offset]) => (offset == null ? [] : { offset, label: `${name} ${offset}` }));
+  const flags =
+    shownWatermark === logEndOffset
+      ? { 'HW = LEO': logEndOffset }
+      : { HW: shownWatermark, LEO: logEndOffset };
+  return Object.entries(flags).flatMap(([name, offset]) =>
+    offset == null ? [] : { offset, label: `${name} ${offset}` },
+  );
 }
 
 /** Formats a marker, or records by the first one's value, which identifies them better than a key in a narrow cell. */
-export function formatCell({ marker, record, offset, lastOffset }: ReplicaCell, t: Translate, count = lastOffset - offset + 1): string {
+export function formatCell(
+  { marker, record, offset, lastOffset }: ReplicaCell,
+  t: Translate,
+  count = lastOffset - offset + 1,
+): string {
   return marker || formatRecords(record && { ...record, key: null }, count, t);
 }
 
 /** Describes a stored cell's replication and transaction status. */
 export function formatStatus({ replication, status, isLost }: StoredCell, t: Translate): string {
-  const parts = [t(`replica.replication.${replication}`), status !== 'plain' && t(`glyph.${status}`), isLost && t('replica.lost')];
+  const parts = [
+    t(`replica.replication.${replication}`),
+    status !== 'plain' && t(`glyph.${status}`),
+    isLost && t('replica.lost'),
+  ];
   return parts.filter(Boolean).join(', ');
 }
 

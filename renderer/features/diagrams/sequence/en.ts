@@ -80,7 +80,8 @@ export const sequenceEn = {
   'sequence.broker.paused': '{nodeId, select, only {The broker} other {Broker {nodeId}}} was paused',
   'sequence.broker.resumed': '{nodeId, select, only {The broker} other {Broker {nodeId}}} resumed',
   'sequence.brokers': '{count, plural, one {broker} other {brokers}} {nodeIds}',
-  'sequence.leaderChanged': 'Broker {leader} became the {role, select, leader {leader of {partition} (leader epoch {leaderEpoch})} other {transaction coordinator}}',
+  'sequence.leaderChanged':
+    'Broker {leader} became the {role, select, leader {leader of {partition} (leader epoch {leaderEpoch})} other {transaction coordinator}}',
   'sequence.noLeader': '{partition} has no leader',
   'sequence.missingRecords': 'The new leader does not have the records from offset {offset} on',
   'sequence.fold': 'Show more',

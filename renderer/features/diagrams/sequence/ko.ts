@@ -81,7 +81,8 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.broker.paused': '{nodeId, select, only {브로커} other {브로커 {nodeId}}} 일시 정지',
   'sequence.broker.resumed': '{nodeId, select, only {브로커} other {브로커 {nodeId}}} 재개',
   'sequence.brokers': '{count, plural, other {브로커}} {nodeIds}',
-  'sequence.leaderChanged': '{role, select, leader {{partition}의 새 리더(리더 에포크 {leaderEpoch})} other {새 트랜잭션 코디네이터}}: 브로커 {leader}',
+  'sequence.leaderChanged':
+    '{role, select, leader {{partition}의 새 리더(리더 에포크 {leaderEpoch})} other {새 트랜잭션 코디네이터}}: 브로커 {leader}',
   'sequence.noLeader': '{partition}에 리더 없음',
   'sequence.missingRecords': '새 리더에는 오프셋 {offset}부터의 레코드가 없습니다',
   'sequence.fold': '더 보기',

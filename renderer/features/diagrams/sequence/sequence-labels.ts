@@ -31,7 +31,13 @@ const PROCESS_GLYPHS = {
   failed: 'fenced',
 } as const;
 
-const BROKER_GLYPHS = { stopped: 'dead', crashed: 'dead', started: 'running', paused: 'frozen', resumed: 'running' } as const;
+const BROKER_GLYPHS = {
+  stopped: 'dead',
+  crashed: 'dead',
+  started: 'running',
+  paused: 'frozen',
+  resumed: 'running',
+} as const;
 
 const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
 
@@ -58,7 +64,10 @@ export function describeLifelines({ clients, roles }: SequenceView, t: Translate
     }),
     ...roles.map(({ role, subjects, nodeIds }) => ({
       title: t(role === 'leader' && subjects.length === 0 ? 'sequence.broker' : `sequence.role.${role}`),
-      remark: nodeIds.length > 0 ? t('sequence.brokers', { count: nodeIds.length, nodeIds: nodeIds.join(', ') }) : undefined,
+      remark:
+        nodeIds.length > 0
+          ? t('sequence.brokers', { count: nodeIds.length, nodeIds: nodeIds.join(', ') })
+          : undefined,
       detail:
         role === 'leader'
           ? formatPartitions(subjects, t)
@@ -77,7 +86,8 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
   switch (item.kind) {
     case 'request': {
       const label = describeRequest(item, t);
-      const target = item.nodeId === undefined ? '' : ` → ${t('sequence.brokers', { count: 1, nodeIds: item.nodeId })}`;
+      const target =
+        item.nodeId === undefined ? '' : ` → ${t('sequence.brokers', { count: 1, nodeIds: item.nodeId })}`;
       return { ...label, title: label.title + target, remark: describeDelivery(item, t) };
     }
     case 'response': {

@@ -32,6 +32,7 @@
   const status = $derived(
     describeSandbox({
       brokerState,
+      replication: { brokers: session.lab?.brokers ?? [], topic: sandbox.topic, rules: faults.value.rules },
       open,
       held: faults.value.held,
       processes: labStore.sandboxProcesses,

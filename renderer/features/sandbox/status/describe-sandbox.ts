@@ -4,6 +4,11 @@ import type { ExternalClientView, FencingView } from '#core/lab-api/views/client
 import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
 import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import { classifyMember } from '../clients/member-status.ts';
+import {
+  describeAbsentBroker,
+  describeBlockedWrites,
+  type ReplicationState,
+} from './describe-replication.ts';
 import type { Status } from './status.ts';
 
 /**
@@ -17,6 +22,7 @@ const ROUTINE_STATUSES: readonly Status['name'][] = ['stored', 'committed', 'abo
 /** The recorded state from which the sandbox's status message is chosen. */
 export interface SandboxState {
   readonly brokerState: LabView['broker']['state'];
+  readonly replication: ReplicationState;
   readonly held: readonly HeldMessageView[];
   readonly processes: readonly ProcessView[];
   /** The selected client, if it is a lab process. */
@@ -56,11 +62,13 @@ export function describeSandbox(state: SandboxState): Status {
   const stopped = describeStopped(state);
   const { name, params } =
     describeOutage(state) ??
+    describeBlockedWrites(state.replication) ??
     describeFencing(state) ??
     (stopped ? undefined : (describePending(state) ?? (isRoutine ? undefined : lastWrite))) ??
     open.find((status) => status.name === 'killedOpen' || status.name === 'pausedOpen') ??
     stopped ??
     open[0] ??
+    describeAbsentBroker(state.replication) ??
     describeActivity(state);
   return {
     name,

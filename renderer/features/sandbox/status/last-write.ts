@@ -1,4 +1,4 @@
-import { partitionName } from '#core/base/topic-partition.ts';
+import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
 import type { Status } from './status.ts';
@@ -81,6 +81,13 @@ function describeRequest(
   const write = effects.find((item) => item.kind === 'appended' || item.kind === 'deduplicated');
   if (write === undefined) return undefined;
   const params = { count, partition: partitionName(write), offset: write.baseOffset };
+  const isMissing = later.some(
+    (item) =>
+      item.kind === 'leaderChanged' &&
+      isSamePartition(item, write) &&
+      (item.missingFromOffset ?? Infinity) <= write.baseOffset,
+  );
+  if (isMissing) return response?.delivery === 'delivered' ? { name: 'lostInFailover', params } : undefined;
   if (response?.delivery === 'lost') return { name: 'ackLost', params };
   if (write.kind === 'deduplicated')
     return { name: 'deduplicated', params: { ...params, sequence: write.baseSequence } };

@@ -31,10 +31,21 @@
   let action: 'create' | 'grow' | 'delete' = $state(existing ? 'grow' : 'create');
   let name = $state(existing?.name ?? labStore.suggestName(''));
   let count = $state(String(Math.max(2, min)));
+  const brokerCount = session.lab?.brokers.length ?? 0;
+  const hasReplication = existing === undefined && brokerCount > 1;
+  let factorText = $state(String(brokerCount));
+  let minIsrText = $state('2');
   let isBusy = $state(false);
   /** The reason why the topic was not created. It is cleared when the user edits the name. */
   let rejection = $state<string>();
   const partitions = $derived(parseInteger(count, min, PARTITIONS_MAX));
+  const replicationFactor = $derived(parseInteger(factorText, 1, brokerCount));
+  const minIsr = $derived(parseInteger(minIsrText, 1, replicationFactor ?? brokerCount));
+  const replication = $derived(
+    hasReplication && replicationFactor !== null && minIsr !== null
+      ? { replicationFactor, minIsr }
+      : undefined,
+  );
   const isNameValid = $derived(TOPIC_NAME.test(name));
   const clients = $derived(
     labStore.sandboxProcesses
@@ -48,7 +59,12 @@
     isBusy = true;
     try {
       if (action === 'delete') await session.call('topics.delete', { topic: name });
-      else if (partitions !== null) await session.call(`topics.${action}`, { topic: name, partitions });
+      else if (partitions !== null)
+        await session.call(`topics.${action}`, {
+          topic: name,
+          partitions,
+          ...(replication && { replication }),
+        });
       sandbox.selectedTopicName = name;
       onClose();
     } catch (error) {
@@ -83,6 +99,26 @@
           : undefined}
       />
     {/if}
+    {#if hasReplication}
+      <TextField
+        label={text.t('topic.replicationFactor')}
+        isMono
+        type="number"
+        bind:value={factorText}
+        error={replicationFactor === null
+          ? text.t('topic.problem.replicas', { max: brokerCount })
+          : undefined}
+      />
+      <TextField
+        label="min.insync.replicas"
+        isMono
+        type="number"
+        bind:value={minIsrText}
+        error={minIsr === null
+          ? text.t('topic.problem.replicas', { max: replicationFactor ?? brokerCount })
+          : undefined}
+      />
+    {/if}
     <p class="prose" aria-live="polite">
       {text.t(`topic.${action}.about`, { count: min - 1 })}
       {#if action === 'delete' && clients.length > 0}
@@ -99,7 +135,8 @@
     <Button
       kind={action === 'delete' ? 'danger' : 'primary'}
       {isBusy}
-      disabled={action !== 'delete' && (!isNameValid || partitions === null)}
+      disabled={action !== 'delete' &&
+        (!isNameValid || partitions === null || (hasReplication && !replication))}
       type="submit"
       form={formId}
       >{text.t(`topic.${action}`)}</Button

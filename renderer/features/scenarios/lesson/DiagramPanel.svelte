@@ -9,6 +9,7 @@
   import Panel from '../../../ui/Panel.svelte';
   import { useDiagrams } from '../../diagrams/diagrams-store.svelte.ts';
   import ProducerDiagram from '../../diagrams/producer/ProducerDiagram.svelte';
+  import ReplicaDiagram from '../../diagrams/replica/ReplicaDiagram.svelte';
   import SequenceDiagram from '../../diagrams/sequence/SequenceDiagram.svelte';
   import Lanes from '../../lab/Lanes.svelte';
   import { sumTotals } from './lesson-headline.ts';
@@ -22,7 +23,7 @@
     readonly diagram: LessonDiagram;
     readonly title: string;
     readonly subtitle: string | undefined;
-    /** The selected tab of a `lanes` lesson, which compared panels share. */
+    /** The selected tab of a lesson with two tabs, which compared panels share. `lanes` stands for the first one. */
     tab: 'lanes' | 'sequence';
   }
 
@@ -30,7 +31,8 @@
   const { session, layout } = useLabWindow();
   const text = useText();
   const TABS = ['lanes', 'sequence'] as const;
-  const shown = $derived(diagram === 'lanes' ? tab : diagram);
+  const firstTab = $derived(diagram === 'lanes' || diagram === 'replicas' ? diagram : undefined);
+  const shown = $derived(firstTab && tab === 'sequence' ? tab : diagram);
   const { untilSeq, afterSeq } = $derived(getEventRange(run, page, panel.id));
   const { clientIds, topics } = $derived(panel);
   const scope = $derived({ runId: run.runId, clientIds, topics, untilSeq });
@@ -56,10 +58,10 @@
 <Panel {title} subtitle={run.edits === null ? subtitle : observation} isFilled>
   {#snippet tools()}
     <SettingsList settings={panel.settings} edits={run.edits} />
-    {#if diagram === 'lanes'}
+    {#if firstTab}
       <Tabs
         label={title}
-        tabs={TABS.map((id) => ({ id, label: text.t(`lesson.tab.${id}`) }))}
+        tabs={TABS.map((id) => ({ id, label: text.t(`lesson.tab.${id === 'lanes' ? firstTab : id}`) }))}
         selected={tab}
         onSelect={(id) => (tab = id)}
       />
@@ -67,6 +69,8 @@
   {/snippet}
   {#if shown === 'producer'}
     <ProducerDiagram {...{ scope }} />
+  {:else if shown === 'replicas'}
+    <ReplicaDiagram {...{ scope }} />
   {:else if shown !== 'lanes'}
     <SequenceDiagram {...{ scope }} highlightAfterSeq={afterSeq} />
   {:else}

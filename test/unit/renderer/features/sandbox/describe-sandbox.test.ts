@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import type { LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
+import type { BrokerView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/presets.ts';
 import {
   describeSandbox,
@@ -25,9 +26,32 @@ const held = [{ frame: 1, clientId: 'pay-A', api: 'EndTxn', phase: 'request' }] 
 const joining = { hasJoined: false, partitions: [{}] } as unknown as ProcessView['consumption'];
 const createProcess = (overrides: Partial<ProcessView>) =>
   ({ id: 'A', state: 'running', settings, openTransaction: transaction, ...overrides }) as ProcessView;
+const replicate = (
+  isr: number[],
+  others?: Partial<SandboxState['replication']>,
+): SandboxState['replication'] => {
+  const partitions = [{ leader: isr[0] ?? -1, isr, replicas: [1, 2, 3] }];
+  const topic = {
+    name: 'orders',
+    partitionCount: 1,
+    retentionBytes: null,
+    replication: { minIsr: 2, partitions },
+  };
+  return { topic, brokers: [], rules: [], ...others };
+};
+const rules = [{ id: 1, rule: HOLD_REPLICATION, phase: 'response', appliedCount: 0 }] as const;
+const brokers = [{ nodeId: 3, state: 'paused' }] as BrokerView[];
 
 it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['brokerDown', { state: 'dead' }, { brokerState: 'crashed' }],
+  ['noLeader', {}, { replication: replicate([], { rules, brokers }) }],
+  ['underMinIsr', {}, { replication: replicate([1], { rules, brokers }) }],
+  ['replicationHeld', { pendingRecords: 1 }, { replication: replicate([1, 2], { rules, brokers }) }],
+  [
+    'brokerAbsent',
+    {},
+    { open: [], lastWrite: { name: 'stored' }, replication: replicate([1, 2], { brokers }) },
+  ],
   ['killedOpen', { state: 'dead', pendingRecords: 1 }, { lastWrite: { name: 'ackLost' } }],
   ['ackLost', { pendingRecords: 1 }, { lastWrite: { name: 'ackLost' } }],
   ['pending', { pendingRecords: 1 }, { lastWrite: { name: 'duplicated' } }],
@@ -45,6 +69,7 @@ it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   const status = describeSandbox({
     brokerState: 'running',
     held: [],
+    replication: replicate([1, 2, 3]),
     processes: [process],
     process,
     external: undefined,

@@ -1,0 +1,94 @@
+<script lang="ts">
+  /** The replica diagram of one partition of a topic, with the controls of each broker. */
+  import Pause from '@lucide/svelte/icons/pause';
+  import Play from '@lucide/svelte/icons/play';
+  import Skull from '@lucide/svelte/icons/skull';
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Select from '../../ui/controls/Select.svelte';
+  import ReplicaDiagram from '../diagrams/replica/ReplicaDiagram.svelte';
+  import ReplicationHolds from '../faults/ReplicationHolds.svelte';
+
+  const { topic }: { readonly topic: SandboxTopicView } = $props();
+  const labWindow = useLabWindow();
+  const { session, labStore } = labWindow;
+  const { t } = useText();
+  let selected = $state<string>();
+  const options = $derived(
+    (topic.replication?.partitions ?? [])
+      .map(({ isr, replicas }, partition) => {
+        const name = partitionName({ topic: topic.name, partition });
+        const isUnderReplicated = isr.length < replicas.length;
+        const label = isUnderReplicated ? t('replicas.underReplicated', { name }) : name;
+        return { value: name, label, partition, isUnderReplicated };
+      })
+      .sort((a, b) => Number(b.isUnderReplicated) - Number(a.isUnderReplicated)),
+  );
+  const hasRecords = (name: string): boolean =>
+    labStore.lanes.value.some((lane) => partitionName(lane) === name && lane.logEndOffset > 0);
+  const shown = $derived(
+    options.find(({ value }) => value === selected) ??
+      options.find(({ value }) => hasRecords(value)) ??
+      options[0],
+  );
+
+  // Keep showing a partition once it has records, although a failover may reorder the partitions or empty it.
+  $effect(() => {
+    if (shown !== undefined && hasRecords(shown.value)) selected = shown.value;
+  });
+
+  const run = (call: 'broker.crash' | 'broker.start' | 'broker.pause' | 'broker.resume', nodeId: number) =>
+    labWindow.attempt(() => session.call(call, { nodeId }));
+</script>
+
+{#snippet chooser()}
+  <Select
+    label={t('replicas.partition')}
+    isInline
+    isMono
+    {options}
+    value={shown?.value ?? ''}
+    onChange={(name) => (selected = name)}
+  />
+{/snippet}
+
+<!-- Kill and Start share one element, as do Pause and Resume, so that keyboard focus survives the state change. -->
+{#snippet controls(nodeId: number)}
+  {@const state = session.lab?.brokers.find((broker) => broker.nodeId === nodeId)?.state}
+  {@const isPaused = state === 'paused'}
+  {@const isUp = isPaused || state === 'running'}
+  <Button
+    size="small"
+    icon={isUp ? Skull : Play}
+    isBusy={state === 'starting' || state === 'stopping'}
+    onclick={() => run(isUp ? 'broker.crash' : 'broker.start', nodeId)}
+  >
+    {t(isUp ? 'process.kill' : 'replicas.start')}
+  </Button>
+  <Button
+    size="small"
+    icon={isPaused ? Play : Pause}
+    disabled={!isUp}
+    onclick={() => run(isPaused ? 'broker.resume' : 'broker.pause', nodeId)}
+  >
+    {t(isPaused ? 'process.resume' : 'process.pause')}
+  </Button>
+{/snippet}
+
+{#snippet tools()}
+  <ReplicationHolds />
+{/snippet}
+
+{#if shown}
+  <ReplicaDiagram
+    scope={{ runId: null, clientIds: [], topics: [topic.name], untilSeq: null }}
+    partition={shown.partition}
+    minIsr={topic.replication?.minIsr}
+    {chooser}
+    {controls}
+    {tools}
+  />
+{/if}
