@@ -11,7 +11,7 @@ export const HOLD_REPLICATION = {
   when: { kind: 'always' },
 } as const satisfies FaultRule;
 
-/** Holds every transaction marker that a coordinator sends to another broker. Markers for its own partitions need no request. */
+/** Holds every transaction marker in a cluster with several brokers, including those for the coordinator's own partitions. */
 export const HOLD_MARKERS = {
   match: { api: 'WriteTxnMarkers', fromBroker: true },
   action: { kind: 'hold', phase: 'request' },

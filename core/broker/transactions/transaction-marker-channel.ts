@@ -18,12 +18,15 @@ export class TransactionMarkerChannel implements MarkerChannel {
   readonly #metadata: MetadataCache;
   readonly #channel: InterBrokerChannel;
   readonly #writer: MarkerWriter;
+  readonly #hasFaults: () => boolean;
 
-  constructor(context: ChannelContext, writer: MarkerWriter) {
+  /** @param hasFaults Returns true while fault injection must see every marker as a request, even one for this broker. */
+  constructor(context: ChannelContext, writer: MarkerWriter, hasFaults: () => boolean) {
     this.#nodeId = context.nodeId;
     this.#metadata = context.metadata;
     this.#channel = new InterBrokerChannel(context, 'txn-marker-sender');
     this.#writer = writer;
+    this.#hasFaults = hasFaults;
   }
 
   findLeader(partition: TopicPartition): number | undefined {
@@ -33,7 +36,8 @@ export class TransactionMarkerChannel implements MarkerChannel {
   }
 
   send(leader: number, markers: TransactionMarkers): MaybePromise<readonly ErrorName[]> {
-    return leader === this.#nodeId ? this.#writer.write(markers) : this.#sendRequest(leader, markers);
+    const isDirect = leader === this.#nodeId && !this.#hasFaults();
+    return isDirect ? this.#writer.write(markers) : this.#sendRequest(leader, markers);
   }
 
   async #sendRequest(

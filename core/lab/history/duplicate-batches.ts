@@ -1,9 +1,10 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
-import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { ResendConfidence } from '#core/lab-api/views/sequence-views.ts';
-import { type Attempt, recordAppend, recordAttempt } from './batch-attempts.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { type Attempt, forgetAppends, recordAppend, recordAttempt } from './batch-attempts.ts';
 
 /** Pairs of partition and client whose recent batches are retained. */
 const SENDERS_MAX = 256;
@@ -14,7 +15,9 @@ export class DuplicateBatches {
   /** By partition and client.id. */
   readonly #recent = new BoundedMap<string, Attempt[]>(SENDERS_MAX);
   /** The requests in progress, by frame number. */
-  readonly #open = new Map<number | undefined, { connection: number | null; readonly attempts: Attempt[] }>();
+  readonly #open = new Map<number | undefined, { connection: number | null; readonly nodeId: number | undefined; readonly attempts: Attempt[] }>();
+  /** The partitions that may have had a leader change since their last append. */
+  readonly #changed = new BoundedMap<string, true>(SENDERS_MAX);
   #duplicates: (TopicPartition & { readonly baseOffset: number; readonly evidence: ResendConfidence })[] = [];
 
   /** Returns the evidence for each duplicate in a partition, by base offset. */
@@ -27,12 +30,14 @@ export class DuplicateBatches {
   }
 
   /** Processes one event. */
-  record({ type, data }: AnyEvent): void {
-    if (type === 'frame.received') this.#onReceived(data);
+  record({ type, data, nodeId }: AnyEvent): void {
+    if (type === 'frame.received') this.#onReceived(data, nodeId);
     else if (type === 'log.appended') this.#onAppended(data);
     else if (type === 'frame.exchanged') this.#onExchanged(data);
-    else if (type === 'broker.stopped') this.#open.clear();
-    else if (type === 'connection.closed') {
+    else if (type === 'partition.changed' && !isInternalTopic(data.topic)) this.#changed.set(partitionName(data), true);
+    else if (type === 'broker.stopped') {
+      for (const [frame, request] of this.#open) if (request.nodeId === nodeId) this.#open.delete(frame);
+    } else if (type === 'connection.closed') {
       for (const request of this.#open.values())
         if (request.connection === data.connection) request.connection = null;
     } else if (type === 'topic.deleted') {
@@ -42,7 +47,7 @@ export class DuplicateBatches {
     }
   }
 
-  #onReceived(request: EventPayload<'frame.received'>): void {
+  #onReceived(request: EventPayload<'frame.received'>, nodeId: number | undefined): void {
     if (request.api !== 'Produce' || request.transactionalId !== null) return;
     const attempts = request.batches.map((batch) => {
       const key = `${partitionName(batch)} ${request.clientId}`;
@@ -50,16 +55,24 @@ export class DuplicateBatches {
       this.#recent.set(key, recent);
       return recordAttempt(recent, request, batch);
     });
-    this.#open.set(request.frame, { connection: request.connection, attempts });
+    this.#open.set(request.frame, { connection: request.connection, nodeId, attempts });
   }
 
   #onAppended({ frame, topic, partition, baseOffset }: EventPayload<'log.appended'>): void {
+    if (this.#changed.delete(partitionName({ topic, partition }))) this.#truncate({ topic, partition }, baseOffset);
     const attempt = this.#open
       .get(frame)
       ?.attempts.find(({ batch }) => batch.topic === topic && batch.partition === partition);
     const evidence = attempt && recordAppend(attempt, baseOffset);
     if (evidence && this.#duplicates.push({ topic, partition, baseOffset, evidence }) > DUPLICATES_MAX)
       this.#duplicates.shift();
+  }
+
+  /** Discards the batches at or above a new leader's first offset, which only its predecessor had. */
+  #truncate(topicPartition: TopicPartition, offset: number): void {
+    const isOwn = (other: TopicPartition | undefined) => other !== undefined && isSamePartition(other, topicPartition);
+    for (const [, attempts] of this.#recent) if (isOwn(attempts[0]?.batch)) forgetAppends(attempts, offset);
+    this.#duplicates = this.#duplicates.filter((batch) => !isOwn(batch) || batch.baseOffset < offset);
   }
 
   #onExchanged({ frame, responseSize, partitionErrors }: EventPayload<'frame.exchanged'>): void {

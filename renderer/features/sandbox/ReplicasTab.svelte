@@ -84,7 +84,7 @@
 
 {#if shown}
   <ReplicaDiagram
-    scope={{ runId: null, clientIds: [], topics: [topic.name], untilSeq: null }}
+    {...{ scope: { runId: null, clientIds: [], topics: [topic.name], untilSeq: null } }}
     partition={shown.partition}
     minIsr={topic.replication?.minIsr}
     {chooser}

@@ -2,7 +2,7 @@ import type { EventType } from '#core/events/events.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
-import type { ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerCount, ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import { createProducerSettings } from './running-lab.ts';
 import { SimLab } from './sim-lab.ts';
@@ -14,8 +14,8 @@ export class SequenceLab {
   readonly sim: SimLab;
   readonly calls: LabHandlers;
 
-  static async start(transactionVersion: TransactionVersion = 2, partitions = 1): Promise<SequenceLab> {
-    const sim = await SimLab.start();
+  static async start(transactionVersion: TransactionVersion = 2, partitions = 1, brokerCount: BrokerCount = 1): Promise<SequenceLab> {
+    const sim = await SimLab.start(brokerCount);
     sim.lab.cluster.control?.setTransactionVersion(transactionVersion);
     await sim.settle(sim.lab.createTopic(TOPIC, partitions));
     return new SequenceLab(sim);

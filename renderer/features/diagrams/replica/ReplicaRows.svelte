@@ -48,13 +48,12 @@
   {/if}
 {/snippet}
 
-<div
-  class="rows"
+<ul class="rows"
   class:narrow={width < 760}
   style:--columns="{columns} minmax(6rem, 1fr)"
   bind:clientWidth={width}
 >
-  <div class="row" role="group" aria-label={t('sequence.role.producer')}>
+  <li class="row">
     <div class="head">
       <b>{t('sequence.role.producer')}</b>
       {#if view.requiredAcks !== null}
@@ -86,14 +85,10 @@
         </button>
       {/if}
     </div>
-  </div>
+  </li>
   {#each view.brokers as broker (broker.nodeId)}
-    <div
-      class="row broker {broker.state}"
-      class:leader={broker.nodeId === view.leadership.leader}
-      role="group"
-      aria-label={t('replica.broker', { nodeId: broker.nodeId })}
-    >
+    <li class="row broker {broker.state}"
+      class:leader={broker.nodeId === view.leadership.leader}>
       <div class="head"><ReplicaHeader {broker} leadership={view.leadership} {controls} /></div>
       <ReplicaLane
         {view}
@@ -101,10 +96,10 @@
         {onSelect}
         notice={broker.nodeId === noticeNodeId ? lossNotice : undefined}
       />
-    </div>
+    </li>
   {/each}
   {#if view.fetchedCount !== null}
-    <div class="row" role="group" aria-label={t('sequence.role.consumer')}>
+    <li class="row">
       <div class="head">
         <b>{t('sequence.role.consumer')}</b>
         <span>{t('replica.fetched', { count: view.fetchedCount })}</span>
@@ -122,9 +117,9 @@
           </button>
         {/each}
       </div>
-    </div>
+    </li>
   {/if}
-</div>
+</ul>
 {#if !isWide && loss}
   <div class="notice">{@render lossNotice()}</div>
 {/if}

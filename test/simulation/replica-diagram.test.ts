@@ -1,0 +1,145 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { buildReplicaView } from '#core/lab/diagrams/replica/replica-view.ts';
+import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
+import { describeLastWrite } from '../../renderer/features/sandbox/status/last-write.ts';
+import { SequenceLab } from '../support/lab/sequence-lab.ts';
+
+const QUERY: InputOf<'diagrams.replicas'> = { runId: null, clientIds: [], topics: ['payments'], untilSeq: null, partition: 0 };
+const SIGNS = { replicated: '', unreplicated: '?', truncated: '-', unknown: '~' };
+
+/** Formats a replica, such as `A B? D- LEO 2`, where `?` marks an unreplicated record and `-` a truncated one. */
+function formatLane({ brokers }: ReplicaDiagramView, nodeId: number): string {
+  const { cells, logEndOffset } = requireNonNull(brokers.find((broker) => broker.nodeId === nodeId), 'broker');
+  const labels = cells.map(({ marker, record, replication }) => (marker || record?.value) + SIGNS[replication]);
+  return [...labels, 'LEO', String(logEndOffset)].join(' ');
+}
+
+const formatAcks = ({ acks }: ReplicaDiagramView) => acks.map(({ record, status }) => `${record?.value} ${status}`);
+
+async function startCluster(settings: Partial<ProducerSettings>) {
+  const driver = await SequenceLab.start(2, 1, 3);
+  const { sim, calls } = driver;
+  const { lab } = sim;
+  const control = requireNonNull(lab.cluster.control, 'control');
+  const producer = await driver.startProducer({ ...settings, config: { 'request.timeout.ms': '20000', ...settings.config } });
+  const draw = async (untilSeq: number | null = null) =>
+    requireNonNull(await calls['diagrams.replicas']({ ...QUERY, untilSeq }), 'diagram');
+  const [leader = -1, successor = -1] = (await draw()).leadership.replicas;
+  const waitForLane = (nodeId: number, lane: string) =>
+    sim.waitFor(async () => expect(formatLane(await draw(), nodeId)).toBe(lane));
+  /** Writes A to every replica and B to the leader alone, and kills the leader. Returns the position before the kill. */
+  async function killLeader(process: LabProcess): Promise<number> {
+    await driver.send(process, 'A');
+    await waitForLane(successor, 'A LEO 1');
+    const fault = lab.faults.add(HOLD_REPLICATION);
+    void driver.send(process, 'B');
+    await waitForLane(leader, 'A B? LEO 2');
+    const { seq } = lab.bus;
+    await sim.settle(control.stop('crash', leader));
+    lab.faults.remove(fault);
+    return seq;
+  }
+  /** Checks the offsets and leader epochs of every replica's drawn batches against its segment file. */
+  async function expectDiskToMatch(): Promise<void> {
+    const { brokers } = await draw();
+    for (const { nodeId, directory } of control.brokers()) {
+      const batches = [...iterateBatches(fs.readFileSync(path.join(directory, 'payments-0', `${'0'.repeat(20)}.log`)))];
+      const { cells, logEndOffset } = requireNonNull(brokers.find((broker) => broker.nodeId === nodeId), 'broker');
+      const drawn = cells.filter(({ replication }) => replication !== 'truncated');
+      expect(drawn.map(({ offset, leaderEpoch, marker }) => [offset, leaderEpoch, marker !== ''])).toEqual(
+        batches.map((batch) => [batch.baseOffset, batch.partitionLeaderEpoch, batch.isControl]),
+      );
+      expect(logEndOffset).toBe(batches.length);
+    }
+  }
+  return { driver, sim, lab, control, producer, leader, successor, draw, waitForLane, killLeader, expectDiskToMatch };
+}
+
+test('draws an acknowledged acks=1 record as lost, then as truncated, and any earlier position', async () => {
+  const cluster = await startCluster({ config: { acks: '1', 'enable.idempotence': 'false' } });
+  const { driver, sim, producer, leader, successor, draw } = cluster;
+  const beforeKill = await cluster.killLeader(producer);
+  expect(await draw()).toMatchObject({
+    leadership: { leader: successor, leaderEpoch: 1 },
+    loss: { first: { offset: 1 }, nodeId: leader, recordCount: 1, isTruncated: false },
+  });
+  const sequence = await driver.view(producer, { clientIds: [] });
+  expect(sequence.clients).toHaveLength(1);
+  expect(sequence.roles).toMatchObject([{ role: 'leader', nodeIds: [successor] }]);
+  expect(sequence.logs[0]?.cells).toHaveLength(1);
+  expect(describeLastWrite(sequence.items)?.name).toBe('lostInFailover');
+  await cluster.expectDiskToMatch();
+
+  await driver.send(producer, 'C');
+  await sim.settle(cluster.control.start(leader));
+  await cluster.waitForLane(leader, 'A B- C LEO 2');
+  expect(await draw()).toMatchObject({ loss: { isTruncated: true }, acknowledgedCount: 3, highWatermark: 2 });
+  await cluster.expectDiskToMatch();
+
+  const earlier = await draw(beforeKill);
+  expect([leader, successor].map((nodeId) => formatLane(earlier, nodeId))).toEqual(['A B? LEO 2', 'A LEO 1']);
+  expect(earlier).toMatchObject({ leadership: { leader }, highWatermark: 1, loss: null, isComplete: true });
+});
+
+test('draws the retry of an unacknowledged acks=all record as neither a loss nor a duplicate', async () => {
+  const cluster = await startCluster({});
+  const { driver, producer, draw } = cluster;
+  const beforeKill = await cluster.killLeader(producer);
+  await cluster.waitForLane(cluster.successor, 'A B LEO 2');
+  expect(formatAcks(await draw(beforeKill))).toEqual(['A acknowledged', 'B waiting']);
+  const view = await draw();
+  expect(formatAcks(view)).toEqual(['A acknowledged', 'B noResponse', 'B acknowledged']);
+  expect([view.loss, formatLane(view, cluster.leader)]).toEqual([null, 'A B? LEO 2']);
+  expect((await driver.view(producer)).logs[0]).toMatchObject({ outcome: { kind: 'retried' } });
+  expect(await driver.readLaneDuplicates()).toEqual({});
+});
+
+test('holds the marker of any coordinator, and moves its badge after a failover', async () => {
+  const cluster = await startCluster({ transactionalId: 'pay' });
+  const { driver, sim, lab, producer, leader, draw } = cluster;
+  const findCoordinator = async () => (await draw()).brokers.find(({ coordinates }) => coordinates.length > 0)?.nodeId;
+  // Fail over until the coordinator is the partition's leader, which otherwise writes its markers without a request.
+  for (let nodeId = await findCoordinator(); nodeId !== leader; nodeId = await findCoordinator()) {
+    await sim.settle(cluster.control.stop('crash', requireNonNull(nodeId, 'coordinator')));
+    expect(await findCoordinator()).not.toBe(nodeId);
+  }
+  await sim.settle(cluster.control.start());
+  await sim.waitFor(async () => expect((await draw()).leadership.isr).toHaveLength(3));
+  const fault = lab.faults.add(HOLD_MARKERS);
+  await driver.run(producer, 'begin');
+  await driver.send(producer, 'A');
+  await driver.run(producer, 'commit');
+  await sim.waitFor(() => expect(lab.faults.held).toHaveLength(1));
+  expect((await draw()).brokers.map(({ cells }) => cells.map(({ status }) => status))).toEqual([['open'], ['open'], ['open']]);
+  lab.faults.remove(fault);
+  await cluster.waitForLane(leader, 'A COMMIT LEO 2');
+  await cluster.expectDiskToMatch();
+});
+
+test('bounds its columns, and reports what evicted events would have shown as unknown', async () => {
+  const { driver, sim, lab, control, producer, leader, successor, draw } = await startCluster({});
+  await driver.send(producer, 'first');
+  await sim.waitFor(async () => expect((await draw()).highWatermark).toBe(1));
+  await sim.settle(control.stop('crash', successor));
+  const { seq } = lab.bus;
+  for (let offset = 1; offset < 10; offset++) {
+    await driver.send(producer, `r${offset}`);
+    await sim.waitFor(async () => expect((await draw()).highWatermark).toBe(offset + 1));
+  }
+  const complete = await draw();
+  expect(complete.columns.map(({ offset, isGap }) => (isGap ? '…' : offset)).join(' ')).toBe('0 … 4 5 6 7 8 9');
+  expect(formatLane(complete, successor)).toBe('first LEO 1');
+
+  const events = lab.recordedEvents(null).events.filter((event) => event.seq > seq);
+  const view = await buildReplicaView({ events, isComplete: false }, QUERY, lab.cluster, { yieldIfDue: () => undefined });
+  expect(view).toMatchObject({ isComplete: false, leadership: { leader }, highWatermark: 10, loss: null });
+  expect(view?.brokers.find(({ nodeId }) => nodeId === successor)).toMatchObject({ state: 'crashed', logEndOffset: null });
+});
