@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A placeholder for empty content, with an optional explanation and action. */
+  import type { Snippet } from 'svelte';
   import Button from './controls/Button.svelte';
   import type { Icon } from './icon.ts';
 
@@ -13,9 +14,11 @@
     readonly action?:
       | { readonly label: string; readonly icon?: Icon; readonly onSelect: () => void }
       | undefined;
+    /** Controls, if one action is not enough. */
+    readonly children?: Snippet;
   }
 
-  const { title, text, code, icon: IconComponent, action }: Props = $props();
+  const { title, text, code, icon: IconComponent, action, children }: Props = $props();
 </script>
 
 <div class="empty">
@@ -39,6 +42,7 @@
   {#if action}
     <Button icon={action.icon} onclick={action.onSelect}>{action.label}</Button>
   {/if}
+  {@render children?.()}
 </div>
 
 <style>

@@ -9,6 +9,7 @@
   import ProducerDiagram from '../diagrams/producer/ProducerDiagram.svelte';
   import SequenceDiagram from '../diagrams/sequence/SequenceDiagram.svelte';
   import ProcessOutput from '../lab/process/ProcessOutput.svelte';
+  import BrokerCountControl from '../settings/BrokerCountControl.svelte';
   import ReplicasTab from './ReplicasTab.svelte';
   import Suggestions from './Suggestions.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
@@ -39,11 +40,12 @@
   <div class="body" role="tabpanel" aria-label={text.t(`sandbox.tab.${tab}`)}>
     {#if tab === 'partitions' && topic}
       <TopicPartitions {topic} />
+    {:else if tab === 'replicas' && session.isRemote}
+      <EmptyState title={text.t('replicas.remote')} text={text.t('remoteLab.noEvents')} />
     {:else if tab === 'replicas' && !hasReplicas}
-      <EmptyState
-        title={text.t(session.isRemote ? 'replicas.remote' : 'replicas.oneBroker')}
-        text={text.t(session.isRemote ? 'remoteLab.noEvents' : 'replicas.oneBroker.body')}
-      />
+      <EmptyState title={text.t('replicas.oneBroker')} text={text.t('replicas.oneBroker.body')}>
+        <BrokerCountControl />
+      </EmptyState>
     {:else if tab === 'replicas' && topic}
       <ReplicasTab {topic} />
     {:else if tab === 'partitions' || tab === 'replicas' || clientId === undefined}

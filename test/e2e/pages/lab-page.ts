@@ -17,6 +17,7 @@ export interface ProducerFormValues {
   /** Defaults to `Transactional`. */
   readonly guarantee?: 'At most once' | 'At least once' | 'Idempotent' | 'Transactional';
   readonly name?: string;
+  readonly acks?: string;
   readonly transactionalId?: string;
   readonly topic?: string;
   readonly recordCount?: number;
@@ -136,6 +137,7 @@ export class LabPage {
     await this.button('Add producer').click();
     const form = this.page.getByRole('dialog');
     await form.getByRole('radio', { name: values.guarantee ?? 'Transactional' }).click();
+    if (values.acks !== undefined) await form.getByRole('radiogroup', { name: 'acks' }).getByRole('radio', { name: values.acks }).click();
     if (values.name !== undefined) await form.getByLabel('name', { exact: true }).fill(values.name);
     if (values.transactionalId !== undefined) {
       await form.getByLabel('transactional.id', { exact: true }).fill(values.transactionalId);

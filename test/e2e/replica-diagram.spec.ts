@@ -1,0 +1,70 @@
+import { expect } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test('loses an acknowledged record with acks=1 and keeps it with acks=all', { tag: '@long' }, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const diagram = page.getByRole('figure', { name: 'Replica diagram' });
+  const status = page.getByRole('status', { name: 'Sandbox state' });
+  const dialog = page.getByRole('dialog');
+  const getRow = (text: string) => diagram.getByRole('listitem').filter({ has: page.getByText(text, { exact: true }) });
+  const hold = diagram.getByRole('button', { name: 'Hold replication' });
+  const replicasTab = page.getByRole('tab', { name: 'Replicas' });
+
+  /** Creates a topic and a producer, replicates one record and sends another to the leader alone. Returns the leader's row. */
+  async function writeToLeader(topic: string, acks: string) {
+    await ui.button('Add topic').click();
+    await dialog.getByLabel('name', { exact: true }).fill(topic);
+    await dialog.getByLabel('partitions').fill('1');
+    await expect(dialog.getByLabel('replication factor')).toHaveValue('3');
+    await dialog.getByRole('button', { name: 'Create topic' }).click();
+    await expect(dialog).toBeHidden();
+    const producer = await ui.addProducer({ guarantee: 'At least once', topic, acks, requestTimeoutMs: 30_000 });
+    await producer.press('Send');
+    await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
+    await hold.click();
+    await expect(page.getByRole('region', { name: 'Active faults' })).toContainText('Replication is held');
+    await producer.press('Send');
+    await expect(diagram.getByRole('button', { name: /offset 1: not replicated/ })).toHaveCount(1);
+    return getRow(await getRow('Leader').getByText(/^Broker \d$/).innerText());
+  }
+
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  await replicasTab.click();
+  await page.getByRole('tabpanel').getByRole('radio', { name: '3 brokers' }).click();
+  await Promise.all([page.waitForEvent('load'), dialog.getByRole('button', { name: 'Restart' }).click()]);
+  await ui.openSandbox();
+  await replicasTab.click();
+
+  let leader = await writeToLeader('acks-one', '1');
+  await expect(getRow('Producer')).toContainText('2 records acknowledged');
+  await leader.getByRole('button', { name: 'Kill' }).click();
+  await expect(diagram).toContainText('acknowledged, but not on the new leader');
+  await hold.click();
+  await expect(status).toContainText('lost an acknowledged record');
+  await leader.getByRole('button', { name: 'Start' }).click();
+  await expect(diagram).toContainText('acknowledged, then lost');
+  await expect(leader.getByText('in ISR', { exact: true })).toBeVisible();
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+    await expectNoViolations(page, colorScheme);
+  }
+  await leader.getByRole('button', { name: /offset 1: truncated/ }).press('Enter');
+  await expect(ui.inspector).toContainText('Produce');
+
+  leader = await writeToLeader('acks-all', 'all');
+  await expect(getRow('Producer')).toContainText('Waiting');
+  await leader.getByRole('button', { name: 'Kill' }).click();
+  await expect(leader).toContainText('killed');
+  await hold.click();
+  await expect(diagram.getByText('HW = LEO 2')).toHaveCount(2);
+  await expect(getRow('Producer')).toContainText('2 records acknowledged');
+  await expect(diagram).not.toContainText('lost');
+  await expect(status).toContainText('was killed');
+  await page.keyboard.press('l');
+  await expect(diagram.getByRole('row', { name: /no response from broker/ })).toHaveCount(1);
+});
