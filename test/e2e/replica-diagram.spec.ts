@@ -6,7 +6,6 @@ import { LabPage } from './pages/lab-page.ts';
 test('loses an acknowledged record with acks=1 and keeps it with acks=all', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   const diagram = page.getByRole('figure', { name: 'Replica diagram' });
-  const status = page.getByRole('status', { name: 'Sandbox state' });
   const dialog = page.getByRole('dialog');
   const getRow = (text: string) => diagram.getByRole('listitem').filter({ has: page.getByText(text, { exact: true }) });
   const hold = diagram.getByRole('button', { name: 'Hold replication' });
@@ -44,7 +43,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
   await leader.getByRole('button', { name: 'Kill' }).click();
   await expect(diagram).toContainText('acknowledged, but not on the new leader');
   await hold.click();
-  await expect(status).toContainText('lost an acknowledged record');
+  await expect(ui.status).toContainText('lost an acknowledged record');
   await leader.getByRole('button', { name: 'Start' }).click();
   await expect(diagram).toContainText('acknowledged, then lost');
   await expect(leader.getByText('in ISR', { exact: true })).toBeVisible();
@@ -64,7 +63,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
   await expect(diagram.getByText('HW = LEO 2')).toHaveCount(2);
   await expect(getRow('Producer')).toContainText('2 records acknowledged');
   await expect(diagram).not.toContainText('lost');
-  await expect(status).toContainText('was killed');
+  await expect(ui.status).toContainText('was killed');
   await page.keyboard.press('l');
   await expect(diagram.getByRole('row', { name: /no response from broker/ })).toHaveCount(1);
 });
