@@ -212,7 +212,11 @@ function createCoordinators(
     bus,
     config: { ...settings.values, ...getIdExpirationOverride(channel.state, options.config) },
     log,
-    markers: new TransactionMarkerChannel(channelContext, markers, () => options.interceptor?.hasHooks === true && metadata.nodeIds.length > 1),
+    markers: new TransactionMarkerChannel(
+      channelContext,
+      markers,
+      () => options.interceptor?.hasHooks === true && metadata.nodeIds.length > 1,
+    ),
     producerIds: {
       allocateBlock: (size) => channel.tryCall((controller) => controller.allocateProducerIds(size)),
     },

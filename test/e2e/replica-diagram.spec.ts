@@ -3,11 +3,15 @@ import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
-test('loses an acknowledged record with acks=1 and keeps it with acks=all', { tag: '@long' }, async ({ page, lab }) => {
+test('loses an acknowledged record with acks=1 and keeps it with acks=all', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const ui = new LabPage(page);
   const diagram = page.getByRole('figure', { name: 'Replica diagram' });
   const dialog = page.getByRole('dialog');
-  const getRow = (text: string) => diagram.getByRole('listitem').filter({ has: page.getByText(text, { exact: true }) });
+  const getRow = (text: string) =>
+    diagram.getByRole('listitem').filter({ has: page.getByText(text, { exact: true }) });
   const hold = diagram.getByRole('button', { name: 'Hold replication' });
   const replicasTab = page.getByRole('tab', { name: 'Replicas' });
 
@@ -19,14 +23,23 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
     await expect(dialog.getByLabel('replication factor')).toHaveValue('3');
     await dialog.getByRole('button', { name: 'Create topic' }).click();
     await expect(dialog).toBeHidden();
-    const producer = await ui.addProducer({ guarantee: 'At least once', topic, acks, requestTimeoutMs: 30_000 });
+    const producer = await ui.addProducer({
+      guarantee: 'At least once',
+      topic,
+      acks,
+      requestTimeoutMs: 30_000,
+    });
     await producer.press('Send');
     await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
     await hold.click();
     await expect(page.getByRole('region', { name: 'Active faults' })).toContainText('Replication is held');
     await producer.press('Send');
     await expect(diagram.getByRole('button', { name: /offset 1: not replicated/ })).toHaveCount(1);
-    return getRow(await getRow('Leader').getByText(/^Broker \d$/).innerText());
+    return getRow(
+      (await getRow('Leader')
+        .getByText(/^Broker \d$/)
+        .textContent()) ?? '',
+    );
   }
 
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -12,24 +12,39 @@ import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { describeLastWrite } from '../../renderer/features/sandbox/status/last-write.ts';
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
 
-const QUERY: InputOf<'diagrams.replicas'> = { runId: null, clientIds: [], topics: ['payments'], untilSeq: null, partition: 0 };
+const QUERY: InputOf<'diagrams.replicas'> = {
+  runId: null,
+  clientIds: [],
+  topics: ['payments'],
+  untilSeq: null,
+  partition: 0,
+};
 const SIGNS = { replicated: '', unreplicated: '?', truncated: '-', unknown: '~' };
 
 /** Formats a replica, such as `A B? D- LEO 2`, where `?` marks an unreplicated record and `-` a truncated one. */
 function formatLane({ brokers }: ReplicaDiagramView, nodeId: number): string {
-  const { cells, logEndOffset } = requireNonNull(brokers.find((broker) => broker.nodeId === nodeId), 'broker');
-  const labels = cells.map(({ marker, record, replication }) => (marker || record?.value) + SIGNS[replication]);
+  const { cells, logEndOffset } = requireNonNull(
+    brokers.find((broker) => broker.nodeId === nodeId),
+    'broker',
+  );
+  const labels = cells.map(
+    ({ marker, record, replication }) => (marker || record?.value) + SIGNS[replication],
+  );
   return [...labels, 'LEO', String(logEndOffset)].join(' ');
 }
 
-const formatAcks = ({ acks }: ReplicaDiagramView) => acks.map(({ record, status }) => `${record?.value} ${status}`);
+const formatAcks = ({ acks }: ReplicaDiagramView) =>
+  acks.map(({ record, status }) => `${record?.value} ${status}`);
 
 async function startCluster(settings: Partial<ProducerSettings>) {
   const driver = await SequenceLab.start(2, 1, 3);
   const { sim, calls } = driver;
   const { lab } = sim;
   const control = requireNonNull(lab.cluster.control, 'control');
-  const producer = await driver.startProducer({ ...settings, config: { 'request.timeout.ms': '20000', ...settings.config } });
+  const producer = await driver.startProducer({
+    ...settings,
+    config: { 'request.timeout.ms': '20000', ...settings.config },
+  });
   const draw = async (untilSeq: number | null = null) =>
     requireNonNull(await calls['diagrams.replicas']({ ...QUERY, untilSeq }), 'diagram');
   const [leader = -1, successor = -1] = (await draw()).leadership.replicas;
@@ -51,8 +66,13 @@ async function startCluster(settings: Partial<ProducerSettings>) {
   async function expectDiskToMatch(): Promise<void> {
     const { brokers } = await draw();
     for (const { nodeId, directory } of control.brokers()) {
-      const batches = [...iterateBatches(fs.readFileSync(path.join(directory, 'payments-0', `${'0'.repeat(20)}.log`)))];
-      const { cells, logEndOffset } = requireNonNull(brokers.find((broker) => broker.nodeId === nodeId), 'broker');
+      const batches = [
+        ...iterateBatches(fs.readFileSync(path.join(directory, 'payments-0', `${'0'.repeat(20)}.log`))),
+      ];
+      const { cells, logEndOffset } = requireNonNull(
+        brokers.find((broker) => broker.nodeId === nodeId),
+        'broker',
+      );
       const drawn = cells.filter(({ replication }) => replication !== 'truncated');
       expect(drawn.map(({ offset, leaderEpoch, marker }) => [offset, leaderEpoch, marker !== ''])).toEqual(
         batches.map((batch) => [batch.baseOffset, batch.partitionLeaderEpoch, batch.isControl]),
@@ -60,7 +80,19 @@ async function startCluster(settings: Partial<ProducerSettings>) {
       expect(logEndOffset).toBe(batches.length);
     }
   }
-  return { driver, sim, lab, control, producer, leader, successor, draw, waitForLane, killLeader, expectDiskToMatch };
+  return {
+    driver,
+    sim,
+    lab,
+    control,
+    producer,
+    leader,
+    successor,
+    draw,
+    waitForLane,
+    killLeader,
+    expectDiskToMatch,
+  };
 }
 
 test('draws an acknowledged acks=1 record as lost, then as truncated, and any earlier position', async () => {
@@ -105,7 +137,8 @@ test('draws the retry of an unacknowledged acks=all record as neither a loss nor
 test('holds the marker of any coordinator, and moves its badge after a failover', async () => {
   const cluster = await startCluster({ transactionalId: 'pay' });
   const { driver, sim, lab, producer, leader, draw } = cluster;
-  const findCoordinator = async () => (await draw()).brokers.find(({ coordinates }) => coordinates.length > 0)?.nodeId;
+  const findCoordinator = async () =>
+    (await draw()).brokers.find(({ coordinates }) => coordinates.length > 0)?.nodeId;
   // Fail over until the coordinator is the partition's leader, which otherwise writes its markers without a request.
   for (let nodeId = await findCoordinator(); nodeId !== leader; nodeId = await findCoordinator()) {
     await sim.settle(cluster.control.stop('crash', requireNonNull(nodeId, 'coordinator')));
@@ -118,7 +151,11 @@ test('holds the marker of any coordinator, and moves its badge after a failover'
   await driver.send(producer, 'A');
   await driver.run(producer, 'commit');
   await sim.waitFor(() => expect(lab.faults.held).toHaveLength(1));
-  expect((await draw()).brokers.map(({ cells }) => cells.map(({ status }) => status))).toEqual([['open'], ['open'], ['open']]);
+  expect((await draw()).brokers.map(({ cells }) => cells.map(({ status }) => status))).toEqual([
+    ['open'],
+    ['open'],
+    ['open'],
+  ]);
   lab.faults.remove(fault);
   await cluster.waitForLane(leader, 'A COMMIT LEO 2');
   await cluster.expectDiskToMatch();
@@ -135,11 +172,18 @@ test('bounds its columns, and reports what evicted events would have shown as un
     await sim.waitFor(async () => expect((await draw()).highWatermark).toBe(offset + 1));
   }
   const complete = await draw();
-  expect(complete.columns.map(({ offset, isGap }) => (isGap ? '…' : offset)).join(' ')).toBe('0 … 4 5 6 7 8 9');
+  expect(complete.columns.map(({ offset, isGap }) => (isGap ? '…' : offset)).join(' ')).toBe(
+    '0 … 4 5 6 7 8 9',
+  );
   expect(formatLane(complete, successor)).toBe('first LEO 1');
 
   const events = lab.recordedEvents(null).events.filter((event) => event.seq > seq);
-  const view = await buildReplicaView({ events, isComplete: false }, QUERY, lab.cluster, { yieldIfDue: () => undefined });
+  const view = await buildReplicaView({ events, isComplete: false }, QUERY, lab.cluster, {
+    yieldIfDue: () => undefined,
+  });
   expect(view).toMatchObject({ isComplete: false, leadership: { leader }, highWatermark: 10, loss: null });
-  expect(view?.brokers.find(({ nodeId }) => nodeId === successor)).toMatchObject({ state: 'crashed', logEndOffset: null });
+  expect(view?.brokers.find(({ nodeId }) => nodeId === successor)).toMatchObject({
+    state: 'crashed',
+    logEndOffset: null,
+  });
 });

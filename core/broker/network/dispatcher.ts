@@ -137,7 +137,15 @@ export class Dispatcher {
     } catch (error) {
       return this.#handleFailure(request, error);
     }
-    return this.#interceptor.hasHooks ? this.#runWithHooks(request, exchange) : this.#runHandler(request);
+    if (this.#interceptor.hasHooks) return this.#runWithHooks(request, exchange);
+    const result = this.#runHandler(request);
+    if (!(result instanceof Promise)) return result;
+    // A hook may be registered while the request waits, as a Fetch does for records.
+    return result.then((resolved) =>
+      this.#interceptor.hasHooks
+        ? this.#runResponseHooks(exchange, resolved).catch((error) => this.#handleFailure(request, error))
+        : resolved,
+    );
   }
 
   get #isObserved(): boolean {
@@ -292,15 +300,16 @@ export class Dispatcher {
     try {
       const injected = await this.#applyAction(exchange, this.#interceptor.interceptRequest(exchange));
       if (injected !== undefined) return injected;
-      const result = await this.#runHandler(request);
-      if (typeof result === 'string') return result;
-      exchange.handlerResponse = result;
-      return (
-        (await this.#applyAction(exchange, this.#interceptor.interceptResponse(exchange, result))) ?? result
-      );
+      return await this.#runResponseHooks(exchange, await this.#runHandler(request));
     } catch (error) {
       return this.#handleFailure(request, error);
     }
+  }
+
+  async #runResponseHooks(exchange: TrackedExchange, result: DispatchResult): Promise<DispatchResult> {
+    if (typeof result === 'string') return result;
+    exchange.handlerResponse = result;
+    return (await this.#applyAction(exchange, this.#interceptor.interceptResponse(exchange, result))) ?? result;
   }
 
   /** Applies a hook's action. Returns the result to use instead, or undefined to continue normally. */

@@ -113,13 +113,11 @@ function describeFetch(
   );
   const fetchedBytes = fetched.reduce((sum, { records }) => sum + records.length, 0);
   if (fetchedBytes === 0 || isBrokerClientId(clientId)) return { fetchedBytes };
-  const ranges = fetched
-    .slice(0, PARTITIONS_MAX)
-    .map(({ topic, partition, records }) => ({
-      topic: findTopicName(topic, topics) ?? '',
-      partition,
-      ...findOffsetRange(records),
-    }));
+  const ranges = fetched.slice(0, PARTITIONS_MAX).map(({ topic, partition, records }) => ({
+    topic: findTopicName(topic, topics) ?? '',
+    partition,
+    ...findOffsetRange(records),
+  }));
   return { fetchedBytes, fetched: { isReadCommitted: request['isolationLevel'] === READ_COMMITTED, ranges } };
 }
 

@@ -15,7 +15,10 @@ export class DuplicateBatches {
   /** By partition and client.id. */
   readonly #recent = new BoundedMap<string, Attempt[]>(SENDERS_MAX);
   /** The requests in progress, by frame number. */
-  readonly #open = new Map<number | undefined, { connection: number | null; readonly nodeId: number | undefined; readonly attempts: Attempt[] }>();
+  readonly #open = new Map<
+    number | undefined,
+    { connection: number | null; readonly nodeId: number | undefined; readonly attempts: Attempt[] }
+  >();
   /** The partitions that may have had a leader change since their last append. */
   readonly #changed = new BoundedMap<string, true>(SENDERS_MAX);
   #duplicates: (TopicPartition & { readonly baseOffset: number; readonly evidence: ResendConfidence })[] = [];
@@ -34,7 +37,8 @@ export class DuplicateBatches {
     if (type === 'frame.received') this.#onReceived(data, nodeId);
     else if (type === 'log.appended') this.#onAppended(data);
     else if (type === 'frame.exchanged') this.#onExchanged(data);
-    else if (type === 'partition.changed' && !isInternalTopic(data.topic)) this.#changed.set(partitionName(data), true);
+    else if (type === 'partition.changed' && !isInternalTopic(data.topic))
+      this.#changed.set(partitionName(data), true);
     else if (type === 'broker.stopped') {
       for (const [frame, request] of this.#open) if (request.nodeId === nodeId) this.#open.delete(frame);
     } else if (type === 'connection.closed') {
@@ -59,7 +63,8 @@ export class DuplicateBatches {
   }
 
   #onAppended({ frame, topic, partition, baseOffset }: EventPayload<'log.appended'>): void {
-    if (this.#changed.delete(partitionName({ topic, partition }))) this.#truncate({ topic, partition }, baseOffset);
+    if (this.#changed.delete(partitionName({ topic, partition })))
+      this.#truncate({ topic, partition }, baseOffset);
     const attempt = this.#open
       .get(frame)
       ?.attempts.find(({ batch }) => batch.topic === topic && batch.partition === partition);
@@ -70,7 +75,8 @@ export class DuplicateBatches {
 
   /** Discards the batches at or above a new leader's first offset, which only its predecessor had. */
   #truncate(topicPartition: TopicPartition, offset: number): void {
-    const isOwn = (other: TopicPartition | undefined) => other !== undefined && isSamePartition(other, topicPartition);
+    const isOwn = (other: TopicPartition | undefined) =>
+      other !== undefined && isSamePartition(other, topicPartition);
     for (const [, attempts] of this.#recent) if (isOwn(attempts[0]?.batch)) forgetAppends(attempts, offset);
     this.#duplicates = this.#duplicates.filter((batch) => !isOwn(batch) || batch.baseOffset < offset);
   }

@@ -137,7 +137,8 @@ export class LabPage {
     await this.button('Add producer').click();
     const form = this.page.getByRole('dialog');
     await form.getByRole('radio', { name: values.guarantee ?? 'Transactional' }).click();
-    if (values.acks !== undefined) await form.getByRole('radiogroup', { name: 'acks' }).getByRole('radio', { name: values.acks }).click();
+    if (values.acks !== undefined)
+      await form.getByRole('radiogroup', { name: 'acks' }).getByRole('radio', { name: values.acks }).click();
     if (values.name !== undefined) await form.getByLabel('name', { exact: true }).fill(values.name);
     if (values.transactionalId !== undefined) {
       await form.getByLabel('transactional.id', { exact: true }).fill(values.transactionalId);

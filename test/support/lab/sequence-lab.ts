@@ -14,7 +14,11 @@ export class SequenceLab {
   readonly sim: SimLab;
   readonly calls: LabHandlers;
 
-  static async start(transactionVersion: TransactionVersion = 2, partitions = 1, brokerCount: BrokerCount = 1): Promise<SequenceLab> {
+  static async start(
+    transactionVersion: TransactionVersion = 2,
+    partitions = 1,
+    brokerCount: BrokerCount = 1,
+  ): Promise<SequenceLab> {
     const sim = await SimLab.start(brokerCount);
     sim.lab.cluster.control?.setTransactionVersion(transactionVersion);
     await sim.settle(sim.lab.createTopic(TOPIC, partitions));

@@ -59,6 +59,12 @@ interface OpenRequest {
   ack?: Ack;
 }
 
+type LogEvent = Extract<AnyEvent, { type: `log.${string}` | `replica.${string}` }>;
+
+function isLogEvent(event: AnyEvent): event is LogEvent {
+  return event.type.startsWith('log.') || event.type.startsWith('replica.');
+}
+
 /** Rebuilds the replicas of one partition, and the responses to its producers and consumers. The events bound its memory. */
 export class ReplicaReplay {
   /** By node ID. */
@@ -101,7 +107,7 @@ export class ReplicaReplay {
       this.#abandon(({ request }) => request.connection === data.connection);
     else if (type === 'broker.stopped') this.#abandon((open) => open.nodeId === nodeId);
     else if (type === 'partition.changed' && this.#isOwn(data)) this.#onChanged(data);
-    else if (nodeId !== NONE && 'topic' in data && 'partition' in data && this.#isOwn(data))
+    else if (nodeId !== NONE && isLogEvent(event) && this.#isOwn(event.data))
       this.#applyToLog(event, nodeId);
   }
 
@@ -112,7 +118,7 @@ export class ReplicaReplay {
     for (const nodeId of replicas) Object.assign(this.getLog(nodeId), { logEndOffset: 0, highWatermark: 0 });
   }
 
-  #applyToLog({ type, data }: AnyEvent, nodeId: number): void {
+  #applyToLog({ type, data }: LogEvent, nodeId: number): void {
     const log = this.getLog(nodeId);
     switch (type) {
       case 'log.appended': {

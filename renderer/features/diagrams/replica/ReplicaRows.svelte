@@ -48,7 +48,8 @@
   {/if}
 {/snippet}
 
-<ul class="rows"
+<ul
+  class="rows"
   class:narrow={width < 760}
   style:--columns="{columns} minmax(6rem, 1fr)"
   bind:clientWidth={width}
@@ -87,8 +88,7 @@
     </div>
   </li>
   {#each view.brokers as broker (broker.nodeId)}
-    <li class="row broker {broker.state}"
-      class:leader={broker.nodeId === view.leadership.leader}>
+    <li class="row broker {broker.state}" class:leader={broker.nodeId === view.leadership.leader}>
       <div class="head"><ReplicaHeader {broker} leadership={view.leadership} {controls} /></div>
       <ReplicaLane
         {view}
