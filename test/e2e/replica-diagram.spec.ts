@@ -76,7 +76,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
   await expect(diagram.getByText('HW = LEO 2')).toHaveCount(2);
   await expect(getRow('Producer')).toContainText('2 records acknowledged');
   await expect(diagram).not.toContainText('lost');
-  await expect(ui.status).toContainText('was killed');
+  await expect(ui.status).toContainText('retried, and the broker stored the batch once');
   await page.keyboard.press('l');
   await expect(diagram.getByRole('row', { name: /no response from broker/ })).toHaveCount(1);
 });

@@ -309,7 +309,9 @@ export class Dispatcher {
   async #runResponseHooks(exchange: TrackedExchange, result: DispatchResult): Promise<DispatchResult> {
     if (typeof result === 'string') return result;
     exchange.handlerResponse = result;
-    return (await this.#applyAction(exchange, this.#interceptor.interceptResponse(exchange, result))) ?? result;
+    return (
+      (await this.#applyAction(exchange, this.#interceptor.interceptResponse(exchange, result))) ?? result
+    );
   }
 
   /** Applies a hook's action. Returns the result to use instead, or undefined to continue normally. */

@@ -107,8 +107,7 @@ export class ReplicaReplay {
       this.#abandon(({ request }) => request.connection === data.connection);
     else if (type === 'broker.stopped') this.#abandon((open) => open.nodeId === nodeId);
     else if (type === 'partition.changed' && this.#isOwn(data)) this.#onChanged(data);
-    else if (nodeId !== NONE && isLogEvent(event) && this.#isOwn(event.data))
-      this.#applyToLog(event, nodeId);
+    else if (nodeId !== NONE && isLogEvent(event) && this.#isOwn(event.data)) this.#applyToLog(event, nodeId);
   }
 
   #onChanged({ leader, replicas, cause }: EventPayload<'partition.changed'>): void {
