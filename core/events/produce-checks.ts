@@ -12,6 +12,8 @@ type CheckName =
   | 'epochBeforeVerification'
   | 'coordinatorVerify'
   | 'coordinatorAdd'
+  | 'leader'
+  | 'minIsr'
   | 'baseOffset'
   | 'batchSize'
   | 'headerSize'

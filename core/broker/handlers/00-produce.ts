@@ -248,6 +248,8 @@ function appendToPartition(
   if (!('batch' in slot)) return slot;
   const verification = verified.getVerification(slot);
   const { error, message } = toProduceError(verification.error, verified.supportedOperation);
+  if (error === 'NOT_LEADER_OR_FOLLOWER')
+    slot.checks?.record('leader', false, { leader: context.services.metadata.partition(slot)?.leader });
   if (error !== 'NONE') return createAppendError(error, message);
   return appendBatch(request, context, slot, verification.guard);
 }

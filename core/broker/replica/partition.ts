@@ -3,6 +3,7 @@ import { isDiskError } from '#core/base/disk-error.ts';
 import { andThen, type MaybePromise } from '#core/base/maybe-promise.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
+import type { CheckRecorder } from '#core/events/produce-checks.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { AppendOptions, AppendResult } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -129,6 +130,17 @@ export class Partition {
     this.#followers = [];
     this.#notifiedHighWatermark = this.log.highWatermark;
     this.#uncommittedBytes = this.log.highWatermark < this.log.logEndOffset ? Number.POSITIVE_INFINITY : 0;
+  }
+
+  /** Returns whether the ISR is large enough for a write with acks=all. */
+  checkMinIsr(checks: CheckRecorder | undefined): boolean {
+    const { replicas, isr } = this.#state;
+    if (replicas.length === 1) return true;
+    checks?.record('minIsr', !this.isUnderMinIsr, {
+      isrSize: isr.length,
+      'min.insync.replicas': this.#minIsr,
+    });
+    return !this.isUnderMinIsr;
   }
 
   /** Appends one batch as the leader. See `PartitionLog.append`. */

@@ -146,8 +146,13 @@ export class ReplicaManager {
     options: Omit<AppendOptions, 'leaderEpoch'> & { readonly requiredAcks: number },
   ): MaybePromise<AppendResult> {
     const partition = this.leaderPartition(topicPartition);
-    if (typeof partition === 'string') return createAppendError(partition);
-    if (options.requiredAcks === ACKS_ALL && partition.isUnderMinIsr)
+    if (typeof partition === 'string') {
+      options.checks?.record('leader', false, {
+        leader: this.#options.metadata.partition(topicPartition)?.leader,
+      });
+      return createAppendError(partition);
+    }
+    if (options.requiredAcks === ACKS_ALL && !partition.checkMinIsr(options.checks))
       return createAppendError('NOT_ENOUGH_REPLICAS');
     try {
       const result = partition.append(records, options);

@@ -31,6 +31,8 @@ export const labEn = {
   'rejection.check.coordinatorVerify':
     'The coordinator must confirm that the partition is in the transaction',
   'rejection.check.coordinatorAdd': 'The coordinator must accept the epoch and add the partition',
+  'rejection.check.leader': 'This broker must be the partition’s leader',
+  'rejection.check.minIsr': 'With acks=all, the ISR must have at least min.insync.replicas members',
   'rejection.check.baseOffset': 'The batch’s base offset must be 0',
   'rejection.check.batchSize': 'The batch must not be larger than max.message.bytes',
   'rejection.check.headerSize': 'The batch header must be complete',

@@ -30,6 +30,8 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'rejection.check.epochBeforeVerification': '프로듀서 에포크가 파티션에 저장된 값 이상이어야 함',
   'rejection.check.coordinatorVerify': '파티션이 트랜잭션에 속하는지 코디네이터가 확인해야 함',
   'rejection.check.coordinatorAdd': '코디네이터의 에포크 검사를 통과해 파티션이 추가되어야 함',
+  'rejection.check.leader': '요청을 받은 브로커가 파티션의 리더여야 함',
+  'rejection.check.minIsr': 'acks=all이면 ISR 크기가 min.insync.replicas 이상이어야 함',
   'rejection.check.baseOffset': '배치의 베이스 오프셋이 0이어야 함',
   'rejection.check.batchSize': '배치가 max.message.bytes 이하여야 함',
   'rejection.check.headerSize': '배치 헤더가 완전해야 함',

@@ -128,6 +128,26 @@ describe('replication', () => {
     await awaitReplicas('abc');
   });
 
+  test('records the check that rejected a write to a follower or below the minimum ISR', async () => {
+    await produce(2, 'a');
+    await control('stop 2', 'stop 3');
+    await produce(1, 'b');
+    expect(
+      events.flatMap(({ type, data }) => (type === 'produce.rejected' ? data.checks.slice(-1) : [])),
+    ).toEqual([
+      { check: 'leader', outcome: 'failed', inputs: { leader: 1 } },
+      { check: 'minIsr', outcome: 'failed', inputs: { isrSize: 1, 'min.insync.replicas': 2 } },
+    ]);
+  });
+
+  test('the preferred replica leads again after leader.imbalance.check.interval.seconds', async () => {
+    await control('stop 1', 'start 1');
+    await awaitReplicas('');
+    expect(getState().leader).toBe(2);
+    await advanceUntilSettled(clock, sleep(clock, 300_000), 1000);
+    expect(getState().leader).toBe(1);
+  });
+
   test('a killed leader truncates the records that it acknowledged with acks=1', async () => {
     await produce(1, 'a');
     await control('pause 2', 'pause 3');
