@@ -3,7 +3,7 @@ import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { FaultyNetwork } from './faulty-network.ts';
 import { SimProcess } from './sim-process.ts';
 import { SimRandom } from './sim-random.ts';
-import { Violation } from './violation.ts';
+import { type CheckerName, Violation } from './violation.ts';
 
 /** Far more than a run needs. The limit detects a loop that never advances the clock. */
 const TICKS_MAX = 1_000_000;
@@ -15,7 +15,8 @@ export class Environment {
   readonly network: FaultyNetwork;
   /** Receives the trace. Tracing does not change the run. */
   readonly onTrace: ((line: string) => void) | undefined;
-  #failure: Violation | undefined;
+  /** The first violation of each checker. */
+  readonly #violations = new Map<CheckerName, Violation>();
 
   constructor(seed: number, onTrace: ((line: string) => void) | undefined) {
     this.random = new SimRandom(seed);
@@ -34,21 +35,22 @@ export class Environment {
 
   /** Ends the run. Any error other than a `Violation` is reported as unexpected. */
   readonly fail = (error: unknown): void => {
-    this.#failure ??=
+    const violation =
       error instanceof Violation
         ? error
         : new Violation('errors', error instanceof Error ? `${error.stack}` : `${error}`);
+    if (!this.#violations.has(violation.checker)) this.#violations.set(violation.checker, violation);
   };
 
-  /** Runs timers until `main` settles or something fails, and returns the first failure. Runs must not overlap. */
-  async run(main: () => Promise<void>): Promise<Violation | undefined> {
+  /** Runs timers until `main` settles or something fails, and returns the violations. Runs must not overlap. */
+  async run(main: () => Promise<void>): Promise<Violation[]> {
     let isDone = false;
     process.on('unhandledRejection', this.fail);
     main().then(() => {
       isDone = true;
     }, this.fail);
     try {
-      for (let tick = 0; !isDone && this.#failure === undefined; tick++) {
+      for (let tick = 0; !isDone && this.#violations.size === 0; tick++) {
         // Called from a microtask, `nextTick` waits for the microtask queue to empty. Unlike `setImmediate`, it makes no system call.
         await new Promise((resolve) => process.nextTick(resolve));
         if (tick === TICKS_MAX || !this.clock.runNext(Number.POSITIVE_INFINITY))
@@ -60,6 +62,6 @@ export class Environment {
     // Node reports unhandled rejections only when control returns to its own event loop.
     await setImmediate();
     process.off('unhandledRejection', this.fail);
-    return this.#failure;
+    return [...this.#violations.values()];
   }
 }

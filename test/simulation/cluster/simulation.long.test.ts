@@ -107,15 +107,14 @@ const PLANTED_BUGS: readonly [checker: CheckerName, bug: string, plant: () => vo
     'errors',
     'an unhandled rejection',
     () =>
-      patch(
-        OffsetStore.prototype,
-        'endTransaction',
-        () => () => void Promise.reject(new TypeError('planted')),
-      ),
+      patch(OffsetStore.prototype, 'endTransaction', (original) => (producerId, isCommit) => {
+        original(producerId, isCommit);
+        void Promise.reject(new TypeError('planted'));
+      }),
   ],
 ];
 
-test.each(Array.from({ length: 12 }, (_, index) => 9 + index))(
+test.each(Array.from({ length: 8 }, (_, index) => 9 + index))(
   'seed %i keeps every guarantee',
   async (seed) => {
     const { violations } = await simulate(seed);

@@ -53,7 +53,7 @@ export interface SimulationResult {
 }
 
 /** Returns a seed's cluster. Any eight consecutive seeds have six runs with three brokers and two with one, half of them under TV2. */
-export function getClusterShape(seed: number): ClusterShape {
+function getClusterShape(seed: number): ClusterShape {
   return { brokerCount: seed % 8 < 2 ? 1 : 3, transactionVersion: seed % 2 === 0 ? 2 : 1 };
 }
 
@@ -61,8 +61,7 @@ export function getClusterShape(seed: number): ClusterShape {
 export async function simulate(seed: number, onTrace?: (line: string) => void): Promise<SimulationResult> {
   const environment = new Environment(seed, onTrace);
   const simulation = new Simulation(environment, getClusterShape(seed));
-  const failure = await environment.run(() => simulation.run());
-  return { violations: failure === undefined ? simulation.violations : [failure], counts: simulation.counts };
+  return { violations: await environment.run(() => simulation.run()), counts: simulation.counts };
 }
 
 /** Formats a seed's violations with the command that replays it. */
@@ -76,7 +75,6 @@ export function formatFailure(seed: number, violations: readonly Violation[]): s
 }
 
 class Simulation {
-  violations: readonly Violation[] = [];
   readonly counts = new Map<string, number>();
   readonly #environment: Environment;
   readonly #cluster: SimCluster;
@@ -127,7 +125,9 @@ class Simulation {
     await this.#stopProducers(producers);
     const { records, offsets } = await this.#awaitQuiescence(consumer);
     cluster.checkReplicas();
-    this.violations = checkFinalState({ history, records, offsets, reloadTimesMs: cluster.reloadTimesMs });
+    checkFinalState({ history, records, offsets, reloadTimesMs: cluster.reloadTimesMs }).forEach(
+      environment.fail,
+    );
     for (const { outcome } of history.transactions) this.#count(`transaction: ${outcome}`);
   }
 
