@@ -1,6 +1,3 @@
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Network, NetworkSocket } from '#core/base/network.ts';
 import { Broker } from '#core/broker/broker.ts';
@@ -14,14 +11,13 @@ import { createTransactionMetadata } from '#core/coordinator/transaction/transac
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { SimNetwork } from '#core/platform/sim/sim-network.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
-import { KillableClock } from '../fakes/killable-clock.ts';
 import { SeededRandom } from '../fakes/seeded-random.ts';
+import { SimDisk } from '../fakes/sim-disk.ts';
 import { advanceUntilSettled } from '../fakes/simulated-time.ts';
 import type { BrokerUnderTest } from '../protocol/broker-under-test.ts';
 import { createTopic, TestClient } from './broker-harness.ts';
@@ -37,8 +33,6 @@ export interface ReplayOptions {
   readonly topicConfig?: Config;
 }
 
-/** Uses tmpfs where available. These tests simulate process crashes, not power loss. */
-const TEMP_ROOT = fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir();
 /** Few partitions, so that the internal topics are created quickly. */
 const SMALL_INTERNAL_TOPICS = {
   'transaction.state.log.num.partitions': '3',
@@ -48,26 +42,18 @@ const SMALL_INTERNAL_TOPICS = {
 const FIRST_FORCED_PRODUCER_ID = 900_000;
 const STEP_MAX_MS = 20;
 
-/** One broker instance, from startup to shutdown or crash. */
-interface BrokerInstance {
-  readonly broker: Broker;
-  readonly clock: KillableClock;
-  readonly network: SimNetwork;
-  readonly directory: string;
-}
-
 /**
- * Runs a broker and its clients in one process with a simulated clock, a simulated network and real files. Used to
+ * Runs a broker and its clients in one process with a simulated clock, network and disk. Used to
  * replay issues reported by Kafka users.
  */
 export class ReplayHarness implements Network, BrokerUnderTest {
   readonly clock = new SimClock();
   readonly events: AnyEvent[] = [];
   readonly #options: ReplayOptions;
-  readonly #root = fs.mkdtempSync(path.join(TEMP_ROOT, 'replay-'));
-  readonly #sockets = new Set<NetworkSocket>();
+  readonly disk = new SimDisk(this.clock);
+  readonly #network = new SimNetwork(this.clock);
   readonly #clients: { close(timeoutMs?: number): Promise<void> }[] = [];
-  #instance: BrokerInstance | undefined;
+  #broker: Broker | undefined;
   #startCount = 0;
   #port = 0;
   #nextSeed = 1;
@@ -77,7 +63,7 @@ export class ReplayHarness implements Network, BrokerUnderTest {
   static async start(options: ReplayOptions = {}): Promise<ReplayHarness> {
     const harness = new ReplayHarness(options);
     onTestFinished(() => harness.#close());
-    await harness.#boot(path.join(harness.#root, 'data'));
+    await harness.#boot();
     const client = await harness.connect();
     for (const topic of options.topics ?? []) {
       const configs = options.topicConfig ?? {};
@@ -91,65 +77,55 @@ export class ReplayHarness implements Network, BrokerUnderTest {
   }
 
   get broker(): Broker {
-    return this.#requireInstance().broker;
+    if (this.#broker === undefined) throw new Error('the broker is down');
+    return this.#broker;
   }
 
   get bootstrap(): string {
     return `127.0.0.1:${this.#port}`;
   }
 
-  #requireInstance(): BrokerInstance {
-    if (this.#instance === undefined) throw new Error('the broker is down');
-    return this.#instance;
-  }
-
-  async #boot(directory: string): Promise<void> {
-    const clock = new KillableClock(this.clock);
-    const network = new SimNetwork(clock);
+  async #boot(): Promise<void> {
+    const { clock } = this;
     const bus = new EventBus(clock);
     bus.subscribe((event) => this.events.push(event));
     const { transactionVersion, config } = this.#options;
     const broker = await this.settle(
       Broker.start({
-        platform: { clock, disk: new NodeDisk(), network, random: new SeededRandom(++this.#startCount) },
+        platform: {
+          clock,
+          disk: this.disk,
+          network: this.#network,
+          random: new SeededRandom(++this.#startCount),
+        },
         bus,
         config: { ...SMALL_INTERNAL_TOPICS, ...config },
-        directory,
+        directory: '/data',
         port: this.#port,
         ...(transactionVersion === undefined || this.#startCount > 1 ? {} : { transactionVersion }),
       }),
     );
     this.#port = broker.port;
-    this.#instance = { broker, clock, network, directory };
+    this.#broker = broker;
   }
 
   /** Shuts the broker down cleanly. */
   async stop(): Promise<void> {
-    const instance = this.#requireInstance();
-    this.#instance = undefined;
-    await this.settle(instance.broker.stop());
+    const { broker } = this;
+    this.#broker = undefined;
+    await this.settle(broker.stop());
   }
 
   /** Shuts the broker down cleanly and restarts it on the same directory. */
   async restart(): Promise<void> {
-    const { directory } = this.#requireInstance();
     await this.stop();
-    await this.#boot(directory);
+    await this.#boot();
   }
 
-  /** Simulates `kill -9` between two event-loop ticks and restarts the broker on a copy of its files. */
+  /** Simulates `kill -9` between two event-loop ticks and restarts the broker. */
   async crash(): Promise<void> {
-    const instance = this.#requireInstance();
-    const crashCopy = path.join(this.#root, `life-${this.#startCount}`);
-    fs.cpSync(instance.directory, crashCopy, {
-      recursive: true,
-      filter: (file) => path.basename(file) !== '.lock',
-    });
-    instance.clock.isDead = true;
-    this.#instance = undefined;
-    for (const socket of [...this.#sockets]) socket.destroy();
-    this.#sockets.clear();
-    await this.#boot(crashCopy);
+    await this.settle(this.broker.crash());
+    await this.#boot();
   }
 
   /** Writes a producer epoch to `__transaction_state` and restarts the broker to load it. */
@@ -179,20 +155,11 @@ export class ReplayHarness implements Network, BrokerUnderTest {
     throw new Error('only the broker listens');
   }
 
-  /** Opens a socket to the current broker instance. */
-  async #open(): Promise<NetworkSocket> {
-    const instance = this.#instance;
-    if (instance === undefined) throw Object.assign(new Error('no broker'), { code: 'ECONNREFUSED' });
-    const socket = await instance.network.connect('127.0.0.1', this.#port);
-    this.#sockets.add(socket);
-    return socket;
-  }
-
   /** Opens a `TestClient` or, when called with an address, a plain socket. */
   connect(): Promise<TestClient>;
   connect(host: string, port: number): Promise<NetworkSocket>;
   connect(host?: string): Promise<TestClient | NetworkSocket> {
-    const socket = this.#open();
+    const socket = this.#network.connect('127.0.0.1', this.#port);
     return host === undefined ? socket.then((open) => new TestClient(open)) : socket;
   }
 
@@ -296,12 +263,11 @@ export class ReplayHarness implements Network, BrokerUnderTest {
     });
   }
 
-  /** Closes the clients and the broker and removes the files. Throws if a request handler failed unexpectedly. */
+  /** Closes the clients and the broker. Throws if a request handler failed unexpectedly. */
   async #close(): Promise<void> {
     const closing = this.#clients.map((client) => client.close(0).catch(() => undefined));
     await this.settle(Promise.all(closing));
-    if (this.#instance !== undefined) await this.stop();
-    fs.rmSync(this.#root, { recursive: true, force: true });
+    if (this.#broker !== undefined) await this.stop();
     const failed = this.events.find(({ type }) => type === 'broker.handlerFailed');
     if (failed !== undefined) throw new Error(`a handler failed: ${JSON.stringify(failed.data)}`);
   }

@@ -74,8 +74,9 @@ test('copies batches unchanged and rebuilds the transaction index', async () => 
   const { directory } = harness.broker.logs;
   await harness.stop();
   for (const kind of ['log', 'txnindex']) {
-    const read = (logs: string) => fs.readFileSync(`${logs}/t-0/${'0'.repeat(20)}.${kind}`);
-    expect(read(`${root}/opened/logs`).equals(read(directory))).toBe(true);
+    const file = `t-0/${'0'.repeat(20)}.${kind}`;
+    const exported = fs.readFileSync(`${root}/opened/logs/${file}`);
+    expect(exported.equals(harness.disk.readFile(`${directory}/${file}`))).toBe(true);
   }
 });
 
