@@ -9,15 +9,8 @@ const INTRODUCTION = `# Course claims
 <!-- Generated from core/lab/scenarios by \`npm run docs\`. Do not edit. -->
 
 A claim is a statement from a Kafka course; C08 and C24 go beyond the course. Some claims are outdated or wrong, as the notes explain.
-${CATALOGUE.length} scenarios test ${CLAIM_IDS.length} claims on Fencepost's own broker and client, which emulate older Java clients and additional brokers.
+${CATALOGUE.length} scenarios test ${CLAIM_IDS.length} claims on Fencepost's own brokers and client, which also emulates older Java clients.
 Run one in the Scenarios area, or with \`fencepost scenario run C17\`.
-`;
-
-const UNTESTED = `## Claims without a scenario
-
-| ID | Claim | Reason |
-| --- | --- | --- |
-| C44 | If the leader fails, an acknowledged record can be lost with acks=1 but not with acks=all. | The lab has one broker and no replication. |
 `;
 
 /** Returns the contents of docs/claims.md. */
@@ -32,7 +25,7 @@ export function renderClaims(): string {
       '',
     ].join('\n');
   });
-  return [INTRODUCTION, ...sections, UNTESTED].join('\n');
+  return [INTRODUCTION, ...sections].join('\n');
 }
 
 function renderRow(claim: ClaimId): string {

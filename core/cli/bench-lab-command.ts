@@ -81,7 +81,7 @@ function formatResultTable(experimentResult: TaggedExperimentResult): string {
         formatRow(`${id}, slow broker's share`, formatFractionAsPercent(share)),
       );
       return [
-        `  ${race.partitions} partitions, ${race.brokers} emulated brokers`,
+        `  ${race.partitions} partitions, ${race.brokers} brokers`,
         ...race.contenders.map(formatVariantRow),
         formatRow('p50 lower than roundRobin', formatPercentsById(race.p50LowerPercent)),
         formatRow('CPU lower than roundRobin', formatPercentsById(race.cpuLowerPercent)),

@@ -18,12 +18,18 @@ export type StoredClaimOutcome = ClaimOutcome & { readonly checks: readonly Stor
 
 const COERCED_STRING = v.pipe(v.union([v.string(), v.number()]), v.transform(String));
 
+/** Ignores the sources that only other versions of Fencepost have. */
+const SOURCES = v.pipe(
+  v.array(v.string()),
+  v.transform((stored) => RESULT_SOURCES.filter((source) => stored.includes(source))),
+);
+
 /** The schema of a stored `ClaimOutcome`. */
 export const CLAIM_OUTCOME = v.object({
   claim: v.picklist(CLAIM_IDS),
   ok: v.boolean(),
   result: v.picklist(SCENARIO_RESULTS),
-  sources: v.optional(v.array(v.picklist(RESULT_SOURCES)), []),
+  sources: v.optional(SOURCES, []),
   verdict: v.variant('kind', [
     v.object({ kind: v.picklist(['holds', 'doesNotHold', 'inconclusive']) }),
     v.object({ kind: v.picklist(['since', 'until']), version: COERCED_STRING }),

@@ -45,6 +45,7 @@ import { ProcessManager } from './producers/process-manager.ts';
 import { followPolls } from './remote/follow-polls.ts';
 import { RemoteConnection } from './remote/remote-connection.ts';
 import type { LabContext } from './runs/lab-context.ts';
+import { startTemporaryLab } from './runs/temporary-lab.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
 import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
@@ -100,6 +101,7 @@ export class Lab implements LabContext {
   /** Absent if the host cannot change the number of brokers. */
   readonly restart: LabOptions['restart'];
   readonly brokers: BrokerLauncher;
+  readonly startTemporaryLab: LabContext['startTemporaryLab'];
   readonly bus: EventBus;
   readonly journal: Journal;
   /** Heartbeats and empty fetches, which would otherwise fill the timeline and evict the journal's events. */
@@ -208,6 +210,7 @@ export class Lab implements LabContext {
       new RemoteConnection<Lab>(this, (...remote) => this.#createRemoteLab(options, ...remote));
     this.cluster = cluster;
     this.brokers = options.brokers;
+    this.startTemporaryLab = (temporary) => startTemporaryLab(Lab.start, options, temporary);
     this.bus = bus;
     this.journal = journal;
     this.#idleJournal = new Journal(bus, {

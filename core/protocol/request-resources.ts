@@ -5,7 +5,8 @@ import { FindCoordinator } from './messages/10-find-coordinator.ts';
 
 type Message = Exchange['request'];
 
-const TRANSACTION_KEY_TYPE = 1;
+/** The `keyType` of a FindCoordinator request for a transactional ID. */
+export const TRANSACTION_KEY_TYPE = 1;
 const TOPIC_RESOURCE_TYPE = 2;
 const TOPIC_LISTS = new Set([
   'topics',

@@ -85,9 +85,8 @@ describe('a run with edited settings', () => {
         topic: await context.createTopic('t'),
         release: '2.3.1',
       });
-      context.emulateBrokers('old', 3);
     });
-    expect(view.sources).toEqual(['emulated-client', 'emulated-brokers']);
+    expect(view.sources).toEqual(['emulated-client']);
   });
 
   test('ends before a benchmark', async () => {

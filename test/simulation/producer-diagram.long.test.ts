@@ -25,7 +25,7 @@ async function start(config: Config, { partitions = 1, release = '4.3', topicCon
   await sim.settle(ready);
   const draw = (untilSeq: number | null = null) => {
     const scope = { runId: null, clientIds: [process.clientId], topics: [], untilSeq };
-    return requireNonNull(buildProducerDiagram(sim.lab.journal.since(0), scope), 'a diagram');
+    return requireNonNull(buildProducerDiagram({ events: sim.lab.journal.since(0) }, scope), 'a diagram');
   };
   const read = (partition: number) =>
     requireCapability(sim.lab.cluster, 'files').readBatches({ topic, partition }, 0);

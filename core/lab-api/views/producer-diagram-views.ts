@@ -47,7 +47,6 @@ export type ProducerBatchView = {
 export type ProduceRequestView = {
   readonly correlationId: number;
   readonly frame: number | null;
-  /** Emulated brokers are numbered from 1. */
   readonly nodeId: number;
   readonly isRetry: boolean;
   readonly batches: readonly ProducerBatchView[];
@@ -84,7 +83,8 @@ export type ProducerDiagramView = {
   readonly batches: readonly ProducerBatchView[];
   /** The latest `send()`, if it is blocked on buffer memory or has timed out. */
   readonly blockedSend: { readonly sinceMs: number; readonly hasFailed: boolean } | null;
-  readonly hasEmulatedBrokers: boolean;
+  /** False if the run used a temporary cluster, whose requests and logs cannot be opened. */
+  readonly hasBytes: boolean;
   /** True if some batches were not recorded, so that the counts of batches and requests are too low. */
   readonly isPartial: boolean;
 };

@@ -19,13 +19,14 @@ export const CLAIM_IDS = [
   ...['C09', 'C10', 'C11', 'C12', 'C13', 'C14', 'C15', 'C16'],
   ...['C17', 'C18', 'C19', 'C20', 'C21', 'C22', 'C23', 'C24', 'C25', 'C26', 'C27', 'C28', 'C29'],
   ...['C30', 'C31', 'C32', 'C33', 'C34', 'C35', 'C36', 'C37', 'C38', 'C39', 'C40', 'C41', 'C42', 'C43'],
+  'C44',
 ] as const;
 
-/** `C01` to `C43`. */
+/** `C01` to `C44`. */
 export type ClaimId = (typeof CLAIM_IDS)[number];
 
 /** The chapters of the course, in order. */
-export const CHAPTERS = ['partitioner', 'batching', 'delivery', 'transactions'] as const;
+export const CHAPTERS = ['partitioner', 'batching', 'delivery', 'transactions', 'replication'] as const;
 export type Chapter = (typeof CHAPTERS)[number];
 
 /** The major version of the Java client that a run emulates. */
@@ -55,9 +56,8 @@ export type ScenarioResult = (typeof SCENARIO_RESULTS)[number];
  * - `measured`: this run, on the lab's broker and client.
  * - `recorded`: a comparison with output recorded from a real client.
  * - `emulated-client`: the lab's client following the rules of an older Java client.
- * - `emulated-brokers`: the lab's one broker advertised as several, whose requests it serves in sequence.
  */
-export const RESULT_SOURCES = ['measured', 'recorded', 'emulated-client', 'emulated-brokers'] as const;
+export const RESULT_SOURCES = ['measured', 'recorded', 'emulated-client'] as const;
 export type ResultSource = (typeof RESULT_SOURCES)[number];
 
 /**
@@ -141,6 +141,8 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly textParams: { readonly [name: string]: number | string };
   /** False once the run's data has been deleted. Its topics, processes and links are then empty. */
   readonly hasData: boolean;
+  /** Set if the run had a cluster of its own, which was removed when it ended. Only its recording and results remain. */
+  readonly usesTemporaryCluster?: true;
   /** The topics to display for this run. */
   readonly topics: readonly string[];
   readonly processes: readonly string[];

@@ -10,6 +10,8 @@ import type { NamespaceHandlers } from './handler-support.ts';
 export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
   const findLiveCluster = ({ runId, untilSeq }: DiagramScope) =>
     runId === null && untilSeq === null ? lab.cluster : undefined;
+  const getRunLab = (runId: number | null) =>
+    (runId === null ? undefined : lab.scenarios.findRecording(runId)?.lab) ?? lab;
   return {
     'diagrams.replicas': (query) =>
       buildReplicaView(
@@ -18,14 +20,14 @@ export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
         findLiveCluster(query),
         new Task({ clock: lab.clock }),
       ),
-    'diagrams.producer': (scope) => buildProducerDiagram(lab.recordedEvents(scope.runId).events, scope),
+    'diagrams.producer': (scope) => buildProducerDiagram(lab.recordedEvents(scope.runId), scope),
     'diagrams.sequence': (query) =>
       buildSequenceView(
         lab.recordedEvents(query.runId),
         query,
         {
-          findProcessId: (clientId) => lab.processes.findProcessId(clientId),
-          epochHistory: lab.epochHistory,
+          findProcessId: (clientId) => getRunLab(query.runId).processes.findProcessId(clientId),
+          epochHistory: getRunLab(query.runId).epochHistory,
           startedAtMs: lab.startedAtMs,
           live: findLiveCluster(query),
         },

@@ -6,8 +6,8 @@ import type {
   ProducerBatchView,
   ProducerDiagramView,
 } from '#core/lab-api/views/producer-diagram-views.ts';
-import { FIRST_EMULATED_NODE } from '../experiments/emulate-brokers.ts';
 import { AccumulatorReplay, isIncomplete } from './accumulator-replay.ts';
+import type { RecordedEvents } from './recorded-events.ts';
 
 const RECORDS_MAX = 5;
 const PARTITIONS_MAX = 12;
@@ -21,7 +21,7 @@ const NO_TOTALS = { reservedBytes: 0, appendedRecords: 0, waitingRecords: 0, sen
  * position before the first record, the diagram has that producer's limits and empty partitions.
  */
 export function buildProducerDiagram(
-  events: readonly AnyEvent[],
+  { events, isSeparateBroker }: Pick<RecordedEvents, 'events' | 'isSeparateBroker'>,
   scope: DiagramScope,
 ): ProducerDiagramView | null {
   const isAtOrBeforePosition = ({ seq }: AnyEvent) => scope.untilSeq === null || seq <= scope.untilSeq;
@@ -38,11 +38,7 @@ export function buildProducerDiagram(
 
   const replay = new AccumulatorReplay(own.filter(isAtOrBeforePosition));
   const batches = [...replay.batches.values()];
-  const requests = [...replay.requests.values()].map((request) =>
-    request.nodeId < FIRST_EMULATED_NODE
-      ? request
-      : { ...request, nodeId: request.nodeId - FIRST_EMULATED_NODE + 1 },
-  );
+  const requests = [...replay.requests.values()];
   const { topic, partitionCount } = anchor.data;
   const positionMs = scope.untilSeq === null ? null : (events.findLast(isAtOrBeforePosition) ?? anchor).atMs;
   return {
@@ -60,9 +56,7 @@ export function buildProducerDiagram(
     reasons: countReasons(batches),
     batches: batches.slice(-BATCHES_MAX).map((batch) => ({ ...batch, records: [] })),
     blockedSend: replay.blockedSend,
-    hasEmulatedBrokers: own.some(
-      ({ type, data }) => type === 'producer.batchSent' && data.nodeId >= FIRST_EMULATED_NODE,
-    ),
+    hasBytes: !isSeparateBroker,
     isPartial:
       batches.length <
       Math.max(isAtOrBeforePosition(anchor) ? anchor.data.batch : 0, batches.at(-1)?.batch ?? 0),

@@ -1,6 +1,6 @@
 /**
  * Claim C19: the cost of waiting for acknowledgements. Runs the same load with acks=0, 1 and all, both unthrottled and
- * at a fixed rate. With a single broker, `all` waits for no more replicas than `1`.
+ * at a fixed rate. The topic has a replica on each of three brokers.
  */
 
 import type { AcksResult } from '#core/lab-api/views/experiment-views.ts';
@@ -17,6 +17,8 @@ const DEFAULTS = {
   ratePerSecond: 1_000,
   durationMs: 2_000,
 };
+
+const TOPIC = { partitions: 1, brokers: 3, replicationFactor: 3 } as const;
 
 /** Maximum warm-up records before a latency run. */
 const LATENCY_WARMUP_MAX = 5_000;
@@ -43,7 +45,7 @@ export async function measureAcks(
   const limit = runMsMax === undefined ? {} : { durationMs: runMsMax };
   const warmupCount = Math.round(count / 4);
   const measure = (load: Load) =>
-    runBenchmark(run, { experiment: 'acks', contenders: VARIANTS, partitions: 1, rounds, load }, onRun);
+    runBenchmark(run, { experiment: 'acks', contenders: VARIANTS, ...TOPIC, rounds, load }, onRun);
   return {
     throughput: await measure({ ...limit, count, warmupCount }),
     latency: await measure({

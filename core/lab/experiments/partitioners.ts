@@ -3,8 +3,8 @@
  * identical bursts of keyless records. Each burst is acknowledged before the next is sent, so batch and request counts
  * are the same on any machine.
  *
- * Several partition leaders are emulated. With only one, a round-robin producer would send all partitions' batches in a
- * single request, unlike in a real cluster. Round robin uses the 4.x implementation, which does not skip partitions
+ * The partitions have one replica each and are spread over three brokers. With one broker, a round-robin producer would send
+ * all partitions' batches in a single request. Round robin uses the 4.x implementation, which does not skip partitions
  * (KAFKA-9965).
  */
 
@@ -13,6 +13,7 @@ import type {
   MetricName,
   PartitionersResult,
 } from '#core/lab-api/views/experiment-views.ts';
+import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { Run } from '../runs/runner.ts';
 import { type RunListener, runBenchmark } from './run-benchmark.ts';
 import type { BenchmarkVariantPlan } from './summary-stats.ts';
@@ -21,7 +22,7 @@ const WARMUP_BURSTS = 40;
 
 const DEFAULTS = {
   partitions: 16,
-  brokers: 16,
+  brokers: 3 as BrokerCount,
   rounds: 5,
   /** Records per burst. */
   burst: 64,

@@ -1,11 +1,12 @@
 import type { Cancel } from '#core/base/clock.ts';
-import { Scope } from '#core/base/scope.ts';
 import type { BenchmarkVariantView, RunMetrics } from '#core/lab-api/views/experiment-views.ts';
+import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import type { Cluster } from '../cluster/cluster.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import type { LoadResult } from '../producers/load-plan.ts';
+import { assignReplicas } from '../runs/assign-replicas.ts';
 import { type Load, sendLoad } from '../runs/producer-actions.ts';
 import type { Run } from '../runs/runner.ts';
-import { emulateBrokers } from './emulate-brokers.ts';
 import { type BenchmarkVariantPlan, toVariantView } from './summary-stats.ts';
 
 /** Maximum wait for the broker to append records sent with acks=0. */
@@ -21,10 +22,12 @@ interface BenchmarkOptions {
   readonly experiment: string;
   readonly contenders: readonly BenchmarkVariantPlan[];
   readonly partitions: number;
-  /** Number of emulated partition leaders. If omitted, the producers see only the lab's broker. */
-  readonly brokers?: number;
+  /** Defaults to 1, whatever the lab's own broker count. */
+  readonly brokers?: BrokerCount;
+  /** Defaults to 1. */
+  readonly replicationFactor?: number;
   /** Injects a fault for the variants' client IDs and returns a function that removes it. */
-  readonly injectFault?: (clientIds: ReadonlySet<string | null>) => Cancel;
+  readonly injectFault?: (cluster: Cluster, clientIds: ReadonlySet<string | null>) => Cancel;
   /** Number of runs per variant. */
   readonly rounds: number;
   readonly load: Load;
@@ -53,6 +56,8 @@ export function runBenchmark(
   });
 }
 
+type VariantOptions = Omit<BenchmarkOptions, 'rounds' | 'load'>;
+
 /** A started variant. Its process and topic are reused across runs, so that the process stays warmed up. */
 interface Variant {
   readonly plan: BenchmarkVariantPlan;
@@ -60,17 +65,26 @@ interface Variant {
 }
 
 /** Starts a process and a topic for each variant, awaits `use`, and removes them again. */
-export async function withVariants<T>(
+export function withVariants<T>(
   run: Run,
-  { experiment, contenders, partitions, brokers, injectFault }: Omit<BenchmarkOptions, 'rounds' | 'load'>,
+  options: VariantOptions,
   use: (variants: readonly Variant[]) => Promise<T>,
 ): Promise<T> {
+  return run.withBrokers(options.brokers ?? 1, (clusterRun) => runVariants(clusterRun, options, use));
+}
+
+async function runVariants<T>(
+  run: Run,
+  { experiment, contenders, partitions, brokers = 1, replicationFactor, injectFault }: VariantOptions,
+  use: (variants: readonly Variant[]) => Promise<T>,
+): Promise<T> {
+  const replicas = assignReplicas(partitions, brokers, replicationFactor);
   const clientIds = new Set<string>();
-  const faults = new Scope();
+  let removeFault: Cancel | undefined;
   const starts = contenders.map(async (plan): Promise<Variant> => {
     const { id, config, release } = plan;
     const name = `${experiment}-${id}`;
-    const topic = await run.createTopic(`experiment-${name}`, partitions);
+    const topic = await run.createTopic(`experiment-${name}`, partitions, {}, replicas);
     const { process, ready } = await run.startProducer({
       name,
       topic,
@@ -85,11 +99,10 @@ export async function withVariants<T>(
   });
   try {
     const variants = await Promise.all(starts);
-    if (brokers !== undefined) faults.add(emulateBrokers(run.lab.cluster, clientIds, brokers));
-    if (injectFault !== undefined) faults.add(injectFault(clientIds));
+    removeFault = injectFault?.(run.lab.cluster, clientIds);
     return await use(variants);
   } finally {
-    faults.close();
+    removeFault?.();
     await Promise.allSettled(starts);
     await run.clearWorkspace();
   }

@@ -16,9 +16,10 @@ import { createPartitionerVariants } from './partitioners.ts';
 import { type RunListener, runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats } from './summary-stats.ts';
 
+/** Each broker leads one partition. */
+const BROKERS = 3;
+
 const DEFAULTS = {
-  /** Number of emulated brokers. Each leads one partition. */
-  brokers: 3,
   delayMs: 20,
   rounds: 3,
   ratePerSecond: 1_000,
@@ -48,16 +49,16 @@ export async function measureSlowBroker(
   options: Partial<typeof DEFAULTS> = {},
   onRun?: RunListener,
 ): Promise<SlowBrokerResult> {
-  const { brokers, delayMs, rounds, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
+  const { delayMs, rounds, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
   const variants = await runBenchmark(
     run,
     {
       experiment: 'slow-broker',
       contenders: createPartitionerVariants(CONFIG),
-      partitions: brokers,
-      brokers,
+      partitions: BROKERS,
+      brokers: BROKERS,
       rounds,
-      injectFault: (clientIds) => delaySlowPartition(run.lab.cluster, clientIds, delayMs),
+      injectFault: (cluster, clientIds) => delaySlowPartition(cluster, clientIds, delayMs),
       load: { durationMs, ratePerSecond, inFlightMax: 20_000 },
     },
     onRun,
@@ -65,7 +66,7 @@ export async function measureSlowBroker(
   const slowShare = Object.fromEntries(
     variants.map(({ id, runs }) => [id, computeSummaryStats(runs.map(computeSlowShare))] as const),
   );
-  return { delayMs, brokers, contenders: variants, slowShare };
+  return { delayMs, brokers: BROKERS, contenders: variants, slowShare };
 }
 
 function computeSlowShare({ recordsByPartition }: RunMetrics): number {

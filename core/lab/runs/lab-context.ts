@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
+import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Delivery, Isolation } from '../consumers/lab-consumer.ts';
@@ -13,6 +14,19 @@ import type { ProcessManager } from '../producers/process-manager.ts';
 import type { StateStore } from '../state-store.ts';
 import type { LaneViews } from '../views/lane-views.ts';
 import type { Workspaces } from '../workspaces.ts';
+
+/** The cluster of a temporary lab. */
+export interface TemporaryLabOptions {
+  readonly brokerCount: BrokerCount;
+  readonly transactionVersion: TransactionVersion;
+}
+
+/** A lab that exists for one run. */
+export interface TemporaryLab {
+  readonly lab: LabContext;
+  /** Kills its processes and brokers and deletes its data. */
+  remove(): Promise<void>;
+}
 
 /** The parts of `Lab` that the demo, scenarios and experiments use. */
 export interface LabContext {
@@ -30,6 +44,8 @@ export interface LabContext {
   readonly history: ProducerHistory;
   readonly epochHistory: EpochHistory;
   readonly lanes: LaneViews;
+  /** Starts another lab with a cluster of its own. */
+  readonly startTemporaryLab: (options: TemporaryLabOptions) => Promise<TemporaryLab>;
   /** @throws {LabError} READ_ONLY on a remote cluster, unless the user has enabled writing. */
   requireWritable(): void;
   /** Writes records with a non-idempotent, non-transactional producer. */

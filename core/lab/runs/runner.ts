@@ -4,8 +4,9 @@ import { type Cancel, sleep } from '#core/base/clock.ts';
 import { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import { Task } from '#core/base/task.ts';
-import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerCount, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
+import type { TopicSpec } from '../cluster/cluster.ts';
 import type { StartedProcess } from '../producers/process-manager.ts';
 import type { LabContext } from './lab-context.ts';
 
@@ -80,6 +81,27 @@ export class Run {
     return cleanup;
   }
 
+  /**
+   * Calls `body` with a run on exactly `brokerCount` brokers. That is this run if one broker is needed and the lab has one. Otherwise
+   * it is a run in a temporary lab, which is removed before the returned promise settles.
+   * @param body Must settle promptly once its run has stopped.
+   */
+  async withBrokers<T>(brokerCount: BrokerCount, body: (run: Run) => Promise<T>): Promise<T> {
+    const { control, metadata } = this.lab.cluster;
+    if (brokerCount === 1 && control?.brokers().length === 1) return body(this);
+    this.task.throwIfCancelled();
+    const transactionVersion = metadata.transactionVersion();
+    const { lab, remove } = await this.lab.startTemporaryLab({ brokerCount, transactionVersion });
+    const run = new Run(lab, this.#workspace);
+    try {
+      this.onStop(() => run.stop());
+      return await body(run);
+    } finally {
+      run.stop();
+      await remove();
+    }
+  }
+
   /** Deletes the processes, topics and IDs of this and earlier runs in the workspace. */
   clearWorkspace(): Promise<void> {
     return this.lab.workspaces.clear(this.#workspace);
@@ -90,9 +112,10 @@ export class Run {
     name: string,
     partitions: number,
     overrides: ProducerSettings['config'] = {},
+    replicas?: TopicSpec['replicas'],
   ): Promise<string> {
     this.task.throwIfCancelled();
-    return this.lab.workspaces.createTopic(this.#workspace, { name, partitions, overrides });
+    return this.lab.workspaces.createTopic(this.#workspace, { name, partitions, overrides, replicas });
   }
 
   /** Reserves and returns a transactional ID, which has a suffix if `name` is taken. */

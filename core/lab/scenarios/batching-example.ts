@@ -13,8 +13,6 @@ const AWAITED_LINGER_MS_MAX = 10_000;
 /** One producer of an example, with a topic of its own. */
 interface ExamplePanel {
   readonly partitions?: number;
-  /** Gives each partition its own emulated leader, so that its batches do not share requests with the others. */
-  readonly emulatesBrokers?: boolean;
   readonly release?: string;
   /** Overrides the lesson's settings, and is shown in the panel's header. */
   readonly settings?: LessonSettings;
@@ -45,13 +43,10 @@ export class BatchingExample {
     panels: { readonly [id: string]: ExamplePanel },
   ): Promise<BatchingExample> {
     const processes: LabProcess[] = [];
-    for (const [name, { partitions = 1, emulatesBrokers, release, settings = {} }] of Object.entries(
-      panels,
-    )) {
+    for (const [name, { partitions = 1, release, settings = {} }] of Object.entries(panels)) {
       const topic = await context.createTopic(name, { partitions });
       const config = { 'linger.ms': String(LONG_LINGER_MS), ...context.settings, ...settings };
       const process = await context.startReadyProducer({ name, topic, config, release });
-      if (emulatesBrokers) context.emulateBrokers(process.clientId, partitions);
       context.addPanel(name, { clients: [process], topics: [topic], settings, steps });
       processes.push(process);
     }
@@ -69,8 +64,10 @@ export class BatchingExample {
     const events = this.#context.events(this.#mark);
     return this.processes.flatMap(
       ({ clientId }) =>
-        buildProducerDiagram(events, { runId: null, clientIds: [clientId], topics: [], untilSeq: null }) ??
-        [],
+        buildProducerDiagram(
+          { events },
+          { runId: null, clientIds: [clientId], topics: [], untilSeq: null },
+        ) ?? [],
     );
   }
 

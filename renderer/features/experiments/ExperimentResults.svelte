@@ -61,12 +61,10 @@
 {#if result}
   <div class="charts">
     {#each buildSections(result) as section (`${section.id} ${section.metric}`)}
-      {@const brokers = section.emulatedBrokers}
       <BarChart
         title={text.t(`experiments.section.${section.id}`)}
         unit={text.t(`experiments.figure.${section.metric}`)}
         bars={section.bars}
-        note={brokers === undefined ? undefined : text.t('experiments.emulated', { brokers })}
       />
     {/each}
   </div>

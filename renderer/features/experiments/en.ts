@@ -18,7 +18,7 @@ export const experimentsEn = {
   'experiments.name.idempotence': 'Idempotence',
   'experiments.name.keys': 'Keys',
   'experiments.about.acks':
-    'Sends the same load with acks=0, 1 and all, at full speed and at a fixed rate. With one broker, acks=all behaves like acks=1.',
+    'Sends the same load with acks=0, 1 and all, at full speed and at a fixed rate. The topic has three replicas, on a temporary cluster whose brokers share one thread.',
   'experiments.about.idempotence':
     'Measures an acks=all producer with enable.idempotence on and off, alternating between the two in short runs.',
   'experiments.takes.acks': 'The experiment takes about a minute.',
@@ -59,7 +59,7 @@ export const experimentsEn = {
   'experiments.name.batching': 'Batching',
   'experiments.name.codecs': 'Compression',
   'experiments.about.partitioner':
-    'Compares three partitioners on records without keys, using emulated brokers. The first test sends bursts of records. The second sends at a steady rate while one broker is 20 ms slower.',
+    'Compares three partitioners on records without keys, using a temporary cluster of three brokers that share one thread. The sticky partitioner behaves as in Java client 3.2. The first test sends bursts of records. The second sends at a steady rate while one broker is 20 ms slower.',
   'experiments.about.batching':
     'Measures combinations of batch.size and linger.ms, at full speed and at a fixed rate.',
   'experiments.about.codecs':
@@ -75,8 +75,6 @@ export const experimentsEn = {
   'experiments.figure.slowShare': 'Records sent to the slow broker, %',
   'experiments.figure.blockRatio': 'Compression ratio',
   'experiments.figure.micros': 'Microseconds',
-  'experiments.emulated':
-    'One broker emulates {brokers} brokers and handles their requests in sequence. The sticky partitioner behaves as in Java client 3.2.',
   'experiments.partitionerResult':
-    'Compared with round robin on emulated brokers, the sticky partitioner lowered p50 latency by {sticky} % and CPU time by {stickyCpu} %. The built-in partitioner lowered p50 latency by {builtIn} % and CPU time by {builtInCpu} %.',
+    'Compared with round robin, the sticky partitioner lowered p50 latency by {sticky} % and CPU time by {stickyCpu} %. The built-in partitioner lowered p50 latency by {builtIn} % and CPU time by {builtInCpu} %.',
 };

@@ -20,7 +20,7 @@ export const experimentsKo: Record<keyof typeof experimentsEn, string> = {
   'experiments.name.idempotence': '멱등성',
   'experiments.name.keys': '키',
   'experiments.about.acks':
-    'acks=0, 1, all의 성능을 최대 속도로 보낼 때와 일정한 속도로 보낼 때로 나누어 비교합니다. 브로커가 한 대이므로 acks=all은 acks=1처럼 동작합니다.',
+    'acks=0, 1, all의 성능을 최대 속도로 보낼 때와 일정한 속도로 보낼 때로 나누어 비교합니다. 스레드 하나를 함께 쓰는 임시 브로커 3대에 토픽을 복제합니다.',
   'experiments.about.idempotence':
     'acks=all 프로듀서에서 enable.idempotence를 켠 경우와 끈 경우를 번갈아 짧게 실행해 성능을 비교합니다.',
   'experiments.takes.acks': '실험은 약 1분 걸립니다.',
@@ -61,7 +61,7 @@ export const experimentsKo: Record<keyof typeof experimentsEn, string> = {
   'experiments.name.batching': '배치',
   'experiments.name.codecs': '압축',
   'experiments.about.partitioner':
-    '키 없는 레코드로 파티셔너 세 가지를 비교합니다. 먼저 레코드를 한꺼번에 보낸 뒤 ACK를 기다리는 과정을 반복하고, 다음에는 브로커 하나가 20 ms 늦게 응답하는 상태에서 일정한 속도로 보냅니다. 클러스터는 브로커 한 대로 에뮬레이션합니다.',
+    '키 없는 레코드로 파티셔너 세 가지를 비교합니다. 먼저 레코드를 한꺼번에 보낸 뒤 ACK를 기다리는 과정을 반복하고, 다음에는 브로커 하나가 20 ms 늦게 응답하는 상태에서 일정한 속도로 보냅니다. 스레드 하나를 함께 쓰는 임시 브로커 3대에서 측정하며, 스티키 파티셔너는 Java 클라이언트 3.2의 동작을 따릅니다.',
   'experiments.about.batching':
     'batch.size와 linger.ms의 조합마다 최대 속도와 일정한 속도로 전송해 성능을 측정합니다.',
   'experiments.about.codecs':
@@ -77,8 +77,6 @@ export const experimentsKo: Record<keyof typeof experimentsEn, string> = {
   'experiments.figure.slowShare': '느린 브로커로 간 레코드의 비율, %',
   'experiments.figure.blockRatio': '압축비(원본 ÷ 압축 후)',
   'experiments.figure.micros': '마이크로초',
-  'experiments.emulated':
-    '브로커 한 대가 {brokers}대를 에뮬레이션해 요청을 순서대로 처리합니다. 스티키 파티셔너는 Java 클라이언트 3.2의 동작을 따릅니다.',
   'experiments.partitionerResult':
-    '에뮬레이션한 브로커에서 라운드 로빈과 비교한 결과입니다. 스티키 파티셔너는 p50 지연 시간을 {sticky} %, CPU 시간을 {stickyCpu} % 줄였고, 내장 파티셔너는 각각 {builtIn} %, {builtInCpu} % 줄였습니다.',
+    '라운드 로빈과 비교한 결과입니다. 스티키 파티셔너는 p50 지연 시간을 {sticky} %, CPU 시간을 {stickyCpu} % 줄였고, 내장 파티셔너는 각각 {builtIn} %, {builtInCpu} % 줄였습니다.',
 };

@@ -26,8 +26,6 @@ export interface ResultSection {
     | 'decompress';
   readonly metric: ChartMetric | 'slowShare' | 'blockRatio' | 'micros';
   readonly bars: readonly ResultBar[];
-  /** The number of brokers that the lab's single broker emulated, if any. */
-  readonly emulatedBrokers?: number;
 }
 
 export interface ResultBar {
@@ -49,7 +47,7 @@ export function buildSections(tagged: TaggedExperimentResult): readonly ResultSe
   switch (tagged.experiment) {
     case 'partitioner': {
       const { race, slowBroker } = tagged.result;
-      const sections: readonly ResultSection[] = [
+      return [
         createSection('race', 'p50Ms', race.contenders),
         createSection('race', 'cpuMs', race.contenders),
         createSection('race', 'recordsPerBatch', race.contenders),
@@ -63,10 +61,6 @@ export function buildSections(tagged: TaggedExperimentResult): readonly ResultSe
         },
         createSection('slowBroker', 'p99Ms', slowBroker.contenders),
       ];
-      return sections.map((chart) => ({
-        ...chart,
-        emulatedBrokers: (chart.id === 'race' ? race : slowBroker).brokers,
-      }));
     }
     case 'batching': {
       const cells = tagged.result.cells.map((cell) => ({

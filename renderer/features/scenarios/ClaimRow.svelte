@@ -28,10 +28,7 @@
     const notableRun = scenarios
       .getClaimRuns(claim)
       .find(({ verdict }) => 'version' in verdict || 'value' in verdict);
-    if (notableRun === undefined) return '';
-    const label = formatClaimResult(notableRun, text);
-    const isEmulatedFigure = 'value' in notableRun.verdict && notableRun.sources.includes('emulated-brokers');
-    return isEmulatedFigure ? `${text.t('scenarios.source.emulated-brokers')}: ${label}` : label;
+    return notableRun === undefined ? '' : formatClaimResult(notableRun, text);
   });
   const running = $derived.by(() => {
     const { current } = scenarios;

@@ -25,6 +25,7 @@
     batching: 'C09',
     delivery: 'C17',
     transactions: 'C30',
+    replication: 'C44',
   };
   const FILTERS: readonly ClaimFilter[] = ['all', 'fails', 'inconclusive', 'notRun'];
 

@@ -11,6 +11,7 @@ export const scenariosEn = {
   'scenarios.chapter.batching': 'Batching',
   'scenarios.chapter.delivery': 'Delivery',
   'scenarios.chapter.transactions': 'Transactions',
+  'scenarios.chapter.replication': 'Replication',
   'scenarios.testedClaims': '{testedCount} of {count} claims tested',
   'scenarios.since': 'since Kafka {version}',
   'scenarios.until': 'before Kafka {version}',
@@ -42,14 +43,11 @@ export const scenariosEn = {
   'scenarios.source.measured': 'measured in this run',
   'scenarios.source.recorded': 'recorded from a real client',
   'scenarios.source.emulated-client': 'emulated older client',
-  'scenarios.source.emulated-brokers': 'emulated brokers',
   'scenarios.sourceHint.measured': 'The value was measured in this run, with the built-in broker and client.',
   'scenarios.sourceHint.recorded':
     'The value was compared with output recorded earlier from a real Kafka client.',
   'scenarios.sourceHint.emulated-client':
     'Fencepost emulates an older Java client; the Java client itself is not run.',
-  'scenarios.sourceHint.emulated-brokers':
-    'A single broker emulates several brokers and handles their requests one at a time, so timings differ from a real cluster.',
   'scenarios.hiddenClaim': 'The claim and its explanation appear after you answer or skip the question.',
   'scenarios.welcome':
     'Select a claim about Kafka to see the scenarios that test it, or take the lessons in order.',

@@ -13,6 +13,7 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'scenarios.chapter.batching': '배치',
   'scenarios.chapter.delivery': '전송 보장',
   'scenarios.chapter.transactions': '트랜잭션',
+  'scenarios.chapter.replication': '복제',
   'scenarios.testedClaims': '{count}개 중 {testedCount}개 실행',
   'scenarios.since': 'Kafka {version} 이상',
   'scenarios.until': 'Kafka {version} 미만',
@@ -44,13 +45,10 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'scenarios.source.measured': '이번 실행에서 측정',
   'scenarios.source.recorded': '실제 클라이언트 기록',
   'scenarios.source.emulated-client': '구버전 클라이언트 에뮬레이션',
-  'scenarios.source.emulated-brokers': '다중 브로커 에뮬레이션',
   'scenarios.sourceHint.measured': '이번 실행에서 내장 브로커와 클라이언트로 측정한 값입니다.',
   'scenarios.sourceHint.recorded': '실제 클라이언트에서 미리 기록해 둔 결과와 비교했습니다.',
   'scenarios.sourceHint.emulated-client':
     'Fencepost 클라이언트가 구버전 Java 클라이언트의 규칙을 따릅니다. 해당 버전을 실제로 실행하지는 않습니다.',
-  'scenarios.sourceHint.emulated-brokers':
-    '브로커 한 대로 여러 대를 에뮬레이션하며 요청을 순서대로 처리합니다. 측정 시간은 실제 클러스터와 다릅니다.',
   'scenarios.hiddenClaim': '질문에 답하거나 건너뛰면 학습 항목과 해설이 나타납니다.',
   'scenarios.welcome': '학습 항목을 선택해 시나리오를 보거나, 레슨을 순서대로 진행하세요.',
   'scenarios.start': '{claim} 항목부터 시작',

@@ -13,7 +13,7 @@ export const SCENARIO_RUNS = CATALOGUE.flatMap((scenario) =>
 );
 
 /** Claims with an expected range for a timing. They alone may be inconclusive on a busy machine. */
-const TIMED: readonly ClaimId[] = ['C07', 'C08', 'C14', 'C15', 'C16', 'C25'];
+const TIMED: readonly ClaimId[] = ['C08', 'C14', 'C15', 'C16', 'C25'];
 
 /** The lower-case Kafka identifiers, client names and units that check values may contain. */
 const IDENTIFIERS = /^(ms|max|min|null|compact|java|kafkajs|gzip|snappy|zstd)$/;
@@ -33,7 +33,7 @@ const OUTCOMES: { readonly [C in ClaimId]?: object } = {
   C04: { verdict: { kind: 'until', version: '2.4' } },
   C05: { verdict: { kind: 'measured' } },
   C06: { verdict: { kind: 'since', version: '2.4' } },
-  C07: { ...MEASURED, sources: ['emulated-client', 'emulated-brokers'] },
+  C07: { ...MEASURED, sources: ['emulated-client'] },
   C08: MEASURED,
   C14: { verdict: { kind: 'until', version: '4.0' } },
   C15: MEASURED,

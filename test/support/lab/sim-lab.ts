@@ -34,7 +34,12 @@ export class SimLab {
       launcher: new WorkerLauncher(platform),
       brokers: {
         createDirectory: () => {
-          throw new Error('There are no broker processes here.');
+          const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
+          return {
+            directory: temporary,
+            start: () => Promise.reject(new Error('There are no broker processes here.')),
+            remove: async () => fs.rmSync(temporary, { recursive: true, force: true }),
+          };
         },
       },
       machine: describeMachine(),

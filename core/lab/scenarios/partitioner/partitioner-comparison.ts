@@ -3,20 +3,19 @@ import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import { BatchingExample } from '../batching-example.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';
 
-/** Starts a round-robin and a default producer side by side, each with three partitions on three emulated brokers. */
+/** Starts a round-robin and a default producer side by side, each with three partitions. The scenario needs three brokers. */
 export function startComparison(
   context: ScenarioContext,
   steps: readonly string[],
 ): Promise<BatchingExample> {
-  const cluster = { partitions: 3, emulatesBrokers: true };
   return BatchingExample.start(context, steps, {
     // Before 4.0, RoundRobinPartitioner skips partitions (KAFKA-9965).
     roundRobin: {
-      ...cluster,
+      partitions: 3,
       release: RELEASE_BY_PROFILE['4.x'],
       settings: { 'partitioner.class': 'RoundRobinPartitioner' },
     },
-    default: cluster,
+    default: { partitions: 3 },
   });
 }
 

@@ -2,7 +2,7 @@
 
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { LessonOutline, LessonSettings, TopicTotals } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
@@ -44,11 +44,17 @@ export function resolveEdits(
 
 /**
  * Rejects once an edited run stops advancing, because its script may wait for something that the user's settings prevent.
+ * @param windowBus The bus on which steps are reported. A temporary cluster has another one.
  * @param prefix The prefix of the run's topic names.
  * @throws {ScenarioFailure} If the run stalls.
  * @throws {TaskCancelledError} When the run stops.
  */
-export async function rejectOnStall(run: Run, prefix: string, settings: LessonSettings): Promise<never> {
+export async function rejectOnStall(
+  run: Run,
+  windowBus: EventBus,
+  prefix: string,
+  settings: LessonSettings,
+): Promise<never> {
   const { bus, clock, processes } = run.lab;
   const delaysMs = Object.entries(settings)
     .filter(([key, value]) => key.endsWith('.ms') && Number(value) <= AWAITED_DELAY_MAX_MS)
@@ -57,12 +63,10 @@ export async function rejectOnStall(run: Run, prefix: string, settings: LessonSe
     );
   const limitMs = STALL_TIMEOUT_MS + Math.max(0, ...delaysMs);
   let idleMs = 0;
-  run.onStop(
-    bus.subscribe(({ type, data }) => {
-      if (type === 'scenario.changed' || (type === 'log.appended' && data.topic.startsWith(prefix)))
-        idleMs = 0;
-    }),
-  );
+  const onEvent = ({ type, data }: AnyEvent): void => {
+    if (type === 'scenario.changed' || (type === 'log.appended' && data.topic.startsWith(prefix))) idleMs = 0;
+  };
+  for (const source of new Set([bus, windowBus])) run.onStop(source.subscribe(onEvent));
   while (idleMs < limitMs) {
     await sleep(clock, POLL_MS);
     run.task.throwIfCancelled();

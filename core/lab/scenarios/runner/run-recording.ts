@@ -14,12 +14,17 @@ const CATCH_UP_TIMEOUT_MS = 3000;
 /** The events and lanes (partition views) of one run. Recording ends when the run stops, so later traffic cannot evict them. */
 export class RunRecording {
   readonly #run: Run;
+  readonly #isTemporary: boolean;
   readonly #journal: Journal;
   readonly #lanesByStep = new Map<string, readonly LaneView[]>();
 
-  /** @param prefix The prefix of the run's topic names. */
-  constructor(run: Run, prefix: string) {
+  /**
+   * @param prefix The prefix of the run's topic names.
+   * @param isTemporary Whether the run has a temporary cluster, whose requests and logs cannot be opened.
+   */
+  constructor(run: Run, prefix: string, isTemporary: boolean) {
     this.#run = run;
+    this.#isTemporary = isTemporary;
     this.#journal = new Journal(run.lab.bus, {
       eventsMax: EVENTS_MAX,
       accepts: (event) => isUserVisibleEvent(event) && !isUnrelated(run.lab, prefix, event),
@@ -27,11 +32,16 @@ export class RunRecording {
     run.onStop(() => this.#journal.close());
   }
 
+  /** The lab in which the run took place, which identifies its clients and epochs. */
+  get lab(): Pick<LabContext, 'processes' | 'epochHistory'> {
+    return this.#run.lab;
+  }
+
   /** Returns the recorded events, oldest first. */
   read(): RecordedEvents {
     const events = this.#journal.since(0);
     return {
-      isSeparateBroker: events.some(({ type }) => type === 'scenario.brokerReported'),
+      isSeparateBroker: this.#isTemporary || events.some(({ type }) => type === 'scenario.brokerReported'),
       events: events.map(unwrapBrokerEvent),
       isComplete: this.#journal.hasAllSince(0),
     };

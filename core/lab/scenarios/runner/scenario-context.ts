@@ -20,11 +20,16 @@ import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import type { BrokerDirectory } from '../../brokers/broker-launcher.ts';
-import { type ClusterPartition, requireCapability } from '../../cluster/cluster.ts';
+import {
+  type ClusterPartition,
+  getClientBootstrap,
+  requireCapability,
+  type TopicSpec,
+} from '../../cluster/cluster.ts';
 import { createFaultInjector } from '../../create-fault-injector.ts';
-import { emulateBrokers } from '../../experiments/emulate-brokers.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { StartedProcess } from '../../producers/process-manager.ts';
+import { assignReplicas } from '../../runs/assign-replicas.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import { type Probe, Run, type RunProducerSettings } from '../../runs/runner.ts';
 import { sendRawRequest } from '../raw-request.ts';
@@ -66,6 +71,13 @@ interface PanelFields extends Partial<Pick<LessonPanel, 'topics' | 'settings' | 
   readonly clients: readonly (LabProcess | string)[];
 }
 
+interface TopicOptions {
+  readonly partitions?: number;
+  readonly config?: Config;
+  /** Defaults to one replica per partition, on each broker in turn. */
+  readonly replicas?: TopicSpec['replicas'];
+}
+
 interface ScenarioContextOptions {
   readonly run: Run;
   readonly scenario: ScenarioOutline;
@@ -89,6 +101,7 @@ export class ScenarioContext {
   readonly #run: Run;
   readonly #faults: FaultInjector;
   readonly #options: ScenarioContextOptions;
+  readonly #experiments = new Map<Run, Promise<unknown>>();
 
   constructor(options: ScenarioContextOptions) {
     this.lab = options.run.lab;
@@ -166,7 +179,15 @@ export class ScenarioContext {
     if (this.hasConfigEdits) this.endIfEdited();
     const run = new Run(this.lab, 'experiment');
     this.#run.onStop(() => run.stop());
-    return experiment(run, options);
+    const result = experiment(run, options);
+    this.#experiments.set(run, result);
+    return result;
+  }
+
+  /** Cancels the experiments, and resolves when they have removed their processes and clusters. Called by the runner. */
+  async stopExperiments(): Promise<void> {
+    for (const run of this.#experiments.keys()) run.stop();
+    await Promise.allSettled(this.#experiments.values());
   }
 
   /**
@@ -236,10 +257,11 @@ export class ScenarioContext {
   /** Creates an empty topic for this run and returns its prefixed name. */
   async createTopic(
     name: string,
-    { partitions = 1, config = {} }: { partitions?: number; config?: Config } = {},
+    { partitions = 1, config = {}, replicas }: TopicOptions = {},
   ): Promise<string> {
-    const { prefix, scenarioRun } = this.#options;
-    const resolved = await this.#run.createTopic(`${prefix}-${name}`, partitions, config);
+    const { prefix, scenario, scenarioRun } = this.#options;
+    const assignment = replicas ?? assignReplicas(partitions, scenario.brokerCount ?? 1);
+    const resolved = await this.#run.createTopic(`${prefix}-${name}`, partitions, config, assignment);
     this.lab.watch(resolved);
     scenarioRun.addTopic(resolved, partitions);
     return resolved;
@@ -308,7 +330,7 @@ export class ScenarioContext {
       config: {
         ...config,
         ...this.#configEdits,
-        'bootstrap.servers': cluster.bootstrap,
+        'bootstrap.servers': getClientBootstrap(cluster),
         'client.id': clientId,
       },
       observer,
@@ -325,7 +347,7 @@ export class ScenarioContext {
     const consumer = new KafkaConsumer({
       platform,
       config: {
-        'bootstrap.servers': cluster.bootstrap,
+        'bootstrap.servers': getClientBootstrap(cluster),
         'allow.auto.create.topics': 'false',
         ...config,
         'client.id': clientId,
@@ -368,10 +390,12 @@ export class ScenarioContext {
   }
 
   /**
-   * Activates a fault rule and returns its ID. The rule must name a client ID, so that it cannot affect the user's own
-   * clients.
+   * Activates a fault rule and returns its ID. The rule must name a client ID or match only brokers, so that it cannot affect the
+   * user's own clients.
    */
-  addFault(rule: FaultRule & { readonly match: { readonly clientId: string } }): number {
+  addFault(
+    rule: FaultRule & { readonly match: { readonly clientId: string } | { readonly fromBroker: true } },
+  ): number {
     this.#run.onStop(() => this.#faults.clear());
     return this.#faults.add(rule);
   }
@@ -387,12 +411,6 @@ export class ScenarioContext {
       () => this.#faults.held.find((held) => held.faultId === faultId),
       'The request to hold was not sent.',
     );
-  }
-
-  /** Advertises `count` brokers to one client until the run ends. */
-  emulateBrokers(clientId: string, count: number): void {
-    this.#options.scenarioRun.sources.add('emulated-brokers');
-    this.#run.onStop(emulateBrokers(this.lab.cluster, new Set([clientId]), count));
   }
 
   /** Returns the offsets of a topic's partitions, in partition order. */

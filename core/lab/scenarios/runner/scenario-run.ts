@@ -3,7 +3,7 @@ import type { Mutable } from '#core/base/mutable.ts';
 import type { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerCount, LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type {
   LessonChart,
   LessonOutline,
@@ -41,6 +41,8 @@ export interface ScenarioOutline {
   /** The step IDs, in order. Each has a description in the scenario's localised text. */
   readonly steps: readonly string[];
   readonly lesson: LessonOutline;
+  /** The number of brokers that the script needs. Defaults to 1. See `Run.withBrokers`. */
+  readonly brokerCount?: BrokerCount;
   /** Default result sources of the checks in every variant, such as an emulated older client. */
   readonly resultSources?: readonly ResultSource[];
   /** The two to four options of the quiz question, which is shown before the step that reveals the answer. */
@@ -72,6 +74,7 @@ export class ScenarioRun {
   /** The last event that each step's diagram shows. A later entry for the same step and panel replaces an earlier one. */
   readonly positions: StepPosition[] = [];
   resultStep: string | undefined;
+  usesTemporaryCluster = false;
   readonly #charts: LessonChart[] = [];
   readonly #options: ScenarioRunOptions;
   readonly #startedAtMs: number;
@@ -151,9 +154,10 @@ export class ScenarioRun {
   check(check: ScenarioCheckView): void {
     const step = this.#getRunningStep(`Check ${check.id}`);
     for (const source of check.sources) this.sources.add(source);
+    const linked = this.usesTemporaryCluster ? { ...check, refs: [] } : check;
     step.checks = [
       ...step.checks,
-      this.edits === null ? check : { ...check, expected: '', result: 'observed' },
+      this.edits === null ? linked : { ...linked, expected: '', result: 'observed' },
     ];
     this.#options.onChange();
   }
@@ -226,6 +230,7 @@ export class ScenarioRun {
           : [],
       textParams: { ...this.textParams },
       hasData: this.#state !== 'cancelled',
+      ...(this.usesTemporaryCluster && { usesTemporaryCluster: true }),
       topics: this.topics,
       processes: [...this.#processes.keys()],
       sources: RESULT_SOURCES.filter((source) => this.sources.has(source)),

@@ -178,7 +178,11 @@ export class ScenarioRunner {
     scenarioRun: ScenarioRun,
   ): Promise<ScenarioRunView> {
     this.#dropDataReferences();
-    const result = await run.execute(() => this.#runScript(scenario, variant, run, scenarioRun));
+    const result = await run.execute(() =>
+      run.withBrokers(scenario.brokerCount ?? 1, (clusterRun) =>
+        this.#runScript(scenario, variant, clusterRun, scenarioRun),
+      ),
+    );
     const events = this.#recorded?.recording.read().events ?? [];
     scenarioRun.end(
       result,
@@ -206,11 +210,12 @@ export class ScenarioRunner {
     run: Run,
     scenarioRun: ScenarioRun,
   ): Promise<void> {
-    const lab = this.#lab;
+    const { lab } = run;
+    scenarioRun.usesTemporaryCluster = lab !== this.#lab;
     const { metadata } = lab.cluster;
     const hasOtherVersion = (): boolean => metadata.transactionVersion() !== variant.transactionVersion;
     const prefix = this.#createTopicPrefix(scenario);
-    const recording = new RunRecording(run, prefix);
+    const recording = new RunRecording(run, prefix, scenarioRun.usesTemporaryCluster);
     this.#recorded = { runId: scenarioRun.view().runId, recording };
     const context = new ScenarioContext({ run, scenario, prefix, variant, scenarioRun, recording });
     try {
@@ -219,7 +224,8 @@ export class ScenarioRunner {
         requireCapability(lab.cluster, 'control').setTransactionVersion(variant.transactionVersion);
       }
       const scriptAndWatchdog = [scenario.run(context)];
-      if (context.hasConfigEdits) scriptAndWatchdog.push(rejectOnStall(run, prefix, context.settings));
+      if (context.hasConfigEdits)
+        scriptAndWatchdog.push(rejectOnStall(run, this.#lab.bus, prefix, context.settings));
       // A fault or a paused process can block a cancelled scenario indefinitely, so it is not awaited.
       await run.task.race(Promise.race(scriptAndWatchdog));
       if (hasOtherVersion()) {
@@ -232,6 +238,7 @@ export class ScenarioRunner {
       throw error;
     } finally {
       this.restoreTransactionVersion(hasOtherVersion() ? metadata.transactionVersion() : undefined);
+      await context.stopExperiments();
     }
   }
 
@@ -342,6 +349,8 @@ function toScenarioExport(
       transactionalIds: [],
       fromMs: run.startedAtMs,
       toMs: run.endedAtMs,
+      // The logs and requests of a temporary cluster no longer exist.
+      ...(run.usesTemporaryCluster && { topics: [], parts: ['scenario'] }),
     },
     scenario: {
       id,

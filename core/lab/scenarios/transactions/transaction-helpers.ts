@@ -9,8 +9,15 @@ import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { openRecords } from '#core/protocol/records/batch-reader.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
-import { runTransaction } from '../../runs/producer-actions.ts';
-import { consumeKeys, formatMarkers, listDataBatches, listMarkers, toBatchRefs } from '../log-contents.ts';
+import { awaitOutcome, runTransaction, sendOrAbort } from '../../runs/producer-actions.ts';
+import {
+  consumeKeys,
+  formatMarkers,
+  formatStoredKeys,
+  listDataBatches,
+  listMarkers,
+  toBatchRefs,
+} from '../log-contents.ts';
 import type { JournalFrame, ScenarioContext } from '../runner/scenario-context.ts';
 
 /** Limits reads of __transaction_state, which can be large. A scenario has just written the records it checks. */
@@ -150,6 +157,23 @@ export async function checkTakeover(context: ScenarioContext, first: LabProcess)
     refs: toBatchRefs(topic, [abort?.batch]),
   });
   return successor;
+}
+
+/**
+ * Continues a zombie's transaction. The partition leader rejects its write with INVALID_PRODUCER_EPOCH, and the coordinator rejects
+ * its EndTxn with PRODUCER_FENCED.
+ */
+export async function checkZombieRejected(context: ScenarioContext, zombie: LabProcess): Promise<void> {
+  const { topic } = zombie.settings;
+  const mark = context.mark();
+  const keysBefore = formatStoredKeys(context, topic);
+  const ended = await awaitOutcome(sendOrAbort(zombie, createOrders(0, 'o-3')));
+  const produce = findLastFrame(context, mark, { process: zombie, api: 'Produce' });
+  checkResponse(context, 'produce', produce, 'INVALID_PRODUCER_EPOCH');
+  const endTxn = findLastFrame(context, mark, { process: zombie, api: 'EndTxn' });
+  checkResponse(context, 'endTxn', endTxn, 'PRODUCER_FENCED');
+  context.check('fatal', { expected: 'PRODUCER_FENCED', observed: ended, process: zombie });
+  context.check('nothingWritten', { expected: keysBefore, observed: formatStoredKeys(context, topic) });
 }
 
 /** Checks that the two orders that a successor wrote again are stored twice but committed once. */

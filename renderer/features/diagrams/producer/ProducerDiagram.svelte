@@ -29,12 +29,13 @@
    * instead.
    */
   function selectRequest(frame: number | null): void {
+    if (!view?.hasBytes) return;
     if (frame !== null) void labWindow.selectFrame(frame);
-    else if (view) labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
+    else labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
   }
 
   function selectBatch({ partition, baseOffset, frame }: ProducerBatchView, recordIndex = 0): void {
-    if (view === null || baseOffset === null) selectRequest(frame);
+    if (!view?.hasBytes || baseOffset === null) selectRequest(frame);
     else
       labWindow.selection.selectBatch({ topic: view.topic, partition }, baseOffset, baseOffset + recordIndex);
   }
@@ -124,8 +125,8 @@
     {/snippet}
     {#snippet note()}
       {text.t('batches.totals', { sentRecords, waitingRecords })}
-      {#if view.hasEmulatedBrokers}
-        {text.t('batches.emulated')}
+      {#if !view.hasBytes}
+        {text.t('sequence.noBytes')}
       {/if}
       {#if view.isPartial}
         {text.t('batches.partial')}

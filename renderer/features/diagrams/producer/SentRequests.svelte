@@ -24,9 +24,7 @@
     {#each view.requests as { correlationId, frame, nodeId, isRetry, batches } (correlationId)}
       {@const ms = Math.round(Math.max(...batches.map(({ closed }) => closed?.waitedMs ?? 0)))}
       {@const isLarge = isSingle && batches.length === 1}
-      {@const broker = text.t(view.hasEmulatedBrokers ? 'batches.emulatedBroker' : 'batches.broker', {
-        nodeId,
-      })}
+      {@const broker = text.t('batches.broker', { nodeId })}
       <button
         type="button"
         class:large={isLarge}

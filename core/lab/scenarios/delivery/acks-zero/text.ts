@@ -5,7 +5,7 @@ const en = {
     C19: {
       statement: 'With acks=0, the producer does not wait for an ACK.',
       short: 'acks=0 does not wait',
-      note: 'The broker sends no response at all. The time saved depends on the machine and network. acks=all costs more than acks=1 only with follower replicas, and this broker has none.',
+      note: 'The broker sends no response at all. The time saved depends on the machine and network. acks=all also waits for the followers, so the measurement uses three brokers.',
     },
   },
   title: 'Comparing acks=0, 1 and all',
@@ -23,7 +23,7 @@ const en = {
   stepLabels: { frames: 'Send one record', load: 'Measure' },
   steps: {
     frames: 'The record is stored with acks=0 and with acks=all, but acks=0 gets no response.',
-    load: 'Each gets the same load. With one broker, acks=1 and all differ only by noise.',
+    load: 'Each gets the same load on three brokers. acks=all also waits for two followers.',
   },
   checks: {
     answers0: 'acks=0: Produce responses',
@@ -55,7 +55,7 @@ const ko: typeof en = {
     C19: {
       statement: 'acks=0이면 프로듀서는 ACK를 기다리지 않습니다.',
       short: 'acks=0은 ACK를 기다리지 않음',
-      note: '브로커는 응답을 아예 보내지 않습니다. 절약되는 시간은 환경에 따라 다릅니다. acks=all은 팔로워가 있을 때만 acks=1보다 느린데, 이 브로커에는 팔로워가 없습니다.',
+      note: '브로커는 응답을 아예 보내지 않습니다. 절약되는 시간은 환경에 따라 다릅니다. acks=all은 팔로워의 복제까지 기다리므로 브로커 3대에서 측정합니다.',
     },
   },
   title: 'acks=0, 1, all 비교',
@@ -72,7 +72,7 @@ const ko: typeof en = {
   stepLabels: { frames: '레코드 전송', load: '측정' },
   steps: {
     frames: 'acks=0과 acks=all 모두 저장되지만 acks=0에는 응답이 없습니다.',
-    load: '같은 부하로 측정합니다. 브로커가 1대이므로 acks=1과 all의 차이는 오차입니다.',
+    load: '브로커 3대에 같은 부하를 보냅니다. acks=all은 팔로워 2대의 복제까지 기다립니다.',
   },
   checks: {
     answers0: 'acks=0: Produce 응답 수',

@@ -6,9 +6,10 @@ import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { text } from './text.ts';
 
-const LOAD = { brokers: 3, delayMs: 20, rounds: 1, durationMs: 2_000 };
+const BROKERS = 3;
+const LOAD = { delayMs: 20, rounds: 1, durationMs: 2_000 };
 /** Each broker's share under round robin, exact to within one record. */
-const EQUAL_SHARE = 1 / LOAD.brokers;
+const EQUAL_SHARE = 1 / BROKERS;
 /** The share above which sticky counts as overloading the slow broker. */
 const OVERLOAD_SHARE = 1.2 * EQUAL_SHARE;
 /** The minimum expected difference between the slow broker's share under the sticky and the built-in partitioner. */
@@ -23,7 +24,8 @@ export const slowBroker: Scenario = {
   chapter: 'partitioner',
   claims: ['C08'],
   variants: [KAFKA_4_TV2],
-  resultSources: ['emulated-client', 'emulated-brokers'],
+  brokerCount: BROKERS,
+  resultSources: ['emulated-client'],
   steps: ['backlog', 'release', 'race', 'compare'],
   lesson: { diagram: 'producer', settings: { 'max.in.flight.requests.per.connection': '1' } },
   question: ['more', 'same', 'less'],
@@ -35,7 +37,7 @@ export const slowBroker: Scenario = {
 async function showBacklog(context: ScenarioContext): Promise<void> {
   const settings = { 'linger.ms': '0' };
   const example = await BatchingExample.start(context, ['backlog', 'release'], {
-    sticky: { partitions: LOAD.brokers, emulatesBrokers: true, release: '3.2', settings },
+    sticky: { partitions: BROKERS, release: '3.2', settings },
   });
   const { clientId } = requireNonNull(example.processes[0], 'a producer');
   const heldFrame = await context.step('backlog', async () => {
@@ -82,7 +84,7 @@ async function run(context: ScenarioContext): Promise<void> {
     context.check('inTurn', {
       expected: 'max − min ≤ 1',
       observed: counts.join(' / '),
-      ok: counts.length === LOAD.brokers && Math.max(...counts) - Math.min(...counts) <= 1,
+      ok: counts.length === BROKERS && Math.max(...counts) - Math.min(...counts) <= 1,
     });
     context.observe('sticky', {
       expected: `> ${(OVERLOAD_SHARE * 100).toFixed(0)} %`,

@@ -11,7 +11,7 @@ const en = {
   },
   title: 'Partitioning with one slow broker',
   intro:
-    'Three emulated brokers lead one partition each. One of them first holds a single request, and then delays every request by 20 ms under load.',
+    'Three brokers lead one partition each. One of them first holds a single request, and then delays every request by 20 ms under load.',
   result: 'The sticky partitioner of 2.4 sent {sticky} of the records to the slow broker.',
   cause:
     'It moves on only when a batch closes, and a waiting batch stays open. Since 3.3 it counts bytes instead.',
@@ -66,7 +66,7 @@ const ko: typeof en = {
   },
   title: '브로커 하나가 느릴 때의 파티셔닝',
   intro:
-    '에뮬레이션한 브로커 3대가 파티션을 하나씩 맡습니다. 그중 1대가 먼저 요청 하나를 보류하고, 이어지는 측정에서는 모든 요청을 20 ms 늦게 처리합니다.',
+    '브로커 3대가 파티션을 하나씩 맡습니다. 그중 1대가 먼저 요청 하나를 보류하고, 이어지는 측정에서는 모든 요청을 20 ms 늦게 처리합니다.',
   result: '2.4의 스티키 파티셔너는 레코드의 {sticky}를 느린 브로커로 보냈습니다.',
   cause:
     '배치가 닫혀야 파티션을 바꾸는데, 대기 중인 배치는 계속 열려 있기 때문입니다. 3.3부터는 바이트 수를 기준으로 바꿉니다.',

@@ -7,6 +7,7 @@ import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { compareFiveRecords } from '../partitioner-comparison.ts';
 import { text } from './text.ts';
 
+const BROKERS = 3;
 const PARTITIONS = 9;
 /** Five records per partition. */
 const RECORDS_PER_BURST = 45;
@@ -23,7 +24,8 @@ export const smallBatches: Scenario = {
   chapter: 'partitioner',
   claims: ['C05'],
   variants: [KAFKA_4_TV2],
-  resultSources: ['emulated-client', 'emulated-brokers'],
+  brokerCount: BROKERS,
+  resultSources: ['emulated-client'],
   steps: ['assign', 'requests', 'race', 'compare'],
   lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   question: ['roundRobin', 'builtIn', 'same'],
@@ -36,7 +38,6 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   const load = {
     partitions: PARTITIONS,
-    brokers: PARTITIONS,
     rounds: 1,
     burst: RECORDS_PER_BURST,
     bursts: BURST_COUNT,
@@ -65,7 +66,7 @@ function compare(context: ScenarioContext, variants: readonly BenchmarkVariantVi
     observed: formatMedians(variants, 'recordsPerBatch'),
   });
   context.check('requests', {
-    expected: `RoundRobin ${BURST_COUNT * PARTITIONS}, Sticky ${BURST_COUNT}, BuiltIn ${BURST_COUNT}`,
+    expected: `RoundRobin ${BURST_COUNT * BROKERS}, Sticky ${BURST_COUNT}, BuiltIn ${BURST_COUNT}`,
     observed: formatMedians(variants, 'requests'),
   });
   const median = (id: string, metric: MetricName): number => getMedian(variants, id, metric);

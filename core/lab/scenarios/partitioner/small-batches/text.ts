@@ -10,7 +10,7 @@ const en = {
   },
   title: 'Partitioners and disk usage',
   intro:
-    'Round robin and sticky partitioning each send five keyless records. Then they are measured with 60 bursts of 45 records, compressed with zstd, on nine emulated brokers.',
+    'Round robin and sticky partitioning each send five keyless records. Then they are measured with 60 bursts of 45 records, compressed with zstd, for nine partitions on three brokers.',
   result: 'Round robin needs more requests and {bytesFactor} times the disk space.',
   cause: 'Each batch has its own 61-byte header and is compressed separately, so small batches cost more.',
   keywords: ['round-robin strategy', 'batching efficiency', 'overhead'],
@@ -18,7 +18,7 @@ const en = {
   charts: {
     recordsPerBatch: { title: 'Records per batch', unit: 'records', bars: comparisonText.en.bars },
     requests: {
-      title: 'Produce requests to 9 emulated brokers',
+      title: 'Produce requests to 3 brokers',
       unit: 'requests',
       bars: comparisonText.en.bars,
     },
@@ -28,7 +28,7 @@ const en = {
   stepLabels: { ...comparisonText.en.stepLabels, race: '2,700 records', compare: 'Disk usage' },
   steps: {
     ...comparisonText.en.steps,
-    race: 'With nine brokers, round robin sends nine times as many requests.',
+    race: 'With three brokers, round robin sends three times as many requests.',
     compare: 'Its small batches also compress less.',
   },
   checks: {
@@ -60,7 +60,7 @@ const ko: typeof en = {
   },
   title: '파티셔너와 디스크 사용량',
   intro:
-    '라운드 로빈과 스티키로 키 없는 레코드 5개를 보냅니다. 이어서 에뮬레이션한 브로커 9대에 레코드를 45개씩 60번, zstd로 압축해 보내며 측정합니다.',
+    '라운드 로빈과 스티키로 키 없는 레코드 5개를 보냅니다. 이어서 브로커 3대의 파티션 9개에 레코드를 45개씩 60번, zstd로 압축해 보내며 측정합니다.',
   result: '라운드 로빈은 요청이 더 많고 디스크도 {bytesFactor}배 씁니다.',
   cause: '배치마다 61바이트 헤더가 붙고 압축도 배치 단위로 하므로, 배치가 작을수록 비효율적입니다.',
   keywords: ['라운드 로빈 전략', '라운드로빈', '배치 전송', '비효율'],
@@ -68,7 +68,7 @@ const ko: typeof en = {
   charts: {
     recordsPerBatch: { title: '배치당 레코드 수', unit: '개', bars: comparisonText.ko.bars },
     requests: {
-      title: '에뮬레이션한 브로커 9대로 보낸 Produce 요청',
+      title: '브로커 3대로 보낸 Produce 요청',
       unit: '개',
       bars: comparisonText.ko.bars,
     },
@@ -78,7 +78,7 @@ const ko: typeof en = {
   stepLabels: { ...comparisonText.ko.stepLabels, race: '레코드 2,700개', compare: '디스크 사용량' },
   steps: {
     ...comparisonText.ko.steps,
-    race: '브로커가 9대이면 라운드 로빈은 요청을 9배 보냅니다.',
+    race: '브로커가 3대이면 라운드 로빈은 요청을 3배 보냅니다.',
     compare: '작은 배치는 압축도 덜 됩니다.',
   },
   checks: {

@@ -39,7 +39,8 @@ export const stickyFillsBatches: Scenario = {
   chapter: 'partitioner',
   claims: ['C06'],
   variants: [KAFKA_4_TV2, createVariant('2.x', 2)],
-  resultSources: ['emulated-brokers'],
+  // With fewer brokers than partitions, sending one full batch would also send another partition's unfilled batch.
+  brokerCount: PARTITIONS,
   steps: ['assign', 'full', 'expiry', 'fill', 'rest', 'spread'],
   lesson: { diagram: 'producer', settings: { ...BATCH_SETTINGS, 'linger.ms': '2000' } },
   question: ['atOnce', 'linger', 'flush'],
@@ -56,8 +57,6 @@ async function run(context: ScenarioContext): Promise<void> {
     topic,
     config: { 'linger.ms': String(LONG_LINGER_MS), 'batch.size': String(BATCH_SIZE) },
   });
-  // Emulate one broker per partition. Otherwise, sending one full batch would also send the other partitions' unfilled batches.
-  context.emulateBrokers(process.clientId, PARTITIONS);
   context.addPanel('load', {
     clients: [process],
     topics: [topic],
@@ -199,9 +198,8 @@ async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
     'spread',
     counts.map((count, partition) => createBar(`P${partition}`, count)),
   );
-  context.check('acknowledged', { sources: [], expected: DISTRIBUTION_RECORD_COUNT, observed: acknowledged });
+  context.check('acknowledged', { expected: DISTRIBUTION_RECORD_COUNT, observed: acknowledged });
   context.check('spread', {
-    sources: [],
     expected: `≤ ${DEVIATION_MAX * 100} %`,
     observed: `${(deviation * 100).toFixed(1)} %`,
     ok: deviation <= DEVIATION_MAX,

@@ -12,7 +12,7 @@ const en = {
   },
   title: 'How the sticky partitioner sends batches',
   intro:
-    'Round robin and sticky partitioning each send five keyless records, of which three fill a batch, to three emulated brokers. Sticky then sends thousands of small records.',
+    'Round robin and sticky partitioning each send five keyless records, of which three fill a batch, to three brokers. Sticky then sends thousands of small records.',
   result: 'Sticky partitioning fills a batch sooner, and sends it sooner.',
   cause:
     'Round robin spreads the same five records over three batches. None fills, so all wait for linger.ms.',
@@ -69,7 +69,7 @@ const ko: typeof en = {
   },
   title: '스티키 파티셔너의 배치 전송',
   intro:
-    '라운드 로빈과 스티키로 키 없는 레코드 5개를 에뮬레이션한 브로커 3대에 보냅니다. 레코드 3개면 배치가 가득 찹니다. 이어서 스티키로 작은 레코드 수천 개를 보냅니다.',
+    '라운드 로빈과 스티키로 키 없는 레코드 5개를 브로커 3대에 보냅니다. 레코드 3개면 배치가 가득 찹니다. 이어서 스티키로 작은 레코드 수천 개를 보냅니다.',
   result: '스티키는 배치를 먼저 채우고, 먼저 보냅니다.',
   cause:
     '라운드 로빈은 같은 레코드 5개를 세 배치에 나눠 담습니다. 어느 배치도 차지 않아 linger.ms가 만료될 때까지 기다립니다.',

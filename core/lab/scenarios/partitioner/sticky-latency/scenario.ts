@@ -10,9 +10,7 @@ import { text } from './text.ts';
 /** A short version of the partitioner experiment. */
 const LOAD = { rounds: 3, burst: 64, bursts: 60 } as const;
 const PARTITIONS = 16;
-/** The latency reduction that the course claims. */
-const LATENCY_REDUCTION_PERCENT = 30;
-const STICKY_VARIANT_IDS = ['sticky', 'builtIn'] as const;
+const BROKERS = 3;
 
 /** Claim C07: measures latency and CPU time with round-robin and sticky partitioning on this machine. */
 export const stickyLatency: Scenario = {
@@ -20,7 +18,8 @@ export const stickyLatency: Scenario = {
   chapter: 'partitioner',
   claims: ['C07'],
   variants: [KAFKA_4_TV2],
-  resultSources: ['emulated-client', 'emulated-brokers'],
+  brokerCount: BROKERS,
+  resultSources: ['emulated-client'],
   steps: ['assign', 'requests', 'race', 'compare', 'oneBroker'],
   lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
   question: ['roundRobin', 'sticky'],
@@ -31,7 +30,7 @@ export const stickyLatency: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   await compareFiveRecords(context);
-  const load = { ...LOAD, partitions: PARTITIONS, brokers: PARTITIONS };
+  const load = { ...LOAD, partitions: PARTITIONS };
   const variants = await context.step('race', async () => {
     const { contenders } = await context.measure(measurePartitioners, load);
     addMetricChart(context, contenders, 'requests');
@@ -43,45 +42,33 @@ async function run(context: ScenarioContext): Promise<void> {
     addMetricChart(context, variants, 'p50Ms');
     addMetricChart(context, variants, 'cpuMs');
   });
-  // One event loop serves the emulated brokers in sequence, which exaggerates the gain. A single broker shows the other extreme.
   await context.step('oneBroker', async () => {
     const single = await context.measure(measurePartitioners, { ...load, brokers: 1 });
     addMetricChart(context, single.contenders, 'p50Ms', 'oneBroker');
-    context.observe('p50OneBroker', {
-      observed: formatMedians(single.contenders, 'p50Ms', 2),
-      sources: ['emulated-client'],
-    });
+    context.observe('p50OneBroker', { observed: formatMedians(single.contenders, 'p50Ms', 2) });
   });
 }
 
 /** Checks the request counts, which are the same on any machine, and reports the timings. */
 function compare(context: ScenarioContext, variants: readonly BenchmarkVariantView[]): void {
   context.check('requests', {
-    expected: `RoundRobin ${LOAD.bursts * PARTITIONS}, Sticky ${LOAD.bursts}, BuiltIn ${LOAD.bursts}`,
+    expected: `RoundRobin ${LOAD.bursts * BROKERS}, Sticky ${LOAD.bursts}, BuiltIn ${LOAD.bursts}`,
     observed: formatMedians(variants, 'requests'),
   });
   if (getMedian(variants, 'builtIn', 'requests') < getMedian(variants, 'roundRobin', 'requests'))
     context.setCorrectAnswer('sticky');
-  const reductionPercent = (id: string, metric: MetricName): number =>
-    Math.round((1 - getMedian(variants, id, metric) / getMedian(variants, 'roundRobin', metric)) * 100);
-  context.observe('p50', {
-    expected: `Sticky, BuiltIn ≤ RoundRobin − ${LATENCY_REDUCTION_PERCENT} %`,
-    observed: formatMedians(variants, 'p50Ms', 2),
-    isInRange: STICKY_VARIANT_IDS.every((id) => reductionPercent(id, 'p50Ms') >= LATENCY_REDUCTION_PERCENT),
-  });
-  context.observe('cpu', {
-    expected: 'Sticky, BuiltIn < RoundRobin',
-    observed: formatMedians(variants, 'cpuMs'),
-    isInRange: STICKY_VARIANT_IDS.every((id) => reductionPercent(id, 'cpuMs') > 0),
-  });
-  const p99 = formatMedians(variants, 'p99Ms', 2);
-  context.observe('p99', { observed: p99 });
-  const [latency, cpu] = [reductionPercent('builtIn', 'p50Ms'), reductionPercent('builtIn', 'cpuMs')];
-  Object.assign(context.textParams, { latency, cpu, p99 });
-  context.setConclusion('C07', {
-    kind: 'measured',
-    value: `p50 ${formatSigned(-latency)} %, CPU ${formatSigned(-cpu)} %`,
-  });
+  context.observe('p50', { observed: formatMedians(variants, 'p50Ms', 2) });
+  context.observe('cpu', { observed: formatMedians(variants, 'cpuMs') });
+  context.observe('p99', { observed: formatMedians(variants, 'p99Ms', 2) });
+  const formatChange = (metric: MetricName): string =>
+    formatSigned(
+      Math.round(
+        (getMedian(variants, 'builtIn', metric) / getMedian(variants, 'roundRobin', metric) - 1) * 100,
+      ),
+    );
+  const [latency, cpu] = [formatChange('p50Ms'), formatChange('cpuMs')];
+  Object.assign(context.textParams, { latency, cpu });
+  context.setConclusion('C07', { kind: 'measured', value: `p50 ${latency} %, CPU ${cpu} %` });
 }
 
 function formatSigned(value: number): string {

@@ -1,6 +1,7 @@
 import { javaStringHash } from '#core/base/java-hash.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
+import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
@@ -22,7 +23,6 @@ const KNOWN_HASHES = [
 const OTHER_CLIENT_ID = 'other-ids';
 const BROKER_RESOURCE = 4;
 const TOPIC_RESOURCE = 2;
-const TRANSACTION_KEY_TYPE = 1;
 
 /**
  * Claim C30: the Java hash code of a transactional ID selects a partition of __transaction_state, whose leader is the

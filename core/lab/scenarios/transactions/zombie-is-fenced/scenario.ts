@@ -1,16 +1,14 @@
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { awaitOutcome, runTransaction, sendOrAbort } from '../../../runs/producer-actions.ts';
-import { formatStoredKeys } from '../../log-contents.ts';
+import { awaitOutcome, runTransaction } from '../../../runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import {
-  checkResponse,
   checkRewrittenOrders,
   checkTakeover,
+  checkZombieRejected,
   createOrders,
-  findLastFrame,
   formatResponseCode,
   getTransactionalId,
   SECOND_ID_PARAMETER,
@@ -48,7 +46,11 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   const successor = await context.step('twin', () => checkTakeover(context, zombie));
   await context.step('rewrite', () => writeOrdersInTransaction(context, successor, ['o-1', 'o-2']));
-  await context.step('thaw', () => resumeZombie(context, zombie));
+  await context.step('thaw', async () => {
+    await zombie.resume();
+    await checkZombieRejected(context, zombie);
+    context.setCorrectAnswer('twin');
+  });
   await context.step('read', () => checkRewrittenOrders(context, topic));
   context.endIfEdited();
   await context.step('before27', () => checkOldRequestVersions(context, zombie, successor));
@@ -69,25 +71,6 @@ async function pauseMidTransaction(
     context.check('stopped', { expected: 1, observed: state === 'T' ? '1' : '0', process: zombie });
   }
   return zombie;
-}
-
-/**
- * Resumes the zombie. The partition leader rejects its write with INVALID_PRODUCER_EPOCH, and the coordinator rejects
- * its EndTxn with PRODUCER_FENCED.
- */
-async function resumeZombie(context: ScenarioContext, zombie: LabProcess): Promise<void> {
-  const { topic } = zombie.settings;
-  await zombie.resume();
-  const mark = context.mark();
-  const keysBefore = formatStoredKeys(context, topic);
-  const ended = await awaitOutcome(sendOrAbort(zombie, createOrders(0, 'o-3')));
-  const produce = findLastFrame(context, mark, { process: zombie, api: 'Produce' });
-  checkResponse(context, 'produce', produce, 'INVALID_PRODUCER_EPOCH');
-  const endTxn = findLastFrame(context, mark, { process: zombie, api: 'EndTxn' });
-  checkResponse(context, 'endTxn', endTxn, 'PRODUCER_FENCED');
-  context.check('fatal', { expected: 'PRODUCER_FENCED', observed: ended, process: zombie });
-  context.check('nothingWritten', { expected: keysBefore, observed: formatStoredKeys(context, topic) });
-  context.setCorrectAnswer('twin');
 }
 
 /**

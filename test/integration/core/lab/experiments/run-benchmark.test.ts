@@ -24,7 +24,7 @@ const OPTIONS = {
   brokers: 3,
   rounds: 2,
   load: LOAD,
-};
+} as const;
 
 let running: RunningLab;
 beforeAll(async () => {

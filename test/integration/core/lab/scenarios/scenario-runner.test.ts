@@ -269,11 +269,10 @@ describe('the scenario runner', () => {
     expect(running.lab.cluster.metadata.transactionVersion()).toBe(2);
   });
 
-  test("applies faults and emulated brokers only to the run's client", async () => {
+  test("applies faults only to the run's client", async () => {
     const definition = createScenario(async (context) => {
       const topic = await context.createTopic('t');
       context.addFault({ match: { clientId: 'scenario-client' }, action: { kind: 'hold' } });
-      context.emulateBrokers('scenario-client', 3);
       await running.lab.writeSeedRecords(topic, [{ partition: 0, key: 'k', value: 'v' }]);
       expect(await context.createAdmin().describeTopics([topic])).toMatchObject([
         { partitions: [{ leader: getBroker(running.lab).nodeId }] },

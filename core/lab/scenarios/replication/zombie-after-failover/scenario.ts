@@ -1,0 +1,66 @@
+import { runTransaction } from '../../../runs/producer-actions.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
+import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import {
+  checkRewrittenOrders,
+  checkTakeover,
+  checkZombieRejected,
+  createOrders,
+  SECOND_ID_PARAMETER,
+  writeOrdersInTransaction,
+} from '../../transactions/transaction-helpers.ts';
+import {
+  createReplicatedTopic,
+  getCoordinatorPartition,
+  getPartition,
+  killBroker,
+  listCoordinators,
+  waitForReplication,
+} from '../replication-helpers.ts';
+import { text } from './text.ts';
+
+/** Claim C44: producer epochs are replicated, so a new leader and a new coordinator reject a zombie too. */
+export const zombieAfterFailover: Scenario = {
+  id: 'zombie-after-failover',
+  chapter: 'replication',
+  claims: ['C44'],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
+  brokerCount: 3,
+  steps: ['stall', 'replace', 'kill', 'continue'],
+  lesson: { diagram: 'replicas', settings: {}, parameters: SECOND_ID_PARAMETER },
+  question: ['accepted', 'coordinator', 'both'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const transactionalId = context.reserveTransactionalId('shop');
+  // One broker is both leader and coordinator, so that one failure moves both roles.
+  const replicas = await listCoordinators(context, transactionalId);
+  const [killed = -1, successor = -1] = replicas;
+  const topic = await createReplicatedTopic(context, 'orders', { replicas });
+  const zombie = await context.startReadyProducer({ name: 'service', topic, transactionalId });
+  Object.assign(context.textParams, { killed, successor });
+
+  await context.step('stall', () => runTransaction(zombie, createOrders(0, 'o-1', 'o-2'), 'open'));
+  await context.step('replace', async () => {
+    await writeOrdersInTransaction(context, await checkTakeover(context, zombie), ['o-1', 'o-2']);
+  });
+  await context.step('kill', async () => {
+    await killBroker(context, killed, topic);
+    await waitForReplication(context, topic);
+    context.check('moved', {
+      expected: [successor, successor],
+      observed: [
+        getPartition(context, topic).leader,
+        getCoordinatorPartition(context, transactionalId).leader,
+      ],
+    });
+  });
+  context.askQuestion();
+  await context.step('continue', async () => {
+    await checkZombieRejected(context, zombie);
+    await checkRewrittenOrders(context, topic);
+    context.setCorrectAnswer('both');
+  });
+}
