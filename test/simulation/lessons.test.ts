@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
@@ -95,5 +95,46 @@ describe('a run with edited settings', () => {
       await context.step('second', () => context.measure(() => Promise.reject(new Error('ran')), null));
     });
     expect(view).toMatchObject({ state: 'done', positions: [{ step: 'first' }] });
+  });
+});
+
+describe('a run on a temporary cluster', () => {
+  /** Starts a three-broker run of `run`, and records the directory of its cluster. */
+  async function startOnCluster(run: Scenario['run']) {
+    const sim = await SimLab.start();
+    const createDirectory = vi.spyOn(sim.lab.brokers, 'createDirectory');
+    const runner = new ScenarioRunner(sim.lab, [{ ...atLeastOnce, brokerCount: 3, run }]);
+    const { ended } = runner.start({ scenario: atLeastOnce.id });
+    const listRemaining = () =>
+      createDirectory.mock.results.filter(({ value }) => sim.lab.platform.disk.exists(value.directory));
+    return { sim, runner, ended, listRemaining };
+  }
+
+  test("keeps its recording and results, and leaves the user's lab untouched", async () => {
+    const { sim, runner, ended, listRemaining } = await startOnCluster(async (context) => {
+      const topic = await context.createTopic('t', { partitions: 3 });
+      await context.lab.writeSeedRecords(topic, [{ partition: 2, key: 'k', value: 'v' }]);
+    });
+    const { runId, state } = await sim.settle(ended);
+    expect([state, listRemaining()]).toEqual(['done', []]);
+    const appends = runner
+      .findRecording(runId)
+      ?.read()
+      .events.filter(({ type }) => type === 'log.appended');
+    expect(appends).toMatchObject([{ nodeId: 3 }]);
+    expect(runner.getExport(runId).selection).toMatchObject({ topics: [], parts: ['scenario'] });
+    expect(sim.lab.journal.since(0).filter(({ nodeId }) => nodeId !== undefined)).toEqual([]);
+  });
+
+  test("removes its cluster, and its experiment's, when it is cancelled", async () => {
+    const { sim, runner, ended, listRemaining } = await startOnCluster((context) =>
+      context.measure(
+        (run) => run.withBrokers(3, ({ task }) => task.race(new Promise<void>(() => undefined))),
+        null,
+      ),
+    );
+    await sim.waitFor(() => expect(listRemaining()).toHaveLength(2));
+    await sim.settle(runner.cancel());
+    expect([(await ended).state, listRemaining()]).toEqual(['cancelled', []]);
   });
 });

@@ -13,6 +13,7 @@ const SAMPLE = [
   'order-kept',
   'killed-mid-transaction',
   'what-produce-carries',
+  'acks-and-leader-failure',
 ];
 
 test.each(SCENARIO_RUNS.filter(([, { id }]) => SAMPLE.includes(id)))(

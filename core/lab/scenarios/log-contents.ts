@@ -96,6 +96,11 @@ interface ConsumedTopic {
   readonly endOffsets: readonly number[];
 }
 
+/** Returns the client ID with which `consumeToEnd` reads. */
+export function getConsumerClientId(isolation: Isolation): string {
+  return `consumer-${isolation}`;
+}
+
 /** Consumes every partition from its start to the high watermark, or to the last stable offset for read_committed. */
 export async function consumeToEnd(
   context: ScenarioContext,
@@ -105,7 +110,7 @@ export async function consumeToEnd(
 ): Promise<ConsumedTopic> {
   const consumer = context.createConsumer({
     'bootstrap.servers': bootstrap,
-    'client.id': `consumer-${isolation}`,
+    'client.id': getConsumerClientId(isolation),
     'isolation.level': isolation,
     'enable.auto.commit': 'false',
     'auto.offset.reset': 'earliest',

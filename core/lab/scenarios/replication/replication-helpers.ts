@@ -5,12 +5,13 @@ import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
 import { type ClusterPartition, requireCapability } from '../../cluster/cluster.ts';
+import { ADMIN_CLIENT_ID } from '../../lab-clients.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import { awaitOutcome, send } from '../../runs/producer-actions.ts';
 import { markHandled } from '../producer-helpers.ts';
+import { sendRawRequest } from '../raw-request.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';
 import { createOrders, getStatePartition } from '../transactions/transaction-helpers.ts';
-
 
 /** Creates a topic with three replicas. The first broker leads it, and the second takes over after a failure. */
 export function createReplicatedTopic(
@@ -69,14 +70,16 @@ export function getCoordinatorPartition(context: ScenarioContext, transactionalI
   return getPartition(context, TRANSACTION_STATE, getStatePartition(context, transactionalId));
 }
 
-/** Has the cluster create __transaction_state, and returns the brokers in the order in which they would coordinate an ID. */
+/** Creates __transaction_state with a FindCoordinator request, and returns the brokers in the order in which they would coordinate an ID. */
 export async function listCoordinators(
   context: ScenarioContext,
   transactionalId: string,
 ): Promise<readonly number[]> {
-  const request = { keyType: TRANSACTION_KEY_TYPE, coordinatorKeys: [transactionalId], key: '' };
+  const { platform, cluster } = context.lab;
+  const body = { keyType: TRANSACTION_KEY_TYPE, coordinatorKeys: [transactionalId], key: '' };
+  const request = { api: FindCoordinator, version: 4, body, port: cluster.port, clientId: ADMIN_CLIENT_ID };
   await context.eventually(
-    async () => (await context.sendRequest(FindCoordinator, 4, request)).coordinators[0]?.errorCode === 0,
+    async () => (await sendRawRequest(platform, request)).coordinators[0]?.errorCode === 0,
     'No transaction coordinator became available.',
   );
   return getCoordinatorPartition(context, transactionalId).replicas;

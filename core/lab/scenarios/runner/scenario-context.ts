@@ -344,6 +344,9 @@ export class ScenarioContext {
   createConsumer(config: Config): KafkaConsumer {
     const { platform, cluster, workspaces } = this.lab;
     const clientId = workspaces.registerClient(config['client.id'] ?? 'scenario-consumer');
+    const { scenario, scenarioRun } = this.#options;
+    // The replica diagram has a row for the consumed records. In other lessons, consumers only serve the checks.
+    if (scenario.lesson.diagram === 'replicas') scenarioRun.clientIds.add(clientId);
     const consumer = new KafkaConsumer({
       platform,
       config: {

@@ -1,7 +1,7 @@
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
-import { consumeKeys, formatStoredKeys } from '../../log-contents.ts';
+import { consumeKeys, formatStoredKeys, getConsumerClientId } from '../../log-contents.ts';
 import { listTopicEvents } from '../../producer-helpers.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
@@ -103,7 +103,8 @@ async function writeReplicatedRecords(
   const topic = await createReplicatedTopic(context, panel);
   const config = { 'enable.idempotence': 'false', ...context.settings, ...settings };
   const process = await context.startReadyProducer({ name: 'producer', topic, config });
-  context.addPanel(panel, { clients: [process], topics: [topic], settings, steps });
+  const clients = [process, getConsumerClientId('read_uncommitted')];
+  context.addPanel(panel, { clients, topics: [topic], settings, steps });
   for (const key of REPLICATED_KEYS) await sendKey(process, key);
   await waitForReplication(context, topic, REPLICATED_KEYS.length);
   return process;

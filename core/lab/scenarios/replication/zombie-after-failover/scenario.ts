@@ -1,8 +1,8 @@
 import { runTransaction } from '../../../runs/producer-actions.ts';
+import { consumeKeys } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import {
-  checkRewrittenOrders,
   checkTakeover,
   checkZombieRejected,
   createOrders,
@@ -60,7 +60,8 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   await context.step('continue', async () => {
     await checkZombieRejected(context, zombie);
-    await checkRewrittenOrders(context, topic);
+    const observed = await consumeKeys(context, topic, 'read_committed');
+    context.check('committed', { expected: 'o-1 o-2', observed });
     context.setCorrectAnswer('both');
   });
 }
