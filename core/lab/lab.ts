@@ -311,7 +311,7 @@ export class Lab implements LabContext {
     await this.snapshots?.close();
     if (this.#local === undefined) {
       await this.remote.close();
-      await this.experiments.cancel();
+      await Promise.all([this.experiments.cancel(), this.scenarios.cancel()]);
       // Deleting a run's data needs the brokers. If one is down, the data is deleted when the lab next starts.
       if (areAllBrokersRunning(this.cluster)) {
         await this.scenarios.close();

@@ -40,7 +40,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.reserveTransactionalId('shop');
   const coordinators = await listCoordinators(context, transactionalId);
   const [coordinator = -1, successor] = coordinators;
-  // The third broker leads the topic, so that both coordinators send their marker in a request that can be held.
+  // The third broker leads the topic, so that only the coordinator moves.
   const topic = await createReplicatedTopic(context, 'orders', { replicas: coordinators.toReversed() });
   const process = await context.startReadyProducer({ name: 'service', topic, transactionalId });
   const readCommitted = () => consumeKeys(context, topic, 'read_committed');

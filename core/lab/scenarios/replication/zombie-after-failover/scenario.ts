@@ -1,3 +1,4 @@
+import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { runTransaction } from '../../../runs/producer-actions.ts';
 import { consumeKeys } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
@@ -45,6 +46,8 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('stall', () => runTransaction(zombie, createOrders(0, 'o-1', 'o-2'), 'open'));
   await context.step('replace', async () => {
     await writeOrdersInTransaction(context, await checkTakeover(context, zombie), ['o-1', 'o-2']);
+    // A new coordinator that lacks CompleteCommit would write a second marker.
+    await waitForReplication(context, TRANSACTION_STATE);
   });
   await context.step('kill', async () => {
     await killBroker(context, killed, topic);
