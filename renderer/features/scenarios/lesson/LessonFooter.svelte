@@ -31,6 +31,10 @@
   const isResult = $derived(lesson.page?.kind === 'result');
   const isRunning = $derived(run.endedAtMs === null);
   const doneCount = $derived(run.steps.filter(({ endedAtMs }) => endedAtMs !== null).length);
+  const { diagram } = $derived(scenario.lesson);
+  const canOpenInSandbox = $derived(
+    diagram !== 'replicas' || (labWindow.session.lab?.brokers.length ?? 0) > 1,
+  );
   let isOpening = $state(false);
 
   function switchVariant(label: string): void {
@@ -42,7 +46,8 @@
     isOpening = true;
     await labWindow.attempt(async () => {
       await sandbox.load(toSandboxSetup(run));
-      sandbox.tab = scenario.lesson.diagram === 'producer' ? 'batches' : 'partitions';
+      if (diagram === 'replicas') sandbox.tab = diagram;
+      else sandbox.tab = diagram === 'producer' ? 'batches' : 'partitions';
       selection.clear();
       labWindow.openLab('sandbox');
     });
@@ -96,9 +101,11 @@
   >
     {text.t('lesson.details')}
   </Button>
-  <Button size="small" icon={FlaskConical} isBusy={isOpening} disabled={isRunning} onclick={openInSandbox}>
-    {text.t('lesson.sandbox')}
-  </Button>
+  {#if canOpenInSandbox}
+    <Button size="small" icon={FlaskConical} isBusy={isOpening} disabled={isRunning} onclick={openInSandbox}>
+      {text.t('lesson.sandbox')}
+    </Button>
+  {/if}
 </div>
 
 <style>

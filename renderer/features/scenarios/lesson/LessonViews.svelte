@@ -34,7 +34,8 @@
   const reachedSteps = $derived(run.steps.slice(0, run.steps.findIndex(({ id }) => id === stepId) + 1));
   const charts = $derived(listCharts(run, page));
   const panels = $derived(diagram === 'none' ? [] : listPanels(run));
-  const groups = $derived(groupPanels(panels, width >= SIDE_BY_SIDE_WIDTH_MIN_PX));
+  // The replica diagram needs the full width.
+  const groups = $derived(groupPanels(panels, width >= SIDE_BY_SIDE_WIDTH_MIN_PX && diagram !== 'replicas'));
   const visiblePanelId = $derived.by(() => {
     if (choice?.step === stepId) return choice.panel;
     if (charts.length > 0) return undefined;

@@ -8,13 +8,14 @@ import { compareFiveRecords } from '../partitioner-comparison.ts';
 import { text } from './text.ts';
 
 const BROKERS = 3;
-const PARTITIONS = 9;
+/** One per broker. zstd batches are compressed in the thread pool, so whether two of them share a request depends on timing. */
+const PARTITIONS = BROKERS;
 /** Five records per partition. */
-const RECORDS_PER_BURST = 45;
-const BURST_COUNT = 60;
+const RECORDS_PER_BURST = 15;
+const BURST_COUNT = 180;
 /**
  * The minimum factor by which round robin uses more disk space. zstd compresses a batch of 5 records much less than one
- * of 45.
+ * of 15.
  */
 const SIZE_FACTOR_MIN = 1.5;
 

@@ -10,7 +10,7 @@ const en = {
   },
   title: 'Partitioners and disk usage',
   intro:
-    'Round robin and sticky partitioning each send five keyless records. Then they are measured with 60 bursts of 45 records, compressed with zstd, for nine partitions on three brokers.',
+    'Round robin and sticky partitioning each send five keyless records. Then they are measured with 180 bursts of 15 records, compressed with zstd, on three brokers.',
   result: 'Round robin needs more requests and {bytesFactor} times the disk space.',
   cause: 'Each batch has its own 61-byte header and is compressed separately, so small batches cost more.',
   keywords: ['round-robin strategy', 'batching efficiency', 'overhead'],
@@ -60,7 +60,7 @@ const ko: typeof en = {
   },
   title: '파티셔너와 디스크 사용량',
   intro:
-    '라운드 로빈과 스티키로 키 없는 레코드 5개를 보냅니다. 이어서 브로커 3대의 파티션 9개에 레코드를 45개씩 60번, zstd로 압축해 보내며 측정합니다.',
+    '라운드 로빈과 스티키로 키 없는 레코드 5개를 보냅니다. 이어서 브로커 3대에 레코드를 15개씩 180번, zstd로 압축해 보내며 측정합니다.',
   result: '라운드 로빈은 요청이 더 많고 디스크도 {bytesFactor}배 씁니다.',
   cause: '배치마다 61바이트 헤더가 붙고 압축도 배치 단위로 하므로, 배치가 작을수록 비효율적입니다.',
   keywords: ['라운드 로빈 전략', '라운드로빈', '배치 전송', '비효율'],

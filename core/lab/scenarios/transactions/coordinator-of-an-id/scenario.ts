@@ -1,8 +1,8 @@
 import { javaStringHash } from '#core/base/java-hash.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
-import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
+import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
