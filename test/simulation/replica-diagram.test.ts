@@ -103,6 +103,7 @@ test('draws an acknowledged acks=1 record as lost, then as truncated, and any ea
     leadership: { leader: successor, leaderEpoch: 1 },
     loss: { first: { offset: 1 }, nodeId: leader, recordCount: 1, isTruncated: false },
   });
+  expect(formatLane(await draw(), successor)).toBe('A LEO 1');
   const sequence = await driver.view(producer, { clientIds: [] });
   expect(sequence.clients).toHaveLength(1);
   expect(sequence.roles).toMatchObject([{ role: 'leader', nodeIds: [successor] }]);

@@ -30,7 +30,7 @@ export type ReplicaCell = Pick<LogCell, 'baseOffset' | 'offset' | 'lastOffset'> 
 export type StoredCell = ReplicaCell & {
   /** The transaction status according to this replica's markers. */
   readonly status: LogCell['status'];
-  /** `replicated` if the leader has it below the high watermark. */
+  /** `replicated` if the leader has it and a high watermark has passed it. */
   readonly replication: 'replicated' | 'unreplicated' | 'truncated' | 'unknown';
 };
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Stops or crashes the broker. The Start button is in `FaultBanner`, which every screen shows. */
+  /** Stops or crashes all brokers. The Start button is in `FaultBanner`, which every screen shows. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -16,6 +16,6 @@
     disabled={session.lacks('control') || session.lab?.broker.state !== 'running'}
     onclick={() => labWindow.attempt(() => session.call(call, null))}
   >
-    {t(call)}
+    {t(call, { count: session.lab?.brokers.length || 1 })}
   </Button>
 {/each}

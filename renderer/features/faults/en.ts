@@ -63,9 +63,9 @@ export const faultsEn = {
   'fault.when.nth': 'Only the nth matching request',
   'fault.when.always': 'Every matching request',
   'fault.when.probability': 'Randomly chosen requests',
-  'broker.stop': 'Stop broker',
+  'broker.stop': 'Stop {count, plural, one {broker} other {all brokers}}',
   'broker.stop.hint': 'Shuts the broker down cleanly. Clients keep running.',
-  'broker.crash': 'Crash broker',
+  'broker.crash': 'Crash {count, plural, one {broker} other {all brokers}}',
   'broker.crash.hint':
     'Stops the broker without a clean shutdown, like kill -9. The next start runs log recovery.',
   'broker.start': 'Start broker',

@@ -63,9 +63,9 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'fault.when.nth': '조건에 맞는 n번째 요청만',
   'fault.when.always': '조건에 맞는 모든 요청',
   'fault.when.probability': '무작위로 고른 요청',
-  'broker.stop': '브로커 중지',
+  'broker.stop': '{count, plural, =1 {브로커} other {모든 브로커}} 중지',
   'broker.stop.hint': '브로커를 정상 종료합니다. 클라이언트는 계속 실행됩니다.',
-  'broker.crash': '브로커 강제 종료',
+  'broker.crash': '{count, plural, =1 {브로커} other {모든 브로커}} 강제 종료',
   'broker.crash.hint': 'kill -9처럼 정상 종료 절차 없이 브로커를 중지합니다. 다음 시작 때 로그를 복구합니다.',
   'broker.start': '브로커 시작',
   'broker.state':

@@ -137,7 +137,8 @@ export class ReplicaCells {
   #findReplication(batch: ReplicatedBatch): StoredCell['replication'] {
     const { highWatermark } = this.#leaderLog;
     if (highWatermark === null) return 'unknown';
-    return this.#isOnLeader(batch) && batch.lastOffset < highWatermark ? 'replicated' : 'unreplicated';
+    const committedOffset = Math.max(highWatermark, this.#replay.committedOffset);
+    return this.#isOnLeader(batch) && batch.lastOffset < committedOffset ? 'replicated' : 'unreplicated';
   }
 
   #isOnLeader(batch: ReplicatedBatch): boolean {

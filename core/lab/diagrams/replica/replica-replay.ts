@@ -76,6 +76,8 @@ export class ReplicaReplay {
   rejection: ReplicaDiagramView['rejection'] = null;
   /** The current leader, or the last one if there is none. */
   lastLeader = NONE;
+  /** The highest high watermark since the last unclean election. A new leader's own one can be lower for a while. */
+  committedOffset = 0;
   /** True if the events include the creation of the partition. */
   isComplete = false;
   readonly #partition: TopicPartition;
@@ -110,7 +112,8 @@ export class ReplicaReplay {
     else if (nodeId !== NONE && isLogEvent(event) && this.#isOwn(event.data)) this.#applyToLog(event, nodeId);
   }
 
-  #onChanged({ leader, replicas, cause }: EventPayload<'partition.changed'>): void {
+  #onChanged({ leader, replicas, cause, isUnclean }: EventPayload<'partition.changed'>): void {
+    if (isUnclean) this.committedOffset = 0;
     if (leader !== NONE) this.lastLeader = leader;
     if (cause !== 'created') return;
     this.isComplete = true;
@@ -144,6 +147,7 @@ export class ReplicaReplay {
         break;
       case 'replica.highWatermarkChanged':
         log.highWatermark = data.highWatermark;
+        if (data.isLeader) this.committedOffset = Math.max(this.committedOffset, data.highWatermark);
         break;
       case 'log.truncated':
         if (data.logEndOffset > data.previousEndOffset) log.logStartOffset = data.logEndOffset;

@@ -53,7 +53,11 @@
 {/snippet}
 
 {#snippet note()}
-  <TermText text={t(view?.isComplete === false ? 'replica.incomplete' : 'replica.legend')} />
+  {#if view?.isComplete === false}
+    {t('replica.incomplete')}
+  {:else}
+    <p class="truncate" title={t('replica.legend')}>{t('replica.legend')}</p>
+  {/if}
 {/snippet}
 
 {#if view}
@@ -64,12 +68,11 @@
     {:else}
       <b class="mono truncate">{partitionName(view)}</b>
     {/if}
-    <span class="space"
-      >{t('replica.factor', { count: replicas.length })}
-      {#if minIsr !== undefined}
-        , <TermText text="min.insync.replicas={minIsr}" />
-      {/if}</span
-    >
+    <span>{t('replica.factor', { count: replicas.length })}</span>
+    {#if minIsr !== undefined}
+      <span><TermText text="min.insync.replicas={minIsr}" /></span>
+    {/if}
+    <span class="space"></span>
     <span
       >{t('replica.leader')}
       <b>{leader < 0 ? t('replica.none') : t('replica.broker', { nodeId: leader })}</b></span

@@ -64,7 +64,8 @@
     </button>
   {/each}
   {#each listFlags(view, broker) as { offset, label } (offset)}
-    <div class="flag" style:grid-column={findColumn(view, offset)}><b class="mono">{label}</b></div>
+    <div class="flag" style:grid-column={findColumn(view, offset)}></div>
+    <b class="flag-label mono" style:grid-column={findColumn(view, offset)}>{label}</b>
   {/each}
   {#if broker.logEndOffset === null && view.leadership.replicas.includes(broker.nodeId)}
     <span class="unknown">{t('replica.unknownEnd')}</span>
@@ -113,7 +114,7 @@
   }
   button b {
     color: var(--text-1);
-    font-size: var(--fs-base);
+    font-size: var(--fs-read);
   }
   .replicated {
     border-bottom-width: 3px;
@@ -141,29 +142,24 @@
     display: none;
   }
   .flag {
-    display: grid;
     grid-row: 1 / -1;
-    align-content: end;
-    justify-content: start;
     width: 0;
-    border-left: 2px dotted var(--offset-hw);
     margin: -1px 0 -1px -1px;
+    border-left: 2px dotted var(--offset-hw);
   }
-  .flag b {
+  .flag-label {
+    grid-row: flag;
+    justify-self: start;
+    margin: 2px 0 0 1px;
     padding-inline: 4px;
     background: var(--bg-4);
     font-size: var(--fs-micro);
     white-space: nowrap;
   }
-  .lane::after {
-    content: "";
-    grid-area: flag / 1;
-    height: 1rem;
-  }
   .notice {
-    grid-area: 1 / -2 / 5;
+    grid-area: 1 / -2 / -1;
     align-self: center;
-    padding-inline: 14px;
+    padding-inline: 6rem 14px;
     contain: inline-size;
   }
 </style>

@@ -18,8 +18,8 @@
   }
 
   /** The width that the row headers and the loss notice need beside the columns, and the width of a column at full size. */
-  const SIDES_WIDTH_PX = 580;
-  const COLUMN_WIDTH_PX = 110;
+  const SIDES_WIDTH_PX = 640;
+  const COLUMN_WIDTH_PX = 120;
 
   const { view, controls, onSelect }: Props = $props();
   const { t } = useText();
@@ -134,7 +134,7 @@
     font-size: var(--fs-dense);
   }
   .narrow {
-    --head-width: 11.5rem;
+    --head-width: 13.75rem;
   }
   .row {
     display: grid;
@@ -161,7 +161,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 2px 6px;
+    gap: 3px 6px;
     padding: 3px 8px 3px var(--pad-panel);
     border-right: 1px solid var(--line);
     color: var(--text-2);

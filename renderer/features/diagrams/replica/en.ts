@@ -3,7 +3,7 @@ export const replicaEn = {
   'replica.name': 'Replica diagram',
   'replica.empty': 'The partition does not exist yet',
   'replica.legend':
-    'ISR: in-sync replicas · LEO: log end offset · HW: high watermark · Dashed records are not below the HW yet',
+    'ISR: in-sync replicas · LEO: log end offset · HW: high watermark · dashed: not replicated yet',
   'replica.incomplete':
     'The partition is older than the recorded events. Earlier records are not drawn or counted.',
   'replica.factor': 'replication factor {count}',
@@ -23,7 +23,7 @@ export const replicaEn = {
     '{status, select, open {{offsets} · open} committed {{offsets} · committed} aborted {{offsets} · aborted} other {offset {offsets}}}',
   'replica.gap': 'Offsets that are not drawn',
   'replica.unknownEnd': 'LEO unknown: no recorded event concerns this replica’s log.',
-  'replica.replication.replicated': 'below the high watermark',
+  'replica.replication.replicated': 'replicated to the ISR',
   'replica.replication.unreplicated': 'not replicated to the ISR',
   'replica.replication.truncated': 'truncated',
   'replica.replication.unknown': 'high watermark unknown',
@@ -40,10 +40,10 @@ export const replicaEn = {
   'replica.rejected': 'Last request rejected: {error}',
   'replica.loss.pending': '{record}: acknowledged, but not on the new leader',
   'replica.loss.pending.detail':
-    'Broker {nodeId} sent the ACK before the new leader had fetched offset {offset}. It truncates its copy when it rejoins as a follower.',
+    'Broker {nodeId} sent the ACK before the new leader had fetched offset\u00a0{offset}. It truncates its copy when it rejoins as a follower.',
   'replica.loss.truncated': '{record}: acknowledged, then lost',
   'replica.loss.truncated.detail':
-    'Broker {nodeId} truncated its log to match the new leader. No replica has the original offset {offset} any more.',
+    'Broker {nodeId} truncated its log to match the new leader. No replica has what it acknowledged at offset\u00a0{offset}.',
   'replica.table.owner': 'client or broker',
   'replica.table.offset': 'offset',
   'replica.table.leaderEpoch': 'leader epoch',

@@ -5,7 +5,7 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.name': '레플리카 다이어그램',
   'replica.empty': '파티션이 아직 없습니다',
   'replica.legend':
-    'ISR: 동기화된 레플리카 · LEO: 로그 끝 오프셋 · HW: 하이 워터마크 · 점선 레코드는 아직 HW에 포함되지 않음',
+    'ISR: 동기화된 레플리카 · LEO: 로그 끝 오프셋 · HW: 하이 워터마크 · 점선: 복제 전',
   'replica.incomplete':
     '이벤트 기록보다 먼저 만들어진 파티션입니다. 그 이전의 레코드는 그림과 개수에서 빠집니다.',
   'replica.factor': '복제 팩터 {count}',
@@ -26,7 +26,7 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
     '{status, select, open {{offsets} · 진행 중} committed {{offsets} · 커밋됨} aborted {{offsets} · 중단됨} other {오프셋 {offsets}}}',
   'replica.gap': '생략된 오프셋',
   'replica.unknownEnd': 'LEO 알 수 없음: 이 레플리카의 로그에 대해 기록된 이벤트가 없습니다.',
-  'replica.replication.replicated': '하이 워터마크에 포함됨',
+  'replica.replication.replicated': 'ISR에 복제됨',
   'replica.replication.unreplicated': 'ISR에 복제되지 않음',
   'replica.replication.truncated': '잘려 나감',
   'replica.replication.unknown': '하이 워터마크 알 수 없음',
