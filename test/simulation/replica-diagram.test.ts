@@ -166,8 +166,8 @@ test('bounds its columns, and reports what evicted events would have shown as un
   const { driver, sim, lab, control, producer, leader, successor, draw } = await startCluster({});
   await driver.send(producer, 'first');
   await sim.waitFor(async () => expect((await draw()).highWatermark).toBe(1));
-  await sim.settle(control.stop('crash', successor));
   const { seq } = lab.bus;
+  await sim.settle(control.stop('crash', successor));
   for (let offset = 1; offset < 10; offset++) {
     await driver.send(producer, `r${offset}`);
     await sim.waitFor(async () => expect((await draw()).highWatermark).toBe(offset + 1));
@@ -179,12 +179,17 @@ test('bounds its columns, and reports what evicted events would have shown as un
   expect(formatLane(complete, successor)).toBe('first LEO 1');
 
   const events = lab.recordedEvents(null).events.filter((event) => event.seq > seq);
-  const view = await buildReplicaView({ events, isComplete: false }, QUERY, lab.cluster, {
-    yieldIfDue: () => undefined,
+  const drawFrom = (kept: typeof events, live?: typeof lab.cluster) =>
+    buildReplicaView({ events: kept, isComplete: false }, QUERY, live, { yieldIfDue: () => undefined });
+  const recorded = requireNonNull(await drawFrom(events), 'diagram');
+  expect(recorded).toMatchObject({
+    isComplete: false,
+    leadership: { leader },
+    highWatermark: 10,
+    loss: null,
   });
-  expect(view).toMatchObject({ isComplete: false, leadership: { leader }, highWatermark: 10, loss: null });
-  expect(view?.brokers.find(({ nodeId }) => nodeId === successor)).toMatchObject({
-    state: 'crashed',
-    logEndOffset: null,
-  });
+  expect(formatLane(recorded, successor)).toBe('LEO null');
+  const live = requireNonNull(await drawFrom([], lab.cluster), 'diagram');
+  expect([leader, successor].map((nodeId) => formatLane(live, nodeId))).toEqual(['LEO 10', 'LEO 1']);
+  expect(live).toMatchObject({ isComplete: false, columns: [{ offset: 0, isGap: true }] });
 });

@@ -43,12 +43,13 @@ export class BrokerRouter {
   /**
    * Returns the leader's replica or, without a leader, that of the previous one. Returns undefined while the partition is being
    * created and once it is deleted.
+   * @param nodeIds The brokers to search instead.
    */
-  findReplica(partition: TopicPartition): Replica | undefined {
+  findReplica(partition: TopicPartition, nodeIds?: readonly number[]): Replica | undefined {
     const { metadata } = this;
     const state = metadata.partition(partition);
     if (state === undefined) return undefined;
-    for (const nodeId of [state.leader, state.lastKnownLeader, ...state.replicas]) {
+    for (const nodeId of nodeIds ?? [state.leader, state.lastKnownLeader, ...state.replicas]) {
       const node = this.nodes.find((candidate) => candidate.nodeId === nodeId);
       const hosted = node?.broker.partitions.get(partition);
       // A broker that is paused or down may still have a deleted topic of the same name.

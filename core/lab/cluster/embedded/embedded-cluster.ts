@@ -112,6 +112,7 @@ export class EmbeddedCluster implements Cluster {
   readonly control: BrokerControl = {
     brokers: () =>
       this.#cluster.nodes.map(({ nodeId, port, state, directory }) => ({ nodeId, port, state, directory })),
+    findLogEndOffset: (nodeId, partition) => this.#router.findReplica(partition, [nodeId])?.log.logEndOffset,
     state: () => this.#router.anyNode.state,
     exposedAddresses: () => this.#router.anyNode.broker.exposedAddresses,
     storageFailure: () =>

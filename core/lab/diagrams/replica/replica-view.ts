@@ -12,7 +12,7 @@ const COORDINATOR_ROLES = ['transactionCoordinator', 'groupCoordinator'] as cons
 
 /**
  * Builds the replica diagram of one partition of the scope's first topic from recorded events, in linear time.
- * @param live Supplies the current leader, ISR and broker states if the diagram follows the latest events.
+ * @param live Supplies the current leader, ISR, offsets and broker states if the diagram follows the latest events.
  * @returns Null if the partition does not exist at that position, or the cluster has one broker.
  */
 export async function buildReplicaView(
@@ -24,6 +24,9 @@ export async function buildReplicaView(
   const topicPartition = { topic: query.topics[0] ?? '', partition: query.partition };
   // Read the current state before yielding, so that it matches the last event.
   const current = live?.metadata.partition(topicPartition);
+  const endOffsets = current?.replicas.map(
+    (id) => [id, live?.control?.findLogEndOffset(id, topicPartition)] as const,
+  );
   const cluster = new ClusterReplay(findParticipants(events, query, () => null));
   let replay = new ReplicaReplay(topicPartition, query.clientIds);
   await replayEvents(events, query.untilSeq, task, (event) => {
@@ -38,10 +41,8 @@ export async function buildReplicaView(
   if (state === undefined || cluster.states.size < 2) return null;
   const { leader, leaderEpoch, replicas, isr } = state;
   const leaderLog = replay.getLog(leader < 0 ? replay.lastLeader : leader);
-  if (current !== undefined && leader >= 0) {
-    leaderLog.logEndOffset = current.logEndOffset;
-    leaderLog.highWatermark = current.highWatermark;
-  }
+  if (current !== undefined) leaderLog.highWatermark = current.highWatermark;
+  for (const [nodeId, offset] of endOffsets ?? []) replay.getLog(nodeId).logEndOffset ??= offset ?? null;
   const cells = new ReplicaCells(replay, leaderLog);
   return {
     ...topicPartition,

@@ -157,9 +157,9 @@
     white-space: nowrap;
   }
   .notice {
-    grid-area: 1 / -2 / -1;
-    align-self: center;
-    padding-inline: 6rem 14px;
+    grid-area: 1 / -2 / flag;
+    align-self: end;
+    padding-inline: 14px;
     contain: inline-size;
   }
 </style>

@@ -18,7 +18,7 @@
   }
 
   /** The width that the row headers and the loss notice need beside the columns, and the width of a column at full size. */
-  const SIDES_WIDTH_PX = 640;
+  const SIDES_WIDTH_PX = 580;
   const COLUMN_WIDTH_PX = 120;
 
   const { view, controls, onSelect }: Props = $props();
