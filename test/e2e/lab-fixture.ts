@@ -45,7 +45,8 @@ function waitForExit(child: ChildProcess): Promise<void> {
 }
 
 /** Playwright's `test` with a `lab` fixture that starts and stops a separate lab for each test. */
-export const test = base.extend<{ lab: LabFixture; paths: readonly string[] }>({
+export const test = base.extend<{ lab: LabFixture; paths: readonly string[]; brokerCount: number }>({
+  brokerCount: [1, { option: true }],
   /** Paths passed on the command line for the lab to open. */
   paths: [[], { option: true }],
   page: async ({ page }, use) => {
@@ -54,7 +55,7 @@ export const test = base.extend<{ lab: LabFixture; paths: readonly string[] }>({
     await use(page);
     expect(errors, 'uncaught errors in the page').toEqual([]);
   },
-  lab: async ({ paths }, use) => {
+  lab: async ({ paths, brokerCount }, use) => {
     const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-e2e-'));
     const child = spawn(
       process.execPath,
@@ -66,6 +67,8 @@ export const test = base.extend<{ lab: LabFixture; paths: readonly string[] }>({
         '0',
         '--ui-port',
         '0',
+        '--brokers',
+        String(brokerCount),
         '--data',
         dataDirectory,
         ...paths,
@@ -76,6 +79,7 @@ export const test = base.extend<{ lab: LabFixture; paths: readonly string[] }>({
     await use({ url, process: child, dataDirectory });
     child.kill('SIGTERM');
     await waitForExit(child);
-    fs.rmSync(dataDirectory, { recursive: true, force: true });
+    for (const suffix of ['', '-3-brokers'])
+      fs.rmSync(dataDirectory + suffix, { recursive: true, force: true });
   },
 });

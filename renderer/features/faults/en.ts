@@ -70,7 +70,7 @@ export const faultsEn = {
     'Stops the broker without a clean shutdown, like kill -9. The next start runs log recovery.',
   'broker.start': 'Start broker',
   'broker.state':
-    '{state, select, starting {Broker starting} stopping {Broker stopping} crashed {Broker crashed} other {Broker stopped}}',
+    '{state, select, paused {Broker paused} starting {Broker starting} stopping {Broker stopping} crashed {Broker crashed} other {Broker stopped}}',
   'broker.down':
-    'Clients cannot connect. Logs, transactions and groups show their last known state.{state, select, crashed { The next start runs log recovery.} other {}}',
+    'Clients get no responses. Logs, transactions and groups show their last known state.{state, select, crashed { The next start runs log recovery.} other {}}',
 } as const;

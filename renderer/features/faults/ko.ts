@@ -69,7 +69,7 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'broker.crash.hint': 'kill -9처럼 정상 종료 절차 없이 브로커를 중지합니다. 다음 시작 때 로그를 복구합니다.',
   'broker.start': '브로커 시작',
   'broker.state':
-    '{state, select, starting {브로커 시작 중} stopping {브로커 중지 중} crashed {브로커 강제 종료됨} other {브로커 중지됨}}',
+    '{state, select, paused {브로커 일시 정지됨} starting {브로커 시작 중} stopping {브로커 중지 중} crashed {브로커 강제 종료됨} other {브로커 중지됨}}',
   'broker.down':
-    '클라이언트가 연결할 수 없습니다. 로그, 트랜잭션, 그룹은 마지막 상태로 표시됩니다.{state, select, crashed { 다음 시작 때 로그를 복구합니다.} other {}}',
+    '클라이언트가 응답을 받지 못합니다. 로그, 트랜잭션, 그룹은 마지막 상태로 표시됩니다.{state, select, crashed { 다음 시작 때 로그를 복구합니다.} other {}}',
 };

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import type { SeededRandom } from '../../support/fakes/seeded-random.ts';
 import { LessonPage } from '../pages/lesson-page.ts';
+import { listBrokerActions } from './broker-actions.ts';
 import { expectAgreement } from './compare.ts';
 import type { ModelAction, ModelContext } from './context.ts';
 import type { LedgerConsumer, LedgerProducer } from './ledger.ts';
@@ -19,6 +20,7 @@ const AREAS = [
   'Doctor',
   'Settings',
 ];
+const GUARANTEES = ['Transactional', 'Idempotent', 'At least once', 'At most once'] as const;
 const CLAIMS = ['C04', 'C17', 'C20', 'C32', 'C35', 'C39'];
 
 /** Returns the actions that are possible in the ledger's current state. */
@@ -39,12 +41,16 @@ function listOnlineActions(context: ModelContext): ModelAction[] {
   const { ledger } = context;
   const canStart = canStartProducer(ledger);
   const isHeld = ledger.held !== undefined;
+  const isHealthy = ledger.killedBroker === undefined;
+  // Without idempotence, the result of a write after a failover depends on when the client detects it.
+  const guarantees = GUARANTEES.slice(0, ledger.brokerCount === 1 ? undefined : 2);
   const transactional = ledger.producers.filter(
     ({ state, transactionalId }) => state !== 'dead' && transactionalId,
   );
   return [
     { name: 'add a topic', weight: 1, run: () => addTopic(context) },
-    ...(['Transactional', 'Idempotent', 'At least once', 'At most once'] as const).map((guarantee) => ({
+    ...listBrokerActions(context),
+    ...guarantees.map((guarantee) => ({
       name: `add a producer: ${guarantee}`,
       weight: canStart && (guarantee === 'Transactional' ? Math.ceil(12 / 3 ** transactional.length) : 1),
       run: () => addProducer(context, guarantee),
@@ -56,7 +62,7 @@ function listOnlineActions(context: ModelContext): ModelAction[] {
     })),
     // A scenario also switches the protocol, and the ledger does not model a request that spans a switch.
     { name: 'switch the protocol', weight: !isHeld && 2, run: () => switchProtocol(context) },
-    { name: 'run a scenario', weight: !isHeld && 1, run: () => runScenario(context) },
+    { name: 'run a scenario', weight: !isHeld && isHealthy && 1, run: () => runScenario(context) },
     ...(['commit', 'abort', 'fence'] as const).map((ending) => ({
       name: `kafkajs: ${ending}`,
       weight: 1,
@@ -64,7 +70,7 @@ function listOnlineActions(context: ModelContext): ModelAction[] {
     })),
     ...['Stop broker', 'Crash broker'].map((name) => ({
       name,
-      weight: 1,
+      weight: isHealthy && 1,
       run: () => stopBroker(context, name),
     })),
     ...['Release', 'Drop'].map((name) => ({

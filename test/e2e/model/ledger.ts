@@ -64,6 +64,9 @@ export class Ledger {
   readonly consumers: LedgerConsumer[] = [];
   transactionVersion: 1 | 2 = 2;
   brokerState: 'running' | 'stopped' | 'crashed' = 'running';
+  brokerCount = 1;
+  /** The node ID of the broker that is down while the others keep running. */
+  killedBroker: number | undefined;
   /** The EndTxn request that is held. */
   held: { readonly producer: LedgerProducer; readonly result: 'commit' | 'abort' } | undefined;
   #keyCount = 0;

@@ -1,7 +1,7 @@
 /**
  * Model-based test of the sandbox. After every action, the page must agree with a ledger and with kafkajs.
  *
- * `MODEL_SEEDS=7` replays one seed, and `MODEL_SEEDS=1-20` runs a range.
+ * `MODEL_SEEDS=7` replays one seed, and `MODEL_SEEDS=1-20` runs a range. `MODEL_BROKERS=3` runs the seeds on three brokers.
  */
 import { SeededRandom } from '../../support/fakes/seeded-random.ts';
 import { test as labTest } from '../lab-fixture.ts';
@@ -17,12 +17,13 @@ const ACTIONS_PER_SEED = 60;
 const [firstSeed = 1, lastSeed = firstSeed] = (process.env['MODEL_SEEDS'] ?? '1-2').split('-').map(Number);
 
 const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
-  sandbox: async ({ page, lab }, use) => {
+  sandbox: async ({ page, lab, brokerCount }, use) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await ui.openSandbox();
     const client = new ReferenceClient(await ui.readBootstrap());
     const ledger = new Ledger();
+    ledger.brokerCount = brokerCount;
     const topics = Array.from({ length: INITIAL_TOPIC_COUNT }, (_, i) => ({
       topic: `topic${i}`,
       numPartitions: i === 0 ? 2 : 1,
@@ -93,11 +94,31 @@ test('shows consumers correctly through every fault and a broker crash', { tag: 
   ]);
 });
 
-for (let seed = firstSeed; seed <= lastSeed; seed++) {
-  test(`matches the broker after random actions, seed ${seed}`, { tag: '@long' }, async ({ sandbox }) => {
+test.describe('on three brokers', () => {
+  test.use({ brokerCount: 3 });
+
+  test('shows transactions and consumers correctly through failovers', { tag: '@long' }, async ({
+    sandbox,
+  }) => {
     test.slow();
-    const context = { ...sandbox, random: new SeededRandom(seed) };
-    for (let step = 1; step <= ACTIONS_PER_SEED; step++) await perform(context, chooseAction(context), step);
-    await expectAgreement(context, context.ledger.topics);
+    await performAll(sandbox, [
+      ...['add a producer: Transactional', 'add a consumer: read_committed', 'A: Begin', 'A: Send'],
+      ...['broker 1: Kill', 'A: Send', 'broker 1: Start', 'broker 2: Kill', 'A: Commit', 'broker 2: Start'],
+      ...['A: Begin', 'broker 1: Pause briefly', 'A: Send', 'broker 3: Kill', 'A: Second instance'],
+    ]);
   });
-}
+});
+
+test.describe(() => {
+  test.use({ brokerCount: Number(process.env['MODEL_BROKERS'] ?? 1) });
+
+  for (let seed = firstSeed; seed <= lastSeed; seed++) {
+    test(`matches the broker after random actions, seed ${seed}`, { tag: '@long' }, async ({ sandbox }) => {
+      test.slow();
+      const context = { ...sandbox, random: new SeededRandom(seed) };
+      for (let step = 1; step <= ACTIONS_PER_SEED; step++)
+        await perform(context, chooseAction(context), step);
+      await expectAgreement(context, context.ledger.topics);
+    });
+  }
+});

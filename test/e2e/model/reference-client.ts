@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import kafkajs, { type Broker, type Cluster, type Kafka, type Producer } from 'kafkajs';
+import kafkajs, { type Cluster, type Kafka, type Producer } from 'kafkajs';
 import type { ProducerIdentity } from './ledger.ts';
 
 interface FetchedRecord {
@@ -34,7 +34,7 @@ const ConsumerBatch: new (
 const READ_UNCOMMITTED = 0;
 const READ_COMMITTED = 1;
 
-/** Reads from and writes to the lab's broker through kafkajs, which shares no code with this project. */
+/** Reads from and writes to the lab's brokers through kafkajs, which shares no code with this project. */
 export class ReferenceClient {
   readonly #kafka: Kafka;
   readonly #cluster: Cluster;
@@ -42,7 +42,7 @@ export class ReferenceClient {
 
   constructor(bootstrap: string) {
     const options = {
-      brokers: [bootstrap],
+      brokers: bootstrap.split(','),
       clientId: 'kafkajs',
       connectionTimeout: 30_000,
       retry: { initialRetryTime: 20, retries: 10 },
@@ -109,7 +109,8 @@ export class ReferenceClient {
 
   /** Returns a group's committed offsets in partition order. The group must read only one topic. */
   async readCommittedOffsets(groupId: string): Promise<number[]> {
-    const { responses } = await (await this.#cluster.findControllerBroker()).offsetFetch({
+    const coordinator = await this.#cluster.findGroupCoordinator({ groupId });
+    const { responses } = await coordinator.offsetFetch({
       groupId,
       topics: [],
     });
@@ -127,19 +128,24 @@ export class ReferenceClient {
   async #fetch(names: string[], isolationLevel: number): Promise<Map<string, FetchedPartition>> {
     await this.#cluster.connect();
     await this.#cluster.addMultipleTargetTopics(names);
-    const broker: Broker = await this.#cluster.findControllerBroker();
-    const topics = names.map((topic) => ({
-      topic,
-      partitions: this.#cluster
-        .findTopicPartitionMetadata(topic)
-        .map(({ partitionId }) => ({ partition: partitionId, fetchOffset: '0', maxBytes: 1 << 20 })),
-    }));
-    const { responses }: FetchResponse = await broker.fetch({ isolationLevel, maxWaitTime: 0, topics });
-    return new Map(
-      responses.flatMap(({ topicName, partitions }) =>
-        partitions.map((data) => [`${topicName}-${data.partition}`, data]),
-      ),
+    await this.#cluster.refreshMetadata();
+    const fetched = new Map<string, FetchedPartition>();
+    const all = names.flatMap((topic) =>
+      this.#cluster.findTopicPartitionMetadata(topic).map((partition) => ({ topic, ...partition })),
     );
+    for (const leader of new Set(all.map((partition) => partition.leader))) {
+      const broker = await this.#cluster.findBroker({ nodeId: String(leader) });
+      const topics = names.map((topic) => ({
+        topic,
+        partitions: all
+          .filter((partition) => partition.topic === topic && partition.leader === leader)
+          .map(({ partitionId }) => ({ partition: partitionId, fetchOffset: '0', maxBytes: 1 << 20 })),
+      }));
+      const { responses }: FetchResponse = await broker.fetch({ isolationLevel, maxWaitTime: 0, topics });
+      for (const { topicName, partitions } of responses)
+        for (const data of partitions) fetched.set(`${topicName}-${data.partition}`, data);
+    }
+    return fetched;
   }
 }
 

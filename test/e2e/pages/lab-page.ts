@@ -114,7 +114,15 @@ export class LabPage {
   /** Returns the broker address in the title bar. */
   async readBootstrap(): Promise<string> {
     const address = this.page.getByRole('banner').getByText(/^127\.0\.0\.1:\d+$/);
-    return (await address.textContent())?.trim() ?? '';
+    return (await address.getAttribute('title')) ?? '';
+  }
+
+  /** Locates a broker's row in the replica diagram. */
+  broker(nodeId: number): Locator {
+    return this.page
+      .getByRole('figure', { name: 'Replica diagram' })
+      .getByRole('listitem')
+      .filter({ has: this.page.getByText(`Broker ${nodeId}`, { exact: true }) });
   }
 
   /** The sandbox's state sentence. */

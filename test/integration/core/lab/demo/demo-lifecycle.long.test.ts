@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
@@ -45,6 +45,13 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
       ]);
       await expect.poll(() => lab.delivery('demo-orders', 0, 'read_committed')?.offsets).toEqual([0, 1]);
     }
+  });
+
+  it.each(['pause', 'kill'] as const)('narrates the %s path correctly on three brokers', async (path) => {
+    const cluster = await startLab({ port: 0, brokerCount: 3 });
+    onTestFinished(cluster.stop);
+    const { situation } = await playDemo(lab, path);
+    expect(await playDemo(cluster.lab, path)).toMatchObject({ situation });
   });
 
   it('can be reset during a step and while its partitions are being read', async () => {

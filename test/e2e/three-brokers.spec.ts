@@ -1,0 +1,42 @@
+import { expect } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('switches to three brokers and shows a failover in every area', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.button('1 broker').click();
+  await page.getByRole('radio', { name: '3 brokers' }).click();
+  await expectNoViolations(page, 'broker count dialog');
+  await ui.button('Restart').click();
+  await expect(ui.button('3 of 3 brokers running')).toBeVisible();
+
+  await ui.openSandbox();
+  const producer = await ui.addProducer({ guarantee: 'Idempotent', topic: 'orders' });
+  for (const name of ['Send', 'Flush']) await producer.press(name);
+  await page.getByRole('tab', { name: 'Replicas' }).click();
+  await ui.broker(1).getByRole('button', { name: 'Kill' }).click();
+  await expect(ui.button('2 of 3 brokers running')).toBeVisible();
+
+  await ui.area('Requests').click();
+  await expect(page.getByRole('columnheader', { name: 'Broker' })).toBeVisible();
+  await page.keyboard.press('Shift+T');
+  await page.getByText('Broker 1 crashed').click();
+  await expect(ui.inspector).toContainText('Broker 1 crashed');
+
+  await ui.area('Doctor').click();
+  await expect(page.getByText(/^orders has partitions with a replica that is not in sync/)).toBeVisible();
+
+  await ui.area('Logs').click();
+  const replicas = page.getByRole('region', { name: 'Replicas' });
+  await expect(replicas).toContainText(/Leader\s*Broker [23].*ISR\s*[23], [23]/);
+  await expectNoViolations(page, 'replicas in Logs');
+  await replicas.getByRole('button', { name: 'Broker 1' }).click();
+  await expect(page.getByRole('banner')).toContainText('broker-1');
+});
