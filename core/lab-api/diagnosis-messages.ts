@@ -34,7 +34,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.below-min-isr.advice':
     'Writes with acks=all fail with NOT_ENOUGH_REPLICAS until enough replicas catch up, so start or repair these brokers.',
   'diagnosis.under-replicated':
-    '{topic} has partitions with a replica that is not in sync (partitions: {count}; brokers outside the ISR: {brokers}).',
+    '{topic} has out-of-sync replicas (partitions: {count}; brokers outside the ISR: {brokers}).',
   'diagnosis.under-replicated.advice':
     'New records have fewer copies than the replication factor, so check whether these brokers are down, slow or still catching up.',
 

@@ -26,12 +26,13 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
 
   await ui.area('Requests').click();
   await expect(page.getByRole('columnheader', { name: 'Broker' })).toBeVisible();
+  await ui.button('Expand the timeline').click();
   await page.keyboard.press('Shift+T');
   await page.getByText('Broker 1 crashed').click();
   await expect(ui.inspector).toContainText('Broker 1 crashed');
 
   await ui.area('Doctor').click();
-  await expect(page.getByText(/^orders has partitions with a replica that is not in sync/)).toBeVisible();
+  await expect(page.getByText(/^orders has out-of-sync replicas/)).toBeVisible();
 
   await ui.area('Logs').click();
   const replicas = page.getByRole('region', { name: 'Replicas' });

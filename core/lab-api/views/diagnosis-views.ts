@@ -60,6 +60,8 @@ export type FindingView = {
   readonly command: string | null;
   readonly topic?: string | undefined;
   readonly partition?: number | undefined;
+  /** The affected partitions of `topic`, if the finding can concern several. */
+  readonly partitions?: readonly number[] | undefined;
   readonly transactionalId?: string | undefined;
   readonly groupId?: string | undefined;
   readonly producerId?: number | undefined;

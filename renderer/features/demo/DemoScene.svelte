@@ -105,7 +105,10 @@
   </div>
   <Panel
     title={topic}
-    subtitle={lanes[0] && text.t('demo.leaderEpoch', { epoch: lanes[0].leaderEpoch })}
+    subtitle={lanes[0] &&
+      text.t('demo.leaderEpoch', {
+        epoch: [...new Set(lanes.map(({ leaderEpoch }) => leaderEpoch))].join(', '),
+      })}
     isFilled
   >
     {#snippet tools()}

@@ -43,7 +43,7 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
 
   'brokerCount.name': '브로커 수',
   'brokerCount.help':
-    '브로커 3대는 모든 파티션을 복제하므로 리더를 강제 종료하고 ISR 변화를 관찰할 수 있습니다. 토픽은 브로커 수마다 따로 보관됩니다.',
+    '브로커 3대는 모든 파티션을 복제하므로 리더를 강제 종료하고 ISR 변화를 관찰할 수 있습니다. 토픽은 브로커 수마다 따로 보관하며, 나중에 선택한 쪽은 데이터 폴더 옆의 폴더를 씁니다.',
   'brokerCount.option': '브로커 {count}대',
   'brokerCount.title': '브로커 {count}대로 실습을 다시 시작할까요?',
   'brokerCount.warning':

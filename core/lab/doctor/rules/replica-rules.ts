@@ -1,7 +1,6 @@
 /** Rules about the leaders and in-sync replicas of a cluster. Each reports a topic once, and a partition matches at most one. */
 import { groupBy } from '#core/base/group-by.ts';
 import { verbatim } from '#core/base/message.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { formatDescribeTopicCommand } from '#core/lab-api/kafka-commands.ts';
 import type { REPLICA_CODES } from '#core/lab-api/views/diagnosis-views.ts';
@@ -28,7 +27,7 @@ export function createReplicaRule(code: ReplicaCode): Rule {
       return {
         severity: code === 'under-replicated' ? 'warning' : 'error',
         topic,
-        partition: partitions.length === 1 ? partitions[0]?.partition : undefined,
+        partitions: partitions.map(({ partition }) => partition),
         observation: diagnosisMessage(`diagnosis.${code}`, {
           topic,
           count: partitions.length,
@@ -36,8 +35,8 @@ export function createReplicaRule(code: ReplicaCode): Rule {
           minIsr: partitions[0]?.minIsr ?? 1,
         }),
         advice: diagnosisMessage(`diagnosis.${code}.advice`),
-        evidence: partitions.slice(0, LINKS_MAX).map(({ partition }) => ({
-          label: verbatim(partitionName({ topic, partition })),
+        evidence: partitions.slice(0, LINKS_MAX).map(({ partition, isr }) => ({
+          label: verbatim(`ISR [${isr.join(', ')}]`),
           topic,
           partition,
           offset: null,

@@ -84,7 +84,9 @@ export class DiagnosisStore {
    */
   findByPartition(location: TopicPartition): readonly FindingView[] {
     const findings = (this.result?.findings ?? []).filter(
-      ({ code, severity, openTransaction, evidence: [first] }) => {
+      ({ code, severity, openTransaction, topic, partitions, evidence: [first] }) => {
+        if (partitions !== undefined)
+          return topic === location.topic && partitions.includes(location.partition);
         // Omit recently opened transactions, which would make the badges flicker on a busy cluster.
         const isTransient = this.result?.isLive && severity === 'info' && openTransaction !== undefined;
         return code !== 'corrupt-file' && !isTransient && first && comparePartitions(first, location) === 0;
