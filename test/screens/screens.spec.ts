@@ -67,6 +67,38 @@ async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   expect(await guide.runCommand()).toContain('committed exactly once');
 }
 
+async function killLeader({ page, guide, choose, draw }: Part): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  const diagram = page.getByRole('figure');
+  await guide.press('Settings');
+  await guide.find('radio', '3 brokers').click();
+  await Promise.all([page.waitForEvent('load'), guide.find('button', 'Restart', dialog).click()]);
+  await guide.area('Lab').click();
+  await guide.press('Sandbox', 'Add topic');
+  await dialog.getByLabel(choose('name', '이름'), { exact: true }).fill('payments');
+  await dialog.getByLabel(choose('partitions', '파티션')).fill('1');
+  await guide.press('Create topic', 'Add producer');
+  await guide.find('radio', 'At least once').click();
+  await dialog.getByRole('radiogroup', { name: 'acks' }).getByRole('radio', { name: '1' }).click();
+  await guide.press('Start the producer');
+
+  await guide.find('tab', 'Replicas').click();
+  await guide.press('Send');
+  await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
+  await guide.press('Hold replication');
+  await expect(guide.find('button', 'Hold replication')).toHaveAttribute('aria-pressed', 'true');
+  await guide.press('Send');
+  await expect(diagram).toContainText(choose('2 records acknowledged', 'ACK를 받은 레코드 2개'));
+  const leader = diagram.getByRole('listitem').filter({ has: page.getByText('LEO 2') });
+  await guide.find('button', 'Kill', leader).click();
+  await guide.press('Hold replication');
+  await guide.find('button', 'Start', leader).click();
+  await expect(diagram.getByText('HW = LEO 1')).toHaveCount(3);
+  await expect(diagram).toContainText(choose('acknowledged, then lost', '유실'));
+  await draw('replicas');
+  expect(await guide.runCommand()).toContain('C44');
+}
+
 /** Runs the guide's client program during `use`, which enters order IDs with `send`. */
 async function runClient(code: string, use: (send: (key: string) => Promise<void>) => Promise<void>) {
   const child = spawn(process.execPath, ['--input-type=module', '--eval', code]);
@@ -145,6 +177,7 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
 const PARTS = {
   Study: study,
   'Give the demo': giveDemo,
+  'Kill a leader': killLeader,
   'Test your application': testApplication,
   'Investigate an incident': investigate,
 };
