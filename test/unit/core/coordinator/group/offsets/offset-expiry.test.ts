@@ -92,7 +92,7 @@ describe('offsets of a group that never had members', () => {
     await harness.clock.advance(2 * RETENTION_MS);
     expect(listCommittedTopics()).toEqual(['t']);
     expect(listGroups()).toEqual(['g classic Empty']);
-    harness.groups.completeTransaction({
+    await harness.groups.completeTransaction({
       partition: 0,
       producerId: 1000,
       producerEpoch: 0,
