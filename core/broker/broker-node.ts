@@ -179,7 +179,7 @@ export class BrokerNode {
     return this.enqueue(async () => {
       if (!this.#isUp) return;
       this.onStopping();
-      this.#setState('stopping');
+      this.#setState('stopping', state === 'crashed' && this.#options.member !== undefined);
       try {
         await shutDown();
       } finally {
@@ -188,9 +188,9 @@ export class BrokerNode {
     });
   }
 
-  #setState(state: BrokerNode['state']): void {
+  #setState(state: BrokerNode['state'], isKill = false): void {
     this.#state = state;
-    this.#run.options.bus.publish('broker.stateChanged', { state });
+    this.#run.options.bus.publish('broker.stateChanged', { state, ...(isKill && { isKill }) });
   }
 }
 

@@ -54,6 +54,8 @@ export const EVENTS = {
   'broker.stopped': event<{ readonly clean: boolean }>('The broker has stopped.'),
   'broker.stateChanged': event<{
     readonly state: 'starting' | 'running' | 'paused' | 'stopping' | 'stopped' | 'crashed';
+    /** Set when one of several brokers begins to crash. No later response from it reaches a client. */
+    readonly isKill?: true;
   }>('A broker was paused or resumed, or it began or finished a stop, crash or restart.'),
   'broker.fencingChanged': event<{ readonly nodeId: number; readonly isFenced: boolean }>(
     'The controller fenced or unfenced a broker. A fenced broker cannot be a leader or in an ISR.',

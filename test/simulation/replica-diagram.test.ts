@@ -105,6 +105,10 @@ test('draws an acknowledged acks=1 record as lost, then as truncated, and any ea
   });
   expect(formatLane(await draw(), successor)).toBe('A LEO 1');
   const sequence = await driver.view(producer, { clientIds: [] });
+  expect(sequence.items.slice(-2)).toMatchObject([
+    { change: 'crashed', nodeId: leader },
+    { kind: 'leaderChanged', missingFromOffset: 1 },
+  ]);
   expect(sequence.clients).toHaveLength(1);
   expect(sequence.roles).toMatchObject([{ role: 'leader', nodeIds: [successor] }]);
   expect(sequence.logs[0]?.cells).toHaveLength(1);

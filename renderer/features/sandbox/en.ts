@@ -179,7 +179,7 @@ export const sandboxEn = {
     'The request never reached the broker. With acks=0 the producer expects no ACK, so it does not retry.',
   'status.retried': '{subject} retried, and the broker stored the batch once.',
   'status.retried.detail':
-    'The first attempt stored nothing. The retried batch is at offset {offset} of {partition}.',
+    'The first attempt left nothing in the leader’s log. The retried batch is at offset {offset} of {partition}.',
   'status.duplicated':
     '{subject} retried, and the broker {evidence, select, likely {probably stored} other {stored}} a duplicate.',
   'status.duplicated.detail':

@@ -180,7 +180,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '요청이 브로커에 도착하지 않았습니다. acks=0에서는 ACK를 기다리지 않으므로 재전송하지 않습니다.',
   'status.retried': '{subject:이/가} 재전송했고 배치는 한 번만 저장되었습니다.',
   'status.retried.detail':
-    '처음 보낸 배치는 저장되지 않았습니다. 재전송한 배치는 {partition}의 오프셋 {offset}에 있습니다.',
+    '처음 보낸 배치는 리더의 로그에 없습니다. 재전송한 배치는 {partition}의 오프셋 {offset}에 있습니다.',
   'status.duplicated':
     '{subject:이/가} 재전송해 {evidence, select, likely {중복 저장된 것으로 보입니다} other {레코드가 중복 저장되었습니다}}.',
   'status.duplicated.detail':

@@ -107,7 +107,8 @@ export class ReplicaReplay {
     } else if (type === 'frame.exchanged') this.#onExchanged(data, nodeId);
     else if (type === 'connection.closed')
       this.#abandon(({ request }) => request.connection === data.connection);
-    else if (type === 'broker.stopped') this.#abandon((open) => open.nodeId === nodeId);
+    else if (type === 'broker.stopped' || (type === 'broker.stateChanged' && data.isKill))
+      this.#abandon((open) => open.nodeId === nodeId);
     else if (type === 'partition.changed' && this.#isOwn(data)) this.#onChanged(data);
     else if (nodeId !== NONE && isLogEvent(event) && this.#isOwn(event.data)) this.#applyToLog(event, nodeId);
   }

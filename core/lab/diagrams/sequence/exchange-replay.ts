@@ -101,19 +101,22 @@ export class ExchangeReplay {
         for (const [name, log] of this.partitions)
           if (log.toView().topic === event.data.topic) this.partitions.delete(name);
         break;
+      case 'broker.stateChanged':
+        if (event.data.isKill) this.#abandonRequests(event);
+        break;
       case 'broker.stopped':
-        this.#onBrokerStopped(event);
+        this.#abandonRequests(event);
+        for (const [connection, { request }] of this.#awaited)
+          if (request.nodeId === event.nodeId) this.#awaited.delete(connection);
     }
   }
 
-  #onBrokerStopped({ nodeId }: Position): void {
+  #abandonRequests({ nodeId }: Position): void {
     for (const [frame, { held, request }] of this.#open) {
       if (request.nodeId !== nodeId) continue;
       if (held !== undefined) held.delivery = 'lost';
       this.#open.delete(frame);
     }
-    for (const [connection, { request }] of this.#awaited)
-      if (request.nodeId === nodeId) this.#awaited.delete(connection);
   }
 
   #onReceived(event: LabEvent<'frame.received'>): void {

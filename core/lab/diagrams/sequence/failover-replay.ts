@@ -1,5 +1,6 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { BrokerState } from '#core/lab-api/views/lab-views.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import type { ClusterReplay } from '../cluster-replay.ts';
 import type { ExchangeReplay } from './exchange-replay.ts';
@@ -42,15 +43,9 @@ export class FailoverReplay {
       this.#logEndOffsets.set(`${nodeId} ${name}`, end);
       if (type === 'log.appended')
         this.#appended.set(name, { start: this.#appended.get(name)?.start ?? data.baseOffset, end });
-    } else if (this.#items.length === 0) return;
-    else if (type === 'broker.started')
-      this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: 'started' });
-    else if (type === 'broker.stopped')
-      this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: data.clean ? 'stopped' : 'crashed' });
-    else if (type === 'broker.stateChanged') {
-      const hasResumed = data.state === 'running' && this.#cluster.states.get(nodeId) === 'paused';
-      if (hasResumed || data.state === 'paused')
-        this.#items.push({ kind: 'broker', seq, atMs, nodeId, change: hasResumed ? 'resumed' : 'paused' });
+    } else if (type === 'broker.stateChanged' && this.#items.length > 0) {
+      const change = toChange(data, this.#cluster.states.get(nodeId));
+      if (change !== undefined) this.#items.push({ kind: 'broker', seq, atMs, nodeId, change });
     }
   }
 
@@ -81,4 +76,15 @@ export class FailoverReplay {
       missingFromOffset,
     });
   }
+}
+
+/** Reports a stop or start when it begins, so that it precedes the leader changes that it causes. */
+function toChange(
+  { state, isKill }: LabEvent<'broker.stateChanged'>['data'],
+  previous: BrokerState | null | undefined,
+): SequenceItem<'broker'>['change'] | undefined {
+  if (state === 'stopping') return isKill ? 'crashed' : 'stopped';
+  if (state === 'starting') return 'started';
+  if (state === 'paused') return state;
+  return state === 'running' && previous === 'paused' ? 'resumed' : undefined;
 }

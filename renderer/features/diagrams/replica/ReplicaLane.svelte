@@ -78,11 +78,11 @@
 <style>
   .lane {
     display: grid;
-    grid-template: 1fr auto [cell] minmax(auto, 3.25rem) [flag] auto 1fr / var(--columns);
+    grid-template: 1fr [replaced] auto [epoch] auto [cell] 2.75rem [flag] auto 1fr / var(--columns);
     padding: 1px 0 1px var(--pad-panel);
   }
   .epoch {
-    grid-row: 2;
+    grid-row: epoch;
     padding-left: 5px;
     color: var(--text-2);
     font-size: var(--fs-micro);
@@ -101,7 +101,6 @@
     grid-row: cell;
     align-content: center;
     min-width: 0;
-    min-height: 2.25rem;
     margin-inline: 3px;
     padding-inline: 6px;
     border: 1px solid var(--tone);
@@ -134,12 +133,11 @@
     text-decoration: line-through;
   }
   .replaced {
-    grid-row: 1;
-    align-self: end;
-    min-height: var(--hit-min);
-  }
-  .replaced span {
-    display: none;
+    display: flex;
+    grid-row: replaced;
+    align-items: center;
+    gap: 6px;
+    height: var(--hit-min);
   }
   .flag {
     grid-row: 1 / -1;

@@ -76,7 +76,8 @@
           onclick={() => onSelect(ack)}
         >
           <Glyph name={ACK_GLYPHS[ack.status]} isInherited />
-          <span class="truncate">{t(`replica.ack.${ack.status}`, { record: formatCell(ack, t) })}</span>
+          {t(`replica.ack.${ack.status}`)}
+          <span class="record mono truncate">{formatCell(ack, t)}</span>
         </button>
       {/each}
       {#if rejection}
@@ -192,6 +193,15 @@
     border-radius: var(--r-1);
     background: var(--bg-3);
     white-space: nowrap;
+    overflow: hidden;
+  }
+  button:has(.record) {
+    container-type: inline-size;
+  }
+  @container (width < 5rem) {
+    .record {
+      display: none;
+    }
   }
   .lost {
     border: 1px solid;
