@@ -69,6 +69,8 @@ export const scenariosEn = {
   'lesson.setup.title': 'In this lesson',
   'lesson.setup.note':
     'The scenario runs on the built-in broker. You then step through its recording at your own pace.',
+  'lesson.setup.temporaryNote':
+    'The scenario runs on a temporary cluster of its own. You then step through its recording at your own pace.',
   'lesson.setup.producer': 'Producer {label}',
   'lesson.setup.topic': 'Topic {name}',
   'lesson.setup.partitions': '{partitions, plural, one {# partition} other {# partitions}}',
