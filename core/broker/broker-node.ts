@@ -126,8 +126,10 @@ export class BrokerNode {
       // The held callbacks release their sockets and abandon their work.
       this.#run.pausable.resume();
       const { member } = this.#options;
-      if (member?.fencesOnKill) ignoreDiskError(() => member.controller.fenceBroker(member.nodeId));
-      return crashed;
+      // Fence afterwards, so that the recorded events show the failure before the elections.
+      return crashed.finally(() => {
+        if (member?.fencesOnKill) ignoreDiskError(() => member.controller.fenceBroker(member.nodeId));
+      });
     });
   }
 

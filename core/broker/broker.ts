@@ -124,6 +124,7 @@ export class Broker {
       interceptor: this.interceptor,
       services: components.services,
       apis: components.apis,
+      signal: resources.abort.signal,
     });
     repeat(resources.clock, IDLE_CHECK_INTERVAL_MS, () => this.#closeIdleConnections());
     bus.publish('broker.started', {

@@ -63,6 +63,8 @@ export interface DispatcherOptions {
   readonly services: BrokerServices;
   readonly counters: { frame: number };
   readonly apis: readonly ServedApi[];
+  /** Aborted once the broker has closed its connections. */
+  readonly signal: AbortSignal;
 }
 
 /**
@@ -78,6 +80,7 @@ export class Dispatcher {
   readonly #interceptor: Interceptor;
   readonly #services: BrokerServices;
   readonly #apisByKey: ReadonlyMap<number, ServedApi>;
+  readonly #signal: AbortSignal;
   readonly #counters: DispatcherOptions['counters'];
 
   constructor(options: DispatcherOptions) {
@@ -86,6 +89,7 @@ export class Dispatcher {
     this.#interceptor = options.interceptor;
     this.#counters = options.counters;
     this.#services = options.services;
+    this.#signal = options.signal;
     this.#apisByKey = new Map(options.apis.map((served) => [served.api.key, served]));
   }
 
@@ -123,7 +127,8 @@ export class Dispatcher {
     // Release the memory reservation of a request that may wait indefinitely. Produce keeps it unless a hook holds the
     // request or it waits long for replication, because a client cannot otherwise prolong its handling.
     if (request.served.api !== Produce) connection.markLongRunning(retainedBytes);
-    return result.then(complete);
+    // A request that was waiting when the broker stopped gets no response, so none is recorded.
+    return result.then((resolved) => complete(this.#signal.aborted ? 'close' : resolved));
   }
 
   #runObserved(request: DecodedRequest, exchange: TrackedExchange): DispatchResult | Promise<DispatchResult> {
