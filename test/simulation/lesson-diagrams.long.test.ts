@@ -90,6 +90,36 @@ test('a FindCoordinator response names the coordinator', async () => {
   expect((await draw('predict'))[0]?.items).toContainEqual(expect.objectContaining({ coordinatorId: 1 }));
 });
 
+test('a killed leader sends no response, and is replaced afterwards', async () => {
+  const draw = await drawLesson('acks-and-leader-failure');
+  const items = (await draw('result'))[1]?.items ?? [];
+  const failure = items.slice(
+    items.findLastIndex((item) => item.kind === 'request' && item.nodeId === 1) + 1,
+  );
+  const kinds = failure.map(({ kind }) => kind);
+  expect(kinds.filter((kind) => ['broker', 'leaderChanged', 'response'].includes(kind)).slice(0, 2)).toEqual([
+    'broker',
+    'leaderChanged',
+  ]);
+});
+
+test.each([
+  ['acks-and-leader-failure', { acks: 'all' }, { outcome: 'NONE', consumed: 'A B C D E' }],
+  ['acks-and-leader-failure', { acks: '0' }, { outcome: 'NONE', consumed: 'A B C E' }],
+  [
+    'acks-and-leader-failure',
+    { acks: 'all', retries: '0' },
+    { outcome: 'NETWORK_EXCEPTION', consumed: 'A B C E' },
+  ],
+  ['below-min-isr', { acks: '1' }, { outcome: 'NONE', consumed: 'A B' }],
+  ['below-min-isr', { minIsr: '1' }, { outcome: 'NONE', consumed: 'A B C' }],
+  ['below-min-isr', { minIsr: '3' }, { outcome: 'NOT_ENOUGH_REPLICAS', consumed: 'A' }],
+  ['failover-retry', { 'enable.idempotence': 'false' }, { offset: 2, consumed: 'A B B' }],
+])('%s with %j observes %j', async (id, edits, textParams) => {
+  const sim = await SimLab.start();
+  expect(await sim.run(id, KAFKA_4_TV2, edits)).toMatchObject({ state: 'done', textParams });
+});
+
 /** These need real time or OS processes, so `lesson.spec.ts` runs them. */
 const NOT_SIMULATED = ['idempotence-cost', 'coordinator-survives', 'zombie-is-fenced'];
 const CHOICES = CATALOGUE.filter(({ id }) => !NOT_SIMULATED.includes(id)).flatMap(

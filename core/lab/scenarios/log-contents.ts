@@ -98,7 +98,7 @@ interface ConsumedTopic {
 
 /** Returns the client ID with which `consumeToEnd` reads. */
 export function getConsumerClientId(isolation: Isolation): string {
-  return `consumer-${isolation}`;
+  return isolation.replace('_', '-');
 }
 
 /** Consumes every partition from its start to the high watermark, or to the last stable offset for read_committed. */

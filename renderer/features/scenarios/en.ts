@@ -12,7 +12,7 @@ export const scenariosEn = {
   'scenarios.chapter.delivery': 'Delivery',
   'scenarios.chapter.transactions': 'Transactions',
   'scenarios.chapter.replication': 'Replication',
-  'scenarios.testedClaims': '{testedCount} of {count} claims tested',
+  'scenarios.testedClaims': '{testedCount} of {count, plural, one {# claim} other {# claims}} tested',
   'scenarios.since': 'since Kafka {version}',
   'scenarios.until': 'before Kafka {version}',
   'scenarios.step': 'step {step} of {count}',

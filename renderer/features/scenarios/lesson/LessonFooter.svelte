@@ -31,10 +31,8 @@
   const isResult = $derived(lesson.page?.kind === 'result');
   const isRunning = $derived(run.endedAtMs === null);
   const doneCount = $derived(run.steps.filter(({ endedAtMs }) => endedAtMs !== null).length);
-  const { diagram } = $derived(scenario.lesson);
-  const canOpenInSandbox = $derived(
-    diagram !== 'replicas' || (labWindow.session.lab?.brokers.length ?? 0) > 1,
-  );
+  const isReplicated = $derived(scenario.chapter === 'replication');
+  const canOpenInSandbox = $derived(!isReplicated || (labWindow.session.lab?.brokers.length ?? 0) > 1);
   let isOpening = $state(false);
 
   function switchVariant(label: string): void {
@@ -46,8 +44,8 @@
     isOpening = true;
     await labWindow.attempt(async () => {
       await sandbox.load(toSandboxSetup(run));
-      if (diagram === 'replicas') sandbox.tab = diagram;
-      else sandbox.tab = diagram === 'producer' ? 'batches' : 'partitions';
+      if (isReplicated) sandbox.tab = 'replicas';
+      else sandbox.tab = scenario.lesson.diagram === 'producer' ? 'batches' : 'partitions';
       selection.clear();
       labWindow.openLab('sandbox');
     });

@@ -26,7 +26,7 @@ export const preparedCommitFailover: Scenario = {
   brokerCount: 3,
   steps: ['write', 'prepare', 'kill', 'complete'],
   lesson: {
-    diagram: 'replicas',
+    diagram: 'sequence',
     settings: {},
     parameters: { decision: { value: 'COMMIT', options: ['COMMIT', 'ABORT'] } },
   },

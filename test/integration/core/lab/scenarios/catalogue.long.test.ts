@@ -1,6 +1,6 @@
 /** Runs every scenario with real processes and sockets, in one lab as `scenario run --all` does. */
 
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { expectSuccessfulRun, SCENARIO_RUNS } from '../../../../support/lab/scenario-runs.ts';
@@ -21,6 +21,13 @@ test.each(SCENARIO_RUNS)(
     expect(running.lab.workspaces.describe()).toEqual({ topics: [], transactionalIds: [] });
   },
 );
+
+test('runs a one-broker scenario in a lab with three brokers', { timeout: 300_000 }, async () => {
+  const { lab, stop } = await startLab({ port: 0, brokerCount: 3 });
+  onTestFinished(stop);
+  const view = await lab.scenarios.start({ scenario: 'coordinator-of-an-id' }).ended;
+  expect(view).toMatchObject({ usesTemporaryCluster: true, outcomes: [{ result: 'passed' }] });
+});
 
 test("records a separate broker's events without attributing them to the lab's broker", {
   timeout: 300_000,
