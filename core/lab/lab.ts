@@ -210,7 +210,10 @@ export class Lab implements LabContext {
       new RemoteConnection<Lab>(this, (...remote) => this.#createRemoteLab(options, ...remote));
     this.cluster = cluster;
     this.brokers = options.brokers;
-    this.startTemporaryLab = (temporary) => startTemporaryLab(Lab.start, options, temporary);
+    this.startTemporaryLab = (temporary) =>
+      startTemporaryLab(options, temporary, (overrides) =>
+        Lab.start({ ...options, onRecovering: undefined, ...overrides }),
+      );
     this.bus = bus;
     this.journal = journal;
     this.#idleJournal = new Journal(bus, {

@@ -1,5 +1,6 @@
-import type { Lab, LabOptions } from '../lab.ts';
-import type { TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
+import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
+import type { ProcessLauncher } from '../producers/launcher.ts';
+import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
 
 /**
  * The configs of a temporary cluster with several brokers. A killed broker is fenced at once, so the session timeout can be long
@@ -14,29 +15,29 @@ const CLUSTER_CONFIG = {
   'transaction.state.log.num.partitions': '1',
 };
 
-/**
- * Starts a lab on free ports and a temporary directory. It has its own bus, history and processes.
- * @param start `Lab.start`.
- * @param parent The options of the user's lab, whose host services are shared.
- */
+/** The options in which a temporary lab differs from the user's. */
+interface LabOverrides extends TemporaryLabOptions {
+  readonly launcher: ProcessLauncher;
+  readonly directory: string;
+  readonly port: number;
+  readonly brokerConfig: { readonly [key: string]: string };
+}
+
+/** Starts a lab on free ports and a temporary directory. It has its own bus, history and processes. */
 export async function startTemporaryLab(
-  start: (options: LabOptions) => Promise<Lab>,
-  { platform, launcher, brokers, machine, installation }: LabOptions,
+  { launcher, brokers }: { readonly launcher: ProcessLauncher; readonly brokers: BrokerLauncher },
   options: TemporaryLabOptions,
+  start: (overrides: LabOverrides) => Promise<LabContext & { stop(): Promise<void> }>,
 ): Promise<TemporaryLab> {
   const home = brokers.createDirectory();
   const lab = await start({
     ...options,
-    platform,
     // Closing the shared launcher would kill the processes of the user's lab.
     launcher: {
       pauseMethod: launcher.pauseMethod,
       launch: (listener) => launcher.launch(listener),
       close: async () => undefined,
     },
-    brokers,
-    machine,
-    installation,
     directory: home.directory,
     port: 0,
     brokerConfig: options.brokerCount > 1 ? CLUSTER_CONFIG : {},

@@ -8,7 +8,7 @@
     readonly title: string;
     readonly unit: string | undefined;
     readonly bars: readonly ResultBar[];
-    readonly note: string | undefined;
+    readonly note?: string | undefined;
     /** Pixels. */
     readonly barHeight?: number;
   }
