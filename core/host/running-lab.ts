@@ -6,8 +6,7 @@ import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
 import { describeError, type Message } from '#core/base/message.ts';
 import { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
-import { readBrokerCount } from '#core/lab/cluster/embedded/cluster-directories.ts';
-import type { Lab, LabOptions } from '#core/lab/lab.ts';
+import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { StateStore } from '#core/lab/state-store.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -43,7 +42,7 @@ export class RunningLab {
       BROKER_COUNT_KEY,
       v.picklist(BROKER_COUNTS),
     );
-    const fallback = brokerCount ?? readBrokerCount(disk, directory) ?? 1;
+    const fallback = brokerCount ?? Lab.readBrokerCount(disk, directory) ?? 1;
     await running.#launch(brokerCount ?? chosen ?? fallback, fallback);
     return running;
   }

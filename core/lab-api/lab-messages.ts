@@ -29,8 +29,6 @@ export const labMessage = defineMessages({
     'This operation needs the "{capability}" capability, which the cluster at {bootstrap} does not have.',
   'lab.tooManyFaults': 'At most {max} faults can be active. Clear one first.',
   'lab.brokerDown': 'The broker is not running.',
-  'lab.someBrokersDown':
-    'Lessons and experiments need every broker. Start or resume the brokers in the sandbox, then try again.',
   'lab.noBroker': 'The lab has no broker with node ID {nodeId}.',
   'lab.portUnavailable':
     'Port {port} is in use or reserved. Close the program that uses it, or start Fencepost with another --port.',

@@ -19,7 +19,7 @@ import {
   createTopicResolver,
   getClientBootstrap,
 } from './cluster/cluster.ts';
-import { claimClusterDirectory } from './cluster/embedded/cluster-directories.ts';
+import { claimClusterDirectory, readBrokerCount } from './cluster/embedded/cluster-directories.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
@@ -143,6 +143,9 @@ export class Lab implements LabContext {
   /** Cleanup actions that run when the lab stops: event subscriptions and the data directory's lock. */
   readonly scope = new Scope();
   #stopped: Promise<void> | undefined;
+
+  /** Returns the broker count that a data directory was created with, or undefined if it is new or unreadable. */
+  static readonly readBrokerCount = readBrokerCount;
 
   /**
    * Starts the brokers and the lab.

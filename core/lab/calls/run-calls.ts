@@ -1,6 +1,4 @@
-import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { areAllBrokersRunning, requireCapability, requireRunningBroker } from '../cluster/cluster.ts';
+import { requireCapability, requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { COURSE_TEXT } from '../scenarios/catalogue.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
@@ -16,7 +14,6 @@ export function createRunCalls({
   const requireEmbeddedBroker = (): void => {
     requireCapability(cluster, 'control');
     requireRunningBroker(cluster);
-    if (!areAllBrokersRunning(cluster)) throw labError('BROKER_DOWN', labMessage('lab.someBrokersDown'));
   };
   return {
     'demo.describe': () => readWithSequence(bus, () => demo.describe()),

@@ -21,7 +21,6 @@
   const newestFirst = $derived([...items].reverse());
   const columns: readonly TableColumn<TimelineItem>[] = $derived([
     createMonoColumn(text.t('inspector.time'), (item) => formatRunTime(item.atMs - startedAtMs), {
-      isDim: true,
       width: '92px',
     }),
     { title: text.t('timeline.kind'), text: (item) => formatItemKind(item, text.t), width: '110px' },

@@ -29,8 +29,6 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.missingCapability': '{bootstrap} 클러스터는 이 작업에 필요한 "{capability}" 기능을 지원하지 않습니다.',
   'lab.tooManyFaults': '장애는 최대 {max}개까지 설정할 수 있습니다. 먼저 하나를 해제하세요.',
   'lab.brokerDown': '브로커가 실행 중이 아닙니다.',
-  'lab.someBrokersDown':
-    '레슨과 실험은 모든 브로커가 실행 중일 때만 할 수 있습니다. 자유 실습에서 브로커를 시작하거나 재개한 뒤 다시 시도하세요.',
   'lab.noBroker': '노드 ID가 {nodeId}인 브로커가 없습니다.',
   'lab.portUnavailable':
     '{port} 포트가 사용 중이거나 예약되어 있습니다. 이 포트를 쓰는 프로그램을 종료하거나 --port로 다른 포트를 지정해 Fencepost를 시작하세요.',

@@ -62,7 +62,7 @@ function listOnlineActions(context: ModelContext): ModelAction[] {
     })),
     // A scenario also switches the protocol, and the ledger does not model a request that spans a switch.
     { name: 'switch the protocol', weight: !isHeld && 2, run: () => switchProtocol(context) },
-    { name: 'run a scenario', weight: !isHeld && isHealthy && 1, run: () => runScenario(context) },
+    { name: 'run a scenario', weight: !isHeld && 1, run: () => runScenario(context) },
     ...(['commit', 'abort', 'fence'] as const).map((ending) => ({
       name: `kafkajs: ${ending}`,
       weight: 1,

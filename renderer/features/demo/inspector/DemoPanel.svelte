@@ -3,7 +3,6 @@
 
   import { onDestroy, untrack } from 'svelte';
   import type { DemoSituation, DemoView } from '#core/lab-api/views/demo-views.ts';
-  import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -46,9 +45,7 @@
       untilMs,
       // Brokers also send requests with this ID, to add partitions to its transaction.
       (frame) =>
-        !isBrokerClientId(frame.clientId) &&
-        frame.transactionalId === transactionalId &&
-        frame.atMs > view.startedAtMs,
+        frame.process !== null && frame.transactionalId === transactionalId && frame.atMs > view.startedAtMs,
     ),
   );
   const records = $derived(

@@ -96,11 +96,10 @@ describe('a lab with three brokers', () => {
     await settle(producer.close(0));
   });
 
-  test('resets, but runs no lesson, while a broker is paused and another is down', async () => {
+  test('recreates a topic and resets while a broker is paused and another is down', async () => {
     const { sim, lab, calls, settle, kill } = await start();
     await settle(calls['broker.pause']({ nodeId: 1 }));
     await kill(2);
-    expect(() => calls['scenarios.runAll'](null)).toThrow('need every broker');
     await settle(lab.cluster.admin.deleteTopics(['orders']));
     await lab.cluster.admin.createTopic({ name: 'orders', partitions: 1, replicas: [[1, 3]], overrides: {} });
     expect(lab.cluster.metadata.partition(ORDERS)?.topicId).toBe(lab.cluster.metadata.topic('orders')?.id);
