@@ -13,6 +13,8 @@ import { readPage } from './read-page.ts';
 const POLLING = { intervals: [50, 100, 250, 500], timeout: 60_000 };
 /** The number of latest records that a consumer's panel lists. */
 const LISTED_RECORDS_MAX = 20;
+/** NOT_LEADER_OR_FOLLOWER and NOT_ENOUGH_REPLICAS, which a producer receives or not depending on when it detects a failover. */
+const FAILOVER_ERRORS = '6|19';
 
 /**
  * Waits until all three agree, and fails with their difference if they never do.
@@ -23,7 +25,7 @@ export async function expectAgreement(
   context: ModelContext,
   topics = listUsedTopics(context.ledger),
 ): Promise<void> {
-  const { ledger, ui } = context;
+  const { ledger } = context;
   ledger.advanceConsumers();
   // During an outage, the page must keep showing the state that kafkajs last read.
   if (ledger.brokerState === 'running') await expect(() => checkBroker(context)).toPass(POLLING);
@@ -31,18 +33,30 @@ export async function expectAgreement(
   const lanes = mapByName(ledger.partitions, (partition) => predictLane(ledger, partition));
   // The screen is first read as it is, because switching topics could hide a missed live update.
   await expect(async () => {
-    const shown = await readPage(ui.page, null);
+    const shown = await readSandbox(context, null);
     expect(shown.overview).toEqual(predictOverview(ledger));
     for (const [name, lane] of Object.entries(shown.lanes)) expect(lane).toEqual(lanes[name]);
   }).toPass(POLLING);
   await expect(async () => {
-    const shown = await readPage(ui.page, topics);
+    const shown = await readSandbox(context, topics);
     const opened = topics.flatMap((topic) => ledger.listPartitions(topic));
     expect(shown.lanes).toEqual(mapByName(opened, (partition) => lanes[formatName(partition)]));
     expect(shown.producers).toEqual(ledger.producers.map(predictProducer));
     for (const [index, consumer] of ledger.consumers.entries())
       checkReceived(ledger, consumer, shown.received[index] ?? []);
   }).toPass(POLLING);
+}
+
+/** Reads the page. With several brokers, omits a write that a failover rejected, unless the ledger expects a rejection there. */
+async function readSandbox({ ui, ledger }: ModelContext, topics: Parameters<typeof readPage>[1]) {
+  const shown = await readPage(ui.page, topics);
+  if (ledger.brokerCount === 1) return shown;
+  for (const partition of ledger.partitions) {
+    const cells = shown.lanes[formatName(partition)]?.cells;
+    if (partition.rejectedCount === 0 && cells?.at(-1)?.match(`rejected with (${FAILOVER_ERRORS}),`))
+      cells.pop();
+  }
+  return shown;
 }
 
 function listUsedTopics({ partitions, consumers }: Ledger): string[] {
@@ -143,7 +157,9 @@ function predictLane(ledger: Ledger, partition: LedgerPartition) {
     const details = key === null ? writer : `, key ${key}${writer}${isDuplicate ? ', duplicate' : ''}$`;
     return `offset ${offset}, ${status}${details}`;
   });
-  if (partition.rejectedCount > 0) {
+  if (partition.rejectedCount > 0 && ledger.brokerCount > 1)
+    cells.push(`rejected with (47|${FAILOVER_ERRORS}), not appended`);
+  else if (partition.rejectedCount > 0) {
     const earlier = partition.rejectedCount > 1 ? `, ${partition.rejectedCount - 1} more rejected` : '';
     cells.push(`rejected with 47, not appended, 1 record, .*epoch \\d+${earlier}$`);
   }
