@@ -195,7 +195,7 @@ export class Lab implements LabContext {
     { bus, journal, frames, cluster }: Pick<Lab, 'bus' | 'journal' | 'frames' | 'cluster'>,
     local?: Lab,
   ) {
-    const { platform, launcher, directory, snapshotPlatform } = options;
+    const { platform, launcher, brokers, machine, installation, directory, snapshotPlatform } = options;
     const { clock, disk } = platform;
     const { clientPlatform } = cluster;
     const bootstrap = getClientBootstrap(cluster);
@@ -212,10 +212,10 @@ export class Lab implements LabContext {
       local?.remote ??
       new RemoteConnection<Lab>(this, (...remote) => this.#createRemoteLab(options, ...remote));
     this.cluster = cluster;
-    this.brokers = options.brokers;
+    this.brokers = brokers;
     this.startTemporaryLab = (temporary) =>
       startTemporaryLab(options, temporary, (overrides) =>
-        Lab.start({ ...options, onRecovering: undefined, ...overrides }),
+        Lab.start({ platform, brokers, machine, installation, ...overrides }),
       );
     this.bus = bus;
     this.journal = journal;
@@ -262,10 +262,10 @@ export class Lab implements LabContext {
     this.scanWorker = options.scanWorker ?? new InlineScanWorker(platform);
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
-    this.installation = options.installation;
+    this.installation = installation;
     this.demo = new Demo(this);
     this.scenarios = new ScenarioRunner(this);
-    this.experiments = new ExperimentRunner(this, options.machine);
+    this.experiments = new ExperimentRunner(this, machine);
     this.#subscribe();
   }
 
