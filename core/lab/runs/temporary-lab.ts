@@ -3,13 +3,12 @@ import type { ProcessLauncher } from '../producers/launcher.ts';
 import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
 
 /**
- * The configs of a temporary cluster with several brokers. A killed broker is fenced at once, so the session timeout can be long
- * enough that a busy machine never changes an ISR.
+ * The configs of a temporary cluster with several brokers. A killed broker is fenced at once, so the session
+ * timeout can be long enough that a busy machine never changes an ISR.
  */
 const CLUSTER_CONFIG = {
   'broker.session.timeout.ms': '120000',
   'replica.lag.time.max.ms': '120000',
-  'replica.fetch.backoff.ms': '20',
   'auto.leader.rebalance.enable': 'false',
   'offsets.topic.num.partitions': '1',
   'transaction.state.log.num.partitions': '1',
