@@ -18,7 +18,8 @@ export interface CommandLine
 /**
  * Parses the desktop application's arguments. Unknown options are ignored because they may be Chromium's.
  *
- * @param appPath The application's folder if it is not packaged. The arguments up to that folder are Electron's own.
+ * @param appPath The application's folder if it is not packaged. The arguments up to that folder are
+ * Electron's own.
  */
 export function parseCommandLine(args: readonly string[], appPath: string | undefined): CommandLine {
   const { values, positionals } = parseArgs({

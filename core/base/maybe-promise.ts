@@ -1,4 +1,7 @@
-/** A result that is returned synchronously if it is available, which saves a promise and a microtask per request. */
+/**
+ * A result that is returned synchronously if it is available, which saves a promise and a microtask per
+ * request.
+ */
 export type MaybePromise<T> = T | Promise<T>;
 
 /** Applies `next` to a value: immediately, or when it resolves if it is a promise. */

@@ -9,11 +9,15 @@ import { getBrokerDirectory, openClusterDirectory } from './controller/cluster-d
 import { Controller } from './controller/controller.ts';
 import { VERSION_PROFILES } from './version-profile.ts';
 
-/** Options for `BrokerCluster.start`. Broker N listens on `port` + N − 1, or on any free port if `port` is 0. */
+/**
+ * Options for `BrokerCluster.start`. Broker N listens on `port` + N − 1, or on any free port if `port` is 0.
+ */
 export interface BrokerClusterOptions extends Omit<BrokerOptions, 'channel'> {
   /** Defaults to 1. */
   readonly brokerCount?: number | undefined;
-  /** Returns the platform for each run of a broker. Defaults to `platform`, which the controller always uses. */
+  /**
+   * Returns the platform for each run of a broker. Defaults to `platform`, which the controller always uses.
+   */
   readonly getPlatform?: (nodeId: number) => BrokerPlatform;
   /** If false, a killed broker is fenced only when its session expires, as in Kafka. Defaults to true. */
   readonly fencesOnKill?: boolean;
@@ -26,8 +30,8 @@ interface SharedController {
 }
 
 /**
- * One or more brokers and their controller in this process. The brokers communicate over the network, and share the event bus,
- * the interceptor and the frame and connection numbers.
+ * One or more brokers and their controller in this process. The brokers communicate over the network. They
+ * share the event bus, the interceptor and the counters that number frames and connections.
  */
 export class BrokerCluster {
   /** In order of node ID. */
@@ -38,7 +42,8 @@ export class BrokerCluster {
 
   /**
    * Starts all brokers and resolves once they accept connections and the partitions have leaders.
-   * @throws {LogDirectoryError} If the directory was created with another broker count. It is unchanged in that case.
+   * @throws {LogDirectoryError} If the directory was created with another broker count. It is unchanged in
+   * that case.
    * @throws The errors of `Broker.start`.
    */
   static async start(clusterOptions: BrokerClusterOptions): Promise<BrokerCluster> {
@@ -128,7 +133,10 @@ export class BrokerCluster {
   }
 }
 
-/** Returns the static configs of each broker: topics are replicated to all brokers unless `config` sets other factors. */
+/**
+ * Returns the static configs of each broker: topics are replicated to all brokers unless `config` sets other
+ * factors.
+ */
 function withReplicationDefaults(
   config: BrokerOptions['config'],
   brokerCount: number,

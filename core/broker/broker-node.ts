@@ -25,8 +25,8 @@ interface BrokerRun {
 }
 
 /**
- * One broker of a `BrokerCluster` across its restarts. Transitions run one at a time, and one that does not apply to the
- * current state does nothing.
+ * One broker of a `BrokerCluster` across its restarts. Transitions run one at a time, and one that does not
+ * apply to the current state does nothing.
  */
 export class BrokerNode {
   /** Called before a stop or kill, while the broker's coordinators are still loaded. */
@@ -49,7 +49,10 @@ export class BrokerNode {
     this.#run = run;
   }
 
-  /** The running broker, or the most recent one while it is down. A stopped broker's metadata and logs stay readable. */
+  /**
+   * The running broker, or the most recent one while it is down. A stopped broker's metadata and logs stay
+   * readable.
+   */
   get broker(): Broker {
     return this.#run.broker;
   }
@@ -109,7 +112,8 @@ export class BrokerNode {
   }
 
   /**
-   * Hands over the broker's partitions and shuts it down cleanly, resuming it first if it is paused.
+   * Moves the broker's leaderships to other brokers and shuts it down cleanly, resuming it first if it is
+   * paused.
    * @throws On an I/O error. The broker is then down, and its next start runs recovery.
    */
   stop(): Promise<void> {
@@ -123,7 +127,7 @@ export class BrokerNode {
   kill(): Promise<void> {
     return this.#shutDown('crashed', () => {
       const crashed = this.broker.crash();
-      // The held callbacks release their sockets and abandon their work.
+      // Run the callbacks that a pause deferred, so that they release their sockets.
       this.#run.pausable.resume();
       const { member } = this.#options;
       // Fence afterwards, so that the recorded events show the failure before the elections.
@@ -152,7 +156,10 @@ export class BrokerNode {
     });
   }
 
-  /** Interrupts or restores the link to the controller. An isolated broker keeps serving requests with stale metadata. */
+  /**
+   * Interrupts or restores the link to the controller. An isolated broker keeps serving requests with stale
+   * metadata.
+   */
   setIsolated(isIsolated: boolean): void {
     this.#isIsolated = isIsolated;
     if (this.#isUp) this.#updateConnection(this.#state);

@@ -3,8 +3,9 @@ import type { Network, NetworkSocket } from '#core/base/network.ts';
 import type { BrokerPlatform } from './broker-options.ts';
 
 /**
- * Wraps a broker's clock and network so that it can be paused like an OS process with SIGSTOP. While it is paused, time passes
- * and connections are accepted, but no timer or socket callback runs and nothing is sent. They run in order on `resume`.
+ * Wraps a broker's clock and network so that it can be paused like an OS process with SIGSTOP. While it is
+ * paused, time passes and connections are accepted, but no timer or socket callback runs and nothing is sent.
+ * The deferred callbacks and writes run in order on `resume`.
  */
 export class PausablePlatform {
   readonly platform: BrokerPlatform;

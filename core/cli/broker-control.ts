@@ -13,7 +13,10 @@ const REQUIRED_STATES = {
   resume: ['paused'],
 } as const satisfies { readonly [command: string]: readonly BrokerNode['state'][] };
 
-/** Runs the commands on stdin one at a time and prints a result line for each. The cluster keeps running when the input ends. */
+/**
+ * Runs the commands on stdin one at a time and prints a result line for each. The cluster keeps running when
+ * the input ends.
+ */
 export async function serveControlCommands(cluster: BrokerCluster): Promise<void> {
   for await (const line of createInterface({ input: process.stdin }))
     process.stdout.write(`${await runControlCommand(cluster, line)}\n`);

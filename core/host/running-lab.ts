@@ -20,13 +20,19 @@ const BROKER_COUNT_KEY = 'brokerCount';
 interface RunningLabOptions {
   readonly disk: Disk;
   readonly directory: string;
-  /** Defaults to the user's last choice in the window, or else to the count that the directory was created with. */
+  /**
+   * Defaults to the user's last choice in the window, or else to the count that the directory was created
+   * with.
+   */
   readonly brokerCount: BrokerCount | undefined;
   startLab(options: Pick<LabOptions, 'brokerCount' | 'previous' | 'restart'>): Promise<Lab>;
   onStopped(): void;
 }
 
-/** A lab on this machine, and its windows. Changing the number of brokers replaces the `Lab`; the windows stay connected. */
+/**
+ * A lab on this machine, and its windows. Changing the number of brokers replaces the `Lab`; the windows stay
+ * connected.
+ */
 export class RunningLab {
   readonly #options: RunningLabOptions;
   readonly #windows = new Scope();
@@ -74,7 +80,10 @@ export class RunningLab {
     return this.#stopped;
   };
 
-  /** Starts a lab with `brokerCount` brokers. If that fails, starts one with `fallback` brokers that reports the reason. */
+  /**
+   * Starts a lab with `brokerCount` brokers. If that fails, starts one with `fallback` brokers that reports
+   * the reason.
+   */
   async #launch(brokerCount: BrokerCount, fallback: BrokerCount): Promise<void> {
     const start = (count: BrokerCount) =>
       this.#options.startLab({
@@ -108,8 +117,8 @@ export class RunningLab {
 }
 
 /**
- * Returns whether an error came from binding a port. The error code alone is ambiguous, because file operations also
- * report EACCES.
+ * Returns whether an error came from binding a port. The error code alone is ambiguous, because file
+ * operations also report EACCES.
  */
 export function isListenError(error: unknown): error is Error & { readonly port?: number } {
   return error instanceof Error && 'syscall' in error && error.syscall === 'listen';

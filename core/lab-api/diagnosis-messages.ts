@@ -28,7 +28,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.offline-partition':
     '{topic} has partitions without a leader (partitions: {count}; brokers with a replica: {brokers}).',
   'diagnosis.offline-partition.advice':
-    'Clients can neither write nor read them, so start the broker that led them last; electing a replica from outside the ISR can lose acknowledged records.',
+    'Clients cannot use these partitions, so start the broker that was their last leader; electing a replica from outside the ISR can lose acknowledged records.',
   'diagnosis.below-min-isr':
     '{topic} has partitions with fewer in-sync replicas than min.insync.replicas={minIsr} (partitions: {count}; brokers outside the ISR: {brokers}).',
   'diagnosis.below-min-isr.advice':

@@ -2,8 +2,8 @@
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 
 /**
- * Stops every follower from receiving records, in all topics. It holds responses rather than requests, so that it also
- * applies to Fetch requests that are already waiting for data.
+ * Stops every follower from receiving records, in all topics. It holds responses rather than requests, so
+ * that it also applies to Fetch requests that are already waiting for data.
  */
 export const HOLD_REPLICATION = {
   match: { api: 'Fetch', fromBroker: true },
@@ -11,7 +11,10 @@ export const HOLD_REPLICATION = {
   when: { kind: 'always' },
 } as const satisfies FaultRule;
 
-/** Holds every transaction marker in a cluster with several brokers, including those for the coordinator's own partitions. */
+/**
+ * Holds every transaction marker in a cluster with several brokers, including those for the coordinator's own
+ * partitions.
+ */
 export const HOLD_MARKERS = {
   match: { api: 'WriteTxnMarkers', fromBroker: true },
   action: { kind: 'hold', phase: 'request' },

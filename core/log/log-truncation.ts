@@ -51,7 +51,10 @@ async function truncate(state: LogState, offset: number): Promise<void> {
   await Promise.all([state.segments.active.sync(), state.epochs.sync()]);
 }
 
-/** Removes the batch that contains `offset` and all later ones. The newest go first, so a crash leaves a prefix of the log. */
+/**
+ * Removes the batch that contains `offset` and all later ones. The newest go first, so a crash leaves a
+ * prefix of the log.
+ */
 function truncateSegments(state: LogState, offset: number): void {
   const { segments } = state;
   while (segments.active.baseOffset > offset) state.deleteSegment(segments.active);

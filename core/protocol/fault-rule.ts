@@ -16,15 +16,18 @@ export const FAULT_RANGES = {
   seed: { min: 0, max: 2 ** 32 - 1 },
 };
 
-/** Creates an object schema that rejects unknown fields: a misspelled condition would otherwise match every request. */
-function fields<Entries extends v.ObjectEntries>(entries: Entries) {
+/**
+ * Creates an object schema that rejects unknown fields: a misspelled condition would otherwise match every
+ * request.
+ */
+function objectSchema<Entries extends v.ObjectEntries>(entries: Entries) {
   return v.strictObject(entries, ({ expected }) => {
     if (expected === 'never') return `unknown field; expected ${Object.keys(entries).join(', ')}`;
     return expected === 'Object' ? 'must be an object' : 'is required';
   });
 }
 
-function numeric(field: keyof typeof FAULT_RANGES) {
+function rangeSchema(field: keyof typeof FAULT_RANGES) {
   const { min, max } = FAULT_RANGES[field];
   const message = `must be a number from ${min} to ${max}`;
   return v.pipe(v.number(message), v.minValue(min, message), v.maxValue(max, message));
@@ -33,7 +36,7 @@ function numeric(field: keyof typeof FAULT_RANGES) {
 const name = v.optional(v.pipe(v.string(), v.maxLength(32_767)));
 const phase = v.optional(v.picklist(['request', 'response']));
 
-const MATCH = fields({
+const MATCH = objectSchema({
   api: v.optional(
     v.picklist(FAULT_APIS, ({ received }) => `unknown API ${received}; use a name such as "Produce"`),
   ),
@@ -45,7 +48,7 @@ const MATCH = fields({
 });
 
 /** The schema of `FaultRule`. */
-export const FAULT_RULE = fields({
+export const FAULT_RULE = objectSchema({
   // Reject arrays explicitly, because valibot would accept `[]` as an object with no conditions.
   match: v.pipe(
     v.unknown(),
@@ -53,12 +56,12 @@ export const FAULT_RULE = fields({
     MATCH,
   ),
   action: v.variant('kind', [
-    fields({ kind: v.literal('loseRequest') }),
-    fields({ kind: v.literal('loseResponse') }),
-    fields({ kind: v.literal('hold'), phase }),
-    fields({ kind: v.literal('disconnect'), phase }),
-    fields({ kind: v.literal('delay'), delayMs: v.pipe(numeric('delayMs'), v.integer()), phase }),
-    fields({
+    objectSchema({ kind: v.literal('loseRequest') }),
+    objectSchema({ kind: v.literal('loseResponse') }),
+    objectSchema({ kind: v.literal('hold'), phase }),
+    objectSchema({ kind: v.literal('disconnect'), phase }),
+    objectSchema({ kind: v.literal('delay'), delayMs: v.pipe(rangeSchema('delayMs'), v.integer()), phase }),
+    objectSchema({
       kind: v.literal('error'),
       error: v.picklist(
         FAULT_ERRORS,
@@ -69,19 +72,22 @@ export const FAULT_RULE = fields({
   ]),
   when: v.optional(
     v.variant('kind', [
-      fields({ kind: v.literal('once') }),
-      fields({ kind: v.literal('always') }),
-      fields({ kind: v.literal('nth'), n: v.pipe(numeric('n'), v.integer()) }),
-      fields({
+      objectSchema({ kind: v.literal('once') }),
+      objectSchema({ kind: v.literal('always') }),
+      objectSchema({ kind: v.literal('nth'), n: v.pipe(rangeSchema('n'), v.integer()) }),
+      objectSchema({
         kind: v.literal('probability'),
-        probability: numeric('probability'),
-        seed: v.pipe(numeric('seed'), v.integer()),
+        probability: rangeSchema('probability'),
+        seed: v.pipe(rangeSchema('seed'), v.integer()),
       }),
     ]),
   ),
 });
 
-/** An action on the requests that meet every condition in `match`. `when` defaults to `once`, and `phase` to `request`. */
+/**
+ * An action on the requests that meet every condition in `match`. `when` defaults to `once`, and `phase` to
+ * `request`.
+ */
 export type FaultRule = v.InferOutput<typeof FAULT_RULE>;
 
 /** The point at which a fault applies: before the broker handles the request, or after. */

@@ -4,7 +4,10 @@ import { getShortcutKey } from '../ui/shortcuts.ts';
 /** Related keys that share one row of the shortcuts dialog. */
 export interface Shortcut {
   readonly description: MessageKey;
-  /** Actions by key name, such as `N`, `Shift T`, `Ctrl K` or `Alt ←`. Omit it if a component handles the keys. */
+  /**
+   * Actions by key name, such as `N`, `Shift T`, `Ctrl K` or `Alt ←`. Omit it if a component handles the
+   * keys.
+   */
   readonly keys?: { readonly [name: string]: (event: KeyboardEvent) => unknown };
   /** The keys shown in the dialog. Defaults to the names in `keys`; an empty list hides the row. */
   readonly labels?: readonly string[];
@@ -33,15 +36,16 @@ function getKeyName(event: KeyboardEvent): string {
   const name = isLetter ? key.toUpperCase() : (KEY_NAMES[key] ?? key);
   if (event.ctrlKey || event.metaKey) return `Ctrl ${name}`;
   if (event.altKey) return `Alt ${name}`;
-  // Add `Shift` to the name only for letters, because some keyboard layouts need Shift to type digits and punctuation.
+  // Add `Shift` to the name only for letters, because some keyboard layouts need Shift to type digits and
+  // punctuation.
   return event.shiftKey && isLetter ? `Shift ${name}` : name;
 }
 
 /** Runs the first shortcut that applies to a key press. Returns whether there was one. */
 export function runShortcut(shortcuts: readonly Shortcut[], event: KeyboardEvent): boolean {
   const name = getKeyName(event);
-  // Ignore an Escape that a dialog, menu or tooltip has handled. That overlay has already closed when the event reaches
-  // the window.
+  // Ignore an Escape that a dialog, menu or tooltip has handled. That overlay has already closed when the
+  // event reaches the window.
   if (name === 'Esc' && event.defaultPrevented) return false;
   // In text fields, Alt+Arrow is not a shortcut: on macOS it moves the caret by one word.
   const isGlobalOnly =

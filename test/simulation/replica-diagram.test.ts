@@ -143,7 +143,7 @@ test('holds the marker of any coordinator, and moves its badge after a failover'
   const cluster = await startCluster({ transactionalId: 'pay' });
   const { driver, sim, lab, producer, leader, draw } = cluster;
   const findCoordinator = async () =>
-    (await draw()).brokers.find(({ coordinates }) => coordinates.length > 0)?.nodeId;
+    (await draw()).brokers.find(({ coordinatorRoles }) => coordinatorRoles.length > 0)?.nodeId;
   // Fail over until the coordinator is the partition's leader, which otherwise writes its markers without a request.
   for (let nodeId = await findCoordinator(); nodeId !== leader; nodeId = await findCoordinator()) {
     await sim.settle(cluster.control.stop('crash', requireNonNull(nodeId, 'coordinator')));

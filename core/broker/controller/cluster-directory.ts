@@ -1,4 +1,7 @@
-/** The data directory of a cluster. One broker uses it directly; with several, broker N uses its subdirectory `broker-N`. */
+/**
+ * The data directory of a cluster. One broker uses it directly; with several, broker N uses its subdirectory
+ * `broker-N`.
+ */
 import type { Disk } from '#core/base/disk.ts';
 import type { Random } from '#core/base/random.ts';
 import {
@@ -39,9 +42,10 @@ export function requireSingleBroker(disk: Disk, directory: string, state: Cluste
 }
 
 /**
- * Locks the directory of a cluster with several brokers, initializing a missing or empty one. No broker is running yet, so
- * no partition in the returned state has a leader.
- * @throws {LogDirectoryError} If it is locked, unreadable or has another broker count. It is unchanged in that case.
+ * Locks the directory of a cluster with several brokers, initializing a missing or empty one. No broker is
+ * running yet, so no partition in the returned state has a leader.
+ * @throws {LogDirectoryError} If it is locked, unreadable or has another broker count. It is unchanged in
+ * that case.
  */
 export function openClusterDirectory(
   { disk, random }: { readonly disk: Disk; readonly random: Random },

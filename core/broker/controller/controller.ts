@@ -90,11 +90,12 @@ interface MetadataChange {
 }
 
 /**
- * Owns the cluster metadata: broker registrations, topics, partition leadership, configs, features and producer ID blocks.
+ * Owns the cluster metadata: broker registrations, topics, partition leadership, configs, features and
+ * producer ID blocks.
  *
- * Every change is written to the cluster file and then published to the brokers, both synchronously. If the write fails,
- * the method throws the I/O error and nothing changes. A single broker has its own controller, which needs no
- * heartbeats and no elections.
+ * Every change is written to the cluster file and then published to the brokers, both synchronously. If the
+ * write fails, the method throws the I/O error and nothing changes. A single broker has its own controller,
+ * which needs no heartbeats and no elections.
  * @see Kafka's `QuorumController`, `ClusterControlManager`, `ReplicationControlManager`
  */
 export class Controller {
@@ -107,7 +108,10 @@ export class Controller {
   #image: MetadataImage;
   #lastBrokerEpoch = 0;
 
-  /** False before `activate` and after `close`. Brokers then keep their places in the ISRs, and no leader is elected. */
+  /**
+   * False before `activate` and after `close`. While it is false, the ISRs keep their inactive brokers and no
+   * leader is elected.
+   */
   #isActive = false;
 
   /** @throws {ConfigException} If a config is invalid. */
@@ -129,7 +133,10 @@ export class Controller {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Elects the first leaders. It is called once all brokers have registered, so that each keeps the partitions that it led. */
+  /**
+   * Elects the first leaders. It is called once all brokers have registered, so that each keeps the
+   * partitions that it led.
+   */
   activate(): void {
     this.#isActive = true;
     this.#commit({ cause: 'clusterStarted' });
@@ -139,7 +146,9 @@ export class Controller {
     );
   }
 
-  /** Stops fencing brokers and electing leaders, so that the whole cluster can shut down without failovers. */
+  /**
+   * Stops fencing brokers and electing leaders, so that the whole cluster can shut down without failovers.
+   */
   close(): void {
     this.#isActive = false;
     this.#clock.close();
@@ -209,11 +218,11 @@ export class Controller {
   createTopics(
     topics: readonly (NewPartitions & { readonly name: string; readonly configs: TopicOverrides })[],
   ): void {
-    let position = this.#countPartitions();
+    let firstIndex = this.#countPartitions();
     const created = topics.map(({ name, configs, ...partitions }) => {
       const id = randomUuid(this.#options.random);
-      const topic = this.#extendTopic({ name, id, leaderEpochs: [], configs }, partitions, position);
-      position += partitions.count;
+      const topic = this.#extendTopic({ name, id, leaderEpochs: [], configs }, partitions, firstIndex);
+      firstIndex += partitions.count;
       return topic;
     });
     this.#commit({ cause: 'created', state: { topics: [...this.#image.state.topics, ...created] } });
@@ -248,13 +257,16 @@ export class Controller {
     if (changes.size === 0) return;
     const topics = this.#image.state.topics.map((topic) => {
       const configs = changes.get(topic.name);
-      const { hasUnknownConfigs: _, ...known } = topic;
-      return configs === undefined ? topic : { ...known, configs };
+      const { hasUnknownConfigs: _, ...rest } = topic;
+      return configs === undefined ? topic : { ...rest, configs };
     });
     this.update({ topics });
   }
 
-  /** Deletes topics by name, ignoring unknown ones. The brokers then delete the logs; see `HostedPartitions.whenRemoved`. */
+  /**
+   * Deletes topics by name, ignoring unknown ones. The brokers then delete the logs; see
+   * `HostedPartitions.whenRemoved`.
+   */
   deleteTopics(names: readonly string[]): void {
     const { topics, deletedTopicIds } = this.#image.state;
     const selected = new Set(names);
@@ -282,7 +294,10 @@ export class Controller {
     return first;
   }
 
-  /** Replaces fields of the cluster state, such as configs and features, and applies their effect on elections. */
+  /**
+   * Replaces fields of the cluster state, such as configs and features, and applies their effect on
+   * elections.
+   */
   update(state: Partial<ClusterState>): void {
     this.#commit({ cause: 'configChanged', state });
   }
@@ -290,7 +305,7 @@ export class Controller {
   #renewSession(nodeId: number, timeoutMs = this.#config['broker.session.timeout.ms']): void {
     this.#sessions.get(nodeId)?.();
     const expire = (): void => {
-      // Fencing cancels this retry unless it fails.
+      // Schedule a retry first, in case the cluster file cannot be written. Successful fencing cancels it.
       this.#renewSession(nodeId, FENCE_RETRY_MS);
       ignoreDiskError(() => this.fenceBroker(nodeId));
     };
@@ -301,7 +316,7 @@ export class Controller {
     return this.#image.state.topics.reduce((sum, { leaderEpochs }) => sum + leaderEpochs.length, 0);
   }
 
-  #extendTopic(topic: StoredTopic, added: NewPartitions, position: number): StoredTopic {
+  #extendTopic(topic: StoredTopic, added: NewPartitions, firstIndex: number): StoredTopic {
     const { state, brokers } = this.#image;
     if (state.members === undefined) {
       const leaderEpochs = [
@@ -315,7 +330,7 @@ export class Controller {
     const candidates = { active: ids.filter(isActive), fenced: ids.filter((id) => !isActive(id)) };
     const states = Array.from({ length: added.count }, (_, i) =>
       createPartitionState(
-        added.assignments?.[i] ?? placeReplicas(position + i, added.replicationFactor, candidates),
+        added.assignments?.[i] ?? placeReplicas(firstIndex + i, added.replicationFactor, candidates),
         isActive,
       ),
     );
@@ -338,7 +353,10 @@ export class Controller {
     for (const listener of [...this.#listeners]) listener();
   }
 
-  /** Applies the change and the election rules to every partition. Unchanged topics keep their identity. */
+  /**
+   * Applies the change and the election rules to every partition. An unchanged topic is returned as the same
+   * object.
+   */
   #changePartitions(image: MetadataImage, { cause, partition: getChange }: MetadataChange) {
     const events: EventPayload<'partition.changed'>[] = [];
     if (image.state.members === undefined) return { topics: image.state.topics, events };

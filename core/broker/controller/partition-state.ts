@@ -26,13 +26,18 @@ export interface ElectionRules {
 export interface PartitionChange {
   /** The ISR that the leader proposes. */
   readonly isr?: readonly number[];
-  /** A broker that returned from an unclean shutdown. It may have lost records, so it leaves the ISR and the ELR. */
+  /**
+   * A broker that returned from an unclean shutdown. It may have lost records, so it leaves the ISR and the
+   * ELR.
+   */
   readonly uncleanBroker?: number;
   /** With `none`, inactive brokers stay in the ISR and no leader is elected. */
   readonly election?: 'none' | 'preferred' | 'unclean';
 }
 
-/** Returns the state of a new partition. Its ISR has the active replicas, or all replicas if none is active. */
+/**
+ * Returns the state of a new partition. Its ISR has the active replicas, or all replicas if none is active.
+ */
 export function createPartitionState(
   replicas: readonly number[],
   isActive: (nodeId: number) => boolean,
@@ -73,7 +78,10 @@ export function withLeader(state: PartitionState, leader: number): PartitionStat
   return { ...state, leader, lastKnownLeader, leaderEpoch: state.leaderEpoch + 1 };
 }
 
-/** Applies a change, removes inactive brokers from the ISR and elects a leader if needed. Returns `before` if nothing changes. */
+/**
+ * Applies a change, removes inactive brokers from the ISR and elects a leader if needed. Returns `before` if
+ * nothing changes.
+ */
 export function changePartition(
   before: PartitionState,
   change: PartitionChange,
@@ -85,7 +93,8 @@ export function changePartition(
   );
   // Without an ELR, the last members stay in the ISR, because only they can be elected cleanly.
   if (isr.length === 0 && !rules.isElrEnabled) isr = before.isr;
-  // The high watermark does not advance while the ISR is below its minimum, so replicas that leave then stay eligible.
+  // The high watermark does not advance while the ISR is below its minimum, so replicas that leave then stay
+  // eligible.
   let elr = [...new Set([...before.elr, ...before.isr])].filter(
     (id) => rules.isElrEnabled && id !== uncleanBroker && !isr.includes(id),
   );
@@ -105,7 +114,8 @@ function electLeader(
   election: PartitionChange['election'],
   { isActive, allowsUncleanElection }: ElectionRules,
 ): number {
-  // If every candidate has had an unclean shutdown, the previous leader is the most likely to have all records.
+  // If every candidate has had an unclean shutdown, the previous leader is the most likely to have all
+  // records.
   const candidates = [isr, elr].find(({ length }) => length > 0) ?? [lastKnownLeader];
   const order = [
     ...replicas.slice(0, election === 'preferred' ? 1 : 0),

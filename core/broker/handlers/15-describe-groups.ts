@@ -1,8 +1,8 @@
 /**
  * DescribeGroups (15), v0 to v6: returns the state, protocol and members of classic groups.
  *
- * An unknown group or a consumer protocol group is reported as Dead, with no error up to v5 and GROUP_ID_NOT_FOUND in
- * v6.
+ * An unknown group or a consumer protocol group is reported as Dead, with no error up to v5 and
+ * GROUP_ID_NOT_FOUND in v6.
  */
 import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';

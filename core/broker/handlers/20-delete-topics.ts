@@ -1,9 +1,9 @@
 /**
  * DeleteTopics (20), v1 to v6: deletes topics by name or, in v6, by ID.
  *
- * A topic is deleted before the response is sent, and its files after file.delete.delay.ms. A broker that is down deletes
- * them when it starts. If timeoutMs ≤ 0, nothing
- * is deleted and every topic returns REQUEST_TIMED_OUT.
+ * A topic is deleted before the response is sent, and its files after file.delete.delay.ms. A broker that is
+ * down deletes them when it starts. If timeoutMs ≤ 0, nothing is deleted and every topic returns
+ * REQUEST_TIMED_OUT.
  */
 import { groupBy } from '#core/base/group-by.ts';
 import { ERRORS, type ErrorName, errorCode } from '#core/protocol/errors.ts';

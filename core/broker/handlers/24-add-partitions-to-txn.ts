@@ -1,9 +1,9 @@
 /**
  * AddPartitionsToTxn (24), v0 to v5: adds partitions to a transaction.
  *
- * Producers send v0 to v3. Brokers send v4 and v5, which batch transactions and support verify-only requests (KIP-890).
- * If one partition is rejected, none is added and the others return OPERATION_NOT_ATTEMPTED. Producers cannot add
- * internal topics.
+ * Producers send v0 to v3. Brokers send v4 and v5, which batch transactions and support verify-only requests
+ * (KIP-890). If one partition is rejected, none is added and the others return OPERATION_NOT_ATTEMPTED.
+ * Producers cannot add internal topics.
  */
 import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';

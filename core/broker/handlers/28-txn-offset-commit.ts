@@ -1,9 +1,10 @@
 /**
- * TxnOffsetCommit (28), v0 to v5: commits offsets in a transaction. They take effect when the COMMIT marker is written.
+ * TxnOffsetCommit (28), v0 to v5: commits offsets in a transaction. They take effect when the COMMIT marker
+ * is written.
  *
- * v3 includes the member ID and generation to fence zombie group members (KIP-447). Up to v4, the `__consumer_offsets`
- * partition is verified with the transaction coordinator; v5 adds it to the transaction implicitly (KIP-890). v4
- * supports TRANSACTION_ABORTABLE.
+ * v3 includes the member ID and generation to fence zombie group members (KIP-447). Up to v4, the
+ * `__consumer_offsets` partition is verified with the transaction coordinator; v5 adds it to the transaction
+ * implicitly (KIP-890). v4 supports TRANSACTION_ABORTABLE.
  */
 import { andThen, type MaybePromise } from '#core/base/maybe-promise.ts';
 import { mapAppendError } from '#core/coordinator/runtime/coordinator-runtime.ts';

@@ -20,8 +20,8 @@ export function listEndpoints(
 }
 
 /**
- * Collects the current leaders of the partitions that a Produce or Fetch response rejects, so that the client can retry
- * without a Metadata request.
+ * Collects the current leaders of the partitions that a Produce or Fetch response rejects, so that the client
+ * can retry without a Metadata request.
  * @see KIP-951
  */
 export class LeaderHints {

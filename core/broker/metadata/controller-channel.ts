@@ -10,8 +10,9 @@ export class ControllerUnreachableError extends Error {
 }
 
 /**
- * A broker's link to the controller. While it is connected, calls are synchronous and each new image arrives before the
- * call that caused it returns. While it is disconnected, calls fail and the broker keeps its stale image.
+ * A broker's link to the controller. While it is connected, calls are synchronous and each new image arrives
+ * before the call that caused it returns. While it is disconnected, calls fail and the broker keeps its stale
+ * image.
  * @see Kafka's `NodeToControllerChannelManager`, `BrokerLifecycleManager`
  */
 export class ControllerChannel implements ClusterStore {
@@ -62,7 +63,10 @@ export class ControllerChannel implements ClusterStore {
     }
   }
 
-  /** Calls the controller. Returns undefined if it is unreachable or cannot write its file; the caller retries later. */
+  /**
+   * Calls the controller. Returns undefined if it is unreachable or cannot write its file; the caller retries
+   * later.
+   */
   tryCall<T>(call: (controller: Controller) => T): T | undefined {
     try {
       return this.#isConnected ? call(this.#controller) : undefined;

@@ -15,15 +15,16 @@ export interface ChannelContext {
   readonly metadata: MetadataCache;
   /** The APIs that every broker of the cluster supports. */
   readonly apis: readonly { readonly api: ApiDefinition; readonly versions: ApiDefinition['versions'] }[];
-  /** The limit for connecting, and for each request. */
+  /** The timeout for connecting and for each request. */
   readonly timeoutMs: number;
   /** Aborted when the broker stops, which closes its channels. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Sends requests to other brokers, over one connection for each. A broker handles the requests of a connection one at a
- * time, so each purpose needs its own channel. For work on the same broker, call the component directly.
+ * Sends requests to other brokers, over one connection per broker. A broker handles the requests of a
+ * connection one at a time, so each purpose needs its own channel. For work on the same broker, call the
+ * component directly.
  * @see Kafka's `InterBrokerSendThread`, `BrokerBlockingSender`
  */
 export class InterBrokerChannel {
@@ -32,7 +33,7 @@ export class InterBrokerChannel {
   readonly #connections = new Map<number, Promise<ClientConnection>>();
   #isClosed = false;
 
-  /** @param purpose The end of the client ID, such as `fetcher` in `broker-2-fetcher`. */
+  /** @param purpose The suffix of the client ID, such as `fetcher` in `broker-2-fetcher`. */
   constructor(context: ChannelContext, purpose: string) {
     this.#context = context;
     let correlationId = 0;

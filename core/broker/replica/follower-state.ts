@@ -5,13 +5,17 @@ export interface FollowerFetch {
   readonly logStartOffset: number;
 }
 
-/** Returns the purgatory key of a follower's fetches. One key covers all its partitions, which keeps a long poll cheap. */
+/**
+ * Returns the purgatory key of a follower's fetches. One key covers all its partitions, which keeps a long
+ * poll cheap.
+ */
 export function getFollowerPurgatoryKey(nodeId: number): string {
   return `follower/${nodeId}`;
 }
 
 /**
- * The leader's record of one follower. Offsets and the broker epoch are −1 until its first fetch in the leader epoch.
+ * The leader's record of one follower. Offsets and the broker epoch are −1 until its first fetch in the
+ * leader epoch.
  * @see Kafka's `Replica`
  */
 export class FollowerState {
@@ -20,7 +24,7 @@ export class FollowerState {
   brokerEpoch = -1;
   logStartOffset = -1;
   logEndOffset = -1;
-  /** The latest monotonic time at which the leader's log had no record that the follower lacks now. */
+  /** The latest monotonic time up to which the follower has all of the leader's records. */
   lastCaughtUpMs: number;
   #lastFetchMs = Number.NEGATIVE_INFINITY;
   #leaderEndOffsetAtLastFetch = Number.POSITIVE_INFINITY;
@@ -38,7 +42,8 @@ export class FollowerState {
     nowMs: number,
   ): boolean {
     if (fetchOffset >= leaderEndOffset) this.lastCaughtUpMs = nowMs;
-    // Under constant load, a follower only ever reaches the offset at which the leader's log ended one fetch earlier.
+    // Under constant load, a follower only ever reaches the offset at which the leader's log ended one fetch
+    // earlier.
     else if (fetchOffset >= this.#leaderEndOffsetAtLastFetch)
       this.lastCaughtUpMs = Math.max(this.lastCaughtUpMs, this.#lastFetchMs);
     const hasMoved = fetchOffset !== this.logEndOffset || logStartOffset !== this.logStartOffset;

@@ -36,8 +36,8 @@ interface PartitionRef extends TopicPartition {
 }
 
 /**
- * The replicas on this broker. It applies each change in the cluster metadata to them: creates and deletes their logs, sets
- * their roles and assigns the followers to fetchers.
+ * The replicas on this broker. It applies each change in the cluster metadata to them: creates and deletes
+ * their logs, sets their roles and assigns the followers to fetchers.
  * @see Kafka's `ReplicaManager.applyDelta`, `ReplicaFetcherManager`
  */
 export class HostedPartitions {
@@ -72,7 +72,9 @@ export class HostedPartitions {
     return this.#partitions.get(topic)?.get(partition);
   }
 
-  /** Returns the log of the local replica, whatever its role. It stays readable after the broker has stopped. */
+  /**
+   * Returns the log of the local replica, whatever its role. It stays readable after the broker has stopped.
+   */
   log(topicPartition: TopicPartition): PartitionLog | undefined {
     return this.get(topicPartition)?.log;
   }
@@ -96,7 +98,10 @@ export class HostedPartitions {
     return this.#deletions.names();
   }
 
-  /** Applies a change in the metadata. After the first image, partitions beyond `PARTITIONS_PER_TICK` are created asynchronously. */
+  /**
+   * Applies a change in the metadata. Except at startup, it creates at most `PARTITIONS_PER_TICK` partitions
+   * at once and the rest asynchronously.
+   */
   apply({ changed, deleted, hasBrokerChanges }: MetadataDelta): void {
     const { metadata, settings, logs, nodeId } = this.#options;
     const isFirst = this.#appliedSettings === undefined;
@@ -117,7 +122,10 @@ export class HostedPartitions {
     if (hasBrokerChanges) for (const partition of this.all()) partition.checkProgress();
   }
 
-  /** Stops fetching and fails the waiting requests. The next startup completes any pending creations and deletions. */
+  /**
+   * Stops fetching and fails the waiting requests. The next startup completes any pending creations and
+   * deletions.
+   */
   close(): void {
     this.#taskQueue.close();
     for (const fetcher of this.#fetchers.values()) fetcher.close();
@@ -130,7 +138,10 @@ export class HostedPartitions {
     return config;
   }
 
-  /** Brings partitions in line with the metadata, and retries those that fail. Clients get a retriable error meanwhile. */
+  /**
+   * Creates partitions and sets their roles from the metadata, and retries those that fail. Clients get a
+   * retriable error meanwhile.
+   */
   #sync(refs: readonly PartitionRef[]): void {
     const failed: PartitionRef[] = [];
     for (const ref of refs) {
@@ -162,7 +173,7 @@ export class HostedPartitions {
     const topic = metadata.topic(ref.topic);
     const state = metadata.partition(ref);
     if (topic?.id !== ref.topicId || state === undefined || this.get(ref)?.isTruncating) return true;
-    // The directories of an earlier topic with this name must go first.
+    // The directories of an earlier topic with this name must be deleted first.
     if (this.#deletions.has(topic.name)) return false;
     const config = this.#getConfig(topic);
     try {
@@ -184,7 +195,10 @@ export class HostedPartitions {
     }
   }
 
-  /** Runs `change`, then updates the fetchers and notifies the listener if the role or leader epoch has changed. */
+  /**
+   * Runs `change`, then updates the fetchers and notifies the listener if the role or leader epoch has
+   * changed.
+   */
   #changeRole(partition: Partition, change: (partition: Partition) => void): void {
     const { listener } = this.#options;
     const { role, state, topicPartition } = partition;
@@ -215,12 +229,15 @@ export class HostedPartitions {
     this.#fetchers.delete(leader);
   }
 
-  /** Deletes the logs of the topics that were deleted while this broker was down, or whose deletion a crash interrupted. */
+  /**
+   * Deletes the logs of the topics that were deleted while this broker was down, or whose deletion a crash
+   * interrupted.
+   */
   #deleteStrayLogs(): void {
     const { logs, metadata, controller } = this.#options;
     const { deletedTopicIds, members } = controller.state;
     const strays = [...logs.partitions()].filter(({ topicId }) =>
-      // A single broker imports the topics that it does not know.
+      // A single broker keeps the logs of topics that are missing from its metadata, and imports them.
       members === undefined ? deletedTopicIds.includes(topicId) : metadata.topicById(topicId) === undefined,
     );
     const byId = groupBy(strays, ({ topicId }) => topicId);
@@ -233,7 +250,9 @@ export class HostedPartitions {
     );
   }
 
-  /** Takes the topics' partitions offline at once and deletes their logs, asynchronously if there are many. */
+  /**
+   * Takes the topics' partitions offline at once and deletes their logs, asynchronously if there are many.
+   */
   #delete(topics: readonly Topic[]): void {
     if (topics.length === 0) return;
     const { logs } = this.#options;

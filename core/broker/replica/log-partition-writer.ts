@@ -10,7 +10,10 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { ACKS_ALL, type ReplicaManager } from './replica-manager.ts';
 
-/** Reads and writes the partitions that this broker leads, for the coordinators' records and markers. Appends use acks=all. */
+/**
+ * Reads and writes the partitions that this broker leads, for the coordinators' records and markers. Appends
+ * use acks=all.
+ */
 export class LogPartitionWriter implements CoordinatorLog {
   readonly #replicas: ReplicaManager;
 

@@ -41,8 +41,8 @@ interface Waiter {
  * The local replica of a partition: its role, its log and, on the leader, the positions of the followers.
  *
  * The leader advances the high watermark to the lowest log end offset in the ISR, unless the ISR is below
- * `min.insync.replicas`. It never changes the ISR itself; it proposes a change, which takes effect with the controller's
- * next image. That call is synchronous, so there is no pending ISR as in Kafka.
+ * `min.insync.replicas`. It never changes the ISR itself; it proposes a change, which takes effect with the
+ * controller's next image. That call is synchronous, so there is no pending ISR as in Kafka.
  * @see Kafka's `Partition`, `DelayedProduce`, `DelayedDeleteRecords`
  */
 export class Partition {
@@ -59,7 +59,7 @@ export class Partition {
   #followers: readonly FollowerState[] = [];
   #epochStartOffset = 0;
   #isTruncating = false;
-  /** The high watermark of which waiting consumers were last notified. */
+  /** The high watermark at the last notification of the waiting consumer fetches. */
   #notifiedHighWatermark = 0;
   /** An upper bound for the size of the batches above the high watermark. */
   #uncommittedBytes = 0;
@@ -83,7 +83,9 @@ export class Partition {
     return this.#state;
   }
 
-  /** True while the follower removes divergent records. It then serves no requests and its role cannot change. */
+  /**
+   * True while the follower removes divergent records. It then serves no requests and its role cannot change.
+   */
   get isTruncating(): boolean {
     return this.#isTruncating;
   }
@@ -93,7 +95,10 @@ export class Partition {
     return this.#state.isr.length < this.#minIsr;
   }
 
-  /** True if the previous leader may have reported a higher high watermark than this one has reached (KIP-207). */
+  /**
+   * True if the previous leader may have reported a higher high watermark than this one has reached
+   * (KIP-207).
+   */
   get isHighWatermarkStale(): boolean {
     return this.#role === 'leader' && this.log.highWatermark < this.#epochStartOffset;
   }
@@ -202,13 +207,17 @@ export class Partition {
     return isr.length < this.#state.isr.length ? this.#propose(isr) : undefined;
   }
 
-  /** On the leader, advances the high watermark if possible and completes the requests that no longer need to wait. */
+  /**
+   * On the leader, advances the high watermark if possible and completes the requests that no longer need to
+   * wait.
+   */
   checkProgress(): void {
     if (this.#role !== 'leader') return;
     if (!this.isUnderMinIsr) {
       let offset = this.log.logEndOffset;
       for (const follower of this.#followers) {
-        // Also wait for a follower that is about to join the ISR. Otherwise it could never reach the high watermark under load.
+        // Also wait for a follower that is about to join the ISR. Otherwise it could never reach the high
+        // watermark under load.
         const isRequired =
           this.#state.isr.includes(follower.nodeId) ||
           (this.#isIsrEligible(follower) && this.#isInSync(follower));
@@ -237,7 +246,10 @@ export class Partition {
       log.deleteRecordsBefore(Math.min(leader.logStartOffset, log.highWatermark));
   }
 
-  /** Truncates the follower's log, retrying until it succeeds or the partition is closed. See `PartitionLog.truncateTo`. */
+  /**
+   * Truncates the follower's log, retrying until it succeeds or the partition is closed. See
+   * `PartitionLog.truncateTo`.
+   */
   async truncateTo(offset: number): Promise<void> {
     const { clock, logs } = this.#context;
     const toRetry = (error: unknown): false => {
@@ -297,7 +309,9 @@ export class Partition {
     );
   }
 
-  /** Returns whether the follower is unfenced and has not restarted since its last fetch (KIP-841, KIP-903). */
+  /**
+   * Returns whether the follower is unfenced and has not restarted since its last fetch (KIP-841, KIP-903).
+   */
   #isIsrEligible({ nodeId, brokerEpoch }: FollowerState): boolean {
     const broker = this.#context.metadata.broker(nodeId);
     return broker?.isFenced === false && broker.epoch === brokerEpoch;

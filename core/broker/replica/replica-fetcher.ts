@@ -40,7 +40,7 @@ export interface ReplicaFetcherOptions {
   readonly lagMsMax: number;
 }
 
-/** The position of a partition as the leader's fetch session has it. */
+/** The position of a partition as stored in the leader's fetch session. */
 interface FetchPosition {
   readonly partition: Partition;
   readonly currentLeaderEpoch: number;
@@ -50,8 +50,8 @@ interface FetchPosition {
 }
 
 /**
- * Copies the partitions that one other broker leads, with one long-polling Fetch request at a time. It uses a fetch session
- * (KIP-227), so requests and responses list only the partitions that have changed.
+ * Copies the partitions that one other broker leads, with one long-polling Fetch request at a time. It uses a
+ * fetch session (KIP-227), so requests and responses list only the partitions that have changed.
  * @see Kafka's `ReplicaFetcherThread`, `AbstractFetcherThread`, KIP-595
  */
 export class ReplicaFetcher {
@@ -122,7 +122,7 @@ export class ReplicaFetcher {
       for (const fetched of topic.partitions) {
         const position = session.positions.get(this.#toKey(topic, fetched.partitionIndex));
         if (fetched.records?.length) records = fetched.records;
-        // The leader would not repeat a high watermark that it has sent in this session.
+        // Discarding a response needs a new session, because the leader sends each high watermark only once.
         if (position === undefined || !this.#isCurrent(position)) this.#resetSession();
         else if (errorName(fetched.errorCode) === 'OFFSET_OUT_OF_RANGE') outOfRange.push(position);
         else this.#apply(position.partition, fetched);
@@ -181,7 +181,8 @@ export class ReplicaFetcher {
     if (errorCode !== 0) {
       this.#delay(partition, errorName(errorCode) === 'KAFKA_STORAGE_ERROR' ? FAILURE_BACKOFF_MS : RETRY_MS);
     } else if (divergingEpoch.endOffset >= 0) {
-      // The logs can agree only up to where the epoch ends in both. The next fetch checks the remaining prefix.
+      // The logs can match only up to the lower of their end offsets for this epoch. The next fetch checks
+      // the remaining prefix.
       const { endOffset } = partition.log.endOffsetForEpoch(divergingEpoch.epoch);
       this.#truncate(
         partition,
@@ -235,7 +236,10 @@ export class ReplicaFetcher {
     );
   }
 
-  /** Returns whether a response for this position still applies. The leader may have changed since the request. */
+  /**
+   * Returns whether a response for this position still applies. The leader may have changed since the
+   * request.
+   */
   #isCurrent(position: FetchPosition): boolean {
     return (
       this.#partitions.has(position.partition) && !position.partition.isTruncating && matchesLog(position)

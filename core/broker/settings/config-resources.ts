@@ -23,7 +23,9 @@ export const RESOURCE_TYPES = {
   group: 32,
 } as const;
 
-/** Raw config values by name. Names are client-supplied: read own properties only, and never assign by name. */
+/**
+ * Raw config values by name. Names are client-supplied: read own properties only, and never assign by name.
+ */
 export type ConfigProperties = { readonly [key: string]: string };
 
 /** The error and Kafka's message for one resource. The error is NONE on success. */
@@ -34,7 +36,10 @@ export interface AlterResourceResult {
 
 const SUCCESS: AlterResourceResult = { error: 'NONE', message: null };
 
-/** The new configs or an error. The configs are wrapped because a config name could collide with the error field. */
+/**
+ * The new configs or an error. The configs are wrapped because a config name could collide with the error
+ * field.
+ */
 export type ConfigChangeResult =
   | { readonly configs: ConfigProperties; readonly problem?: undefined }
   | { readonly problem: AlterResourceResult };
@@ -47,7 +52,10 @@ export interface ConfigResource {
   readonly resourceName: string;
 }
 
-/** A batch of config changes, validated as they are added and applied with one cluster file write per resource type. */
+/**
+ * A batch of config changes, validated as they are added and applied with one cluster file write per resource
+ * type.
+ */
 export class ConfigChanges {
   readonly #services: BrokerServices;
   readonly #topics = new Map<string, ConfigProperties>();
@@ -141,8 +149,8 @@ export class ConfigChanges {
 }
 
 /**
- * Returns an error unless the resource name is empty or this broker's ID. It is compared numerically, so `01` matches
- * 1.
+ * Returns an error unless the resource name is empty or this broker's ID. It is compared numerically, so `01`
+ * matches 1.
  */
 function validateBrokerId(name: string, nodeId: number): AlterResourceResult | undefined {
   if (name === '' || matchesNodeId(name, nodeId)) return undefined;
@@ -162,7 +170,10 @@ export function matchesNodeId(name: string, nodeId: number): boolean {
   return isInteger(name) && Number(name) === nodeId;
 }
 
-/** Returns whether a config can be updated dynamically. Kafka accepts unknown configs because a plugin may use them. */
+/**
+ * Returns whether a config can be updated dynamically. Kafka accepts unknown configs because a plugin may use
+ * them.
+ */
 function isDynamic(key: string, table: ConfigTable): boolean {
   const definition = getOwn(table, key);
   return definition === undefined ? !UNSUPPORTED_STATIC_CONFIGS.has(key) : definition.dynamic === true;

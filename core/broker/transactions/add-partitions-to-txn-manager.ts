@@ -18,7 +18,8 @@ export interface AddOrVerifyRequest extends TxnProducerIdentity {
 }
 
 /**
- * Calls a transaction's coordinator for a partition leader: directly on this broker, otherwise with AddPartitionsToTxn.
+ * Calls a transaction's coordinator for a partition leader: directly on this broker, otherwise with
+ * AddPartitionsToTxn.
  * @see Kafka's `AddPartitionsToTxnManager`
  */
 export class AddPartitionsToTxnManager {
@@ -34,7 +35,10 @@ export class AddPartitionsToTxnManager {
     this.#transactions = transactions;
   }
 
-  /** Returns one error per partition. NONE means that a replicated record has added the partition to the transaction. */
+  /**
+   * Returns one error per partition. NONE means that a replicated record has added the partition to the
+   * transaction.
+   */
   addOrVerify(request: AddOrVerifyRequest): MaybePromise<readonly ErrorName[]> {
     const { transactionalId, partitions, verifyOnly } = request;
     const transactions = this.#transactions;

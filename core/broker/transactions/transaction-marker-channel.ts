@@ -10,7 +10,8 @@ import { type ChannelContext, InterBrokerChannel } from '../network/inter-broker
 import type { MarkerWriter } from './marker-writer.ts';
 
 /**
- * Delivers the coordinator's markers: directly if this broker leads the partitions, otherwise with WriteTxnMarkers.
+ * Delivers the coordinator's markers: directly if this broker leads the partitions, otherwise with
+ * WriteTxnMarkers.
  * @see Kafka's `TransactionMarkerChannelManager`
  */
 export class TransactionMarkerChannel implements MarkerChannel {
@@ -20,7 +21,10 @@ export class TransactionMarkerChannel implements MarkerChannel {
   readonly #writer: MarkerWriter;
   readonly #hasFaults: () => boolean;
 
-  /** @param hasFaults Returns true while fault injection must see every marker as a request, even one for this broker. */
+  /**
+   * @param hasFaults Returns true while fault injection must see every marker as a request, even one for this
+   * broker.
+   */
   constructor(context: ChannelContext, writer: MarkerWriter, hasFaults: () => boolean) {
     this.#nodeId = context.nodeId;
     this.#metadata = context.metadata;
@@ -30,8 +34,8 @@ export class TransactionMarkerChannel implements MarkerChannel {
   }
 
   findLeader(partition: TopicPartition): number | undefined {
-    // A missing partition was deleted, even if the image is stale: a coordinator adds only the partitions in its own
-    // image, and the image that elected this coordinator is newer than those of its predecessors.
+    // A missing partition was deleted, even if the image is stale: a coordinator adds only the partitions in
+    // its own image, and the image that elected this coordinator is newer than those of its predecessors.
     return this.#metadata.partition(partition)?.leader;
   }
 

@@ -8,8 +8,8 @@ import type { ConfigKey } from '../definition/config-key.ts';
 /** The diagnosis of a key that a client does not recognise. */
 export type UnknownKey = {
   /**
-   * Where the key is valid: in a `later` or `earlier` client profile, or in another component. `custom` means that it
-   * is not a known Kafka setting, although a plugin may read it.
+   * Where the key is valid: in a `later` or `earlier` client profile, or in another component. `custom` means
+   * that it is not a known Kafka setting, although a plugin may read it.
    */
   readonly reason: 'later' | 'earlier' | 'producer' | 'consumer' | 'admin' | 'broker' | 'custom';
   /** The most similar valid key, or null if none is close. */
@@ -24,7 +24,9 @@ export interface UnknownKeyOptions {
   readonly client?: 'producer' | 'consumer';
 }
 
-/** Classifies a key that the client does not recognise in `profile`, and optionally suggests a similar key. */
+/**
+ * Classifies a key that the client does not recognise in `profile`, and optionally suggests a similar key.
+ */
 export function diagnoseUnknownKey(
   key: string,
   profile: ClientProfile,
@@ -110,8 +112,8 @@ function editDistance(a: string, b: string): number {
   for (let i = 1; i <= a.length; i++) {
     const next = [i];
     for (let j = 1; j <= b.length; j++) {
-      const change = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(change, (row[j] as number) + 1, (next[j - 1] as number) + 1));
+      const substitution = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1);
+      next.push(Math.min(substitution, (row[j] as number) + 1, (next[j - 1] as number) + 1));
     }
     row = next;
   }

@@ -96,7 +96,10 @@ export async function loadBatch(
   return new RecordBatch(bytes);
 }
 
-/** Returns the ABORT marker offsets in a transaction index, or undefined if it is unreadable, which `validateAuxiliaryFiles` reports. */
+/**
+ * Returns the ABORT marker offsets in a transaction index, or undefined if it is unreadable, which
+ * `validateAuxiliaryFiles` reports.
+ */
 async function readIndexedAborts(
   disk: Disk,
   path: string,

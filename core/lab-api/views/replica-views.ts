@@ -1,4 +1,4 @@
-/** The views of the replica diagram. Null stands for a value that the recorded events do not reveal. */
+/** The views of the replica diagram. A null value is unknown from the recorded events. */
 import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { BrokerState } from './lab-views.ts';
 import type { BrokerRole, LogCell } from './sequence-views.ts';
@@ -14,12 +14,15 @@ export type Leadership = {
   readonly elr?: readonly number[] | undefined;
 };
 
-/** A record, a marker, or a whole batch if it has too many records to show. Its offset and leader epoch identify it. */
+/**
+ * A record, a marker, or a whole batch if it has too many records to show. Its offset and leader epoch
+ * identify it.
+ */
 export type ReplicaCell = Pick<LogCell, 'baseOffset' | 'offset' | 'lastOffset'> & {
   readonly leaderEpoch: number;
   readonly record: RecordPreview | null;
   readonly marker: '' | 'COMMIT' | 'ABORT';
-  /** The number of the request that wrote it. Absent for a marker, or if it is unknown. */
+  /** The frame number of the Produce request that wrote it. Absent for a marker, or if it is unknown. */
   readonly produceFrame: number | undefined;
   readonly isOnLeader: boolean;
   /** True if it was acknowledged to its producer, and the current leader does not have it. */
@@ -46,8 +49,8 @@ export type AckView = ReplicaCell & {
 export type ReplicaView = {
   readonly nodeId: number;
   readonly state: BrokerState | null;
-  /** The roles that it has for the transactions and groups of the diagram's clients. */
-  readonly coordinates: readonly Exclude<BrokerRole, 'leader'>[];
+  /** Its coordinator roles for the transactions and groups of the diagram's clients. */
+  readonly coordinatorRoles: readonly Exclude<BrokerRole, 'leader'>[];
   readonly logEndOffset: number | null;
   /** The cells in the diagram's columns, including truncated ones. */
   readonly cells: readonly StoredCell[];
@@ -70,7 +73,7 @@ export type ReplicaDiagramView = {
   readonly leadership: Leadership;
   /** The high watermark of the leader, or of the last one if there is none. */
   readonly highWatermark: number | null;
-  /** In ascending order. A gap stands for the omitted offsets up to the next column. */
+  /** In ascending order. A gap represents the omitted offsets up to the next column. */
   readonly columns: readonly { readonly offset: number; readonly isGap: boolean }[];
   readonly brokers: readonly ReplicaView[];
   readonly acks: readonly AckView[];
@@ -79,12 +82,17 @@ export type ReplicaDiagramView = {
   readonly acknowledgedCount: number;
   /** The latest Produce request, if the broker rejected it without appending. */
   readonly rejection: { readonly frame: number; readonly errorCode: number } | null;
-  /** The records in Fetch responses to consumers, without those that a consumer skips: markers and, with read_committed, aborted records. */
+  /**
+   * The records in Fetch responses to consumers, without those that a consumer skips: markers and, with
+   * read_committed, aborted records.
+   */
   readonly fetched: readonly ReplicaCell[];
   /** Null if no consumer has fetched from the partition. */
   readonly fetchedCount: number | null;
   readonly loss: LossView | null;
-  /** False if the partition is older than the recorded events, so that cells and counts cover only its end. */
+  /**
+   * False if the partition is older than the recorded events, so that cells and counts cover only its end.
+   */
   readonly isComplete: boolean;
   /** Whether the UI can open the bytes of requests and batches. */
   readonly hasBytes: boolean;

@@ -17,7 +17,7 @@ export type RequestListView = {
   readonly requests: readonly RequestView[];
   /** Includes the older matches that `requests` omits. */
   readonly matchCount: number;
-  /** Number of the newest captured request, or 0 if there is none. */
+  /** The frame number of the newest captured request, or 0 if there is none. */
   readonly lastFrame: number;
   /** The sorted values that occur in any captured request. */
   readonly choices: { readonly [Key in 'clientIds' | 'apis' | 'topics']: readonly string[] };

@@ -10,7 +10,10 @@ import { findBrokerRole, type Participants } from './sequence/participants.ts';
 /** The sources of the current state, for a diagram that follows the latest events. */
 export type LiveCluster = Pick<Cluster, 'metadata' | 'control'>;
 
-/** Tracks the brokers, partition leaders and coordinators of a cluster with several brokers. It stays empty with one broker. */
+/**
+ * Tracks the brokers, partition leaders and coordinators of a cluster with several brokers. It stays empty
+ * with one broker.
+ */
 export class ClusterReplay {
   /** By node ID. Null if the broker has published no state change. */
   readonly states = new Map<number, BrokerState | null>();
@@ -62,7 +65,10 @@ export class ClusterReplay {
     }
   }
 
-  /** Returns the node IDs of the brokers that are known to have a role for the participants, in ascending order. */
+  /**
+   * Returns the node IDs of the brokers that are known to have a role for the participants, in ascending
+   * order.
+   */
   listBrokers(role: BrokerRole): readonly number[] {
     const nodeIds = {
       leader: [...this.#participants.partitions].map((name) => this.partitions.get(name)?.leader ?? -1),

@@ -1,6 +1,7 @@
 /**
- * Claim C16: compares the compression codecs on the same data. Ratio and speed are measured in the lab process by
- * repeatedly compressing one block. Record latency is measured end to end, with one producer process per codec.
+ * Claim C16: compares the compression codecs on the same data. Ratio and speed are measured in the lab
+ * process by repeatedly compressing one block. Record latency is measured end to end, with one producer
+ * process per codec.
  */
 
 import type { Clock } from '#core/base/clock.ts';
@@ -107,7 +108,9 @@ async function measureBlock(
   };
 }
 
-/** Times an operation. A synchronous result is not awaited, to keep scheduling delay out of the measurement. */
+/**
+ * Times an operation. A synchronous result is not awaited, to keep scheduling delay out of the measurement.
+ */
 async function measureMicros(clock: Clock, operation: () => Buffer | Promise<Buffer>): Promise<number> {
   const startedMs = clock.monotonicMs();
   const result = operation();

@@ -101,7 +101,10 @@ export function getConsumerClientId(isolation: Isolation): string {
   return isolation.replace('_', '-');
 }
 
-/** Consumes every partition from its start to the high watermark, or to the last stable offset for read_committed. */
+/**
+ * Consumes every partition from its start to the high watermark, or to the last stable offset for
+ * read_committed.
+ */
 export async function consumeToEnd(
   context: ScenarioContext,
   topic: string,

@@ -14,12 +14,12 @@ import { isFetched, type TraceScanSource, type TraceSource } from './trace-sourc
 export const toAbortIndexNodeId = (log: TopicPartition, markerOffset: number): string =>
   `aborted ${partitionName(log)} ${markerOffset}`;
 
-/** The reason for a missing index entry: the file is missing (`gone`), truncated (`cut`), or neither (`other`). */
-type MissingEntryReason = 'gone' | 'cut' | 'other';
+/** The state of a `.txnindex` file that lacks an expected entry. */
+type MissingEntryReason = 'missing' | 'truncated' | 'other';
 
 /**
- * Adds the node for an aborted transaction's `.txnindex` entry, from which brokers report aborts to read_committed
- * consumers.
+ * Adds the node for an aborted transaction's `.txnindex` entry, from which brokers report aborts to
+ * read_committed consumers.
  * @returns `ok` if the entry exists or none is needed, otherwise the reason why it is missing.
  * @see Kafka's `TransactionIndex.collectAbortedTxns`
  */
@@ -46,13 +46,13 @@ export async function addAbortedIndex(
     // A transaction without records needs no index entry.
     if (transaction.records === 0) return 'ok';
     const size = disk.stat(path)?.size;
-    const why = size === undefined ? 'gone' : size % TXN_INDEX_ENTRY.size === 0 ? 'other' : 'cut';
+    const reason = size === undefined ? 'missing' : size % TXN_INDEX_ENTRY.size === 0 ? 'other' : 'truncated';
     graph.add({
       ...node,
-      description: createTraceMessage('partition.noAbortedIndex', { topicPartition: partitionLabel, why }),
+      description: createTraceMessage('partition.noAbortedIndex', { topicPartition: partitionLabel, reason }),
       tone: 'rejected',
     });
-    return why;
+    return reason;
   }
   const { position, firstOffset, lastStableOffset } = entry;
   graph.add({
@@ -83,8 +83,8 @@ async function findIndexEntry(
       const entry = TXN_INDEX_ENTRY.read(bytes);
       if (entry.producerId === producerId && entry.lastOffset === markerOffset) return { position, ...entry };
       position += TXN_INDEX_ENTRY.size;
-      const pause = position % (1024 * TXN_INDEX_ENTRY.size) === 0 ? task.yieldIfDue() : undefined;
-      if (pause !== undefined) await pause;
+      const yielded = position % (1024 * TXN_INDEX_ENTRY.size) === 0 ? task.yieldIfDue() : undefined;
+      if (yielded !== undefined) await yielded;
     }
     return undefined;
   } finally {
@@ -93,8 +93,8 @@ async function findIndexEntry(
 }
 
 /**
- * Adds the node for the producer's entry in the latest producer snapshot after the transaction's first offset. Returns
- * false if there is no such snapshot.
+ * Adds the node for the producer's entry in the latest producer snapshot after the transaction's first
+ * offset. Returns false if there is no such snapshot.
  */
 export function addProducerState(
   graph: TraceGraph,

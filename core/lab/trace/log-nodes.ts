@@ -148,7 +148,7 @@ export async function addPartition(
   }
   // A running broker may have no producer snapshot yet: it writes them on segment roll and on shutdown.
   const lacksSnapshot = !hasSnapshot && source.recorded === null && !isFetched(log);
-  return [...(index === 'gone' ? ['.txnindex'] : []), ...(lacksSnapshot ? ['.snapshot'] : [])];
+  return [...(index === 'missing' ? ['.txnindex'] : []), ...(lacksSnapshot ? ['.snapshot'] : [])];
 }
 
 function addBatches(

@@ -22,8 +22,8 @@ interface LogToClean {
 }
 
 /**
- * Compacts logs one at a time, dirtiest first. When no log is due, it applies retention to the compacted logs and backs
- * off. Progress is stored in `cleaner-offset-checkpoint`.
+ * Compacts logs one at a time, dirtiest first. When no log is due, it applies retention to the compacted logs
+ * and backs off. Progress is stored in `cleaner-offset-checkpoint`.
  * @see Kafka's `LogCleaner`, `LogCleanerManager`
  */
 export class LogCleaner {
@@ -55,7 +55,8 @@ export class LogCleaner {
             if (!this.#abort.signal.aborted) this.start();
           },
           (error: unknown) => {
-            // `#cleanDueLogs` handles the expected errors, so this is a bug. Rethrow it as an unhandled rejection.
+            // `#cleanDueLogs` handles the expected errors, so this is a bug. Rethrow it as an unhandled
+            // rejection.
             throw error;
           },
         );
@@ -73,14 +74,14 @@ export class LogCleaner {
     this.start();
   }
 
-  /** Resolves when no cleaning round is running. No new round starts while a file hold is active. */
+  /** Resolves when no cleaning round is running. No new round starts while `FileHolds` prevents deletions. */
   whenIdle(): Promise<void> {
     return this.#currentRun;
   }
 
   /**
-   * Stops the cleaner. A running round is cancelled at its next yield; its output is deleted then or at the next
-   * startup.
+   * Stops the cleaner. A running round is cancelled at its next yield; its output is deleted then or at the
+   * next startup.
    */
   close(): void {
     this.#abort.abort();
@@ -88,13 +89,19 @@ export class LogCleaner {
     this.#cancelNext();
   }
 
-  /** Removes a deleted partition's checkpoint, so that a new partition with the same name is cleaned from the start. */
+  /**
+   * Removes a deleted partition's checkpoint, so that a new partition with the same name is cleaned from the
+   * start.
+   */
   removeCheckpoint(partition: TopicPartition): void {
     if (this.#firstDirtyOffsets.delete(partitionName(partition)))
       ignoreDiskError(() => this.#writeCheckpoint());
   }
 
-  /** Moves a truncated log's checkpoint back to its active segment, so that the records appended next count as dirty. */
+  /**
+   * Moves a truncated log's checkpoint back to its active segment, so that the records appended next count as
+   * dirty.
+   */
   onTruncated(log: PartitionLog): void {
     const checkpointed = this.#firstDirtyOffsets.get(partitionName(log.topicPartition)) ?? 0;
     if (checkpointed > log.activeSegmentOffset) this.#updateCheckpoint(log, log.activeSegmentOffset);
@@ -130,8 +137,8 @@ export class LogCleaner {
   }
 
   /**
-   * Cleans one log. Resolves to false after an I/O error so that the cleaner backs off. Other errors mark the log
-   * uncleanable.
+   * Cleans one log. Resolves to false after an I/O error so that the cleaner backs off. Other errors mark the
+   * log uncleanable.
    */
   async #clean({ log, range }: LogToClean): Promise<boolean> {
     try {

@@ -30,7 +30,10 @@ export function outputTooLargeError(codec: string, maxSize: number): Compression
   return new CompressionError('too-large', decodeMessage('lab.decode.tooLarge', { codec, most: maxSize }));
 }
 
-/** Creates the error for invalid compressed data. `cause` is a codec library's error or an untranslated detail. */
+/**
+ * Creates the error for invalid compressed data. `cause` is a codec library's error or an untranslated
+ * detail.
+ */
 export function corruptDataError(codec: string, cause: unknown, position = 0): CompressionError {
   const detail = cause instanceof Error ? cause.message : String(cause);
   const error = new CompressionError(

@@ -1,6 +1,6 @@
 /**
- * EndTxn (API key 26): commits or aborts a transaction. v5 returns the producer ID and epoch of the next transaction,
- * so that no epoch is reused (KIP-890).
+ * EndTxn (API key 26): commits or aborts a transaction. v5 returns the producer ID and epoch of the next
+ * transaction, so that no epoch is reused (KIP-890).
  */
 import { defineApi } from '../schema/api.ts';
 import { bool, int16, int32, int64, string, struct } from '../schema/field.ts';

@@ -62,8 +62,8 @@ export function createCheckpointFiles(
 }
 
 /**
- * Creates the log start offset checkpoint. It lists the partitions whose log start offset is above the base offset of
- * their first segment.
+ * Creates the log start offset checkpoint. It lists the partitions whose log start offset is above the base
+ * offset of their first segment.
  */
 export function createLogStartCheckpoint(
   partitions: readonly CheckpointedPartition[],
@@ -83,7 +83,10 @@ function tryReadCleanerCheckpoint(disk: Disk, directory: string): ReadonlyMap<st
   }
 }
 
-/** Returns the stored cluster state, or undefined if it is missing or malformed: the logs are still worth exporting. */
+/**
+ * Returns the stored cluster state, or undefined if it is missing or malformed: the logs are still worth
+ * exporting.
+ */
 export function tryReadClusterState(disk: Disk, directory: string): ClusterState | undefined {
   try {
     return readClusterState(disk, directory);
@@ -94,8 +97,9 @@ export function tryReadClusterState(disk: Disk, directory: string): ClusterState
 }
 
 /**
- * Returns `fencepost.json` for the selected topics, so that a Fencepost broker started on the export uses the source's
- * settings and producer IDs. It omits the brokers and replicas of a cluster, because an export holds one copy of each partition.
+ * Returns `fencepost.json` for the selected topics, so that a Fencepost broker started on the export uses the
+ * source's settings and producer IDs. It omits the brokers and replicas of a cluster, because an export holds
+ * one copy of each partition.
  */
 export function createClusterFile(
   state: ClusterState | undefined,

@@ -19,7 +19,7 @@ export interface SnapshotFile {
   readonly path: string;
   readonly sizeBytes: number;
   readonly modifiedMs: number;
-  /** Archives the file without compression, for speed. */
+  /** The size and CRC-32, if the file is to be archived without compression, which is faster. */
   readonly stored?: StoredEntry;
   /**
    * Yields the contents in chunks, each valid until the next is read.
@@ -28,11 +28,14 @@ export interface SnapshotFile {
   contents(): Iterable<Buffer>;
 }
 
-/** A log directory prepared for export: the files to copy, their sizes, and the checks to record in the manifest. */
+/**
+ * A log directory prepared for export: the files to copy, their sizes, and the checks to record in the
+ * manifest.
+ */
 export interface LogSnapshot {
   /**
-   * The source: a running lab (`turn`), a directory after a clean (`closed`) or unclean (`crashed`) shutdown, or a
-   * remote cluster (`fetched`).
+   * The source: a running lab (`turn`), a directory after a clean (`closed`) or unclean (`crashed`) shutdown,
+   * or a remote cluster (`fetched`).
    */
   readonly point: 'turn' | 'closed' | 'crashed' | 'fetched';
   readonly clusterId: string;
@@ -59,8 +62,9 @@ export class SnapshotChangedError extends MessageError {
 }
 
 /**
- * Returns true for the topic of any Kafka coordinator. Its non-empty partitions are included in every snapshot. Unlike
- * `isInternalTopic`, this includes the topic of the share coordinator, which Fencepost's broker does not have.
+ * Returns true for the topic of any Kafka coordinator. Its non-empty partitions are included in every
+ * snapshot. Unlike `isInternalTopic`, this includes the topic of the share coordinator, which Fencepost's
+ * broker does not have.
  * @see Kafka's `Topic.isInternal`
  */
 export function isCoordinatorTopic(topic: string): boolean {

@@ -1,13 +1,17 @@
 /**
- * Large uncompressed ZIP entries. zip.js's `add` copies all data into new buffers twice, even with `passThrough`, which makes it
- * slower than the disk. Its `appendZip` copies nothing, so such an entry is passed to it as a ZIP file of its own.
+ * Large uncompressed ZIP entries. zip.js's `add` copies all data into new buffers twice, even with
+ * `passThrough`, which makes it slower than the disk. Its `appendZip` copies nothing, so such an entry is
+ * passed to it as a ZIP file of its own.
  * @see PKWARE's APPNOTE.TXT, section 4.3
  */
 import type * as zipJs from '@zip.js/zip.js';
 
 /** Positions of the CRC-32 in an entry's two headers. The compressed and uncompressed sizes follow it. */
 const CRC_POSITION = { local: 14, central: 16 };
-/** The position of the central directory's offset, counted back from the end of a ZIP file that has no comment. */
+/**
+ * The position of the central directory's offset, counted back from the end of a ZIP file that has no
+ * comment.
+ */
 const DIRECTORY_OFFSET_FROM_END = 6;
 
 /** The size (below 4 GiB) and CRC-32 of an entry to store without compression. */
@@ -49,7 +53,10 @@ export async function wrapStoredEntry(
   return new SingleEntryZip(undefined);
 }
 
-/** Returns the bytes before and after the entry's data. zip.js writes them for an empty entry, and the CRC-32 and sizes are filled in. */
+/**
+ * Returns the bytes before and after the entry's data. zip.js writes them for an empty entry, and the CRC-32
+ * and sizes are filled in.
+ */
 async function createHeaders(
   writer: zipJs.ZipWriter<Uint8Array>,
   { name, uncompressedSize, crc32, ...options }: NamedEntry,

@@ -3,8 +3,8 @@ import { useLabWindow } from '../../app/lab-window.svelte.ts';
 import { useFaults } from './feature.ts';
 
 /**
- * Returns a function that adds a rule, or removes the active one with the given ID. It ignores calls until the list of faults
- * has been reloaded. Call this during component initialisation.
+ * Returns a function that adds a rule, or removes the active one with the given ID. Further calls are ignored
+ * until that change is complete. Call this during component initialisation.
  */
 export function useFaultToggle(): (
   rule: InputOf<'faults.add'>,

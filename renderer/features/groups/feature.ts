@@ -21,7 +21,7 @@ export const createGroupsFeature: FeatureFactory = ({ session, source }, { t }) 
       {
         view: store.live,
 
-        // While the Groups area is unavailable, its screen cannot reload the view, so load the view in every area.
+        // Keep loading the view while the Groups area is unavailable, to detect when it becomes available.
         get area() {
           return store.live.value.isOffsetsTopicMissing ? undefined : 'groups';
         },

@@ -123,7 +123,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'writes.enable': '쓰기 허용…',
   'writes.title': '이 클러스터에 쓰기를 허용할까요?',
   'writes.creates':
-    '데모와 자유 실습은 토픽, 그룹, transactional.id를 만들며, 이름에는 기본적으로 “{prefix}” 접두사가 붙습니다. 토픽에는 클러스터의 기본 복제 계수를 적용합니다.',
+    '데모와 자유 실습은 토픽, 그룹, transactional.id를 만들며, 이름에는 기본적으로 “{prefix}” 접두사가 붙습니다. 토픽에는 클러스터의 기본 복제 팩터를 적용합니다.',
   'writes.deletes':
     'Fencepost는 자신이 만든 토픽만 삭제합니다. 데모 토픽은 연결을 끊을 때 삭제하고, 자유 실습 토픽은 사용자가 삭제하거나 실습을 초기화할 때까지 남습니다.',
   'writes.warns':

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** The leader, leader epoch, replicas and ISR of the open partition. An embedded broker's replica can be opened as files. */
+  /**
+   * The leader, leader epoch, replicas and ISR of the open partition. An embedded broker's replica can be
+   * opened as files.
+   */
   import type { PartitionView, ReplicationView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';

@@ -7,7 +7,7 @@ export const logsEn = {
   'replicaBar.leaderEpoch': 'Leader epoch',
   'replicaBar.replicas': 'Replicas',
   'replicaBar.broker': '{nodeId, plural, =-1 {None (offline)} other {Broker {nodeId}}}',
-  'replicaBar.open': 'Open the files of',
+  'replicaBar.open': 'Open replica files',
   'logs.records': 'Records',
   'logs.recordsOf': 'Records of {partition}',
   'logs.batchesOf': 'Batches of {partition}',

@@ -35,7 +35,7 @@
       options[0],
   );
 
-  // Keep showing a partition once it has records, although a failover may reorder the partitions or empty it.
+  // Keep showing a partition once it has records, even if a failover reorders the partitions or empties it.
   $effect(() => {
     if (shown !== undefined && hasRecords(shown.value)) selected = shown.value;
   });

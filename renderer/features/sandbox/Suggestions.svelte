@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Experiments to try. Each opens the producer dialog with suitable settings. */
+  /** Suggested sandbox exercises. Each opens the producer dialog with suitable settings. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { PRESETS } from './producer/presets.ts';

@@ -267,7 +267,7 @@ export const sandboxEn = {
   'status.brokerAbsent':
     'Broker {nodeId} {state, select, crashed {was killed} starting {is starting} stopping {is shutting down} paused {is paused} other {is stopped}}.',
   'status.brokerAbsent.detail':
-    '{state, select, paused {The controller removes it from the ISR and elects new leaders when its session times out.} other {Other replicas in the ISR lead its partitions. It rejoins the ISR once it runs and has caught up.}}',
+    '{state, select, paused {The controller removes it from the ISR and elects new leaders when its session times out.} other {Other replicas in the ISR lead its partitions. It rejoins the ISR once it is running and has caught up.}}',
   'status.lostInFailover':
     '{subject} lost {count, plural, one {an acknowledged record} other {# acknowledged records}}.',
   'status.lostInFailover.detail':

@@ -255,7 +255,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.noLeader': '{partition}에 리더가 없습니다.',
   'status.noLeader.detail':
     'ISR과 ELR에 실행 중인 레플리카가 없어 쓰기와 읽기가 모두 멈춥니다. 레플리카 탭에서 브로커를 시작하거나 재개하세요.',
-  'status.underMinIsr': '{partition}의 ISR이 부족합니다.',
+  'status.underMinIsr': '{partition}의 ISR이 최소 크기보다 작습니다.',
   'status.underMinIsr.detail':
     'min.insync.replicas={minIsr}인데 ISR의 레플리카는 {count, number}개입니다. 리더는 acks=all 쓰기를 거부하고, 하이 워터마크는 올라가지 않습니다.',
   'status.replicationHeld': '복제가 보류 중입니다.',

@@ -41,7 +41,7 @@ export const settingsEn = {
 
   'brokerCount.name': 'Number of brokers',
   'brokerCount.help':
-    'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each choice keeps its own topics, the second in a folder next to the data folder.',
+    'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each broker count has its own topics. The count that you switch to uses a folder next to the data folder.',
   'brokerCount.option': '{count, plural, one {# broker} other {# brokers}}',
   'brokerCount.title': 'Restart the lab with {count, plural, one {# broker} other {# brokers}}?',
   'brokerCount.warning':

@@ -34,7 +34,7 @@ export const traceEn = {
   'trace.partition.abortedIndex':
     '{topicPartition}: the transaction index lists offsets {firstOffset} to {lastOffset} as aborted. The LSO right after the abort was {lastStableOffset}.',
   'trace.partition.noAbortedIndex':
-    '{topicPartition}: the transaction index {why, select, gone {is missing} cut {is truncated and has no entry for this abort} other {has no entry for this abort}}. Without the entry, read_committed consumers cannot skip the aborted records.',
+    '{topicPartition}: the transaction index {reason, select, missing {is missing} truncated {is truncated and has no entry for this abort} other {has no entry for this abort}}. Without the entry, read_committed consumers cannot skip the aborted records.',
   'trace.partition.producerState':
     '{topicPartition}: the producer snapshot at offset {snapshot} stores epoch {epoch} and sequence {lastSequence}{openSince, plural, =-1 {, no open transaction} other {, transaction open since offset {openSince}}}.',
   'trace.consumer.committedReceives':

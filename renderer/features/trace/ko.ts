@@ -36,7 +36,7 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'trace.partition.abortedIndex':
     '{topicPartition}: 트랜잭션 인덱스에 오프셋 {firstOffset}~{lastOffset:이/가} 중단된 구간으로 기록되어 있습니다. 중단 직후의 LSO는 {lastStableOffset}입니다.',
   'trace.partition.noAbortedIndex':
-    '{topicPartition}: 트랜잭션 인덱스{why, select, gone {가 없습니다} cut {가 잘려서 항목이 없습니다} other {에 항목이 없습니다}}. 인덱스 항목이 없으면 read_committed 컨슈머가 중단된 레코드를 건너뛰지 못합니다.',
+    '{topicPartition}: 트랜잭션 인덱스{reason, select, missing {가 없습니다} truncated {가 잘려서 항목이 없습니다} other {에 항목이 없습니다}}. 인덱스 항목이 없으면 read_committed 컨슈머가 중단된 레코드를 건너뛰지 못합니다.',
   'trace.partition.producerState':
     '{topicPartition}: 오프셋 {snapshot}의 프로듀서 스냅샷에 에포크 {epoch}, 시퀀스 {lastSequence:이/가} 저장되어 있습니다. {openSince, plural, =-1 {열린 트랜잭션은 없습니다} other {트랜잭션은 오프셋 {openSince}부터 열려 있습니다}}.',
   'trace.consumer.committedReceives':

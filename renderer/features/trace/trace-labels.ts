@@ -30,7 +30,10 @@ const GLYPHS: { readonly [key: string]: GlyphName } = {
   'consumer.aboveHighWatermark': 'waiting',
 };
 
-/** Returns a node's glyph: by outcome for a write, by state for a coordinator record, and otherwise by message key. */
+/**
+ * Returns a node's glyph: by outcome for a write, by state for a coordinator record, and otherwise by message
+ * key.
+ */
 export function getNodeGlyph(
   { description, tone }: TraceNode,
   outcome: TransactionTraceView['outcome'],

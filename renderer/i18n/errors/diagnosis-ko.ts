@@ -37,7 +37,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.under-replicated':
     '{topic} 토픽의 파티션 {count}개에 동기화되지 않은 레플리카가 있습니다(ISR에서 빠진 브로커: {brokers}).',
   'diagnosis.under-replicated.advice':
-    '새 레코드의 복사본 수가 복제 팩터보다 적습니다. 해당 브로커가 중단되었는지, 느린지, 아직 따라잡는 중인지 확인하세요.',
+    '새 레코드의 사본 수가 복제 팩터보다 적습니다. 해당 브로커가 중지되었는지, 느린지, 아직 따라잡는 중인지 확인하세요.',
 
   'diagnosis.lso':
     '{producer}의 트랜잭션이 오프셋 {firstOffset}부터 열려 있어 {partition}의 LSO가 {lso}에 멈춰 있습니다(로그 끝 {end}).',

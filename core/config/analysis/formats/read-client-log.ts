@@ -11,11 +11,14 @@ const OTHER_HEADER = /\wConfig values:/;
 const BLANK_OR_ELLIPSIS = /^[\s.…]*$/;
 /** Allows a prefix, such as the container name that Docker Compose adds. */
 const SETTING = /(?:^|\s)([a-z][a-z0-9.]*) =(?: (.*))?$/;
-/** Matches Java's notation for list and class values, which identifies a log excerpt that lacks its header line. */
+/**
+ * Matches Java's notation for list and class values, which identifies a log excerpt that lacks its header
+ * line.
+ */
 const LOGGED_VALUE = /\b(?:bootstrap\.servers = \[.*\]\s*$|serializer = class )/m;
 /**
- * A logged config with at least this many settings is assumed to be complete, so missing keys indicate an older client
- * version.
+ * A logged config with at least this many settings is assumed to be complete, so missing keys indicate an
+ * older client version.
  */
 const COMPLETE_KEYS_MIN = 50;
 
@@ -60,8 +63,8 @@ function readBlock(lines: readonly string[], start: number): readonly PropertyEn
       continue;
     }
     const [, key, logged = ''] = SETTING.exec(lines[index]?.trimEnd() ?? '') ?? [];
-    // The client logs its keys in sorted order, so an out-of-order key after skipped lines belongs to another log
-    // message.
+    // The client logs its keys in sorted order, so an out-of-order key after skipped lines belongs to another
+    // log message.
     if (key === undefined || (hasGap && key <= (entries.at(-1)?.key ?? ''))) break;
     const items = /^\[(.*)\]$/.exec(logged)?.[1]?.split(', ') ?? [logged];
     entries.push({ key, value: items.map((item) => item.replace(/^class /, '')).join(','), line: index + 1 });

@@ -9,15 +9,22 @@ import { readClientLog } from './read-client-log.ts';
 import { readJavaSource } from './read-java-source.ts';
 import { readSpringConfig } from './read-spring-config.ts';
 
-/** Keys that identify librdkafka, Kafka Streams, Kafka Connect, a topic or a broker, which have other defaults and rules. */
+/**
+ * Keys that identify librdkafka, Kafka Streams, Kafka Connect, a topic or a broker, which have other defaults
+ * and rules.
+ */
 const FOREIGN_KEY =
   /^(?:queue\.buffering\.|queued\.m|message\.(?:timeout|send)\.|batch\.num\.|request\.required\.|metadata\.broker\.|compression\.codec|sasl\.(?:mechanisms|username)|ssl\.ca\.|enable\.(?:partition|gapless|auto\.offset)\.|application\.id|process\.roles|log\.dirs|statistics\.interval\.|socket\.keepalive\.|(?:key|value)\.converter|connector\.class|cleanup\.policy)/;
-/** A line of a YAML fragment that a properties parser would misread: a Spring name, a quoted value or a trailing comment. */
+/**
+ * A line of a YAML fragment that a properties parser would misread: a hyphenated key, a quoted value or a
+ * trailing comment.
+ */
 const YAML_LINE = /^[ \t]*(?:\w+-[\w-]+: |[\w.]+: +(?:["']|\S+ +#))/m;
 
 /**
  * Detects the format of a text and returns the settings of one client.
- * @param preferred The client to read if the text configures several or does not show which. Defaults to the producer.
+ * @param preferred The client to read if the text configures several or does not show which. Defaults to the
+ * producer.
  */
 export function readPastedConfig(
   text: string,
@@ -26,10 +33,10 @@ export function readPastedConfig(
 ): PastedConfig & { readonly client: AnalyzedClientType } {
   const client = preferred ?? 'producer';
   const source = stripBom(text);
-  const found = [readClientLog(source, profile), readSpringConfig(source), readJavaSource(source)].find(
+  const recognized = [readClientLog(source, profile), readSpringConfig(source), readJavaSource(source)].find(
     ({ length }) => length > 0,
   );
-  const configs = (found ?? [{ ...readProperties(text), client: preferred }]).map((config) => ({
+  const configs = (recognized ?? [{ ...readProperties(text), client: preferred }]).map((config) => ({
     ...config,
     client: config.client ?? inferClient(config.entries) ?? client,
   }));
@@ -68,7 +75,9 @@ function readProperties(text: string): PastedConfig {
   };
 }
 
-/** Returns true for source code, JSON, the parent of nested YAML keys, or a key that matches `FOREIGN_KEY`. */
+/**
+ * Returns true for source code, JSON, the parent of nested YAML keys, or a key that matches `FOREIGN_KEY`.
+ */
 function isForeign({ key, value }: PropertyEntry): boolean {
   if (/["'(){}]/.test(key) || FOREIGN_KEY.test(key) || /^(?:["'].*|\w+),$/.test(value)) return true;
   return value === '' && /^(?:spring|kafka|producer|consumer|properties|configuration)$/.test(key);

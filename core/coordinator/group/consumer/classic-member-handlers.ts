@@ -1,6 +1,6 @@
 /**
- * Handles classic protocol members of a consumer group, which holds both kinds of member during an online migration.
- * The generation ID is the member epoch, and there is no leader.
+ * Handles classic protocol members of a consumer group, which holds both kinds of member during an online
+ * migration. The generation ID is the member epoch, and there is no leader.
  * @see Kafka's `GroupMetadataManager.classicGroup*ToConsumerGroup` methods
  */
 import { requireNonNull } from '#core/base/assert.ts';
@@ -70,7 +70,10 @@ function validateJoin(
   return group.supportsClassicProtocols(protocolType, protocols) ? undefined : 'INCONSISTENT_GROUP_PROTOCOL';
 }
 
-/** Finds or creates the joining member. A static member without a member ID replaces the owner of its instance ID. */
+/**
+ * Finds or creates the joining member. A static member without a member ID replaces the owner of its instance
+ * ID.
+ */
 function getOrCreateMember(
   group: ConsumerGroup,
   request: JoinRequest,
@@ -105,7 +108,9 @@ function mergeJoinRequest(
   };
 }
 
-/** Applies a join like a ConsumerGroupHeartbeat, but may also downgrade the group. Returns the updated member. */
+/**
+ * Applies a join like a ConsumerGroupHeartbeat, but may also downgrade the group. Returns the updated member.
+ */
 function applyJoin(
   context: ConsumerContext,
   change: MemberChange,
@@ -183,7 +188,9 @@ function buildJoinResponse({ memberId, memberEpoch, classic }: ConsumerMember): 
   };
 }
 
-/** Returns the member's first protocol. The choice has no effect, because the broker computes the assignment. */
+/**
+ * Returns the member's first protocol. The choice has no effect, because the broker computes the assignment.
+ */
 function getProtocolName(classic: ConsumerMember['classic']): string {
   return requireNonNull(classic?.supportedProtocols[0], 'protocol of a classic member').name;
 }
@@ -218,7 +225,10 @@ export function handleClassicSync(
   return draft.build({ error: 'NONE', protocolType, protocolName, assignment });
 }
 
-/** Handles Heartbeat from a classic member of a consumer group. Returns REBALANCE_IN_PROGRESS if it must rejoin. */
+/**
+ * Handles Heartbeat from a classic member of a consumer group. Returns REBALANCE_IN_PROGRESS if it must
+ * rejoin.
+ */
 export function handleClassicHeartbeat(
   context: ConsumerContext,
   group: ConsumerGroup,

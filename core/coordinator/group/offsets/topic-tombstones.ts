@@ -15,7 +15,8 @@ export function createTopicTombstones(
   topics: TopicImage,
 ): GroupRecord[] {
   const deletedNames = new Set(deletedTopics.values());
-  // Transactional commits have no topic ID, so they are kept if they could belong to a new topic with the same name.
+  // Transactional commits have no topic ID, so they are kept if they could belong to a new topic with the
+  // same name.
   const matchesDeletedTopic = ({
     topic,
     entry,

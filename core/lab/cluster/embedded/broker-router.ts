@@ -41,9 +41,10 @@ export class BrokerRouter {
   }
 
   /**
-   * Returns the leader's replica or, without a leader, that of the previous one. Returns undefined while the partition is being
-   * created and once it is deleted.
-   * @param nodeIds The brokers to search instead.
+   * Returns the leader's replica or, without a leader, that of the previous one. Returns undefined while the
+   * partition is being created and once it is deleted.
+   * @param nodeIds The brokers to search, in order. Defaults to the leader, the last leader and the other
+   * replicas.
    */
   findReplica(partition: TopicPartition, nodeIds?: readonly number[]): Replica | undefined {
     const { metadata } = this;
@@ -71,7 +72,10 @@ export class BrokerRouter {
       );
   }
 
-  /** Returns the current or last coordinator of a key in an internal topic, or undefined if the topic does not exist yet. */
+  /**
+   * Returns the current or last coordinator of a key in an internal topic, or undefined if the topic does not
+   * exist yet.
+   */
   findCoordinator(topic: string, key: string): BrokerNode | undefined {
     const count = this.metadata.topic(topic)?.partitionCount;
     return count === undefined

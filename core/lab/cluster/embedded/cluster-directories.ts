@@ -1,6 +1,6 @@
 /**
- * A data directory holds the logs for one broker count. The logs for another count are in a sibling directory, because Kafka
- * rejects a log directory that contains an unknown folder.
+ * A data directory holds the logs for one broker count. The logs for another count are in a sibling
+ * directory, because Kafka rejects a log directory that contains an unknown folder.
  */
 import type { Disk } from '#core/base/disk.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
@@ -22,8 +22,8 @@ export function readBrokerCount(disk: Disk, directory: string): BrokerCount | un
 }
 
 /**
- * Returns the directory in which `brokerCount` brokers run. If it is a sibling, the data directory is locked until `release` is
- * called, because the lab keeps its settings there.
+ * Returns the directory in which `brokerCount` brokers run. If it is a sibling, the data directory is locked
+ * until `release` is called, because the lab keeps its settings there.
  * @throws {LogDirectoryError} If another lab or broker uses the data directory.
  */
 export function claimClusterDirectory(

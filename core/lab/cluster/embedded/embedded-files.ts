@@ -62,7 +62,10 @@ export function createEmbeddedFiles(
   };
 }
 
-/** Presents the leaders' logs as those of a single broker with the identity of the first. */
+/**
+ * Presents the leaders' logs as those of a single broker with the node ID and directory ID of the first
+ * broker.
+ */
 function toLeaderLogs(router: BrokerRouter, directory: string): LiveLogs {
   const { clusterId, nodeId, directoryId } = (router.nodes[0] ?? router.anyNode).broker.logs;
   return {
@@ -88,13 +91,15 @@ async function holdLogs({ broker, state }: BrokerNode): Promise<Cancel> {
 }
 
 /**
- * Returns true if a topic's logs have data batches from a later leader epoch than the first. Every broker start bumps the leader
- * epochs, so these may have been written after the lab that created the topic had exited.
+ * Returns true if a topic's logs have data batches from a later leader epoch than the first. Every broker
+ * start bumps the leader epochs, so these may have been written after the lab that created the topic had
+ * exited.
  */
 function hasRecordsAfterFirstEpoch(logs: readonly PartitionLog[]): boolean {
   const topicEpoch = Math.max(...logs.map(({ leaderEpoch }) => leaderEpoch));
   return logs.some((log) => {
-    // A partition with a lower leader epoch than the others may have been added after a restart, so all its records count.
+    // A partition with a lower leader epoch than the others may have been added after a restart, so all its
+    // records count.
     const firstRunEndOffset =
       log.leaderEpoch < topicEpoch ? 0 : log.endOffsetForEpoch(INITIAL_LEADER_EPOCH).endOffset;
     const fromOffset = Math.max(firstRunEndOffset, log.logStartOffset);

@@ -19,7 +19,10 @@ interface CoordinatorReader<Item> {
   read(broker: Broker, id: string): Item | undefined | typeof UNAVAILABLE;
 }
 
-/** The transactional IDs or groups of all brokers. While a coordinator is unavailable, its items keep their last listed state. */
+/**
+ * The transactional IDs or groups of all brokers. While a coordinator is unavailable, its items keep their
+ * last listed state.
+ */
 class CoordinatorState<Item> {
   readonly #router: BrokerRouter;
   readonly #reader: CoordinatorReader<Item>;
@@ -77,7 +80,10 @@ function createGroupReader(router: BrokerRouter): CoordinatorReader<GroupView> {
   };
 }
 
-/** Creates the metadata of the embedded brokers, read from the controller and from each leader and coordinator. */
+/**
+ * Creates the metadata of the embedded brokers, read from the controller and from each leader and
+ * coordinator.
+ */
 export function createEmbeddedMetadata(router: BrokerRouter): ClusterMetadata {
   const transactions = new CoordinatorState(router, TRANSACTION_READER);
   const groups = new CoordinatorState(router, createGroupReader(router));

@@ -1,9 +1,12 @@
 import type { ReplicaCell, ReplicaDiagramView, StoredCell } from '#core/lab-api/views/replica-views.ts';
 import type { Ack, ReplicaLog, ReplicaReplay, ReplicatedBatch } from './replica-replay.ts';
 
-/** The columns at the end of the log. A replica's last record, its first truncated one and a lost one get further columns. */
+/**
+ * The number of columns for the end of the log. Each replica's last record and first truncated record, and
+ * the first lost record, get extra columns.
+ */
 const TAIL_COLUMNS = 6;
-/** The latest responses shown per offset. Retries and leader changes can cause any number. */
+/** The maximum number of responses shown per offset. Retries and leader changes can cause any number. */
 const ACKS_PER_COLUMN_MAX = 2;
 
 /** Chooses the columns of a replica diagram, and converts the batches in them to cells. */
@@ -13,7 +16,7 @@ export class ReplicaCells {
   readonly #leaderLog: ReplicaLog;
   readonly #onLeader: ReadonlySet<ReplicatedBatch>;
   readonly #acknowledged: ReadonlyMap<ReplicatedBatch, Ack>;
-  /** The acknowledged batches that were lost in the latest leader epoch that lost any. */
+  /** The ACKs of the lost batches, limited to the leader epoch of the most recent one. */
   readonly #lost: readonly Ack[];
 
   constructor(replay: ReplicaReplay, leaderLog: ReplicaLog) {
@@ -142,7 +145,7 @@ export class ReplicaCells {
   }
 
   #isOnLeader(batch: ReplicatedBatch): boolean {
-    // The leader's copy of a batch can precede the recorded events only if the original append does.
+    // Assume that the leader has a batch that was appended before the first recorded event.
     return this.#onLeader.has(batch) || batch.append === undefined;
   }
 

@@ -16,7 +16,7 @@ export interface ReplicatedBatch {
   readonly records: readonly RecordPreview[];
 }
 
-/** The part of a replica's log that the events reveal. */
+/** The part of a replica's log that is known from the recorded events. */
 export class ReplicaLog {
   logStartOffset = 0;
   logEndOffset: number | null = null;
@@ -65,18 +65,27 @@ function isLogEvent(event: AnyEvent): event is LogEvent {
   return event.type.startsWith('log.') || event.type.startsWith('replica.');
 }
 
-/** Rebuilds the replicas of one partition, and the responses to its producers and consumers. The events bound its memory. */
+/**
+ * Rebuilds the replicas of one partition, and the responses to its producers and consumers. Its memory use is
+ * bounded by the number of events.
+ */
 export class ReplicaReplay {
   /** By node ID. */
   readonly logs = new Map<number, ReplicaLog>();
   readonly acks: Ack[] = [];
-  /** The batches returned to consumers, and whether only read_committed consumers fetched them. Undefined without a consumer. */
+  /**
+   * The batches returned to consumers, and whether only read_committed consumers fetched them. Undefined
+   * without a consumer.
+   */
   fetched: Map<ReplicatedBatch, boolean> | undefined;
   requiredAcks: number | null = null;
   rejection: ReplicaDiagramView['rejection'] = null;
   /** The current leader, or the last one if there is none. */
   lastLeader = NONE;
-  /** The highest high watermark since the last unclean election. A new leader's own one can be lower for a while. */
+  /**
+   * The highest high watermark since the last unclean election. A new leader's high watermark can be lower
+   * for a while.
+   */
   committedOffset = 0;
   /** True if the events include the creation of the partition. */
   isComplete = false;
@@ -101,7 +110,7 @@ export class ReplicaReplay {
 
   apply(event: AnyEvent): void {
     const { type, data, nodeId = NONE } = event;
-    if (type === 'frame.received' && data.batches.some(this.#isOwn)) {
+    if (type === 'frame.received' && data.batches.some(this.#matchesPartition)) {
       this.#open.set(data.frame, { request: data, nodeId });
       if (this.#isTracked(data.clientId)) this.requiredAcks = data.acks ?? null;
     } else if (type === 'frame.exchanged') this.#onExchanged(data, nodeId);
@@ -109,8 +118,9 @@ export class ReplicaReplay {
       this.#abandon(({ request }) => request.connection === data.connection);
     else if (type === 'broker.stopped' || (type === 'broker.stateChanged' && data.isKill))
       this.#abandon((open) => open.nodeId === nodeId);
-    else if (type === 'partition.changed' && this.#isOwn(data)) this.#onChanged(data);
-    else if (nodeId !== NONE && isLogEvent(event) && this.#isOwn(event.data)) this.#applyToLog(event, nodeId);
+    else if (type === 'partition.changed' && this.#matchesPartition(data)) this.#onChanged(data);
+    else if (nodeId !== NONE && isLogEvent(event) && this.#matchesPartition(event.data))
+      this.#applyToLog(event, nodeId);
   }
 
   #onChanged({ leader, replicas, cause, isUnclean }: EventPayload<'partition.changed'>): void {
@@ -126,7 +136,7 @@ export class ReplicaReplay {
     switch (type) {
       case 'log.appended': {
         const { baseOffset, lastOffset, leaderEpoch = 0, frame } = data;
-        const records = this.#open.get(frame)?.request.batches.find(this.#isOwn)?.records ?? [];
+        const records = this.#open.get(frame)?.request.batches.find(this.#matchesPartition)?.records ?? [];
         const batch = { baseOffset, lastOffset, leaderEpoch, append: data, records };
         this.#batches.set(`${leaderEpoch} ${baseOffset}`, batch);
         log.append(batch);
@@ -181,7 +191,7 @@ export class ReplicaReplay {
     const open = this.#open.get(frame);
     this.#open.delete(frame);
     if (!this.#isTracked(clientId)) return;
-    const range = fetched?.ranges.find(this.#isOwn);
+    const range = fetched?.ranges.find(this.#matchesPartition);
     if (fetched !== undefined && range !== undefined) {
       this.fetched ??= new Map();
       for (const batch of this.getLog(nodeId).read(range.fromOffset, range.toOffset))
@@ -189,7 +199,7 @@ export class ReplicaReplay {
     }
     if (open === undefined) return;
     const { ack } = open;
-    const errorCode = data.partitionErrors.find(this.#isOwn)?.errorCode ?? 0;
+    const errorCode = data.partitionErrors.find(this.#matchesPartition)?.errorCode ?? 0;
     this.rejection = ack === undefined && errorCode !== 0 ? { frame, errorCode } : null;
     if (ack?.status !== 'waiting') return;
     ack.errorCode = errorCode;
@@ -209,5 +219,5 @@ export class ReplicaReplay {
       : this.#clientIds.includes(clientId ?? '');
   }
 
-  readonly #isOwn = (other: TopicPartition): boolean => isSamePartition(other, this.#partition);
+  readonly #matchesPartition = (other: TopicPartition): boolean => isSamePartition(other, this.#partition);
 }

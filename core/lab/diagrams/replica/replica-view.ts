@@ -11,8 +11,10 @@ import { ReplicaReplay } from './replica-replay.ts';
 const COORDINATOR_ROLES = ['transactionCoordinator', 'groupCoordinator'] as const;
 
 /**
- * Builds the replica diagram of one partition of the scope's first topic from recorded events, in linear time.
- * @param live Supplies the current leader, ISR, offsets and broker states if the diagram follows the latest events.
+ * Builds the replica diagram of one partition of the scope's first topic from recorded events, in linear
+ * time.
+ * @param live Supplies the current leader, ISR, offsets and broker states if the diagram follows the latest
+ * events.
  * @returns Null if the partition does not exist at that position, or the cluster has one broker.
  */
 export async function buildReplicaView(
@@ -55,7 +57,7 @@ export async function buildReplicaView(
         nodeId,
         // A recording begins with every broker running.
         state: brokerState ?? (isComplete ? 'running' : null),
-        coordinates: COORDINATOR_ROLES.filter((role) => cluster.listBrokers(role).includes(nodeId)),
+        coordinatorRoles: COORDINATOR_ROLES.filter((role) => cluster.listBrokers(role).includes(nodeId)),
         logEndOffset: replay.getLog(nodeId).logEndOffset,
         cells: cells.listStored(replay.getLog(nodeId)),
       })),

@@ -6,7 +6,10 @@ import type { ClusterReplay } from '../cluster-replay.ts';
 import type { ExchangeReplay } from './exchange-replay.ts';
 import type { Participants } from './participants.ts';
 
-/** Turns the state changes of several brokers, and the leader changes that affect the participants, into notes. */
+/**
+ * Turns the state changes of several brokers, and the leader changes that affect the participants, into
+ * notes.
+ */
 export class FailoverReplay {
   readonly #items: SequenceItem[];
   readonly #participants: Participants;
@@ -14,11 +17,14 @@ export class FailoverReplay {
   readonly #exchanges: ExchangeReplay;
   /** By node ID and partition name. */
   readonly #logEndOffsets = new Map<string, number>();
-  /** The offsets that the leaders appended since the first recorded event, by partition name. The end is exclusive. */
+  /**
+   * The offsets that the leaders appended since the first recorded event, by partition name. The end is
+   * exclusive.
+   */
   readonly #appended = new Map<string, { readonly start: number; end: number }>();
 
   /**
-   * @param items Receives the items.
+   * @param items The list to which the notes are appended.
    * @param cluster Must receive each event after this object, so that it still has the previous state.
    */
   constructor(

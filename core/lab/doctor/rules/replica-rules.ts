@@ -1,4 +1,7 @@
-/** Rules about the leaders and in-sync replicas of a cluster. Each reports a topic once, and a partition matches at most one. */
+/**
+ * Rules about the leaders and in-sync replicas of a cluster. Each reports a topic once, and a partition
+ * matches at most one.
+ */
 import { groupBy } from '#core/base/group-by.ts';
 import { verbatim } from '#core/base/message.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';

@@ -13,7 +13,9 @@ import { sendRawRequest } from '../raw-request.ts';
 import type { ScenarioContext } from '../runner/scenario-context.ts';
 import { createOrders, getStatePartition } from '../transactions/transaction-helpers.ts';
 
-/** Creates a topic with three replicas. The first broker leads it, and the second takes over after a failure. */
+/**
+ * Creates a topic with three replicas. The first broker leads it, and the second takes over after a failure.
+ */
 export function createReplicatedTopic(
   context: ScenarioContext,
   name: string,
@@ -30,12 +32,17 @@ export function getPartition(context: ScenarioContext, topic: string, partition 
   return requireNonNull(context.partitions(topic)[partition], `partition ${partition} of ${topic}`);
 }
 
-/** Sends one record whose key and value are `key`. Resolves with `NONE` or the name of the error from send(). */
+/**
+ * Sends one record whose key and value are `key`. Resolves with `NONE` or the name of the error from send().
+ */
 export function sendKey(process: LabProcess, key: string): Promise<string> {
   return markHandled(awaitOutcome(send(process, createOrders(0, key))));
 }
 
-/** Waits until every in-sync replica has the leader's whole log, which must have at least `recordCount` records. */
+/**
+ * Waits until every in-sync replica has the leader's whole log, which must have at least `recordCount`
+ * records.
+ */
 export async function waitForReplication(
   context: ScenarioContext,
   topic: string,
@@ -70,7 +77,10 @@ export function getCoordinatorPartition(context: ScenarioContext, transactionalI
   return getPartition(context, TRANSACTION_STATE, getStatePartition(context, transactionalId));
 }
 
-/** Creates __transaction_state with a FindCoordinator request, and returns the brokers in the order in which they would coordinate an ID. */
+/**
+ * Creates __transaction_state with a FindCoordinator request, and returns the brokers in the order in which
+ * they would coordinate an ID.
+ */
 export async function listCoordinators(
   context: ScenarioContext,
   transactionalId: string,

@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** The replicas of one partition, between the ACKs to its producers and the records that its consumers fetched. */
+  /**
+   * The replicas of one partition, between the ACKs to its producers and the records that its consumers
+   * fetched.
+   */
   import type { Snippet } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';

@@ -41,7 +41,7 @@
   {#if role !== 'none'}
     <Chip glyph={membership === 'isr' ? 'holds' : 'waiting'} label={t(`replica.membership.${membership}`)} />
   {/if}
-  {#each broker.coordinates as coordinator (coordinator)}
+  {#each broker.coordinatorRoles as coordinator (coordinator)}
     <Chip label={t(`sequence.role.${coordinator}`)} />
   {/each}
 </div>

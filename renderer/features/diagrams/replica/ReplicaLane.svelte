@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** The log of one replica, with its leader epochs above, and its log end offset and the high watermark below. */
+  /**
+   * The log of one replica, with its leader epochs above, and its log end offset and the high watermark
+   * below.
+   */
   import type { Snippet } from 'svelte';
   import type { ReplicaDiagramView, ReplicaView, StoredCell } from '#core/lab-api/views/replica-views.ts';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';

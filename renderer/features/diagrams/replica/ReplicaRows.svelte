@@ -17,7 +17,7 @@
     readonly onSelect: SelectMark;
   }
 
-  /** The width that the row headers and the loss notice need beside the columns, and the width of a column at full size. */
+  /** The combined width of the row headers and the loss notice. */
   const SIDES_WIDTH_PX = 580;
   const COLUMN_WIDTH_PX = 120;
 

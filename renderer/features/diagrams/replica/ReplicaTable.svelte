@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** The replica diagram as a table: a row for each broker and for each of its records, the ACKs and the fetched records. */
+  /**
+   * The replica diagram as a table: a row for each broker and for each of its records, the ACKs and the
+   * fetched records.
+   */
   import type {
     AckView,
     ReplicaCell,
@@ -31,13 +34,13 @@
   let selectedIndex = $state<number>();
 
   function listBrokerRows(broker: ReplicaView): readonly Row[] {
-    const { nodeId, state, coordinates, cells } = broker;
+    const { nodeId, state, coordinatorRoles, cells } = broker;
     const owner = t('replica.broker', { nodeId });
     const parts = [
       t(`replica.role.${findRole(nodeId, view.leadership)}`),
       t(`replica.membership.${findMembership(nodeId, view.leadership)}`),
       ...(state === null ? [] : [t('replica.state', { state })]),
-      ...coordinates.map((role) => t(`sequence.role.${role}`)),
+      ...coordinatorRoles.map((role) => t(`sequence.role.${role}`)),
       ...listFlags(view, broker).map(({ label }) => label),
     ];
     return [

@@ -22,7 +22,7 @@ export const replicaEn = {
   'replica.offset':
     '{status, select, open {{offsets} · open} committed {{offsets} · committed} aborted {{offsets} · aborted} other {offset {offsets}}}',
   'replica.gap': 'Offsets that are not drawn',
-  'replica.unknownEnd': 'LEO unknown: no recorded event concerns this replica’s log.',
+  'replica.unknownEnd': 'LEO unknown: no events were recorded for this replica’s log.',
   'replica.replication.replicated': 'replicated to the ISR',
   'replica.replication.unreplicated': 'not replicated to the ISR',
   'replica.replication.truncated': 'truncated',
@@ -43,7 +43,7 @@ export const replicaEn = {
     'Broker {nodeId} sent the ACK before the new leader had fetched offset\u00a0{offset}. It truncates its copy when it rejoins as a follower.',
   'replica.loss.truncated': '{record}: acknowledged, then lost',
   'replica.loss.truncated.detail':
-    'Broker {nodeId} truncated its log to match the new leader. No replica has what it acknowledged at offset\u00a0{offset}.',
+    'Broker {nodeId} truncated its log to match the new leader. No replica has the record that it acknowledged at offset\u00a0{offset}.',
   'replica.table.owner': 'client or broker',
   'replica.table.offset': 'offset',
   'replica.table.leaderEpoch': 'leader epoch',

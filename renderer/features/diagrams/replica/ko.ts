@@ -15,9 +15,9 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.role.leader': '리더',
   'replica.role.follower': '팔로워',
   'replica.role.none': '레플리카 없음',
-  'replica.membership.isr': 'ISR 포함',
-  'replica.membership.elr': 'ELR 포함',
-  'replica.membership.none': 'ISR 제외',
+  'replica.membership.isr': 'ISR에 속함',
+  'replica.membership.elr': 'ELR에 속함',
+  'replica.membership.none': 'ISR에 없음',
   'replica.state':
     '{state, select, starting {시작 중} running {실행 중} paused {일시 정지} stopping {종료 중} crashed {강제 종료} other {중지됨}}',
   'replica.epochStart': '리더 에포크 {leaderEpoch}',

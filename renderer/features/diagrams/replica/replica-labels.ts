@@ -40,7 +40,10 @@ export function findMembership(nodeId: number, { isr, elr }: Leadership): 'isr' 
   return elr?.includes(nodeId) ? 'elr' : 'none';
 }
 
-/** Returns the known offsets to mark in a broker's lane: its log end offset and, in the ISR, the high watermark. */
+/**
+ * Returns the known offsets to mark in a broker's lane: its log end offset and, in the ISR, the high
+ * watermark.
+ */
 export function listFlags(
   { highWatermark, leadership }: ReplicaDiagramView,
   { nodeId, logEndOffset }: ReplicaView,
@@ -55,7 +58,7 @@ export function listFlags(
   );
 }
 
-/** Formats a marker, or records by the first one's value, which identifies them better than a key in a narrow cell. */
+/** Returns a cell's label: its marker type or its first record's value. The key is omitted to save space. */
 export function formatCell(
   { marker, record, offset, lastOffset }: ReplicaCell,
   t: Translate,

@@ -1,5 +1,7 @@
 <script lang="ts">
-  /** Inspector panel for a change of a broker's state, of a partition's leader or ISR, or for a truncation. */
+  /**
+   * Inspector panel for a change of a broker's state, of a partition's leader or ISR, or for a truncation.
+   */
   import type { ClusterEventItem } from '#core/lab-api/views/lab-views.ts';
   import { createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';

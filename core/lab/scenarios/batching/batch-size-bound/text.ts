@@ -27,7 +27,7 @@ const en = {
   },
   stepLabels: {
     three: 'Three records',
-    fourth: 'A fourth',
+    fourth: 'Fourth record',
     oversized: '20 KB record',
     many: '500 records',
     large: 'Mixed sizes',
@@ -91,7 +91,7 @@ const ko: typeof en = {
   },
   stepLabels: {
     three: '레코드 3개',
-    fourth: '네 번째',
+    fourth: '4번째 레코드',
     oversized: '20 KB 레코드',
     many: '레코드 500개',
     large: '크기 혼합',

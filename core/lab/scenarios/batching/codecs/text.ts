@@ -10,9 +10,10 @@ const en = {
   },
   title: 'Comparing compression types',
   intro:
-    'Three JSON records are sent with and without compression. Then each compression.type is measured on a 16 KB block of JSON.',
+    'Three JSON records are sent with and without compression. Then each compression.type is measured on a 16 KiB block of JSON.',
   result: 'gzip and zstd compress more. lz4 and snappy compress faster.',
-  cause: 'All four remove repetition. gzip and zstd also spend time on giving frequent bytes shorter codes.',
+  cause:
+    'All four remove repetition. gzip and zstd also give frequent bytes shorter codes, which takes time.',
   keywords: ['codec', 'compression format', 'bandwidth'],
   panels: {
     plain: { title: 'Uncompressed' },
@@ -20,14 +21,14 @@ const en = {
   },
   charts: {
     ratio: { title: 'Compression ratio (higher is better)', unit: 'original size / compressed size' },
-    micros: { title: 'Shortest time to compress 16 KB', unit: 'µs' },
+    micros: { title: 'Shortest time to compress 16 KiB', unit: 'µs' },
   },
   stepLabels: { records: 'Three records', compress: 'Send', measure: 'Size', compare: 'Speed' },
   steps: {
     records: 'Both producers collect the same three JSON records in a batch.',
     compress:
       'The batch is compressed as a whole: {plainBytes, number} bytes become {compressedBytes, number} bytes.',
-    measure: 'Each compression type compresses the same 16 KB of JSON.',
+    measure: 'Each compression type compresses the same 16 KiB of JSON.',
     compare: 'gzip and zstd take more time for their higher ratio.',
   },
   checks: {
@@ -63,7 +64,7 @@ const ko: typeof en = {
   },
   title: '압축 방식 비교',
   intro:
-    'JSON 레코드 3개를 압축 없이, 그리고 압축해서 보냅니다. 이어서 16 KB JSON 블록으로 compression.type별 성능을 측정합니다.',
+    'JSON 레코드 3개를 압축 없이, 그리고 압축해서 보냅니다. 이어서 16 KiB JSON 블록으로 compression.type별 성능을 측정합니다.',
   result: 'gzip과 zstd는 더 작게, lz4와 snappy는 더 빠르게 압축합니다.',
   cause: '넷 모두 반복을 제거합니다. gzip과 zstd는 시간을 더 들여 자주 나오는 바이트를 짧게 인코딩합니다.',
   keywords: ['코덱', '압축 포맷', '압축 타입', '대역폭'],
@@ -73,14 +74,14 @@ const ko: typeof en = {
   },
   charts: {
     ratio: { title: '압축률(높을수록 좋음)', unit: '원본 크기 / 압축 후 크기' },
-    micros: { title: '16 KB를 압축하는 최소 시간', unit: 'µs' },
+    micros: { title: '16 KiB를 압축하는 최소 시간', unit: 'µs' },
   },
   stepLabels: { records: '레코드 3개', compress: '전송', measure: '크기', compare: '속도' },
   steps: {
     records: '두 프로듀서가 같은 JSON 레코드 3개를 배치에 담습니다.',
     compress:
       '배치를 통째로 압축해 {plainBytes, number}바이트가 {compressedBytes, number}바이트로 줄어듭니다.',
-    measure: '같은 16 KB JSON을 압축 방식별로 압축합니다.',
+    measure: '같은 16 KiB JSON을 압축 방식별로 압축합니다.',
     compare: '압축률이 높은 gzip과 zstd는 시간이 더 걸립니다.',
   },
   checks: {

@@ -73,8 +73,8 @@ const ko: typeof en = {
   keywords: ['최대 메시지 크기', '큰 메시지', '1MB'],
   panels: {
     client: { title: '기본 제한' },
-    broker: { title: '프로듀서 제한을 올림' },
-    topic: { title: '토픽 제한을 낮춤' },
+    broker: { title: '프로듀서 크기 제한 올림' },
+    topic: { title: '토픽 크기 제한 낮춤' },
   },
   stepLabels: { client: '기본 제한', broker: '제한 올리기', topic: '토픽 제한' },
   steps: {

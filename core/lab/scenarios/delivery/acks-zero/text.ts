@@ -23,7 +23,7 @@ const en = {
   stepLabels: { frames: 'Send one record', load: 'Measure' },
   steps: {
     frames: 'The record is stored with acks=0 and with acks=all, but acks=0 gets no response.',
-    load: 'Each gets the same load on three brokers. acks=all also waits for two followers.',
+    load: 'Each setting is measured on three brokers. acks=all also waits for two followers.',
   },
   checks: {
     answers0: 'acks=0: Produce responses',
@@ -71,7 +71,7 @@ const ko: typeof en = {
   parameters: { error: '첫 요청의 오류' },
   stepLabels: { frames: '레코드 전송', load: '측정' },
   steps: {
-    frames: 'acks=0과 acks=all 모두 저장되지만 acks=0에는 응답이 없습니다.',
+    frames: '두 설정 모두 레코드는 저장되지만 acks=0에는 응답이 없습니다.',
     load: '브로커 3대에 같은 부하를 보냅니다. acks=all은 팔로워 2대의 복제까지 기다립니다.',
   },
   checks: {

@@ -16,7 +16,7 @@ const en = {
     'Each batch must start at the last sequence number plus 1. Only the first batch of a new PID is exempt.',
   keywords: ['sequence number', 'sequence gap', 'OutOfOrderSequenceException', 'idempotence'],
   parameters: { sequence: 'Sequence number of the third batch' },
-  stepLabels: { next: 'Send 0–2', gap: 'Third batch', fill: 'Send 3', unknown: 'New PID' },
+  stepLabels: { next: 'Sequence 0–2', gap: 'Third batch', fill: 'Sequence 3', unknown: 'New PID' },
   steps: {
     next: 'Sequence numbers 0, 1 and 2 are sent in two batches.',
     gap: 'Sequence number 4 is rejected, because 3 is missing.',
@@ -61,7 +61,7 @@ const ko: typeof en = {
   cause: '배치는 마지막 시퀀스 번호 + 1로 시작해야 합니다. 새 PID의 첫 배치만 예외입니다.',
   keywords: ['시퀀스 번호', '메시지 번호', '순서 오류', '멱등성'],
   parameters: { sequence: '세 번째 배치의 시퀀스 번호' },
-  stepLabels: { next: '0~2 전송', gap: '세 번째 배치', fill: '3 전송', unknown: '새 PID' },
+  stepLabels: { next: '시퀀스 0~2', gap: '세 번째 배치', fill: '시퀀스 3', unknown: '새 PID' },
   steps: {
     next: '시퀀스 번호 0, 1, 2를 배치 2개로 보냅니다.',
     gap: '3이 빠졌으므로 시퀀스 번호 4는 거부됩니다.',

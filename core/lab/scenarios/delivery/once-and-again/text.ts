@@ -76,7 +76,7 @@ const ko: typeof en = {
   panels: { idempotent: { title: '멱등성만 사용' }, transactional: { title: '트랜잭션 사용' } },
   parameters: { crashes: 'ACK 전 강제 종료 횟수' },
   observation:
-    '같은 레코드를 멱등성만 쓰면 {idempotentCopies}번, 트랜잭션을 쓰면 {transactionalCopies}번 읽습니다.',
+    '컨슈머는 같은 레코드를 멱등성만 켜면 {idempotentCopies}번, 트랜잭션을 쓰면 {transactionalCopies}번 읽습니다.',
   stepLabels: {
     idempotent: '강제 종료',
     restart: '재전송',

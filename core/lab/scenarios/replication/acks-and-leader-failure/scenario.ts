@@ -18,7 +18,10 @@ import { text } from './text.ts';
 const LEADER = 1;
 const REPLICATED_KEYS = ['A', 'B', 'C'];
 
-/** Claim C44: the leader is killed while it has the only copy of a record, first with acks=1 and then with acks=all. */
+/**
+ * Claim C44: the leader is killed while it has the only copy of a record, first with acks=1 and then with
+ * acks=all.
+ */
 export const acksAndLeaderFailure: Scenario = {
   id: 'acks-and-leader-failure',
   chapter: 'replication',

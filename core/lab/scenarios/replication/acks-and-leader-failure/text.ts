@@ -72,7 +72,7 @@ const ko: typeof en = {
       statement:
         '리더에 장애가 나면 acks=1에서는 ACK를 받은 레코드도 유실될 수 있지만, acks=all에서는 유실되지 않습니다.',
       short: 'acks=all은 리더 장애에도 유실 없음',
-      note: 'acks=all은 ISR에 속한 레플리카만 기다리므로, 복제본을 보장하려면 min.insync.replicas가 2 이상이어야 합니다. 시퀀스 번호, 커밋 결정, 프로듀서 에포크도 같은 방식으로 복제되어 페일오버 뒤에도 유지됩니다.',
+      note: 'acks=all은 ISR에 속한 레플리카만 기다리므로, 사본을 2개 이상 보장하려면 min.insync.replicas가 2 이상이어야 합니다. 시퀀스 번호, 커밋 결정, 프로듀서 에포크도 같은 방식으로 복제되어 페일오버 뒤에도 유지됩니다.',
     },
   },
   title: 'acks와 리더 장애',

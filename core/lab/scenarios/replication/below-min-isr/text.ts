@@ -39,7 +39,7 @@ const en = {
     options: {
       stored: {
         label: 'Stores and acknowledges it',
-        reason: 'It would with min.insync.replicas=1, and the record would have a single copy.',
+        reason: 'That happens with min.insync.replicas=1, and the record would have a single copy.',
       },
       waits: {
         label: 'Stores it and waits for a follower',
@@ -56,10 +56,10 @@ const ko: typeof en = {
     '레플리카가 3개이고 min.insync.replicas=2인 파티션에 acks=all 프로듀서가 재시도 없이 레코드를 보냅니다. 그동안 팔로워를 하나씩 강제 종료합니다.',
   result: 'ISR에 리더만 남자, 리더는 C를 저장하지 않고 거부했습니다.',
   cause:
-    'acks=all은 ISR만 기다립니다. min.insync.replicas는 사본이 하나뿐인 레코드에 ACK를 보내지 않게 합니다.',
+    'acks=all은 ISR의 복제만 기다립니다. min.insync.replicas는 사본이 하나뿐인 레코드에 ACK를 보내지 않게 합니다.',
   observation:
     '브로커가 1대 남았을 때 C의 send()는 {outcome, select, NONE {성공했습니다} other {{outcome} 오류로 실패했습니다}}. 컨슈머가 받은 레코드는 {consumed, select, none {없습니다} other {{consumed}입니다}}.',
-  keywords: ['최소 ISR', '동기화된 레플리카', '가용성', '복제 계수', '리플리케이션 팩터'],
+  keywords: ['최소 ISR', '동기화된 레플리카', '가용성', '복제 팩터', '복제 계수', '리플리케이션 팩터'],
   parameters: { minIsr: 'min.insync.replicas' },
   stepLabels: {
     three: 'A 전송',
@@ -76,12 +76,12 @@ const ko: typeof en = {
     recover: '브로커 2가 ISR에 복귀한 뒤 애플리케이션이 C를 다시 보내면 저장됩니다.',
   },
   checks: {
-    three: 'ISR이 3개일 때 send() 오류',
-    two: 'ISR이 2개일 때 send() 오류',
+    three: 'ISR 크기가 3일 때 send() 오류',
+    two: 'ISR 크기가 2일 때 send() 오류',
     isr: '팔로워를 모두 종료한 뒤의 ISR(브로커 ID)',
-    one: 'ISR이 1개일 때 send() 오류',
+    one: 'ISR 크기가 1일 때 send() 오류',
     stored: '리더의 로그에 있는 레코드',
-    readable: 'ISR이 1개일 때 컨슈머가 읽은 레코드',
+    readable: 'ISR 크기가 1일 때 컨슈머가 읽은 레코드',
     recovered: '브로커 2가 복귀한 뒤의 send() 오류',
   },
   question: {

@@ -7,7 +7,10 @@ import { createOrders } from '../../transactions/transaction-helpers.ts';
 import { createReplicatedTopic, getPartition, killBroker, sendKey } from '../replication-helpers.ts';
 import { text } from './text.ts';
 
-/** Claim C44: followers rebuild the producer state from the batches that they fetch, so a new leader detects a retry. */
+/**
+ * Claim C44: followers rebuild the producer state from the batches that they fetch, so a new leader detects a
+ * retry.
+ */
 export const failoverRetry: Scenario = {
   id: 'failover-retry',
   chapter: 'replication',

@@ -17,7 +17,10 @@ import {
 } from '../replication-helpers.ts';
 import { text } from './text.ts';
 
-/** Claim C44: PrepareCommit is replicated before EndTxn is acknowledged, so a new coordinator completes the commit. */
+/**
+ * Claim C44: PrepareCommit is replicated before EndTxn is acknowledged, so a new coordinator completes the
+ * commit.
+ */
 export const preparedCommitFailover: Scenario = {
   id: 'prepared-commit-failover',
   chapter: 'replication',

@@ -18,7 +18,7 @@ const en = {
   },
   steps: {
     stall: 'The producer sends two records and stalls before it commits.',
-    replace: 'A second instance raises the epoch, which aborts them. It commits the same orders.',
+    replace: 'A second instance raises the epoch, aborting both records, and commits the same orders.',
     kill: 'Broker {killed} is killed. Broker {successor} becomes leader and coordinator.',
     continue: "Broker {successor} rejects the zombie's Produce and EndTxn requests.",
   },
@@ -65,7 +65,7 @@ const ko: typeof en = {
     options: {
       accepted: {
         label: '쓰기와 커밋 모두 된다',
-        reason: '에포크는 메모리에만 있지 않습니다. 새 브로커가 복제해 둔 두 로그에서 에포크를 읽습니다.',
+        reason: '에포크는 메모리에만 있지 않습니다. 이어받은 브로커가 복제된 두 로그에서 에포크를 읽습니다.',
       },
       coordinator: {
         label: '쓰기만 되고 커밋은 안 된다',

@@ -30,7 +30,7 @@ const en = {
     minute: 'By default, the transaction must end within a minute of its first record.',
   },
   checks: {
-    noTimer: 'State and start time (−1: not started)',
+    noTimer: 'Transaction state and start time (−1: not started)',
     requests: 'Requests for the first record',
     produceVersion: 'Produce version (12 and later add the partition)',
     ongoing: 'State and partitions after the first record',
@@ -82,7 +82,7 @@ const ko: typeof en = {
     minute: '기본 설정에서는 첫 레코드부터 1분 안에 트랜잭션을 끝내야 합니다.',
   },
   checks: {
-    noTimer: '상태와 시작 시각(−1은 시작 전)',
+    noTimer: '트랜잭션 상태와 시작 시각(−1은 시작 전)',
     requests: '첫 레코드를 보낼 때의 요청',
     produceVersion: 'Produce 버전(12부터 파티션 자동 추가)',
     ongoing: '첫 레코드 후의 상태와 파티션',

@@ -77,7 +77,7 @@ const ko: typeof en = {
       },
       aborted: {
         label: '바로 중단된다',
-        reason: 'initTransactions()가 반환되기 전에 코디네이터가 중단합니다.',
+        reason: 'initTransactions()가 반환되기 전에 코디네이터가 트랜잭션을 중단합니다.',
       },
       timeout: { label: '타임아웃까지 남는다', reason: '프로듀서가 재시작하지 않을 때의 동작입니다.' },
     },

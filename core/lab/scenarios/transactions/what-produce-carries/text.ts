@@ -14,7 +14,7 @@ const en = {
   result:
     'The transactional.id is in the request ({requestBytes} B), but not in the stored batch ({batchBytes} B).',
   cause:
-    "The course's claim holds only for the batch. The leader needs the ID in the request to verify the transaction.",
+    'Only the batch lacks the ID. The request contains it so that the leader can verify the transaction.',
   keywords: ['Produce request', 'transactional.id', 'batch header', 'PID', 'epoch', 'sequence number'],
   parameters: { id: 'Suffix of the transactional.id' },
   observation:

@@ -88,7 +88,7 @@ describe('tracing an aborted transaction', () => {
     const view = await traceAbortedBatch();
     expect(findReadCommittedKey(view)).toBe('consumer.committedReceivesAborted');
     const node = view.nodes.find(({ description }) => description.key === 'partition.noAbortedIndex');
-    expect(node?.description.params).toMatchObject({ why: 'gone' });
+    expect(node?.description.params).toMatchObject({ reason: 'missing' });
     expect(findPartitionColumn(view)).toMatchObject({
       reason: { key: 'missing.auxiliaryFiles', params: { files: '.txnindex' } },
     });
@@ -104,7 +104,7 @@ describe('tracing an aborted transaction', () => {
     const view = await traceAbortedBatch();
     expect(findReadCommittedKey(view)).toBe('consumer.committedReceivesAborted');
     const node = view.nodes.find(({ description }) => description.key === 'partition.noAbortedIndex');
-    expect(node?.description.params).toMatchObject({ why: 'cut' });
+    expect(node?.description.params).toMatchObject({ reason: 'truncated' });
   });
 
   it('reports both files when the index and the producer snapshot are missing', async () => {
