@@ -4,6 +4,7 @@
  */
 import type { Disk } from '#core/base/disk.ts';
 import type { Random } from '#core/base/random.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import {
   ClusterFile,
   type ClusterState,
@@ -19,7 +20,12 @@ import {
 } from '#core/log/directory/log-directory.ts';
 import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';
-import { listPartitionStates, withLeader, withPartitionStates } from './partition-state.ts';
+import {
+  listPartitionStates,
+  withLeader,
+  withoutLostReplicas,
+  withPartitionStates,
+} from './partition-state.ts';
 
 /** Returns the log directory of a broker in a cluster with several brokers. */
 export function getBrokerDirectory(directory: string, nodeId: number): string {
@@ -64,7 +70,12 @@ export function openClusterDirectory(
     const topics = state.topics.map((topic) =>
       withPartitionStates(
         topic,
-        listPartitionStates(topic).map((partition) => withLeader(partition, NO_LEADER)),
+        listPartitionStates(topic).map((before, partition) => {
+          const name = partitionName({ topic: topic.name, partition });
+          return withoutLostReplicas(withLeader(before, NO_LEADER), (nodeId) =>
+            disk.exists(`${getBrokerDirectory(directory, nodeId)}/${name}`),
+          );
+        }),
       ),
     );
     const file = new ClusterFile(disk, directory, { ...state, topics });

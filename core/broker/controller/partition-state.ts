@@ -79,6 +79,20 @@ export function withLeader(state: PartitionState, leader: number): PartitionStat
 }
 
 /**
+ * Makes the replicas that have lost their logs ineligible to lead a leaderless partition, unless no
+ * eligible replica would remain. An empty leader would make the other replicas truncate all their records.
+ */
+export function withoutLostReplicas(
+  state: PartitionState,
+  hasLog: (nodeId: number) => boolean,
+): PartitionState {
+  const isr = state.isr.filter(hasLog);
+  const elr = state.elr.filter(hasLog);
+  const lastKnownLeader = [state.lastKnownLeader, ...isr, ...elr].find(hasLog);
+  return lastKnownLeader === undefined ? state : { ...state, isr, elr, lastKnownLeader };
+}
+
+/**
  * Applies a change, removes inactive brokers from the ISR and elects a leader if needed. Returns `before` if
  * nothing changes.
  */

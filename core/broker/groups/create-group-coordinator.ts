@@ -51,6 +51,7 @@ export function createGroupCoordinator(
     log,
     partitionCount: () =>
       metadata.topic(CONSUMER_OFFSETS)?.partitionCount ?? config['offsets.topic.num.partitions'],
+    hasAllTopics: () => metadata.nodeIds.length > 1,
     topics: {
       byName: (name) => metadata.topic(name),
       byId: (id) => metadata.topicById(id),

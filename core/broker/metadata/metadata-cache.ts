@@ -1,3 +1,4 @@
+import type { Cancel } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { TopicOverrides } from '#core/config/broker/topic-config.ts';
 import { EMPTY_CLUSTER_STATE, type StoredTopic } from '#core/log/directory/cluster-file.ts';
@@ -39,6 +40,7 @@ interface TopicEntry {
  */
 export class MetadataCache {
   readonly #nodeId: number;
+  readonly #fencingListeners = new Set<(nodeId: number) => void>();
   #image: MetadataImage = { state: EMPTY_CLUSTER_STATE, brokers: new Map() };
   #byName = new Map<string, TopicEntry>();
   #byId = new Map<string, TopicEntry>();
@@ -60,6 +62,12 @@ export class MetadataCache {
   /** Returns whether a broker is registered and unfenced. */
   isAlive(nodeId: number): boolean {
     return this.broker(nodeId)?.isFenced === false;
+  }
+
+  /** Registers a listener that is called during `update` for each broker that has been fenced. */
+  onFenced(listener: (nodeId: number) => void): Cancel {
+    this.#fencingListeners.add(listener);
+    return () => this.#fencingListeners.delete(listener);
   }
 
   /** Returns all topics in order of creation. */
@@ -89,6 +97,9 @@ export class MetadataCache {
   update(image: MetadataImage): MetadataDelta {
     const previous = this.#image;
     this.#image = image;
+    for (const { nodeId, isFenced } of previous.brokers.values()) {
+      if (!isFenced && !this.isAlive(nodeId)) for (const listener of this.#fencingListeners) listener(nodeId);
+    }
     const hasBrokerChanges = image.brokers !== previous.brokers;
     if (image.state.topics === previous.state.topics) return { changed: [], deleted: [], hasBrokerChanges };
     const changed: MetadataDelta['changed'][number][] = [];

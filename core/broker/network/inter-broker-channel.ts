@@ -1,5 +1,5 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import type { Clock } from '#core/base/clock.ts';
+import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { Network } from '#core/base/network.ts';
 import { formatBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { ClientConnection, type ConnectionContext } from '#core/protocol/client-connection.ts';
@@ -31,6 +31,7 @@ export class InterBrokerChannel {
   readonly #context: ChannelContext;
   readonly #connectionContext: ConnectionContext;
   readonly #connections = new Map<number, Promise<ClientConnection>>();
+  readonly #stopListening: Cancel;
   #isClosed = false;
 
   /** @param purpose The suffix of the client ID, such as `fetcher` in `broker-2-fetcher`. */
@@ -48,6 +49,9 @@ export class InterBrokerChannel {
       topicName: () => undefined,
     };
     context.signal.addEventListener('abort', this.close);
+    // A paused broker keeps its connections open, so its requests would wait for the timeout after its
+    // partitions have moved.
+    this.#stopListening = context.metadata.onFenced((nodeId) => this.#disconnect(nodeId));
   }
 
   /** Returns the version with which an API is sent: the highest that the cluster supports. */
@@ -78,12 +82,16 @@ export class InterBrokerChannel {
   readonly close = (): void => {
     this.#isClosed = true;
     this.#context.signal.removeEventListener('abort', this.close);
-    for (const connecting of this.#connections.values())
-      connecting.then(
-        (connection) => connection.close('NETWORK_EXCEPTION'),
-        () => undefined,
-      );
+    this.#stopListening();
+    for (const nodeId of this.#connections.keys()) this.#disconnect(nodeId);
   };
+
+  #disconnect(nodeId: number): void {
+    this.#connections.get(nodeId)?.then(
+      (connection) => connection.close('NETWORK_EXCEPTION'),
+      () => undefined,
+    );
+  }
 
   #connect(nodeId: number): Promise<ClientConnection> {
     const { clock, network, metadata, timeoutMs } = this.#context;

@@ -140,17 +140,20 @@ export class ReplicaFetcher {
     const nowMs = clock.monotonicMs();
     const changed: FetchPosition[] = [];
     let maxWaitMs = Math.min(WAIT_MS_MAX, Math.ceil(lagMsMax / 2));
-    const forgotten: Partition[] = [];
+    const forgotten = new Map<string, Partition>();
     for (const [key, { partition }] of positions) {
       if (this.#isReady(partition, nowMs)) continue;
       positions.delete(key);
-      forgotten.push(partition);
+      forgotten.set(key, partition);
     }
     for (const [partition, { key }] of this.#partitions) {
       if (!this.#isReady(partition, nowMs)) maxWaitMs = Math.min(maxWaitMs, RETRY_MS);
       else if (!matchesLog(positions.get(key))) {
         const position = getPosition(partition);
         positions.set(key, position);
+        // Without topic IDs, a recreated topic has its predecessor's key, which the leader would remove
+        // after adding it.
+        forgotten.delete(key);
         changed.push(position);
       }
     }
@@ -169,7 +172,7 @@ export class ReplicaFetcher {
         (position, partition) => ({ ...position, partition, partitionMaxBytes: PARTITION_BYTES_MAX }),
       ),
       forgottenTopicsData: groupByTopic(
-        forgotten,
+        [...forgotten.values()],
         (partition) => partition,
         (_, index) => index,
       ),

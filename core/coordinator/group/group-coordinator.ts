@@ -77,6 +77,11 @@ export interface GroupCoordinatorDeps {
   /** Returns the actual partition count of __consumer_offsets. */
   readonly partitionCount: () => number;
   readonly topics: TopicImage;
+  /**
+   * Returns true if a topic that is missing from `topics` must have been deleted, possibly while this
+   * broker was down. That is not so for a single broker, whose directory may be a partial copy.
+   */
+  readonly hasAllTopics?: () => boolean;
   readonly xxh3: Xxh3;
 }
 
@@ -115,7 +120,7 @@ export class GroupCoordinator {
           topics: deps.topics,
           xxh3: deps.xxh3,
           versions: this.#versions,
-          deletedTopics: this.#deletedTopics,
+          deletedTopics: deps.hasAllTopics?.() ? undefined : this.#deletedTopics,
           write: (operation) => this.#runtime.write(partition, operation),
         }),
     });

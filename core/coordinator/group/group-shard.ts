@@ -52,8 +52,8 @@ export interface GroupShardDeps {
   readonly topics: TopicImage;
   readonly xxh3: Xxh3;
   readonly versions: TopicVersions;
-  /** The names of deleted topics, by topic ID. */
-  readonly deletedTopics: ReadonlyMap<string, string>;
+  /** See `createTopicTombstones`. */
+  readonly deletedTopics: ReadonlyMap<string, string> | undefined;
   /** Runs a write operation on this partition. */
   readonly write: <A>(operation: () => CoordinatorResult<GroupRecord, A>) => CoordinatorOutcome<A>;
 }
@@ -170,7 +170,7 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
   /** Writes tombstones for the offsets of deleted topics, retrying while the partition cannot be written. */
   deleteOffsetsOfDeletedTopics(): void {
     const { write, deletedTopics, topics } = this.#deps;
-    if (deletedTopics.size === 0) return;
+    if (deletedTopics?.size === 0) return;
     this.#writeWithRetry(
       'delete offsets',
       () =>

@@ -7,14 +7,15 @@ import type { OffsetStore } from './offset-store.ts';
 
 /**
  * Returns tombstones for every group's committed and pending offsets of deleted topics.
- * @param deletedTopics The names of the deleted topics, by topic ID.
+ * @param deletedTopics The names of the deleted topics, by topic ID. Undefined selects every topic that is
+ * not in `topics`.
  */
 export function createTopicTombstones(
   { groups, offsets }: { readonly groups: GroupTable; readonly offsets: OffsetStore },
-  deletedTopics: ReadonlyMap<string, string>,
+  deletedTopics: ReadonlyMap<string, string> | undefined,
   topics: TopicImage,
 ): GroupRecord[] {
-  const deletedNames = new Set(deletedTopics.values());
+  const deletedNames = deletedTopics && new Set(deletedTopics.values());
   // Transactional commits have no topic ID, so they are kept if they could belong to a new topic with the
   // same name.
   const matchesDeletedTopic = ({
@@ -22,8 +23,8 @@ export function createTopicTombstones(
     entry,
   }: TopicPartition & { readonly entry: OffsetEntry }): boolean =>
     entry.topicId === ZERO_UUID
-      ? deletedNames.has(topic) && topics.byName(topic) === undefined
-      : deletedTopics.has(entry.topicId);
+      ? (deletedNames?.has(topic) ?? true) && topics.byName(topic) === undefined
+      : (deletedTopics?.has(entry.topicId) ?? topics.byId(entry.topicId) === undefined);
   return [...groups.all()].flatMap(({ groupId }) => {
     const topicPartitions = new Map<string, TopicPartition>();
     for (const stored of [...offsets.all(groupId), ...offsets.allPending(groupId)]) {

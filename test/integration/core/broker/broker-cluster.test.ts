@@ -12,6 +12,7 @@ import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { SimNetwork } from '#core/platform/sim/sim-network.ts';
 import { errorName } from '#core/protocol/errors.ts';
+import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
@@ -19,6 +20,7 @@ import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { ApiDefinition, EncodableRequest } from '#core/protocol/schema/api.ts';
 import { buildProduceRequest, TestClient } from '../../../support/broker/broker-harness.ts';
+import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import { SeededRandom } from '../../../support/fakes/seeded-random.ts';
 import { advanceUntilSettled } from '../../../support/fakes/simulated-time.ts';
 
@@ -27,17 +29,19 @@ const CONFIG = { 'replica.lag.time.max.ms': '4000', 'broker.session.timeout.ms':
 
 let options: BrokerClusterOptions;
 let clock: SimClock;
+let disk: FailingDisk;
 let cluster: BrokerCluster;
 let events: AnyEvent[];
 
 beforeEach(async () => {
   clock = new SimClock();
+  disk = new FailingDisk(new NodeDisk());
   events = [];
   const bus = new EventBus(clock);
   bus.subscribe((event) => events.push(event));
   const platform = {
     clock,
-    disk: new NodeDisk(),
+    disk,
     network: new SimNetwork(clock),
     random: new SeededRandom(1),
   };
@@ -66,11 +70,17 @@ async function advanceUntil(read: () => unknown, expected: unknown): Promise<voi
   expect(read()).toEqual(expected);
 }
 
+function createTopic(name: string, replicas: readonly number[], overrides = {}): void {
+  cluster.node(1).broker.topicCreation.create({ name, partitions: 1, overrides, assignments: [replicas] });
+}
+
 function createOrders(): void {
-  const overrides = { 'min.insync.replicas': '2' };
-  cluster
-    .node(1)
-    .broker.topicCreation.create({ name: 'orders', partitions: 1, overrides, assignments: [[1, 2, 3]] });
+  createTopic('orders', [1, 2, 3], { 'min.insync.replicas': '2' });
+}
+
+async function restart(mode: 'clean' | 'crash', change: Partial<BrokerClusterOptions> = {}): Promise<void> {
+  await settle(cluster.close(mode));
+  cluster = await settle(BrokerCluster.start({ ...options, ...change }));
 }
 
 async function request<A extends ApiDefinition>(
@@ -84,8 +94,9 @@ async function request<A extends ApiDefinition>(
 }
 
 async function produce(nodeId: number, value: string, acks = -1): Promise<string> {
-  const batch = buildBatch({ records: [{ timestamp: clock.nowMs(), key: null, value: Buffer.from(value) }] });
-  const { responses } = await request(nodeId, Produce, 11, buildProduceRequest('orders', batch, { acks }));
+  const record = { timestamp: clock.nowMs(), key: Buffer.from('key'), value: Buffer.from(value) };
+  const batch = buildBatch({ records: [record] });
+  const { responses } = await request(nodeId, Produce, 9, buildProduceRequest('orders', batch, { acks }));
   return errorName(responses[0]?.partitionResponses[0]?.errorCode ?? -1);
 }
 
@@ -101,7 +112,8 @@ function readValues(nodeId: number): string {
 }
 
 function getState() {
-  return cluster.controller.image.state.topics[0]?.partitions?.[0] ?? expect.unreachable();
+  const topic = cluster.controller.image.state.topics.find(({ name }) => name === 'orders');
+  return topic?.partitions?.[0] ?? expect.unreachable();
 }
 
 async function awaitReplicas(values: string): Promise<void> {
@@ -197,12 +209,98 @@ describe('replication', () => {
   );
 
   test('Kafka 2.8 replicates without topic IDs and broker epochs', async () => {
-    await settle(cluster.close());
-    cluster = await settle(BrokerCluster.start({ ...options, profile: '2.x' }));
+    await restart('clean', { profile: '2.x' });
     await control('kill 1', 'start 1');
-    const batch = buildBatch({ records: [{ timestamp: clock.nowMs(), key: null, value: Buffer.from('a') }] });
-    await request(2, Produce, 9, buildProduceRequest('orders', batch));
+    await produce(2, 'a');
     await awaitReplicas('a');
+  });
+
+  test('Kafka 2.8 keeps a topic in the fetch session that was recreated while the follower was paused', async () => {
+    await restart('clean', { profile: '2.x' });
+    createTopic('other', [1, 3]);
+    await settle(sleep(clock, 1000));
+    await control('pause 3');
+    // The leader completes the follower's long poll before the deletion.
+    await settle(sleep(clock, 1000));
+    cluster.controller.deleteTopics(['orders']);
+    createOrders();
+    await control('resume 3');
+    expect(await produce(1, 'a')).toBe('NONE');
+  });
+
+  test.each([
+    ['compact', { 'min.cleanable.dirty.ratio': '0.01' }, 'bc'],
+    ['delete', { 'retention.bytes': '1' }, 'c'],
+  ])(
+    'a follower that was down catches up with a log after cleanup.policy=%s',
+    async (policy, configs, values) => {
+      const overrides = { ...configs, 'cleanup.policy': policy, 'segment.ms': '1' };
+      cluster.controller.reconfigureTopics(new Map([['orders', overrides]]));
+      await control('kill 3');
+      for (const value of 'abc') {
+        await produce(1, value);
+        await settle(sleep(clock, 10));
+      }
+      for (const nodeId of [1, 2]) getLog(nodeId).applyRetention();
+      await advanceUntil(() => readValues(1), values);
+      await control('start 3');
+      await awaitReplicas(values);
+    },
+  );
+
+  test.each(['truncate', 'sync'])(
+    'after an unclean election, the previous leader repeats a truncation whose "%s" failed',
+    async (failing) => {
+      await produce(1, 'a');
+      await control('stop 3', 'stop 2', 'start 2');
+      await produce(1, 'x');
+      await control('pause 1', 'kill 2', 'start 3');
+      await advanceUntil(() => getState().leader, -1);
+      cluster.controller.electLeaders('unclean');
+      await produce(3, 'b', 1);
+      let failures = 0;
+      disk.fails = (operation, file) =>
+        operation === failing && /broker-1.orders-0/.test(file) && getLog(1).isTruncating && failures++ === 0
+          ? 'EIO'
+          : undefined;
+      await control('resume 1', 'start 2');
+      await awaitReplicas('ab');
+      await advanceUntil(() => failures > 0 && !getLog(1).isTruncating, true);
+    },
+  );
+});
+
+describe('the coordinators', () => {
+  test('resend a marker as soon as its paused leader is fenced', async () => {
+    createTopic(TRANSACTION_STATE, [2]);
+    const { transactions } = cluster.node(2).broker;
+    const transactionalId = 'payments';
+    const init = { transactionalId, timeoutMs: 60_000, producerId: -1, producerEpoch: -1 };
+    const producer = { transactionalId, ...transactions.initProducerId(init) };
+    transactions.addPartitions({ ...producer, partitions: [ORDERS], clientTransactionVersion: 2 });
+    await control('pause 1');
+    transactions.endTransaction({ ...producer, commit: true, transactionVersion: 2 });
+    await advanceUntil(() => getState().leader, 2);
+    await settle(sleep(clock, 2000));
+    expect(getLog(2).highWatermark).toBe(1);
+  });
+
+  test('delete the offsets of a topic that was deleted and recreated while they were down', async () => {
+    createTopic(CONSUMER_OFFSETS, [3]);
+    createTopic('other', [1]);
+    const group = { groupId: 'billing', generationId: -1, memberId: '', groupInstanceId: null };
+    const offset = { partition: 0, offset: 1, leaderEpoch: -1, metadata: '' };
+    const offsets = ['orders', 'other'].map((topic) => ({ ...offset, topic }));
+    cluster
+      .node(3)
+      .broker.groups.commitOffsets({ ...group, supportsMemberEpochs: false, retentionMs: -1, offsets });
+    await control('kill 3');
+    cluster.controller.deleteTopics(['orders']);
+    createOrders();
+    await control('start 3');
+    expect(cluster.node(3).broker.groups.describeOffsets('billing')?.committed).toMatchObject([
+      { topic: 'other' },
+    ]);
   });
 });
 
@@ -214,10 +312,39 @@ describe('the cluster', () => {
       await produce(2, 'a');
       await control('pause 1', 'pause 3');
       await produce(2, 'b', 1);
-      await settle(cluster.close(mode));
-      cluster = await settle(BrokerCluster.start(options));
+      await restart(mode);
       expect(getState().leader).toBe(2);
       await awaitReplicas('ab');
+    },
+  );
+
+  test.each([
+    ['crash', ['stop 1'], ['stop 2']],
+    ['crash', ['kill 1'], ['kill 3', 'kill 2']],
+    ['clean', ['kill 1'], ['kill 2']],
+  ] as const)(
+    'keeps an acks=all record after a %s shutdown with %j before and %j after it',
+    async (mode, before, after) => {
+      await control(...before);
+      expect(await produce(2, 'a')).toBe('NONE');
+      await control(...after);
+      await restart(mode);
+      await awaitReplicas('a');
+    },
+  );
+
+  test.each([
+    ['crash', 'broker-1', '4.x'],
+    ['crash', 'broker-3', '3.x'],
+    ['clean', 'broker-1/orders-0', '4.x'],
+  ] as const)(
+    'after a %s shutdown, restores a removed %s from the other replicas (%s)',
+    async (mode, removed, profile) => {
+      await produce(1, 'a');
+      await settle(cluster.close(mode));
+      fs.rmSync(path.join(options.directory, removed), { recursive: true });
+      await restart(mode, { profile });
+      await awaitReplicas('a');
     },
   );
 
