@@ -2,7 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { tryListDirectory, tryStat } from './file-access.ts';
-import { baseName, NotALogError, readPartitionDirectory } from './partition-files.ts';
+import { baseName, isBrokerDirectory, NotALogError, readPartitionDirectory } from './partition-files.ts';
 import { pathMessage } from './path-messages.ts';
 
 /**
@@ -26,7 +26,7 @@ export async function findNestedLogDirectories(
   }
   const found = (formatted.length > 0 ? formatted : copied).sort();
   const [first = ''] = found;
-  if (found.length <= 1 || found.every((path) => /\/broker-\d$/.test(path))) return found;
+  if (found.length <= 1 || found.every(isBrokerDirectory)) return found;
   throw new NotALogError(
     pathMessage('path.severalLogDirectories', { name: baseName(parent), count: found.length, first }),
   );

@@ -172,10 +172,22 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
     if (files !== undefined) partitions.push(files);
     yield;
   }
-  if (partitions.length === 0) {
-    throw new NotALogError(pathMessage('path.noPartitions', { path }));
-  }
-  return partitions.sort(comparePartitions);
+  if (partitions.length > 0) return partitions.sort(comparePartitions);
+  const brokers = entries
+    .map(({ name }) => `${trimmed}/${name}`)
+    .filter(isBrokerDirectory)
+    .sort();
+  const [first = ''] = brokers;
+  throw new NotALogError(
+    brokers.length > 1
+      ? pathMessage('path.severalLogDirectories', { name: path, count: brokers.length, first })
+      : pathMessage('path.noPartitions', { path }),
+  );
+}
+
+/** Returns whether a path is named like a broker's log directory within the data directory of a cluster. */
+export function isBrokerDirectory(path: string): boolean {
+  return /\/broker-\d$/.test(path);
 }
 
 /**

@@ -8,6 +8,7 @@ import { BrokerCluster, type BrokerClusterOptions } from '#core/broker/broker-cl
 import { runControlCommand } from '#core/cli/broker-control.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
+import { inspect } from '#core/inspect/inspect.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { SimNetwork } from '#core/platform/sim/sim-network.ts';
@@ -360,6 +361,12 @@ describe('the cluster', () => {
     await request(2, IncrementalAlterConfigs, 1, { resources, validateOnly: false });
     await control('kill 2', 'start 2');
     expect([1, 2, 3].map((nodeId) => getLog(nodeId).config['retention.bytes'])).toEqual([100, 200, 100]);
+  });
+
+  test("has a directory for which the inspector suggests a broker's directory", async () => {
+    await expect(inspect(disk, options.directory).next()).rejects.toThrow(
+      /contains 3 log directories\. Specify one of them, such as .*broker-1\./,
+    );
   });
 
   test('rejects a directory with another broker count and leaves it unchanged', async () => {
