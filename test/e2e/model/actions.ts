@@ -150,7 +150,7 @@ async function addConsumer(context: ModelContext, isolation: LedgerConsumer['iso
 async function stopBroker(context: ModelContext, button: string): Promise<void> {
   const { ui, client, ledger } = context;
   await client.disconnect();
-  await ui.button(button).click();
+  await ui.button(ledger.brokerCount === 1 ? button : button.replace('broker', 'all brokers')).click();
   ledger.brokerState = button === 'Stop broker' ? 'stopped' : 'crashed';
   if (ledger.held === undefined) return;
   // The outage drops the held request.
