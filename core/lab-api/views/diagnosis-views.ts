@@ -1,7 +1,7 @@
 /** The result of diagnosing a log source. `doctor --json` prints the codes and field names, so they are fixed. */
 import type { Message } from '#core/base/message.ts';
 
-/** The checks that need a running cluster. */
+/** The checks that need a running cluster, the most severe first. */
 export const REPLICA_CODES = ['offline-partition', 'below-min-isr', 'under-replicated'] as const;
 
 /** The checks, in the order in which findings of equal severity are listed. */

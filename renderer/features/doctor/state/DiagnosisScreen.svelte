@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The findings for the selected source, followed by the checks that passed or could not run. */
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
-  import { FINDING_CODES, type FindingView, REPLICA_CODES } from '#core/lab-api/views/diagnosis-views.ts';
+  import type { FindingView } from '#core/lab-api/views/diagnosis-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../../i18n/format-errors.ts';
@@ -17,20 +17,14 @@
   import { useDiagnosis } from './diagnosis-store.svelte.ts';
   import FindingCard from './FindingCard.svelte';
   import { formatTitles } from './finding-labels.ts';
+  import { listPassedChecks } from './passed-checks.ts';
 
   const { source } = useLabWindow();
   const diagnosis = useDiagnosis();
   const text = useText();
   const { result, failure, job } = $derived(diagnosis);
   let abortTarget: FindingView['openTransaction'] = $state.raw();
-  const passed = $derived(
-    FINDING_CODES.filter(
-      (code) =>
-        (result?.isLive || !REPLICA_CODES.some((each) => each === code)) &&
-        !result?.findings.some((each) => each.code === code) &&
-        !result?.skipped.some(({ codes }) => codes.includes(code)),
-    ),
-  );
+  const passed = $derived(result ? listPassedChecks(result) : []);
   // File verification is off by default for a live cluster, so skipping it does not make the result partial.
   const isPartial = $derived(
     result?.skipped.some(({ codes }) => !result.isLive || !codes.includes('corrupt-file')),

@@ -1,0 +1,16 @@
+import {
+  type DiagnosisView,
+  FINDING_CODES,
+  type FindingCode,
+  REPLICA_CODES,
+} from '#core/lab-api/views/diagnosis-views.ts';
+
+/** Returns the checks that ran and whose problem does not exist in the source. */
+export function listPassedChecks({ isLive, findings, skipped }: DiagnosisView): FindingCode[] {
+  const found = findings.map(({ code }) => code);
+  const excluded = new Set([...found, ...skipped.flatMap(({ codes }) => codes)]);
+  // A partition is reported only under its most severe problem, but it also has the milder ones.
+  const worst = isLive ? REPLICA_CODES.findIndex((code) => found.includes(code)) : 0;
+  if (worst >= 0) for (const code of REPLICA_CODES.slice(worst)) excluded.add(code);
+  return FINDING_CODES.filter((code) => !excluded.has(code));
+}
