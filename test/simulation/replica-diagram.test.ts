@@ -197,3 +197,21 @@ test('bounds its columns, and reports what evicted events would have shown as un
   expect([leader, successor].map((nodeId) => formatLane(live, nodeId))).toEqual(['LEO 10', 'LEO 1']);
   expect(live).toMatchObject({ isComplete: false, columns: [{ offset: 0, isGap: true }] });
 });
+
+test('does not attribute a record lost with acks=1 to a later producer with acks=all', async () => {
+  const { driver, producer, draw, killLeader } = await startCluster({
+    config: { acks: '1', 'enable.idempotence': 'false' },
+  });
+  await killLeader(producer);
+  await driver.send(await driver.startProducer({ config: { acks: 'all' } }), 'C');
+  expect(await draw()).toMatchObject({ requiredAcks: [1, -1], loss: { recordCount: 1 } });
+});
+
+test('does not mark the coordinator of a producer that writes only to another topic', async () => {
+  const { driver, producer, draw } = await startCluster({});
+  await driver.send(producer, 'A');
+  const other = await driver.startProducer({ topic: 'orders', transactionalId: 'order' });
+  await driver.run(other, 'begin');
+  await driver.send(other, 'B');
+  expect((await draw()).brokers.flatMap(({ coordinatorRoles }) => coordinatorRoles)).toEqual([]);
+});

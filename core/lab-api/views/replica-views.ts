@@ -77,8 +77,8 @@ export type ReplicaDiagramView = {
   readonly columns: readonly { readonly offset: number; readonly isGap: boolean }[];
   readonly brokers: readonly ReplicaView[];
   readonly acks: readonly AckView[];
-  /** The `acks` setting of the latest Produce request; −1 means all. */
-  readonly requiredAcks: number | null;
+  /** The distinct `acks` settings of the Produce requests, in order of first use; −1 means all. */
+  readonly requiredAcks: readonly number[];
   readonly acknowledgedCount: number;
   /** The latest Produce request, if the broker rejected it without appending. */
   readonly rejection: { readonly frame: number; readonly errorCode: number } | null;

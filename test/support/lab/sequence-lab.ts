@@ -30,9 +30,13 @@ export class SequenceLab {
     this.calls = createLabHandlers(sim.lab);
   }
 
-  async startProducer({ transactionalId = null, config }: Partial<ProducerSettings>): Promise<LabProcess> {
+  async startProducer({
+    topic = TOPIC,
+    transactionalId = null,
+    config,
+  }: Partial<ProducerSettings>): Promise<LabProcess> {
     const settings = createProducerSettings({
-      topic: TOPIC,
+      topic,
       transactionalId,
       config: { 'request.timeout.ms': '300', ...config },
     });

@@ -78,7 +78,7 @@ export class ReplicaReplay {
    * without a consumer.
    */
   fetched: Map<ReplicatedBatch, boolean> | undefined;
-  requiredAcks: number | null = null;
+  readonly requiredAcks = new Set<number>();
   rejection: ReplicaDiagramView['rejection'] = null;
   /** The current leader, or the last one if there is none. */
   lastLeader = NONE;
@@ -112,7 +112,7 @@ export class ReplicaReplay {
     const { type, data, nodeId = NONE } = event;
     if (type === 'frame.received' && data.batches.some(this.#matchesPartition)) {
       this.#open.set(data.frame, { request: data, nodeId });
-      if (this.#isTracked(data.clientId)) this.requiredAcks = data.acks ?? null;
+      if (this.#isTracked(data.clientId) && typeof data.acks === 'number') this.requiredAcks.add(data.acks);
     } else if (type === 'frame.exchanged') this.#onExchanged(data, nodeId);
     else if (type === 'connection.closed')
       this.#abandon(({ request }) => request.connection === data.connection);

@@ -4,7 +4,7 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { ClusterReplay, type LiveCluster } from '../cluster-replay.ts';
 import { type RecordedEvents, replayEvents } from '../recorded-events.ts';
-import { findParticipants } from '../sequence/participants.ts';
+import { findTopicParticipants } from '../sequence/participants.ts';
 import { ReplicaCells } from './replica-cells.ts';
 import { ReplicaReplay } from './replica-replay.ts';
 
@@ -29,7 +29,7 @@ export async function buildReplicaView(
   const endOffsets = current?.replicas.map(
     (id) => [id, live?.control?.findLogEndOffset(id, topicPartition)] as const,
   );
-  const cluster = new ClusterReplay(findParticipants(events, query, () => null));
+  const cluster = new ClusterReplay(findTopicParticipants(events, query));
   let replay = new ReplicaReplay(topicPartition, query.clientIds);
   await replayEvents(events, query.untilSeq, task, (event) => {
     if (event.type === 'topic.deleted' && event.data.topic === topicPartition.topic)
@@ -63,7 +63,7 @@ export async function buildReplicaView(
       })),
     ...cells.describeAcks(),
     ...cells.describeFetched(),
-    requiredAcks: replay.requiredAcks,
+    requiredAcks: [...replay.requiredAcks],
     rejection: replay.rejection,
     isComplete: replay.isComplete,
     hasBytes: !isSeparateBroker,

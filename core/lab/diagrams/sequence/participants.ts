@@ -5,6 +5,7 @@ import type { BrokerRole, SequenceClient } from '#core/lab-api/views/sequence-vi
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 
 const CLIENTS_MAX = 4;
+const TOPIC_CLIENTS_MAX = 100;
 const TRANSACTION_APIS = new Set(['AddPartitionsToTxn', 'AddOffsetsToTxn', 'EndTxn']);
 const GROUP_APIS = new Set([
   'JoinGroup',
@@ -65,7 +66,15 @@ export function findParticipants(
   scope: DiagramScope,
   findProcessId: (clientId: string) => string | null,
 ): Participants {
-  const all = [...collectActivity(events)];
+  return selectParticipants([...collectActivity(events)], scope, findProcessId, CLIENTS_MAX);
+}
+
+function selectParticipants(
+  all: readonly (readonly [string, ClientActivity])[],
+  scope: DiagramScope,
+  findProcessId: (clientId: string) => string | null,
+  clientsMax: number,
+): Participants {
   const selected = all.filter(([id, { apis }]) =>
     scope.clientIds.length === 0 ? apis.size > 0 : scope.clientIds.includes(id),
   );
@@ -73,7 +82,7 @@ export function findParticipants(
   const otherInstances = all.filter(
     (entry) => !selected.includes(entry) && [...entry[1].transactionalIds].some((id) => sharedIds.has(id)),
   );
-  const kept = [...selected, ...otherInstances.reverse()].slice(0, CLIENTS_MAX);
+  const kept = [...selected, ...otherInstances.reverse()].slice(0, clientsMax);
   const collect = (field: 'partitions' | 'transactionalIds' | 'groupIds') =>
     kept.flatMap(([, activity]) => [...activity[field]]);
   return {
@@ -89,6 +98,14 @@ export function findParticipants(
     transactionalIds: new Set(collect('transactionalIds')),
     groupIds: new Set(collect('groupIds')),
   };
+}
+
+/** Returns the participants of a scope, except the clients that have written or read only other topics. */
+export function findTopicParticipants(events: readonly AnyEvent[], scope: DiagramScope): Participants {
+  const usesOtherTopics = ({ partitions }: ClientActivity) =>
+    partitions.size > 0 && ![...partitions].some((name) => isPartitionInScope(scope, name));
+  const all = [...collectActivity(events)].filter(([, activity]) => !usesOtherTopics(activity));
+  return selectParticipants(all, scope, () => null, TOPIC_CLIENTS_MAX);
 }
 
 function collectActivity(events: readonly AnyEvent[]): ReadonlyMap<string, ClientActivity> {

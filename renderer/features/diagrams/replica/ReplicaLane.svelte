@@ -142,6 +142,11 @@
     gap: 6px;
     height: var(--hit-min);
   }
+  .replaced b {
+    flex: none;
+    max-width: 100%;
+    font-size: var(--fs-dense);
+  }
   .flag {
     grid-row: 1 / -1;
     width: 0;

@@ -57,8 +57,8 @@
   <li class="row">
     <div class="head">
       <b>{t('sequence.role.producer')}</b>
-      {#if view.requiredAcks !== null}
-        <span class="mono">acks={view.requiredAcks < 0 ? 'all' : view.requiredAcks}</span>
+      {#if view.requiredAcks.length > 0}
+        <span class="mono">acks={view.requiredAcks.map((acks) => (acks < 0 ? 'all' : acks)).join(', ')}</span>
       {/if}
       <p>{t('replica.acknowledged', { count: view.acknowledgedCount })}</p>
     </div>
