@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The banner above every screen: a broker that is down, held messages and active fault rules. */
+  /** The banner above every screen: brokers that are down, held messages and active fault rules. */
   import Clock from '@lucide/svelte/icons/clock';
   import PowerOff from '@lucide/svelte/icons/power-off';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
@@ -16,6 +16,11 @@
   const faults = useFaults();
   const { rules, held } = $derived(faults.value);
   const brokerState = $derived(session.lab?.broker.state ?? 'running');
+  const brokers = $derived(session.lab?.brokers ?? []);
+  const count = $derived(brokers.length || 1);
+  // The transaction log has min.insync.replicas=2 on a cluster.
+  const isAlone = $derived(count > 1 && brokers.filter(({ state }) => state === 'running').length === 1);
+  const isDown = $derived(brokerState !== 'running' || isAlone);
   const isExpanded = $state({ rules: false, held: false });
 </script>
 
@@ -33,13 +38,18 @@
   {/if}
 {/snippet}
 
-{#if session.connectionState === 'connected' && (brokerState !== 'running' || rules.length + held.length > 0)}
+{#if session.connectionState === 'connected' && (isDown || rules.length + held.length > 0)}
   <section aria-label={t('fault.banner')}>
-    {#if brokerState !== 'running'}
+    {#if isDown}
       <div class="down">
         <PowerOff size={16} aria-hidden="true" />
         <p role="alert">
-          <b>{t('broker.state', { state: brokerState })}</b> {t('broker.down', { state: brokerState })}
+          {#if isAlone}
+            <b>{t('broker.alone', { count })}</b> {t('broker.alone.detail')}
+          {:else}
+            <b>{count > 1 ? t('broker.none') : t('broker.state', { state: brokerState })}</b>
+            {t('broker.down', { state: brokerState })}
+          {/if}
         </p>
         <Button
           size="small"
@@ -47,7 +57,7 @@
           isBusy={brokerState === 'starting' || brokerState === 'stopping'}
           onclick={() => labWindow.attempt(() => session.call('broker.start', null))}
         >
-          {t('broker.start')}
+          {t('broker.start', { count })}
         </Button>
       </div>
     {/if}

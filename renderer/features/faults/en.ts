@@ -68,7 +68,11 @@ export const faultsEn = {
   'broker.crash': 'Crash {count, plural, one {broker} other {all brokers}}',
   'broker.crash.hint':
     'Stops the broker without a clean shutdown, like kill -9. The next start runs log recovery.',
-  'broker.start': 'Start broker',
+  'broker.start': 'Start {count, plural, one {broker} other {all brokers}}',
+  'broker.none': 'No broker is running',
+  'broker.alone': 'Only 1 of {count} brokers is running',
+  'broker.alone.detail':
+    'Transactions, including the demo’s, need two in-sync replicas of __transaction_state.',
   'broker.state':
     '{state, select, paused {Broker paused} starting {Broker starting} stopping {Broker stopping} crashed {Broker crashed} other {Broker stopped}}',
   'broker.down':

@@ -273,7 +273,7 @@ export const sandboxEn = {
   'status.lostInFailover.detail':
     'The leader of {partition} sent the ACK for offset {offset} and failed before the new leader had fetched it. The Replicas tab shows both logs.',
   'status.brokerDown':
-    'The broker {state, select, paused {is paused} crashed {has crashed} starting {is starting} stopping {is shutting down} other {is stopped}}.',
+    '{state, select, several {No} other {The}} broker {state, select, several {is running} paused {is paused} crashed {has crashed} starting {is starting} stopping {is shutting down} other {is stopped}}.',
   'status.brokerDown.detail':
     'Clients keep running and reconnect when the broker is back. Producers buffer their records until delivery.timeout.ms expires.',
 };

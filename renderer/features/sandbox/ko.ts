@@ -272,7 +272,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.lostInFailover.detail':
     '{partition}의 리더가 오프셋 {offset}에 대한 ACK를 보낸 뒤, 새 리더가 복제하기 전에 멈췄습니다. 레플리카 탭에서 두 로그를 비교할 수 있습니다.',
   'status.brokerDown':
-    '브로커가 {state, select, paused {일시 정지되었습니다} crashed {강제 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} other {중지되었습니다}}.',
+    '브로커가 {state, select, several {모두 멈춰 있습니다} paused {일시 정지되었습니다} crashed {강제 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} other {중지되었습니다}}.',
   'status.brokerDown.detail':
     '클라이언트는 계속 실행되며 브로커가 시작되면 다시 연결합니다. 프로듀서는 delivery.timeout.ms까지 레코드를 버퍼에 보관합니다.',
 };

@@ -44,7 +44,7 @@ export function listProcessActions(
 
 /** Starts the stopped or crashed broker. */
 export async function startBroker({ ui, ledger }: ModelContext): Promise<void> {
-  await ui.button('Start broker').click();
+  await ui.button(ledger.brokerCount === 1 ? 'Start broker' : 'Start all brokers').click();
   await expect(ui.button(ledger.brokerCount === 1 ? 'Stop broker' : 'Stop all brokers')).toBeEnabled();
   if (ledger.brokerCount > 1) await expect(ui.button('3 of 3 brokers running')).toBeVisible();
   ledger.brokerState = 'running';

@@ -13,7 +13,7 @@ export interface ReplicationState {
 }
 
 /** Describes the most severe condition that keeps writes to the topic from completing. */
-export function describeBlockedWrites({ topic, rules }: ReplicationState): Status | undefined {
+export function describeBlockedWrites({ brokers, topic, rules }: ReplicationState): Status | undefined {
   const { minIsr = 1, partitions = [] } = topic?.replication ?? {};
   const getName = (partition: number) => partitionName({ topic: topic?.name ?? '', partition });
   const offline = partitions.findIndex(({ leader }) => leader < 0);
@@ -25,6 +25,11 @@ export function describeBlockedWrites({ topic, rules }: ReplicationState): Statu
       name: 'underMinIsr',
       params: { partition: getName(below), count: partitions[below]?.isr.length ?? 0, minIsr },
     };
+  // Writes wait for a paused broker until it leaves the ISR.
+  const paused = brokers.find(
+    ({ nodeId, state }) => state === 'paused' && partitions.some(({ isr }) => isr.includes(nodeId)),
+  );
+  if (paused) return { name: 'brokerAbsent', params: { nodeId: paused.nodeId, state: paused.state } };
   const holds = rules.map(findBrokerHold);
   if (holds.includes('replication')) return { name: 'replicationHeld' };
   const hasHeldMarker = rules.some((fault) => findBrokerHold(fault) === 'marker' && fault.appliedCount > 0);

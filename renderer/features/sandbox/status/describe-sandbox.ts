@@ -93,11 +93,16 @@ function isAutomatic({ state, settings }: ProcessView): boolean {
 
 function describeOutage({
   brokerState,
+  replication,
   held: [held],
   processes,
   lastWrite,
 }: SandboxState): Status | undefined {
-  if (brokerState !== 'running') return { name: 'brokerDown', params: { state: brokerState } };
+  if (brokerState !== 'running')
+    return {
+      name: 'brokerDown',
+      params: { state: replication.brokers.length > 1 ? 'several' : brokerState },
+    };
   if (held === undefined) return undefined;
   if (lastWrite?.name === 'overtaken') return lastWrite;
   const sender = processes.find(({ clientId }) => clientId === held.clientId);

@@ -47,6 +47,7 @@ it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['noLeader', {}, { replication: replicate([], { rules, brokers }) }],
   ['underMinIsr', {}, { replication: replicate([1], { rules, brokers }) }],
   ['replicationHeld', { pendingRecords: 1 }, { replication: replicate([1, 2], { rules, brokers }) }],
+  ['brokerAbsent', { pendingRecords: 1 }, { replication: replicate([3, 1, 2], { brokers }) }],
   [
     'brokerAbsent',
     {},
