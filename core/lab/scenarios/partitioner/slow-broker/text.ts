@@ -32,7 +32,7 @@ const en = {
   stepLabels: { backlog: 'No response', release: 'Response', race: 'Under load', compare: 'Shares' },
   steps: {
     backlog: 'The broker of P{slowPartition} has not responded, so its next batch keeps filling.',
-    release: 'The slow broker gets four records at once. The others got one at a time.',
+    release: 'The slow broker gets four records at once. A fast broker gets one at a time.',
     race: 'Now under load: the broker of P0 takes 20 ms longer for every request.',
     compare: 'The slow broker gets {sticky} with Kafka 2.4 and {builtIn} since 3.3.',
   },
