@@ -319,10 +319,12 @@ export class Lab implements LabContext {
       await this.remote.close();
       await Promise.all([this.experiments.cancel(), this.scenarios.cancel()]);
       // Deleting a run's data needs the brokers. If one is down, the data is deleted when the lab next starts.
-      if (areAllBrokersRunning(this.cluster)) {
-        await this.scenarios.close();
-        // After a failover, the next start could not tell the demo's records from an external client's by their leader epochs.
-        if (this.brokerCount > 1) await this.demo.stop().then(() => this.workspaces.clear('demo'));
+      if (areAllBrokersRunning(this.cluster)) await this.scenarios.close();
+      // After a failover, the next start could not tell the demo's records from an external client's by their leader epochs.
+      if (this.brokerCount > 1 && this.cluster.control?.state() === 'running') {
+        await this.demo.stop();
+        if (areAllBrokersRunning(this.cluster)) await this.workspaces.clear('demo');
+        else await this.workspaces.deleteTopics('demo');
       }
       await this.#launcher.close();
       await this.opened.closeAll();

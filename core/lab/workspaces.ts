@@ -225,21 +225,12 @@ export class Workspaces {
    * A resource that cannot be deleted yet, such as a group with members, stays claimed until the next call.
    */
   async clear(workspace: Workspace): Promise<void> {
-    const { cluster, processes } = this.#options;
-    await processes.clear(workspace);
-    this.#release(
-      this.#claims.filter((claim) => claim.workspace === workspace && this.#hasExternalRecords(claim)),
-    );
+    await this.deleteTopics(workspace);
     const claims = this.#claims.filter((claim) => claim.workspace === workspace);
     if (claims.length === 0) return;
-    const listIds = (kind: OwnershipClaim['kind']): string[] =>
-      claims.filter((claim) => claim.kind === kind).map(({ id }) => id);
-    const { metadata, admin } = cluster;
-    await cluster.refresh?.();
-    const topics = metadata.topics().filter(({ id }) => listIds('topicId').includes(id));
-    await admin.deleteTopics(topics.map(({ name }) => name));
+    const { metadata, admin } = this.#options.cluster;
     await this.#releaseTransactionalIds(claims);
-    await admin.deleteGroups(listIds('groupId'));
+    await admin.deleteGroups(claims.filter(({ kind }) => kind === 'groupId').map(({ id }) => id));
     const remaining = {
       groupId: await admin.listGroups(),
       topicId: metadata.topics().map(({ id }) => id),
@@ -251,6 +242,21 @@ export class Workspaces {
           : metadata.transactions().map(({ transactionalId }) => transactionalId),
     };
     this.#release(claims.filter(({ kind, id }) => !remaining[kind].includes(id)));
+  }
+
+  /** Removes a workspace's processes and deletes its topics. Unlike `clear`, it needs no coordinator. */
+  async deleteTopics(workspace: Workspace): Promise<void> {
+    const { cluster, processes } = this.#options;
+    await processes.clear(workspace);
+    this.#release(
+      this.#claims.filter((claim) => claim.workspace === workspace && this.#hasExternalRecords(claim)),
+    );
+    if (!this.#claims.some((claim) => claim.workspace === workspace)) return;
+    await cluster.refresh?.();
+    const topics = cluster.metadata
+      .topics()
+      .filter(({ id }) => this.#findClaim('topicId', id)?.workspace === workspace);
+    await cluster.admin.deleteTopics(topics.map(({ name }) => name));
   }
 
   /** Clears every workspace except the sandbox. */

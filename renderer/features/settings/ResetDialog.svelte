@@ -39,7 +39,9 @@
     {/if}
     <p>{text.t('reset.kept')}</p>
     {#if session.lab !== null && !session.isRemote}
-      <p>{text.t('settings.dataFolder')}: {session.lab.dataDirectory}</p>
+      <p>
+        {text.t('settings.dataFolder')}: {session.lab.brokers.map(({ directory }) => directory).join(', ')}
+      </p>
     {/if}
   </div>
   {#snippet actions()}

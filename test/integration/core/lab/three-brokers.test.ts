@@ -35,6 +35,16 @@ async function start(config: { readonly [key: string]: string } = {}) {
 }
 
 describe('a lab with three brokers', () => {
+  test("deletes the demo's topic when it stops with one broker killed and one paused", async () => {
+    const sim = await SimLab.start(3);
+    const { demo, cluster } = sim.lab;
+    await sim.settle(demo.reset());
+    await sim.settle(Promise.all([cluster.control?.stop('crash', 1), cluster.control?.pause(2)]));
+    expect(cluster.metadata.topic('demo-orders')).toBeDefined();
+    await sim.settle(sim.lab.stop());
+    expect(cluster.metadata.topic('demo-orders')).toBeUndefined();
+  });
+
   test('follows the leader and the coordinator, and keeps their last state while they are down', async () => {
     const { sim, lab, calls, producer, settle, send, kill } = await start({ 'transactional.id': 'tx' });
     const { metadata } = lab.cluster;
