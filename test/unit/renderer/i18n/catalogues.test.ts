@@ -27,7 +27,7 @@ const UNTRANSLATED_TERMS = new Set(
   (
     'fencepost pid PID epoch e seq exit LSO HW LEO ms s v initTransactions acks log txnindex ' +
     'transactional.id transaction.version transaction.timeout.ms enable.idempotence __transaction_state ' +
-    'status aborted B MB p50 p90 p99 CPU'
+    'status aborted ACK B MB p50 p90 p99 CPU'
   ).split(' '),
 );
 
