@@ -33,7 +33,7 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.acknowledged': 'ACK를 받은 레코드 {count, number}개',
   'replica.fetched': '가져간 레코드 {count, number}개',
   'replica.ack.waiting': '대기',
-  'replica.ack.acknowledged': 'ACK 받음',
+  'replica.ack.acknowledged': 'ACK',
   'replica.ack.deduplicated': '재시도 ACK',
   'replica.ack.failed': '오류',
   'replica.ack.noResponse': 'ACK 없음',
