@@ -2,7 +2,7 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { parsePort } from '#core/host/parse-port.ts';
 import type { StartLabOptions } from '#core/host/start-lab.ts';
-import { BROKER_COUNTS } from '#core/lab-api/views/lab-views.ts';
+import { parseBrokerCount } from '#core/lab-api/views/lab-views.ts';
 
 /** The options of `fencepost lab` that apply to the desktop application. */
 export interface CommandLine
@@ -41,7 +41,7 @@ export function parseCommandLine(args: readonly string[], appPath: string | unde
   const options = {
     data,
     port,
-    brokerCount: BROKER_COUNTS.find((count) => String(count) === values.brokers),
+    brokerCount: parseBrokerCount(values.brokers),
     paths,
     listeners: values.listeners?.toString(),
     advertisedListeners: values['advertised-listeners']?.toString(),

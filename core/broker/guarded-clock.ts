@@ -1,6 +1,6 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import { describeFailure } from './describe-failure.ts';
+import { toHandlerFailure } from './handler-failure.ts';
 
 /**
  * A clock that catches exceptions from scheduled tasks and publishes them as `broker.handlerFailed` events, so that one
@@ -33,7 +33,7 @@ export class GuardedClock implements Clock {
       try {
         task();
       } catch (error) {
-        this.#bus.publish('broker.handlerFailed', describeFailure('timer', error));
+        this.#bus.publish('broker.handlerFailed', toHandlerFailure('timer', error));
       }
     });
     if (delayMs > 0) this.#timers.add(cancel);

@@ -13,7 +13,7 @@ import {
   startUserLab,
 } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { BROKER_COUNTS } from '#core/lab-api/views/lab-views.ts';
+import { parseBrokerCount } from '#core/lab-api/views/lab-views.ts';
 import {
   CommandError,
   EXIT_FAILED,
@@ -51,7 +51,7 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
   const data = getChosenDataDirectory(args.data);
   const progress = new ProgressLine(process.stderr);
   const onRecovering = (event: LogRecoveryEvent): void => progress.show(formatRecoveryProgress(event));
-  const brokerCount = BROKER_COUNTS.find((count) => String(count) === args.brokers);
+  const brokerCount = parseBrokerCount(args.brokers);
   const running = await startUserLab({ ...args, port, brokerCount, data, onRecovering })
     .finally(() => progress.clear())
     .catch((error: unknown) => {

@@ -7,7 +7,7 @@
 import { assert } from '#core/base/assert.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { ERRORS, type ErrorName } from '#core/protocol/errors.ts';
-import { nextBatchSize } from '#core/protocol/records/batch-reader.ts';
+import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { roll } from './log-roll.ts';
@@ -120,16 +120,14 @@ function appendToSegment(state: LogState, valid: ValidBatch, options: AppendOpti
 /** Implements `PartitionLog.appendAsFollower`. */
 export function appendAsFollower(state: LogState, records: Buffer): void {
   const { bus } = state.environment;
-  for (let start = 0; nextBatchSize(records, start, records.length) > 0; ) {
-    const batch = new RecordBatch(records, start);
-    if (!batch.isCrcValid) throw new CorruptBatchError(start, 'batch CRC mismatch');
+  for (const batch of iterateBatches(records)) {
+    if (!batch.isCrcValid) throw new CorruptBatchError(batch.start, 'batch CRC mismatch');
     // After DeleteRecords, an empty log can start in the middle of the leader's first batch.
     if (batch.baseOffset < state.logEndOffset && state.logStartOffset === state.logEndOffset)
       restartLogAt(state, batch.baseOffset);
     assert(batch.baseOffset >= state.logEndOffset, 'a replicated batch must not overlap the log');
     state.epochs.assign(batch.partitionLeaderEpoch, batch.baseOffset);
     writeBatch(state, { segment: maybeRoll(state, batch), batch, marker: readMarker(batch) });
-    start += batch.size;
     if (!bus.isObserved) continue;
     const { topic, partition } = state.topicPartition;
     const { baseOffset, lastOffset, partitionLeaderEpoch: leaderEpoch } = batch;

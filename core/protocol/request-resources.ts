@@ -7,7 +7,8 @@ type Message = Exchange['request'];
 
 /** The `keyType` of a FindCoordinator request for a transactional ID. */
 export const TRANSACTION_KEY_TYPE = 1;
-const TOPIC_RESOURCE_TYPE = 2;
+/** The `resourceType` of a topic in the config APIs, Kafka's `ConfigResource.Type.TOPIC`. */
+export const TOPIC_RESOURCE_TYPE = 2;
 const TOPIC_LISTS = new Set([
   'topics',
   'topicData',

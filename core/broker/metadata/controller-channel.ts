@@ -1,5 +1,5 @@
 import { type Clock, repeat } from '#core/base/clock.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { Scope } from '#core/base/scope.ts';
 import type { ClusterState, ClusterStore } from '#core/log/directory/cluster-file.ts';
 import type { Controller, MetadataImage } from '../controller/controller.ts';
@@ -68,12 +68,7 @@ export class ControllerChannel implements ClusterStore {
    * later.
    */
   tryCall<T>(call: (controller: Controller) => T): T | undefined {
-    try {
-      return this.#isConnected ? call(this.#controller) : undefined;
-    } catch (error) {
-      if (isDiskError(error)) return undefined;
-      throw error;
-    }
+    return this.#isConnected ? ignoreDiskError(() => call(this.#controller)) : undefined;
   }
 
   /** Calls `listener` with the current image and with each later one. */

@@ -17,8 +17,8 @@ import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import type { ApiDefinition, RequestData } from '#core/protocol/schema/api.ts';
 import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
-import { describeFailure } from '../describe-failure.ts';
 import type { BrokerServices, NoResponseAction, RequestContext, ServedApi } from '../handler.ts';
+import { toHandlerFailure } from '../handler-failure.ts';
 import { RequestBudget } from '../memory/request-budget.ts';
 import { ControllerUnreachableError } from '../metadata/controller-channel.ts';
 import { ProduceTrace } from '../replica/produce-trace.ts';
@@ -271,7 +271,7 @@ export class Dispatcher {
   }
 
   #reportFailure(api: ApiDefinition, error: unknown): void {
-    this.#bus.publish('broker.handlerFailed', describeFailure(api.name, error));
+    this.#bus.publish('broker.handlerFailed', toHandlerFailure(api.name, error));
   }
 
   #createExchange(

@@ -8,7 +8,7 @@ import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import type { EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
-import { describeFailure } from '../describe-failure.ts';
+import { toHandlerFailure } from '../handler-failure.ts';
 import type { InterBrokerChannel } from '../network/inter-broker-channel.ts';
 import type { Partition } from './partition.ts';
 
@@ -262,7 +262,7 @@ export class ReplicaFetcher {
   }
 
   #reportFailure(error: unknown): void {
-    this.#options.bus.publish('broker.handlerFailed', describeFailure('replica fetcher', error));
+    this.#options.bus.publish('broker.handlerFailed', toHandlerFailure('replica fetcher', error));
   }
 }
 

@@ -6,7 +6,7 @@ import type { AppendOptions, AppendResult, FetchIsolation } from '#core/log/log-
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { IsrProposal } from '../controller/controller.ts';
-import { describeFailure } from '../describe-failure.ts';
+import { toHandlerFailure } from '../handler-failure.ts';
 import type { ControllerChannel } from '../metadata/controller-channel.ts';
 import type { MetadataCache } from '../metadata/metadata-cache.ts';
 import type { HostedPartitions } from './hosted-partitions.ts';
@@ -272,7 +272,7 @@ export class ReplicaManager {
 
   #handleException(operation: string, error: unknown): ErrorName {
     if (isDiskError(error)) return 'KAFKA_STORAGE_ERROR';
-    this.#options.bus.publish('broker.handlerFailed', describeFailure(operation, error));
+    this.#options.bus.publish('broker.handlerFailed', toHandlerFailure(operation, error));
     return 'UNKNOWN_SERVER_ERROR';
   }
 }

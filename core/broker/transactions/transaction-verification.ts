@@ -6,6 +6,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { CheckRecorder, ProduceCheck } from '#core/events/produce-checks.ts';
+import type { PartitionLog } from '#core/log/partition-log.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import type { ReplicaManager } from '../replica/replica-manager.ts';
 import type { BrokerSettings } from '../settings/broker-settings.ts';
@@ -128,11 +129,11 @@ export class TransactionVerification {
 
   #verifyOnce(request: VerificationRequest): MaybePromise<VerificationResults> {
     const { transactionalId, producerId, producerEpoch, supportedOperation } = request;
-    const started = request.partitions.map((target) => ({
-      target,
-      leaderEpoch: this.#replicas.leaderLog(target)?.leaderEpoch,
-      ...this.#start(request, target),
-    }));
+    const started = request.partitions.map((target) => {
+      const log = this.#replicas.leaderLog(target);
+      const verification = log === undefined ? NOT_LEADER : this.#start(request, target, log);
+      return { target, leaderEpoch: log?.leaderEpoch, ...verification };
+    });
     const results = new Map(started.map((entry) => [partitionName(entry.target), entry]));
     // No guard means a rejection, or that the transaction is already ongoing in the partition at this epoch.
     const toVerify = started.filter(({ guard }) => guard !== undefined);
@@ -159,10 +160,8 @@ export class TransactionVerification {
   }
 
   /** Rejects a fenced producer, or returns the log's verification guard. */
-  #start(request: VerificationRequest, target: PartitionToVerify): PartitionVerification {
+  #start(request: VerificationRequest, target: PartitionToVerify, log: PartitionLog): PartitionVerification {
     const { producerId, producerEpoch } = request;
-    const log = this.#replicas.leaderLog(target);
-    if (log === undefined) return NOT_LEADER;
     const currentEpoch = log.findProducerEpoch(producerId);
     const isFenced = currentEpoch !== undefined && producerEpoch < currentEpoch;
     target.checks?.record('epochBeforeVerification', !isFenced, { producerEpoch, currentEpoch });

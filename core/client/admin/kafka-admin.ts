@@ -6,6 +6,7 @@ import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
 import { DeleteGroups } from '#core/protocol/messages/42-delete-groups.ts';
+import { TOPIC_RESOURCE_TYPE } from '#core/protocol/request-resources.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import { createKafkaError } from '../client-error.ts';
@@ -26,9 +27,6 @@ import {
   type TransactionFilter,
   type TransactionListing,
 } from './transaction-queries.ts';
-
-/** Kafka's `ConfigResource.Type.TOPIC`. */
-const TOPIC_RESOURCE_TYPE = 2;
 
 /** A topic to create. */
 export interface NewTopic {

@@ -100,6 +100,11 @@ export class LabSession {
     return this.lab?.remote?.isSelected === true;
   }
 
+  /** The number of embedded brokers; 0 on a remote cluster or until the lab is known. */
+  get brokerCount(): number {
+    return this.lab?.brokers.length ?? 0;
+  }
+
   /** Whether the selected cluster rejects writes until the user enables them. */
   get isReadOnly(): boolean {
     return this.isRemote && this.lab?.remote?.isWritable === false;

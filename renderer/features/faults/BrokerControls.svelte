@@ -16,6 +16,6 @@
     disabled={session.lacks('control') || session.lab?.broker.state !== 'running'}
     onclick={() => labWindow.attempt(() => session.call(call, null))}
   >
-    {t(call, { count: session.lab?.brokers.length || 1 })}
+    {t(call, { count: session.brokerCount || 1 })}
   </Button>
 {/each}

@@ -21,7 +21,7 @@
   const sandbox = useSandbox();
   const text = useText();
   const { process, clientId, topic, tab } = $derived(sandbox);
-  const hasReplicas = $derived((session.lab?.brokers.length ?? 0) > 1);
+  const hasReplicas = $derived(session.brokerCount > 1);
 </script>
 
 <section aria-label={text.t('sandbox.views')}>

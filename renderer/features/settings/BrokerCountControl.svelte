@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Switches between one and three brokers after the user confirms it. */
-  import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
+  import { BROKER_COUNTS, type BrokerCount, parseBrokerCount } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -10,13 +10,13 @@
   const labWindow = useLabWindow();
   const { session } = labWindow;
   const { t } = useText();
-  const current = $derived(session.lab?.brokers.length ?? 0);
+  const current = $derived(session.brokerCount);
   let brokerCount: BrokerCount = $state(1);
   let isConfirming = $state(false);
   let isSwitching = $state(false);
 
   function choose(value: string): void {
-    brokerCount = BROKER_COUNTS.find((count) => String(count) === value) ?? 1;
+    brokerCount = parseBrokerCount(value) ?? 1;
     isConfirming = brokerCount !== current;
   }
 

@@ -3,7 +3,7 @@
  * directory, because Kafka rejects a log directory that contains an unknown folder.
  */
 import type { Disk } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { lockDirectory } from '#core/log/directory/log-directory.ts';
 import { META_PROPERTIES_FILE } from '#core/log/directory/meta-properties.ts';
@@ -11,14 +11,11 @@ import { tryReadClusterState } from '#core/snapshot/source/directory-files.ts';
 
 /** Returns the broker count that a directory was created with, or undefined if it is new or unreadable. */
 export function readBrokerCount(disk: Disk, directory: string): BrokerCount | undefined {
-  try {
+  return ignoreDiskError(() => {
     if (disk.exists(`${directory}/${META_PROPERTIES_FILE}`)) return 1;
     const count = tryReadClusterState(disk, directory)?.members?.brokers.length;
     return BROKER_COUNTS.find((offered) => offered === count);
-  } catch (error) {
-    if (isDiskError(error)) return undefined;
-    throw error;
-  }
+  });
 }
 
 /**

@@ -31,7 +31,7 @@
   let action: 'create' | 'grow' | 'delete' = $state(existing ? 'grow' : 'create');
   let name = $state(existing?.name ?? labStore.suggestName(''));
   let count = $state(String(Math.max(2, min)));
-  const brokerCount = session.lab?.brokers.length ?? 0;
+  const brokerCount = session.brokerCount;
   const hasReplication = existing === undefined && brokerCount > 1;
   let factorText = $state(String(brokerCount));
   let minIsrText = $state('2');

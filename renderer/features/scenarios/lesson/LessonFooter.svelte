@@ -32,7 +32,7 @@
   const isRunning = $derived(run.endedAtMs === null);
   const doneCount = $derived(run.steps.filter(({ endedAtMs }) => endedAtMs !== null).length);
   const isReplicated = $derived(scenario.chapter === 'replication');
-  const canOpenInSandbox = $derived(!isReplicated || (labWindow.session.lab?.brokers.length ?? 0) > 1);
+  const canOpenInSandbox = $derived(!isReplicated || labWindow.session.brokerCount > 1);
   let isOpening = $state(false);
 
   function switchVariant(label: string): void {

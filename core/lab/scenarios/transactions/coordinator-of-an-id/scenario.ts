@@ -2,7 +2,7 @@ import { javaStringHash } from '#core/base/java-hash.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { DescribeConfigs } from '#core/protocol/messages/32-describe-configs.ts';
-import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
+import { TOPIC_RESOURCE_TYPE, TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
@@ -22,7 +22,6 @@ const KNOWN_HASHES = [
 
 const OTHER_CLIENT_ID = 'other-ids';
 const BROKER_RESOURCE = 4;
-const TOPIC_RESOURCE = 2;
 
 /**
  * Claim C30: the Java hash code of a transactional ID selects a partition of __transaction_state, whose leader is the
@@ -138,7 +137,7 @@ async function checkTopicSettings(context: ScenarioContext): Promise<void> {
   const partitions = info?.partitions ?? [];
   const prefix = 'transaction.state.log';
   const broker = await fetchConfig(context, BROKER_RESOURCE, String(partitions[0]?.leader ?? ''));
-  const topic = await fetchConfig(context, TOPIC_RESOURCE, TRANSACTION_STATE);
+  const topic = await fetchConfig(context, TOPIC_RESOURCE_TYPE, TRANSACTION_STATE);
   const expected = {
     partitions: broker.get(`${prefix}.num.partitions`),
     replication: broker.get(`${prefix}.replication.factor`),

@@ -1,4 +1,5 @@
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
+import { TOPIC_RESOURCE_TYPE } from '#core/protocol/request-resources.ts';
 import type { LaunchedBroker } from '../../../brokers/broker-launcher.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { awaitOutcome, runTransaction } from '../../../runs/producer-actions.ts';
@@ -17,7 +18,6 @@ const OPEN_ID = 'shop-b';
 const COMMIT_STATES = 'Empty Ongoing PrepareCommit CompleteCommit';
 /** A max.message.bytes value smaller than any batch, so that the partition rejects markers. */
 const TOO_SMALL_FOR_MARKERS = '1';
-const TOPIC_RESOURCE = 2;
 const OPERATIONS = { set: 0, delete: 1 } as const;
 
 /** Claim C43: a coordinator that is killed mid-transaction recovers its state from __transaction_state. */
@@ -167,6 +167,6 @@ async function setMaxMessageBytes(
 ): Promise<void> {
   const value = operation === 'set' ? TOO_SMALL_FOR_MARKERS : null;
   const configs = [{ name: 'max.message.bytes', configOperation: OPERATIONS[operation], value }];
-  const resources = [{ resourceType: TOPIC_RESOURCE, resourceName: TOPIC, configs }];
+  const resources = [{ resourceType: TOPIC_RESOURCE_TYPE, resourceName: TOPIC, configs }];
   await context.sendRequest(IncrementalAlterConfigs, 1, { resources, validateOnly: false }, { port });
 }
