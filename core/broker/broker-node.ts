@@ -132,7 +132,7 @@ export class BrokerNode {
       const { member } = this.#options;
       // Fence afterwards, so that the recorded events show the failure before the elections.
       return crashed.finally(() => {
-        if (member?.fencesOnKill) ignoreDiskError(() => member.controller.fenceBroker(member.nodeId));
+        if (member?.fencesOnKill) ignoreDiskError(() => member.controller.failOver(member.nodeId));
       });
     });
   }

@@ -40,6 +40,8 @@ export interface BrokerRegistration extends Endpoint {
   /** Distinguishes the broker's current run from its earlier ones. */
   readonly epoch: number;
   readonly isFenced: boolean;
+  /** False once the session has expired or the broker has shut down. Metadata responses then omit it. */
+  readonly hasSession: boolean;
 }
 
 /** An immutable snapshot of the cluster metadata. */
@@ -103,7 +105,7 @@ export class Controller {
   readonly #clock: GuardedClock;
   readonly #config: BrokerConfig;
   readonly #listeners = new Set<() => void>();
-  /** The session timer of each unfenced broker. */
+  /** The session timer of each broker. */
   readonly #sessions = new Map<number, Cancel>();
   #image: MetadataImage;
   #lastBrokerEpoch = 0;
@@ -158,7 +160,7 @@ export class Controller {
   registerBroker(nodeId: number, endpoint: Endpoint, hadCleanShutdown: boolean): void {
     // The session of the broker's previous run may not have expired yet.
     this.fenceBroker(nodeId);
-    const broker = { nodeId, ...endpoint, epoch: ++this.#lastBrokerEpoch, isFenced: false };
+    const broker = { nodeId, ...endpoint, epoch: ++this.#lastBrokerEpoch, isFenced: false, hasSession: true };
     this.#commit({
       cause: 'brokerUnfenced',
       broker,
@@ -170,16 +172,28 @@ export class Controller {
   /** Renews a broker's session, and unfences the broker if the session had expired. */
   heartbeat(nodeId: number): void {
     const broker = requireNonNull(this.#image.brokers.get(nodeId), `broker ${nodeId}`);
-    if (broker.isFenced) this.#commit({ cause: 'brokerUnfenced', broker: { ...broker, isFenced: false } });
+    if (broker.isFenced)
+      this.#commit({ cause: 'brokerUnfenced', broker: { ...broker, isFenced: false, hasSession: true } });
     this.#renewSession(nodeId);
   }
 
-  /** Removes a broker from every ISR and elects other leaders for its partitions. */
+  /** Ends a broker's session, removes the broker from every ISR and elects other leaders for its partitions. */
   fenceBroker(nodeId: number, cause: 'brokerFenced' | 'controlledShutdown' = 'brokerFenced'): void {
     const broker = this.#image.brokers.get(nodeId);
-    if (!this.#isActive || broker === undefined || broker.isFenced) return;
-    this.#commit({ cause, broker: { ...broker, isFenced: true } });
+    if (!this.#isActive || !broker?.hasSession) return;
+    this.#commit({ cause, broker: { ...broker, isFenced: true, hasSession: false } });
     this.#sessions.get(nodeId)?.();
+  }
+
+  /**
+   * Fences a killed broker without waiting for its session to expire. Until then it stays in Metadata
+   * responses, as in Kafka, because librdkafka can hang when its group coordinator disappears from them.
+   * @see https://github.com/confluentinc/librdkafka/issues/5511
+   */
+  failOver(nodeId: number): void {
+    const broker = this.#image.brokers.get(nodeId);
+    if (this.#isActive && broker?.isFenced === false)
+      this.#commit({ cause: 'brokerFenced', broker: { ...broker, isFenced: true } });
   }
 
   /** Applies the ISR changes of one leader, except those based on outdated state. */
@@ -346,8 +360,9 @@ export class Controller {
     const { topics, events } = this.#changePartitions({ state, brokers }, change);
     if (change.state === undefined && events.length === 0 && broker === undefined) return;
     if (change.state !== undefined || events.length > 0) file.update({ ...change.state, topics });
+    const previous = broker && this.#image.brokers.get(broker.nodeId);
     this.#image = { state: file.state, brokers };
-    if (broker !== undefined && state.members !== undefined)
+    if (broker !== undefined && broker.isFenced !== previous?.isFenced && state.members !== undefined)
       bus.publish('broker.fencingChanged', { nodeId: broker.nodeId, isFenced: broker.isFenced });
     for (const event of events) bus.publish('partition.changed', event);
     for (const listener of [...this.#listeners]) listener();

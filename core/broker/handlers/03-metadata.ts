@@ -1,5 +1,5 @@
 /**
- * Metadata (3), v0 to v13: describes the unfenced brokers and the requested topics.
+ * Metadata (3), v0 to v13: describes the brokers that have a session and the requested topics.
  *
  * Topics are selected by name or by ID (v12). Null, or an empty list in v0, selects all topics. A missing topic is
  * created if both the request and auto.create.topics.enable allow it. As in Kafka, which creates it asynchronously,
@@ -50,7 +50,7 @@ function handle(request: MetadataRequest, context: RequestContext): EncodableRes
   return {
     brokers: listEndpoints(
       context,
-      services.metadata.nodeIds.filter((id) => services.metadata.isAlive(id)),
+      services.metadata.nodeIds.filter((id) => services.metadata.broker(id)?.hasSession),
     ),
     clusterId: services.clusterId,
     controllerId: nodeId,

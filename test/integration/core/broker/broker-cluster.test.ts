@@ -15,6 +15,7 @@ import { SimNetwork } from '#core/platform/sim/sim-network.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
@@ -159,6 +160,18 @@ describe('replication', () => {
     expect(getState().leader).toBe(2);
     await advanceUntilSettled(clock, sleep(clock, 300_000), 1000);
     expect(getState().leader).toBe(1);
+  });
+
+  test('Metadata lists a killed broker until its session expires, and omits a stopped one at once', async () => {
+    const listBrokers = async () =>
+      (await request(2, Metadata, 12, { topics: [] })).brokers.map(({ nodeId }) => nodeId);
+    await control('kill 1', 'stop 3');
+    expect([getState().leader, await listBrokers()]).toEqual([2, [1, 2]]);
+    await advanceUntilSettled(clock, sleep(clock, 7000), 1000);
+    expect(await listBrokers()).toEqual([2]);
+    expect(events.filter(({ type, data }) => type === 'broker.fencingChanged' && data.isFenced)).toHaveLength(
+      2,
+    );
   });
 
   test('a killed leader truncates the records that it acknowledged with acks=1', async () => {
