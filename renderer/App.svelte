@@ -54,6 +54,7 @@
 
   $effect(() => labWindow.ticker.start());
   $effect(() => labWindow.saveView());
+  $effect.pre(() => labWindow.followLessonSource());
   $effect(() => {
     const { batchToFetch } = inspected;
     if (batchToFetch !== null) untrack(() => void labWindow.attempt(() => inspected.fetch(batchToFetch.ref)));
@@ -103,7 +104,8 @@
       {#if session.lab === null}
         <StartScreen />
       {:else if screen}
-        {#key source.id}
+        <!-- A lesson stays mounted when its temporary cluster becomes the source. -->
+        {#key labWindow.area === 'scenarios' || source.id}
           <screen.component {...screen.props} />
         {/key}
       {/if}

@@ -24,6 +24,6 @@ export const partitionNumber = integerBetween(0, 2 ** 31 - 1);
 export const transactionalId = pipe(string(), minLength(1), maxLength(32_767));
 
 /** The ID of an opened directory, file or log snapshot. */
-export const sourceId = pipe(string(), regex(/^o[1-9][0-9]{0,9}$/, 'is not the id of anything opened'));
-/** The log source to read: the ID of an opened one, or the lab's cluster if omitted. */
+export const sourceId = pipe(string(), regex(/^[or][1-9][0-9]{0,9}$/, 'is not the id of anything opened'));
+/** The log source to read: the ID of an opened one, a result of `toRunSourceId`, or the lab's cluster if omitted. */
 export const sourceRef = { source: optional(sourceId) };

@@ -38,6 +38,7 @@ import { createTopic, type PartitionedRecord, writeSeedRecords } from './lab-cli
 import { toLogSource } from './logs/cluster-source.ts';
 import { type ClusterLogs, type LogSource, withHistory } from './logs/log-source.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
+import type { DirectoryLogSource } from './opened/directory-log-source.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import { RecentPaths } from './opened/recent-paths.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
@@ -318,6 +319,7 @@ export class Lab implements LabContext {
     if (this.#local === undefined) {
       await this.remote.close();
       await Promise.all([this.experiments.cancel(), this.scenarios.cancel()]);
+      await this.scenarios.removeTemporaryLab();
       // Deleting a run's data needs the brokers. If one is down, the data is deleted when the lab next starts.
       if (areAllBrokersRunning(this.cluster)) await this.scenarios.close();
       // After a failover, the next start could not tell the demo's records from an external client's by their leader epochs.
@@ -365,17 +367,23 @@ export class Lab implements LabContext {
   }
 
   /**
-   * Returns an opened directory or log snapshot, or the cluster if `id` is undefined.
+   * Returns a scenario's temporary lab, an opened directory or log snapshot, or this lab if `id` is undefined.
    * @throws {LabError} NOT_OPENED
    */
-  getSource(id: string | undefined): LogSource {
-    if (id !== undefined) return this.opened.get(id);
-    return toLogSource({ logs: this.logs, metadata: this.cluster.metadata });
+  resolveSource(id: string | undefined): LabContext | DirectoryLogSource {
+    return id === undefined ? this : (this.scenarios.findTemporaryLab(id) ?? this.opened.get(id));
   }
 
-  /** Like `getSource`, for the recorded events and requests. Returns null if the source has only log files. */
+  /** Like `resolveSource`, for the logs. */
+  getSource(id: string | undefined): LogSource {
+    const source = this.resolveSource(id);
+    return 'cluster' in source ? toLogSource({ logs: source.logs, metadata: source.cluster.metadata }) : source;
+  }
+
+  /** Like `resolveSource`, for the recorded events and requests. Returns null if the source has only log files. */
   async readHistory(id: string | undefined): Promise<SourceHistory | null> {
-    return id === undefined ? this : this.opened.get(id).readHistory();
+    const source = this.resolveSource(id);
+    return 'cluster' in source ? source : source.readHistory();
   }
 
   /** Returns the retained events of a scenario run, or the lab's latest events if `runId` is null. */

@@ -1,4 +1,4 @@
-import { createContext } from 'svelte';
+import { createContext, untrack } from 'svelte';
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { CommandTarget } from '#core/lab-api/kafka-commands.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
@@ -16,7 +16,7 @@ import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TraceStore } from '../features/trace/trace-store.svelte.ts';
 import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
-import { type Area, WIDE_AREAS } from './areas.ts';
+import { type Area, RUN_SOURCE_AREAS, WIDE_AREAS } from './areas.ts';
 import { LabSession, Ticker, toLabFailure } from './connection/lab-session.svelte.ts';
 import type { DiagnosticsStore } from './errors/diagnostics-store.svelte.ts';
 import { loadView, saveView } from './saved-view.ts';
@@ -87,9 +87,21 @@ export class LabWindow {
     if (area !== 'logs' && area !== 'transactions') this.selection.clearDefault();
   }
 
+  /**
+   * Selects the temporary cluster of the lesson on screen, so that its marks open its own requests and logs. Returns to
+   * the lab when that cluster is deleted or the area needs a running one. Call it in an effect.
+   */
+  followLessonSource(): void {
+    const { kind, isBuiltIn } = this.source;
+    if (!isBuiltIn) return;
+    const readsRun = this.area === 'scenarios' || (kind === 'run' && RUN_SOURCE_AREAS.includes(this.area));
+    const run = readsRun ? this.scenarios.shown : null;
+    untrack(() => this.source.selectRun(run));
+  }
+
   /** The workspace that the current area shows; null in areas that show the whole broker. */
   get workspace(): Workspace | null {
-    if (!this.source.isLive) return null;
+    if (this.source.openedId !== undefined) return null;
     if (this.area === 'lab') return this.labStore.mode;
     if (this.area === 'scenarios') return 'scenario';
     return this.area === 'experiments' ? 'experiment' : null;
@@ -98,10 +110,10 @@ export class LabWindow {
   /** The origin for displayed times: the start of the demo or scenario on screen, otherwise the start of the lab. */
   readonly runStartMs = $derived.by(() => {
     // For files, times are relative to the first recorded event. If there is none, they are shown as dates.
-    if (!this.source.isLive) return this.timeline.items[0]?.atMs ?? Number.POSITIVE_INFINITY;
+    if (this.source.openedId !== undefined) return this.timeline.items[0]?.atMs ?? Number.POSITIVE_INFINITY;
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
     const view = this.demo.view;
-    if (this.area === 'scenarios' && this.scenarios.shown !== null) {
+    if ((this.area === 'scenarios' || this.source.kind === 'run') && this.scenarios.shown !== null) {
       return this.scenarios.shown.startedAtMs - RUN_LEAD_MS;
     }
     if (this.area !== 'lab' || this.labStore.mode !== 'demo' || view === null) return labStartMs;
@@ -150,7 +162,7 @@ export class LabWindow {
 
   /** Whether the selected source has no recorded events. */
   get lacksTimeline(): boolean {
-    return this.source.kind !== 'lab' && this.timeline.items.length === 0;
+    return !this.source.isBuiltIn && this.timeline.items.length === 0;
   }
 
   get isDemoShown(): boolean {
@@ -273,9 +285,9 @@ export class LabWindow {
 
   /** Starts and shows a scenario. A null `variant` selects the scenario's first variant. */
   async runScenario(scenario: string, variant: ScenarioVariant | null): Promise<void> {
-    this.source.select(undefined);
+    if (this.source.openedId !== undefined) this.source.select(undefined);
     this.goTo('scenarios');
-    if (this.source.kind !== 'lab') return;
+    if (this.source.kind === 'remote') return;
     await this.attempt(() => this.scenarios.run(scenario, variant));
   }
 
@@ -296,7 +308,7 @@ export class LabWindow {
 
   /** Saves the current area, mode and source for the next page load. */
   saveView(): void {
-    saveView({ area: this.area, isSandbox: this.labStore.mode === 'sandbox', ...this.source.ref });
+    saveView({ area: this.area, isSandbox: this.labStore.mode === 'sandbox', source: this.source.openedId });
   }
 }
 

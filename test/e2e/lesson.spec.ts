@@ -129,3 +129,33 @@ for (const [scenario, option, headline, drawn] of [
     await expect(page.getByRole('main')).toContainText(drawn);
   });
 }
+
+test('opens the requests and logs of a lesson that ran on a temporary cluster', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
+  const diagram = page.getByRole('figure', { name: 'Replica diagram' });
+  const source = page.getByRole('banner').getByRole('button', { name: /^Source/ });
+  await ui.open(lab.url);
+  await lesson.start('acks-and-leader-failure');
+  for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
+  // A later record takes this offset, so only the request still has record D.
+  await diagram.getByRole('button', { name: /offset 3: not replicated/ }).click();
+  await expect(ui.inspector).toContainText(/Produce v\d+.*c44-leader/s);
+  await diagram.getByRole('button', { name: /offset 1: replicated/ }).first().click();
+  await expect(ui.inspector).toContainText('c44-leader-0');
+  await ui.inspector.getByRole('button', { name: 'Open in hex view' }).click();
+  await expect(page.getByRole('main')).toContainText('partitionLeaderEpoch');
+  await expect(source).toContainText('Temporary cluster');
+  await ui.area('Requests').click();
+  await expect(page.getByRole('main')).toContainText('c44-all');
+
+  await ui.area('Lab').click();
+  await expect(source).toContainText('This lab');
+  await ui.area('Scenarios').click();
+  await expect(diagram).toBeVisible();
+  await expect(source).toContainText('Temporary cluster');
+  await lesson.start('at-least-once');
+  await expect(source).toContainText('This lab');
+});

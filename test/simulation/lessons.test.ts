@@ -1,7 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 
 const RECORDS = [{ partition: 0, key: 'k', value: 'v' }];
@@ -116,7 +118,8 @@ describe('a run on a temporary cluster', () => {
       await context.lab.writeSeedRecords(topic, [{ partition: 2, key: 'k', value: 'v' }]);
     });
     const { runId, state } = await sim.settle(ended);
-    expect([state, listRemaining()]).toEqual(['done', []]);
+    expect(state).toBe('done');
+    expect(listRemaining()).toHaveLength(1);
     const appends = runner
       .findRecording(runId)
       ?.read()
@@ -124,6 +127,48 @@ describe('a run on a temporary cluster', () => {
     expect(appends).toMatchObject([{ nodeId: 3 }]);
     expect(runner.getExport(runId).selection).toMatchObject({ topics: [], parts: ['scenario'] });
     expect(sim.lab.journal.since(0).filter(({ nodeId }) => nodeId !== undefined)).toEqual([]);
+  });
+
+  test('serves its requests and logs as a source, as they were when it ended', async () => {
+    const sim = await SimLab.start();
+    const calls = createLabHandlers(sim.lab);
+    const { runId, topics } = await sim.run('acks-and-leader-failure', KAFKA_4_TV2);
+    const source = toRunSourceId(runId);
+    const [topic = ''] = topics;
+    const { value: partitions } = await sim.settle(Promise.resolve(calls['logs.partitions']({ source })));
+    expect(partitions.find((view) => view.topic === topic)).toMatchObject({
+      highWatermark: 4,
+      replication: { leader: 2 },
+    });
+    const page = calls['logs.batches']({
+      source,
+      topic,
+      partition: 0,
+      fromOffset: 3,
+      direction: 'up',
+      recordsMax: 1,
+    });
+    expect(JSON.stringify(await sim.settle(Promise.resolve(page)))).toContain('"E"');
+    // In both topics, the first copy of record D was lost in the failover.
+    const [frame = 0, ...others] = sim.lab.recordedEvents(runId).replacedFrames ?? [];
+    expect(others).toHaveLength(1);
+    const { summary } = await sim.settle(Promise.resolve(calls['requests.read']({ source, frame })));
+    expect(summary).toMatchObject({ api: 'Produce', nodeId: 1, topics: [topic] });
+  });
+
+  test.each<[string, (sim: SimLab) => Promise<unknown>]>([
+    ['the next run', (sim) => sim.run(atLeastOnce.id, KAFKA_4_TV2)],
+    ['a reset', ({ lab }) => lab.reset({ includeProgress: false })],
+    ['a stop', ({ lab }) => lab.stop()],
+    ['a stop without a broker', async ({ lab }) => lab.cluster.control?.stop('crash').then(() => lab.stop())],
+  ])('is deleted by %s', async (_, act) => {
+    const sim = await SimLab.start();
+    const source = toRunSourceId((await sim.run('failover-retry', KAFKA_4_TV2)).runId);
+    const { path } = sim.lab.getSource(source);
+    expect(sim.lab.platform.disk.exists(path)).toBe(true);
+    await sim.settle(act(sim));
+    expect(sim.lab.platform.disk.exists(path)).toBe(false);
+    expect(() => sim.lab.getSource(source)).toThrow('is not open');
   });
 
   test("removes its cluster, and its experiment's, when it is cancelled", async () => {

@@ -144,6 +144,8 @@ export type LogCell = {
   readonly lastOffset: number;
   readonly producerId: number;
   readonly producerEpoch: number;
+  /** Undefined if a coordinator wrote the batch. */
+  readonly produceFrame: number | undefined;
   /** The first record, if it has a preview. */
   readonly record: RecordPreview | null;
   readonly status: 'plain' | 'open' | 'committed' | 'aborted' | 'marker-commit' | 'marker-abort';
@@ -199,6 +201,8 @@ export type SequenceView = {
   readonly isComplete: boolean;
   /** Whether the UI can open the bytes of requests and batches. False if a scenario ran its own broker process. */
   readonly hasBytes: boolean;
+  /** The Produce requests whose offsets hold other records by the end of the scenario run. */
+  readonly replacedFrames: readonly number[];
   /** The frames that can be released or dropped. */
   readonly heldFrames: readonly number[];
   readonly openTransaction: { readonly startedAtMs: number; readonly timeoutMs: number } | null;

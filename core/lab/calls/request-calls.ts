@@ -56,8 +56,9 @@ async function readRequest(lab: Lab, input: InputOf<'requests.read'>): Promise<R
   const { stored, history } = await requireFrame(lab, input);
   const { api, version, request } = stored;
   const response = stored.response ?? stored.lostResponse ?? null;
-  const createBuilder = () =>
-    new FieldTreeBuilder(version, createTopicResolver(lab.cluster), new Task({ clock: lab.clock }));
+  const source = lab.resolveSource(input.source);
+  const topicNames = createTopicResolver('cluster' in source ? source.cluster : lab.cluster);
+  const createBuilder = () => new FieldTreeBuilder(version, topicNames, new Task({ clock: lab.clock }));
   return {
     summary: toRequestView(stored, (clientId) => history.findProcessId(clientId)),
     request: await createBuilder().build(api.request, decodeRequestFrame(api, version, request)),
@@ -80,6 +81,7 @@ async function requireFrame(lab: Lab, { source, frame }: InputOf<'requests.read'
   const history = await lab.readHistory(source);
   const stored = history?.frames.get(frame);
   if (history && stored) return { stored, history };
-  if (source !== undefined) throw labError('NO_SUCH_FRAME', labMessage('lab.frameNotCaptured', { frame }));
+  if (!('cluster' in lab.resolveSource(source)))
+    throw labError('NO_SUCH_FRAME', labMessage('lab.frameNotCaptured', { frame }));
   throw labError('NO_SUCH_FRAME', labMessage('lab.frameEvicted', { frame }), 'hint.captureLimit');
 }

@@ -6,7 +6,7 @@ import { createSourceReader, type NamespaceHandlers, readWithSequence } from './
 
 /** Returns the handlers of the `transactions.*` calls. */
 export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transactions'> {
-  const { bus, opened } = lab;
+  const { bus } = lab;
   const read = createSourceReader(lab);
   return {
     'transactions.list': (input) =>
@@ -21,11 +21,12 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
       requireCapability(lab.cluster, 'control').skipToTimeout(transactionalId),
     'transactions.records': ({ source, transactionalId }) =>
       readWithSequence(bus, () =>
-        read({ source }, (_, task) =>
-          source === undefined
-            ? readTransactionRecords(lab.cluster, transactionalId, task)
-            : opened.get(source).readTransactionRecords(transactionalId, task),
-        ),
+        read({ source }, (_, task) => {
+          const resolved = lab.resolveSource(source);
+          return 'cluster' in resolved
+            ? readTransactionRecords(resolved.cluster, transactionalId, task)
+            : resolved.readTransactionRecords(transactionalId, task);
+        }),
       ),
   };
 }

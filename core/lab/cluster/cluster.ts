@@ -41,8 +41,8 @@ export interface Cluster extends Partial<ClusterCapabilities> {
   refresh?(): Promise<void>;
   /** Downloads logs with Fetch requests. Present if the `files` capability is missing. */
   readonly fetcher?: LogFetcher;
-  /** Releases the cluster. Embedded brokers shut down cleanly. */
-  close(): Promise<void>;
+  /** Releases the cluster. Embedded brokers stop without a failover, by default cleanly. A repeated call closes the files read since. */
+  close(mode?: 'clean' | 'crash'): Promise<void>;
 }
 
 /** Features that the Kafka protocol does not offer. Use `requireCapability` where one is essential. */

@@ -6,10 +6,10 @@ import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-vi
 import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Delivery, Isolation } from '../consumers/lab-consumer.ts';
-import type { FrameStore } from '../frames/frame-store.ts';
-import type { EpochHistory } from '../history/epoch-history.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
+import type { SourceHistory } from '../history/source-history.ts';
 import type { PartitionedRecord } from '../lab-clients.ts';
+import type { ClusterLogs } from '../logs/log-source.ts';
 import type { ProcessManager } from '../producers/process-manager.ts';
 import type { StateStore } from '../state-store.ts';
 import type { LaneViews } from '../views/lane-views.ts';
@@ -24,25 +24,27 @@ export interface TemporaryLabOptions {
 /** A lab that exists for one run. */
 export interface TemporaryLab {
   readonly lab: LabContext;
-  /** Kills its processes and brokers and deletes its data. */
+  /** Kills its processes and shuts its brokers down. Its logs and history stay readable. Idempotent. */
+  stop(): Promise<void>;
+  /** Stops the lab and deletes its data. */
   remove(): Promise<void>;
 }
 
 /** The parts of `Lab` that the demo, scenarios and experiments use. */
-export interface LabContext {
+export interface LabContext extends SourceHistory {
   readonly platform: Platform;
   readonly clock: Clock;
   readonly cluster: Cluster;
   /** Launches additional brokers that a scenario can kill. */
   readonly brokers: BrokerLauncher;
-  readonly frames: FrameStore;
+  /** The cluster's logs, annotated with the lab's history. */
+  readonly logs: ClusterLogs;
   readonly bus: EventBus;
   readonly journal: Journal;
   readonly processes: ProcessManager;
   readonly state: StateStore;
   readonly workspaces: Workspaces;
   readonly history: ProducerHistory;
-  readonly epochHistory: EpochHistory;
   readonly lanes: LaneViews;
   /** Starts another lab with a cluster of its own. */
   readonly startTemporaryLab: (options: TemporaryLabOptions) => Promise<TemporaryLab>;

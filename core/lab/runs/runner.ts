@@ -8,7 +8,7 @@ import type { BrokerCount, ProducerSettings } from '#core/lab-api/views/lab-view
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { TopicSpec } from '../cluster/cluster.ts';
 import type { StartedProcess } from '../producers/process-manager.ts';
-import type { LabContext } from './lab-context.ts';
+import type { LabContext, TemporaryLab } from './lab-context.ts';
 
 const POLL_MS = 5;
 /** The default timeout of `waitFor`, which only a stuck run reaches. */
@@ -83,22 +83,28 @@ export class Run {
 
   /**
    * Calls `body` with a run on exactly `brokerCount` brokers. That is this run if one broker is needed and the lab has one. Otherwise
-   * it is a run in a temporary lab, which is removed before the returned promise settles.
+   * it is a run in a temporary lab, which is stopped before the returned promise settles.
    * @param body Must settle promptly once its run has stopped.
+   * @param keep Takes over the stopped temporary lab, and must remove it later. If omitted, the lab is removed at once.
    */
-  async withBrokers<T>(brokerCount: BrokerCount, body: (run: Run) => Promise<T>): Promise<T> {
+  async withBrokers<T>(
+    brokerCount: BrokerCount,
+    body: (run: Run) => Promise<T>,
+    keep?: (temporary: TemporaryLab) => void,
+  ): Promise<T> {
     const { control, metadata } = this.lab.cluster;
     if (brokerCount === 1 && control?.brokers().length === 1) return body(this);
     this.task.throwIfCancelled();
     const transactionVersion = metadata.transactionVersion();
-    const { lab, remove } = await this.lab.startTemporaryLab({ brokerCount, transactionVersion });
-    const run = new Run(lab, this.#workspace);
+    const temporary = await this.lab.startTemporaryLab({ brokerCount, transactionVersion });
+    const run = new Run(temporary.lab, this.#workspace);
     try {
       this.onStop(() => run.stop());
       return await body(run);
     } finally {
       run.stop();
-      await remove();
+      keep?.(temporary);
+      await (keep ? temporary.stop() : temporary.remove());
     }
   }
 

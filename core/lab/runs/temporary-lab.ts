@@ -44,15 +44,16 @@ export async function startTemporaryLab(
     await home.remove();
     throw error;
   });
-  const remove = async (): Promise<void> => {
-    try {
-      await Promise.all(lab.processes.all().map((process) => process.kill()));
-      // A crash avoids flushing logs that are about to be deleted.
-      await lab.cluster.control?.stop('crash');
-      await lab.stop();
-    } finally {
-      await home.remove();
-    }
+  const stop = async (mode: 'clean' | 'crash'): Promise<void> => {
+    await Promise.all(lab.processes.all().map((process) => process.kill()));
+    // Close the cluster first, because a lab with running brokers deletes its scenario data when it stops.
+    await lab.cluster.close(mode).finally(() => lab.stop());
   };
-  return { lab, remove };
+  return {
+    lab,
+    // A clean shutdown writes the index and checkpoint files, which the user can open.
+    stop: () => stop('clean'),
+    // A crash avoids flushing logs that are about to be deleted.
+    remove: () => stop('crash').finally(() => home.remove()),
+  };
 }

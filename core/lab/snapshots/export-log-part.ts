@@ -12,14 +12,14 @@ import { trackProgress, writeFile, writeZip } from '#core/snapshot/save/write-fi
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
 import { type Cluster, requireCapability } from '../cluster/cluster.ts';
-import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
+import type { LogSource } from '../logs/log-source.ts';
 import { downloadPartitions } from './remote-export.ts';
 
 /** Identifies the partition, segment or record range to export. */
 export interface LogPartSelection {
   readonly topic: string;
   readonly partition: number;
-  /** ID of an opened log source; omitted for the lab's own log. */
+  /** ID of a log source; omitted for the lab's own log. */
   readonly source?: string | undefined;
   readonly part: ExportScope;
 }
@@ -28,8 +28,7 @@ export interface LogPartSelection {
 export interface LogExportContext {
   readonly platform: Platform;
   readonly cluster: Cluster;
-  /** The opened external log directories. */
-  readonly opened: LogSourceRegistry;
+  getSource(id: string): LogSource;
 }
 
 interface LogPartExport extends LogPartSelection {
@@ -66,7 +65,7 @@ export async function exportLogPart(
     );
   };
   if (source !== undefined) {
-    const files = await lab.opened.get(source).files.findPartition({ topic, partition });
+    const files = await requireFound(lab.getSource(source).files).findPartition({ topic, partition });
     if (part.kind !== 'partition') return exportFromFiles(disk, files, { ...request, part });
     const names = disk.list(files.directory).flatMap((entry) => (entry.isFile ? [entry.name] : []));
     return zip(

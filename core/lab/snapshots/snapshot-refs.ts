@@ -22,7 +22,7 @@ export function requireSnapshots({ snapshots }: Lab): SnapshotService {
 }
 
 /**
- * Captures the logs of an opened source, or of the cluster if `source` is undefined. Yields while listing a directory.
+ * Captures the logs of a source. See `Lab.resolveSource`. Yields while listing a directory.
  * @throws {NotALogError} If the path contains no Kafka logs.
  * @throws {LabError} If the source is not open.
  */
@@ -31,8 +31,9 @@ export async function captureSourceLogs(
   source: string | undefined,
   yieldIfDue: () => Promise<void> | undefined,
 ): Promise<CapturedLogs> {
-  if (source === undefined) return requireCapability(lab.cluster, 'files').capture();
-  const { path, kind, archive } = lab.opened.get(source).view();
+  const resolved = lab.resolveSource(source);
+  if ('cluster' in resolved) return requireCapability(resolved.cluster, 'files').capture();
+  const { path, kind, archive } = resolved.view();
   // A transaction's other partitions and its coordinator's log are in the enclosing log directory.
   const directory = { 'log-directory': path, partition: dirName(path), file: dirName(dirName(path)) }[kind];
   return captureDirectory(lab.platform.disk, { directory, label: archive?.name ?? directory, yieldIfDue });

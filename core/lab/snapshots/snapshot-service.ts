@@ -23,6 +23,7 @@ import { hasPart, resolveSelection } from '#core/snapshot/source/resolve-selecti
 import { requireCapability } from '../cluster/cluster.ts';
 import type { RecordedEvents } from '../diagrams/recorded-events.ts';
 import type { FrameStore } from '../frames/frame-store.ts';
+import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
 import { listClusterTopics } from './cluster-topics.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
 import type { ExportSource } from './export-source.ts';
@@ -44,6 +45,7 @@ export interface SnapshotPlatform {
 /** The parts of `Lab` that `SnapshotService` uses. */
 interface SnapshotServiceContext extends LogExportContext {
   readonly clock: Clock;
+  readonly opened: LogSourceRegistry;
   recordedEvents(runId: null): RecordedEvents;
   readonly frames: FrameStore;
   readonly processes: { findProcessId(clientId: string | null): string | null };

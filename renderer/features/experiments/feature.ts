@@ -13,7 +13,7 @@ export const createExperimentsFeature: FeatureFactory = ({ session, source }, { 
       id: 'experiments',
       icon: FlaskConical,
       screen: { component: ExperimentsScreen },
-      whyUnavailable: () => (source.kind === 'lab' ? undefined : t('source.needsLab')),
+      whyUnavailable: () => (source.isBuiltIn ? undefined : t('source.needsLab')),
     },
     views: [{ view: experiments.live, invalidatedBy: ['experiment'] }],
   };

@@ -49,7 +49,7 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
       id: 'lab',
       icon: Fence,
       screen: { component: LabScreen },
-      whyUnavailable: () => (source.isLive ? undefined : t('source.needsCluster')),
+      whyUnavailable: () => (source.openedId === undefined ? undefined : t('source.needsCluster')),
     },
     overlays: [EnableWritesDialog],
     views: [

@@ -56,7 +56,9 @@
 <div class="columns">
   <PartitionTree />
   <div class="main fill-column">
-    <FindingBanner {partition} />
+    {#if source.kind !== 'run'}
+      <FindingBanner {partition} />
+    {/if}
     {#if partition?.replication}
       <ReplicaBar {partition} replication={partition.replication} />
     {/if}

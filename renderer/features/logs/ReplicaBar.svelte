@@ -23,7 +23,9 @@
     [t('replicaBar.replicas'), replicas.join(', ')],
     ['ISR', isr.join(', ') || '–'],
   ]);
-  const brokers = $derived(session.lab?.brokers.filter(({ nodeId }) => replicas.includes(nodeId)) ?? []);
+  const brokers = $derived(
+    session.lab?.brokers.filter(({ nodeId }) => source.isLive && replicas.includes(nodeId)) ?? [],
+  );
 
   async function openReplica(directory: string): Promise<void> {
     const ref = { topic: partition.topic, partition: partition.partition };

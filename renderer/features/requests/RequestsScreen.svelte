@@ -24,7 +24,9 @@
   const labWindow = useLabWindow();
   const { selection } = labWindow;
   const { requests, matchCount, lastFrame } = $derived(store.list.value);
-  const hasSeveralBrokers = $derived(labWindow.source.isLive && labWindow.session.brokerCount > 1);
+  const hasSeveralBrokers = $derived(
+    labWindow.source.kind === 'run' || (labWindow.source.isLive && labWindow.session.brokerCount > 1),
+  );
   const columns: TableColumn<RequestView>[] = $derived([
     createMonoColumn(t('requests.time'), ({ atMs }) => formatRelativeTime(atMs, labWindow.runStartMs)),
     createMonoColumn(t('requests.clientIds'), () => '', { cell: clientCell, width: '22%' }),

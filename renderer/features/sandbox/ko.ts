@@ -197,7 +197,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '트랜잭션이 끝날 때까지 read_committed 컨슈머는 {partition}의 오프셋 {offset}에서 기다립니다.',
   'status.openEmpty': '{client}의 트랜잭션이 열려 있습니다.',
   'status.openEmpty.detail': '자유 실습 토픽에는 이 트랜잭션의 레코드가 없습니다.',
-  'status.killedOpen': '{subject:은/는} 종료되었지만 트랜잭션은 아직 열려 있습니다.',
+  'status.killedOpen':
+    '{subject:은/는} {end, select, exit {종료} other {강제 종료}}되었지만 트랜잭션은 아직 열려 있습니다.',
   'status.killedOpen.detail':
     '타임아웃되거나 {client:을/를} 재시작할 때까지 {partition}의 LSO는 {offset}에 머뭅니다.',
   'status.pausedOpen': '{subject:은/는} 일시 정지되었고 트랜잭션은 아직 열려 있습니다.',

@@ -54,7 +54,7 @@ export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
       id: 'scenarios',
       icon: ListChecks,
       screen: { component: ScenariosScreen },
-      whyUnavailable: () => (source.kind === 'lab' ? undefined : text.t('source.needsLab')),
+      whyUnavailable: () => (source.isBuiltIn ? undefined : text.t('source.needsLab')),
     },
     views: [{ view: scenarios.text }, { view: scenarios.list, invalidatedBy: ['scenario'] }],
     inspector: { claim: ({ claim }) => withProps(ClaimDetails, { claim }) },

@@ -129,7 +129,11 @@ export class SnapshotsStore {
       run === null || !this.#source.isLive
         ? null
         : await this.#session.call('scenarios.snapshotInput', { runId: run.runId });
-    await this.#export(name, this.#buildSelection(), runResults?.scenario ?? null);
+    await this.#export(
+      name,
+      { ...this.#source.ref, ...this.#buildSelection() },
+      runResults?.scenario ?? null,
+    );
   }
 
   /** Exports a finished run's topics and time range, with its expected and actual results. */
@@ -140,7 +144,7 @@ export class SnapshotsStore {
 
   async #export(
     name: string,
-    selection: SnapshotSelection,
+    selection: SnapshotSelection & { readonly source?: string | undefined },
     scenario: SnapshotScenario | null,
   ): Promise<void> {
     const path = await this.#chooseTarget(name);
@@ -148,12 +152,7 @@ export class SnapshotsStore {
     this.exportedFile = null;
     this.exportedFile = await this.#write(
       this.exportJob,
-      (control) =>
-        this.#session.call(
-          'snapshots.export',
-          { ...this.#source.ref, ...selection, path, scenario },
-          control,
-        ),
+      (control) => this.#session.call('snapshots.export', { ...selection, path, scenario }, control),
       name,
     );
   }

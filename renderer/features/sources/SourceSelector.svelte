@@ -54,7 +54,7 @@
         title={source.kind === 'directory' ? source.view?.path : source.name}
       >
         <span>{t('source.label')}</span>
-        <b class="truncate">{source.name ?? t('source.kind.lab')}</b>
+        <b class="truncate">{source.name ?? t(`source.kind.${source.kind}`)}</b>
         <ChevronDown size={14} strokeWidth={1.5} aria-hidden="true" />
       </button>
     {/snippet}

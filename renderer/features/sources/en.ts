@@ -19,10 +19,12 @@ export const sourcesEn = {
   'source.choose': 'Choose the source',
   'source.switchTo': 'Switch source: {name}',
   'source.kind.lab': 'This lab',
+  'source.kind.run': 'Temporary cluster',
   'source.kind.directory': 'Log files',
   'source.kind.snapshot': 'Log snapshot',
   'source.kind.remote': 'Remote cluster',
   'source.lab.hint': 'The built-in broker',
+  'source.run.hint': 'Kept until the next scenario runs',
   'source.directory.hint': 'Kafka log files, read-only',
   'source.openSnapshot': 'Open a log snapshot',
   'source.snapshot.hint': 'A .fence file, read-only',
@@ -37,7 +39,7 @@ export const sourcesEn = {
   'source.stale': 'refresh failed',
   'source.asOf': 'data as of {time}',
   'source.asOf.hint':
-    'Transaction ages are calculated as of this time: the export time for a snapshot of a running broker, or the newest record’s timestamp for other sources.',
+    'Transaction ages are calculated as of this time: the end of a scenario, the export time for a snapshot of a running broker, or the newest record’s timestamp for other sources.',
   'source.openAt': 'The transaction was still open at {time}, when the recorded data ends.',
   'source.unavailable': 'This view is not available for the selected source',
   'source.useLab': 'Switch to this lab',
@@ -54,7 +56,7 @@ export const sourcesEn = {
   'source.noPartitions':
     '{kind, select, remote {The cluster has no topic that you have permission to describe.} other {This source contains no partition logs.}}',
   'source.noGroups':
-    '{kind, select, remote {The cluster has no group that you have permission to describe.} other {The __consumer_offsets partitions in this source contain no group.}}',
+    '{kind, select, remote {The cluster has no group that you have permission to describe.} run {The scenario used no consumer group.} other {The __consumer_offsets partitions in this source contain no group.}}',
   'source.cannotExport': 'Open a log directory or a partition directory to export it as a snapshot.',
 
   'connect.title': 'Connect to a remote cluster',

@@ -4,6 +4,7 @@ import Fence from '@lucide/svelte/icons/fence';
 import Folder from '@lucide/svelte/icons/folder';
 import FolderOpen from '@lucide/svelte/icons/folder-open';
 import History from '@lucide/svelte/icons/history';
+import ListChecks from '@lucide/svelte/icons/list-checks';
 import Package from '@lucide/svelte/icons/package';
 import PackageOpen from '@lucide/svelte/icons/package-open';
 import Plug from '@lucide/svelte/icons/plug';
@@ -31,11 +32,19 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
   const toCluster = (id: 'lab' | 'remote') => ({
     id,
     isSelected: source.kind === id,
-    run: attempt(() => source.selectCluster(id)),
+    run: attempt(() => {
+      // A lesson on screen would select its temporary cluster again.
+      if (source.kind === 'run' && labWindow.area === 'scenarios') labWindow.scenarios.showList();
+      return source.selectCluster(id);
+    }),
   });
   const choices: SourceChoice[] = [
     { ...toCluster('lab'), title: t('source.kind.lab'), hint: t('source.lab.hint'), icon: Fence },
   ];
+  if (source.kind === 'run') {
+    const labels = { title: t('source.kind.run'), hint: t('source.run.hint') };
+    choices.push({ ...labels, id: 'run', icon: ListChecks, isSelected: true, run: () => undefined });
+  }
   const remote = session.lab?.remote;
   if (remote) {
     choices.push({

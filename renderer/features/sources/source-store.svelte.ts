@@ -1,10 +1,12 @@
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
+import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import type { LabEventBatch, LabSession, Ticker } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import { assignDisplayNames } from './source-names.ts';
 
-/** A `directory` can also be one partition directory or a single file. */
-export type SourceKind = 'lab' | 'directory' | 'snapshot' | 'remote';
+/** A `directory` can also be one partition directory or a single file. `run` is a scenario's stopped temporary cluster. */
+export type SourceKind = 'lab' | 'run' | 'directory' | 'snapshot' | 'remote';
 
 const REFRESH_INTERVAL_MS = 200;
 
@@ -12,7 +14,7 @@ const REFRESH_INTERVAL_MS = 200;
 export class SourceStore {
   readonly opened: LiveView<readonly LogSourceView[]>;
   /**
-   * The reference time of an opened directory or snapshot, from which ages are measured. Null for a cluster, and until
+   * The reference time of a source that is not live, from which ages are measured. Null for a running cluster, and until
    * it is known.
    */
   readonly time: LiveView<number | null>;
@@ -24,6 +26,8 @@ export class SourceStore {
    */
   isCleaningUp = $state(false);
   #id: string | undefined = $state();
+  /** The end of the run whose temporary cluster is selected, or null for any other source. */
+  #runEndedAtMs: number | null = $state(null);
   #checkProgress: Pick<IntegrityCheckView, 'doneBytes' | 'totalBytes'> | null = $state.raw(null);
   readonly #session: LabSession;
   readonly #ticker: Ticker;
@@ -34,7 +38,7 @@ export class SourceStore {
     this.#id = id;
     this.opened = new LiveView<readonly LogSourceView[]>([], () => this.#list(), REFRESH_INTERVAL_MS);
     this.time = new LiveView<number | null>(null, async () =>
-      this.#id === undefined ? null : session.call('opened.time', { id: this.#id }),
+      this.openedId === undefined ? this.#runEndedAtMs : session.call('opened.time', { id: this.openedId }),
     );
   }
 
@@ -44,9 +48,14 @@ export class SourceStore {
   /** The display names of the opened sources, by ID. */
   readonly names = $derived.by(() => assignDisplayNames(this.opened.value));
 
-  /** The ID of the selected directory or snapshot. Undefined for a cluster. */
+  /** The ID of the selected source. Undefined for a running cluster. */
   get id(): string | undefined {
     return this.#id;
+  }
+
+  /** The ID of the selected directory or snapshot. Undefined for any cluster. */
+  get openedId(): string | undefined {
+    return this.#runEndedAtMs === null ? this.#id : undefined;
   }
 
   /** The arguments that select this source in a call. */
@@ -59,14 +68,20 @@ export class SourceStore {
     return this.#id === undefined;
   }
 
+  /** Whether the source is the lab's cluster or a run's, whose requests and events the lab has recorded. */
+  get isBuiltIn(): boolean {
+    return this.kind === 'lab' || this.kind === 'run';
+  }
+
   get kind(): SourceKind {
     if (this.isLive) return this.#session.isRemote ? 'remote' : 'lab';
+    if (this.#runEndedAtMs !== null) return 'run';
     return this.view?.archive ? 'snapshot' : 'directory';
   }
 
-  /** The path suffix, file name or first bootstrap address. Undefined for the lab, whose name is translated. */
+  /** The path suffix, file name or first bootstrap address. Undefined for the lab and a run, whose names are translated. */
   get name(): string | undefined {
-    if (this.#id !== undefined) return this.names.get(this.#id) ?? '';
+    if (this.openedId !== undefined) return this.names.get(this.openedId) ?? '';
     return this.#session.isRemote ? this.#session.lab?.remote?.bootstrap.split(',')[0] : undefined;
   }
 
@@ -86,8 +101,20 @@ export class SourceStore {
 
   /** Selects an opened source, or the cluster that was last selected if `id` is undefined. */
   select(id: string | undefined): void {
+    this.#select(id, null);
+  }
+
+  /** Selects the temporary cluster of an ended run, or the lab if there is no such cluster. */
+  selectRun(run: ScenarioRunView | null): void {
+    if (run?.usesTemporaryCluster && run.hasData && run.endedAtMs !== null)
+      this.#select(toRunSourceId(run.runId), run.endedAtMs);
+    else this.select(undefined);
+  }
+
+  #select(id: string | undefined, runEndedAtMs: number | null): void {
     if (id === this.#id) return;
     this.#id = id;
+    this.#runEndedAtMs = runEndedAtMs;
     this.#checkProgress = null;
     this.onChange();
   }
@@ -128,7 +155,7 @@ export class SourceStore {
   async #list(): Promise<readonly LogSourceView[]> {
     const { value } = await this.#session.call('opened.list', null);
     // Another window may have closed the selected source.
-    if (!value.some(({ id }) => id === this.#id)) this.select(undefined);
+    if (this.kind !== 'run' && !value.some(({ id }) => id === this.#id)) this.select(undefined);
     return value;
   }
 }

@@ -137,8 +137,8 @@ export class EmbeddedCluster implements Cluster {
     },
   };
 
-  close(): Promise<void> {
-    return this.#cluster.close();
+  close(mode?: 'clean' | 'crash'): Promise<void> {
+    return this.#cluster.close(mode);
   }
 
   #requireCoordinator(topic: string, key: string): Broker {

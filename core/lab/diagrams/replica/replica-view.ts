@@ -18,7 +18,7 @@ const COORDINATOR_ROLES = ['transactionCoordinator', 'groupCoordinator'] as cons
  * @returns Null if the partition does not exist at that position, or the cluster has one broker.
  */
 export async function buildReplicaView(
-  { events, isComplete, isSeparateBroker }: RecordedEvents,
+  { events, isComplete, isSeparateBroker, replacedFrames = [] }: RecordedEvents,
   query: InputOf<'diagrams.replicas'>,
   live: LiveCluster | undefined,
   task: YieldingTask,
@@ -67,5 +67,6 @@ export async function buildReplicaView(
     rejection: replay.rejection,
     isComplete: replay.isComplete,
     hasBytes: !isSeparateBroker,
+    replacedFrames,
   };
 }

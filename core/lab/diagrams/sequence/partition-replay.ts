@@ -60,6 +60,7 @@ export class PartitionReplay {
         lastOffset: isSingleCell ? lastOffset : offset,
         producerId,
         producerEpoch: data.producerEpoch,
+        produceFrame: data.frame,
         record,
         status,
         duplicate,

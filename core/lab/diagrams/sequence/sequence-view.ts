@@ -38,7 +38,7 @@ interface SequenceContext {
  * that the broker is not blocked.
  */
 export async function buildSequenceView(
-  { events, isComplete, isSeparateBroker }: RecordedEvents,
+  { events, isComplete, isSeparateBroker, replacedFrames = [] }: RecordedEvents,
   query: InputOf<'diagrams.sequence'>,
   { findProcessId, epochHistory, startedAtMs, live }: SequenceContext,
   task: YieldingTask,
@@ -78,6 +78,7 @@ export async function buildSequenceView(
     items: query.runId === null ? items : orderPipelinedResponses(items, events),
     isComplete: items.length === folded.length && isComplete,
     hasBytes: !isSeparateBroker,
+    replacedFrames,
     heldFrames: exchanges.heldFrames,
     openTransaction:
       state?.to === 'Ongoing'

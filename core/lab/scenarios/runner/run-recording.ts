@@ -3,6 +3,7 @@ import { Journal } from '#core/events/journal.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import { isUserVisibleEvent } from '../../consumers/consumer-client-id.ts';
 import type { RecordedEvents } from '../../diagrams/recorded-events.ts';
+import { findReplacedFrames } from '../../diagrams/replaced-batches.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
 
@@ -14,17 +15,12 @@ const CATCH_UP_TIMEOUT_MS = 3000;
 /** The events and lanes (partition views) of one run. Recording ends when the run stops, so later traffic cannot evict them. */
 export class RunRecording {
   readonly #run: Run;
-  readonly #isTemporary: boolean;
   readonly #journal: Journal;
   readonly #lanesByStep = new Map<string, readonly LaneView[]>();
 
-  /**
-   * @param prefix The prefix of the run's topic names.
-   * @param isTemporary Whether the run has a temporary cluster, whose requests and logs cannot be opened.
-   */
-  constructor(run: Run, prefix: string, isTemporary: boolean) {
+  /** @param prefix The prefix of the run's topic names. */
+  constructor(run: Run, prefix: string) {
     this.#run = run;
-    this.#isTemporary = isTemporary;
     this.#journal = new Journal(run.lab.bus, {
       eventsMax: EVENTS_MAX,
       accepts: (event) => isUserVisibleEvent(event) && !isUnrelated(run.lab, prefix, event),
@@ -41,8 +37,9 @@ export class RunRecording {
   read(): RecordedEvents {
     const events = this.#journal.since(0);
     return {
-      isSeparateBroker: this.#isTemporary || events.some(({ type }) => type === 'scenario.brokerReported'),
+      isSeparateBroker: events.some(({ type }) => type === 'scenario.brokerReported'),
       events: events.map(unwrapBrokerEvent),
+      replacedFrames: findReplacedFrames(events),
       isComplete: this.#journal.hasAllSince(0),
     };
   }

@@ -154,10 +154,9 @@ export class ScenarioRun {
   check(check: ScenarioCheckView): void {
     const step = this.#getRunningStep(`Check ${check.id}`);
     for (const source of check.sources) this.sources.add(source);
-    const linked = this.usesTemporaryCluster ? { ...check, refs: [] } : check;
     step.checks = [
       ...step.checks,
-      this.edits === null ? linked : { ...linked, expected: '', result: 'observed' },
+      this.edits === null ? check : { ...check, expected: '', result: 'observed' },
     ];
     this.#options.onChange();
   }

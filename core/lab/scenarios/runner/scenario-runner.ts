@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import { CLAIM_OUTCOME } from '#core/lab-api/stored-run.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
@@ -14,7 +15,7 @@ import type {
 } from '#core/lab-api/views/scenario-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { requireCapability } from '../../cluster/cluster.ts';
-import type { LabContext } from '../../runs/lab-context.ts';
+import type { LabContext, TemporaryLab } from '../../runs/lab-context.ts';
 import { type Run, Runner } from '../../runs/runner.ts';
 import { CATALOGUE } from '../catalogue.ts';
 import { countWrites, EditedRunComplete, rejectOnStall, resolveEdits } from './edited-run.ts';
@@ -46,7 +47,7 @@ interface RunningScenario {
 
 /**
  * Runs guided scenarios, one at a time because a run sets the broker's transaction version, and stores the course progress.
- * A run's topics, processes and IDs remain until the next run starts or the lab stops.
+ * A run's topics, processes and IDs, or the files and history of its temporary lab, remain until the next run starts or the lab stops.
  */
 export class ScenarioRunner {
   readonly #lab: LabContext;
@@ -56,6 +57,7 @@ export class ScenarioRunner {
   #progress: { readonly [variantKey: string]: readonly ClaimOutcome[] };
   #running: ScenarioRun | undefined;
   #recorded: { readonly runId: number; readonly recording: RunRecording } | undefined;
+  #temporary: (TemporaryLab & { readonly sourceId: string }) | undefined;
   #nextRunId = 1;
   #queue: ScenarioRunRequest[] = [];
   /**
@@ -144,6 +146,18 @@ export class ScenarioRunner {
     return this.#recorded?.runId === runId ? this.#recorded.recording : undefined;
   }
 
+  /** Returns the stopped temporary lab of the latest run, if `sourceId` is its ID. */
+  findTemporaryLab(sourceId: string): LabContext | undefined {
+    return this.#temporary?.sourceId === sourceId ? this.#temporary.lab : undefined;
+  }
+
+  /** Deletes the temporary lab of the latest run, if it had one. Needs no running broker. */
+  async removeTemporaryLab(): Promise<void> {
+    const temporary = this.#temporary;
+    this.#temporary = undefined;
+    await temporary?.remove();
+  }
+
   /** Cancels the current run and all queued runs. Resolves when the current run has ended. */
   async cancel(): Promise<void> {
     this.#queue = [];
@@ -178,11 +192,16 @@ export class ScenarioRunner {
     scenarioRun: ScenarioRun,
   ): Promise<ScenarioRunView> {
     this.#dropDataReferences();
-    const result = await run.execute(() =>
-      run.withBrokers(scenario.brokerCount ?? 1, (clusterRun) =>
-        this.#runScript(scenario, variant, clusterRun, scenarioRun),
-      ),
-    );
+    const result = await run.execute(async () => {
+      await this.removeTemporaryLab();
+      await run.withBrokers(
+        scenario.brokerCount ?? 1,
+        (clusterRun) => this.#runScript(scenario, variant, clusterRun, scenarioRun),
+        (temporary) => {
+          this.#temporary = { ...temporary, sourceId: toRunSourceId(scenarioRun.view().runId) };
+        },
+      );
+    });
     const events = this.#recorded?.recording.read().events ?? [];
     scenarioRun.end(
       result,
@@ -215,7 +234,7 @@ export class ScenarioRunner {
     const { metadata } = lab.cluster;
     const hasOtherVersion = (): boolean => metadata.transactionVersion() !== variant.transactionVersion;
     const prefix = this.#createTopicPrefix(scenario);
-    const recording = new RunRecording(run, prefix, scenarioRun.usesTemporaryCluster);
+    const recording = new RunRecording(run, prefix);
     this.#recorded = { runId: scenarioRun.view().runId, recording };
     const context = new ScenarioContext({ run, scenario, prefix, variant, scenarioRun, recording });
     try {
@@ -265,6 +284,7 @@ export class ScenarioRunner {
 
   async #deleteData(): Promise<void> {
     this.#dropDataReferences();
+    await this.removeTemporaryLab();
     await this.#lab.workspaces.clear('scenario');
     await this.#lab.workspaces.clear('experiment');
   }
@@ -349,7 +369,7 @@ function toScenarioExport(
       transactionalIds: [],
       fromMs: run.startedAtMs,
       toMs: run.endedAtMs,
-      // The logs and requests of a temporary cluster no longer exist.
+      // Only a running broker's logs can be exported, and a temporary cluster has stopped.
       ...(run.usesTemporaryCluster && { topics: [], parts: ['scenario'] }),
     },
     scenario: {

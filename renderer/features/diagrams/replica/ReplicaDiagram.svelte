@@ -40,11 +40,12 @@
   );
   const view = $derived(diagram.value);
 
-  /** Opens a request, or a batch that the leader's log has. */
+  /** Opens a request, or a batch that the leader's log has and still had when the scenario ended. */
   const select: SelectMark = (mark) => {
     if (!view?.hasBytes) return;
     if ('frame' in mark) labWindow.selectFrame(mark.frame);
-    else if (mark.isOnLeader) selection.selectBatch(view, mark.baseOffset, mark.offset);
+    else if (mark.isOnLeader && !view.replacedFrames.some((frame) => frame === mark.produceFrame))
+      selection.selectBatch(view, mark.baseOffset, mark.offset);
     else if (mark.produceFrame !== undefined) labWindow.selectFrame(mark.produceFrame);
   };
 </script>

@@ -52,7 +52,8 @@
     } else if (item.kind === 'rejected') {
       selection.select({ kind: 'rejectedWrite', topic: item.topic, partition: item.partition, id: item.seq });
     } else if (item.kind === 'marker') selection.selectBatch(item, item.offset);
-    else if ('baseOffset' in item) selection.selectBatch(item, item.baseOffset);
+    else if ('baseOffset' in item && !view?.replacedFrames.includes(item.frame))
+      selection.selectBatch(item, item.baseOffset);
     else if ('frame' in item) labWindow.selectFrame(item.frame);
     else if ('transactionalId' in item)
       selection.select({ kind: 'transaction', transactionalId: item.transactionalId });

@@ -33,7 +33,8 @@
 
   const { view, onSelect }: Props = $props();
   const text = useText();
-  const { selection } = useLabWindow();
+  const labWindow = useLabWindow();
+  const { selection } = labWindow;
 
   function formatCell({ record, status, offset, lastOffset }: LogCell): string {
     if (status === 'marker-commit') return 'COMMIT';
@@ -51,7 +52,9 @@
   }
 
   function select(log: PartitionLogTail, cell: LogCell): void {
-    if (view.hasBytes) selection.selectBatch(log, cell.baseOffset, cell.offset);
+    const replacedFrame = view.replacedFrames.find((frame) => frame === cell.produceFrame);
+    if (replacedFrame !== undefined) labWindow.selectFrame(replacedFrame);
+    else if (view.hasBytes) selection.selectBatch(log, cell.baseOffset, cell.offset);
     onSelect();
   }
 </script>

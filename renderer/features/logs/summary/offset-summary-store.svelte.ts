@@ -56,7 +56,7 @@ export class OffsetSummaryStore {
   /** Loads the gaps found by the background check, without scanning. Does nothing for the lab's own partitions. */
   async loadKnownGaps(ref: TopicPartition): Promise<void> {
     const { topic, partition } = ref;
-    const { id } = this.#source;
+    const id = this.#source.openedId;
     if (id === undefined) return;
     const target = { topic, partition };
     const { value } = await this.#session.call('opened.offsetGaps', { id, topic, partition });

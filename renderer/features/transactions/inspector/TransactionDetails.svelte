@@ -41,7 +41,7 @@
       <StateGlyph state={transaction.state} />
     {/if}
   </InspectorSection>
-  {#if labWindow.source.kind === 'lab' || transaction.epochHistory.some(({ cause }) => cause !== 'unknown')}
+  {#if labWindow.source.isBuiltIn || transaction.epochHistory.some(({ cause }) => cause !== 'unknown')}
     <InspectorSection title={text.t('demo.epochHistory')}>
       <EpochHistory
         entries={transaction.epochHistory}
