@@ -8,6 +8,7 @@ export const DEMO_TEXT = {
   'demo.headline.idle': '{producer} is running. No transaction is open.',
   'demo.headline.open': '{producer} has an open transaction. Kill it or pause it.',
   'demo.headline.killed': '{producer} was killed. Its transaction stays open.',
+  'demo.headline.exited': '{producer} ended unexpectedly. Its transaction stays open.',
   'demo.headline.paused': '{producer} is paused. Its transaction stays open.',
   'demo.headline.suspended': '{producer} is paused before finishing its work.',
   'demo.headline.timedOut': 'The transaction timed out and was aborted.',
@@ -33,6 +34,8 @@ export const DEMO_TEXT = {
   'demo.sentence.consumerWaits':
     'read_committed waits at offset {lso}, the last stable offset (LSO) of {partition}.',
   'demo.sentence.consumerContinued': 'The read_committed consumer is now at offset {consumerPosition}.',
+  'demo.sentence.endedBySignal': 'Its OS process received {exitSignal}, which the lab did not send.',
+  'demo.sentence.endedWithCode': 'Its OS process exited with code {exitCode}; the lab did not kill it.',
   'demo.sentence.killAbortsNothing':
     'A disconnect does not abort the transaction; a restart or the timeout does.',
   'demo.sentence.pauseKeepsState':

@@ -42,6 +42,9 @@ export type DemoValues = {
   /** The producer that the headline is about. */
   readonly producer: DemoRole;
   readonly osPid: number | undefined;
+  /** The signal or the exit code with which `producer` ended, if the lab did not kill it. */
+  readonly exitSignal: string | undefined;
+  readonly exitCode: number | undefined;
   /** The epoch that `producer` holds. */
   readonly epoch: number | undefined;
   /** CONCURRENT_TRANSACTIONS responses to the InitProducerId requests of `producer`. */

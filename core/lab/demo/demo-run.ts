@@ -207,6 +207,7 @@ function observeProducer({ process, initCount, ...recorded }: DemoProducer): Obs
     ...recorded,
     state,
     osPid: process.osPid ?? undefined,
+    unexpectedExit: process.unexpectedExit ?? undefined,
     epoch:
       state === 'starting' || reportedState === undefined || reportedState.producerEpoch < 0
         ? undefined

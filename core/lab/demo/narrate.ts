@@ -20,7 +20,10 @@ interface Classification {
   readonly actions: readonly DemoAction[];
 }
 
+type SupportedSentences = { readonly [Sentence in DemoSentence]?: boolean };
+
 const ABORT_SENTENCES = ['abortedByInit', 'abortedByTimeout'] as const;
+const EXIT_SENTENCES = ['endedBySignal', 'endedWithCode'] as const;
 const CONSUMER_SENTENCES = ['consumerWaits', 'consumerContinued'] as const;
 
 /** Candidate sentences by situation. `checkSentences` drops those that the observation does not support. */
@@ -33,10 +36,11 @@ const SENTENCES: { readonly [Situation in DemoSituation]: readonly DemoSentence[
   idle: ['holdsEpoch'],
   open: ['earlierCommit', 'noMarker', 'consumerWaits'],
   killed: ['killAbortsNothing', 'consumerWaits'],
+  exited: [...EXIT_SENTENCES, 'killAbortsNothing', 'consumerWaits'],
   paused: ['pauseKeepsState', 'consumerWaits'],
   suspended: ['resumeToContinue', 'consumerWaits'],
   timedOut: ['abortedByTimeout', ...CONSUMER_SENTENCES],
-  dead: [...ABORT_SENTENCES, 'restartToContinue'],
+  dead: [...EXIT_SENTENCES, ...ABORT_SENTENCES, 'restartToContinue'],
   restarted: [...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
   takenOver: [...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
   committed: ['commitRaisedEpoch', 'commitKeptEpoch', 'commitMarker', ...CONSUMER_SENTENCES],
@@ -57,15 +61,17 @@ export function narrate(observed: DemoObservation): DemoNarration {
     classifyOpenTransaction(observed) ??
     classifyZombie(observed) ??
     classifyRecovery(observed);
-  const supported = checkSentences(
-    observed,
-    situation === 'restarted' ? findProducer(observed, role) : undefined,
-  );
+  const values = collectValues(observed, role);
+  const supported: SupportedSentences = {
+    ...checkSentences(observed, situation === 'restarted' ? findProducer(observed, role) : undefined),
+    endedBySignal: values.exitSignal !== undefined,
+    endedWithCode: values.exitCode !== undefined,
+  };
   const sentences = SENTENCES[situation].filter((sentence) => supported[sentence] ?? true);
   return {
     situation,
     sentences,
-    values: collectValues(observed, role),
+    values,
     actions: actions.filter(({ kind }) => kind !== 'skipToTimeout' || !observed.mustAwaitTimeout),
   };
 }
@@ -101,8 +107,9 @@ function classifyUnfinishedStep(observed: DemoObservation): Classification | und
 function classifyOpenTransaction(observed: DemoObservation): Classification | undefined {
   const role = findLatest(observed, 'open')?.writer;
   if (role === undefined) return undefined;
-  const state = findProducer(observed, role)?.state;
-  if (state === 'dead') return createClassification('killed', role, 'restart', 'skipToTimeout');
+  const { state, unexpectedExit } = findProducer(observed, role) ?? {};
+  if (state === 'dead')
+    return createClassification(unexpectedExit ? 'exited' : 'killed', role, 'restart', 'skipToTimeout');
   if (state === 'frozen')
     return addTakeoverAction(observed, createClassification('paused', role, 'skipToTimeout'));
   return createClassification('open', role, 'kill', 'pause');
@@ -192,7 +199,7 @@ function findLatest(
 function checkSentences(
   observed: DemoObservation,
   restarted: ObservedProducer | undefined,
-): { readonly [Sentence in DemoSentence]?: boolean } {
+): SupportedSentences {
   const { log, consumerPosition, rejection } = observed;
   const last = observed.transactions.at(-1);
   const marker = last?.marker;
@@ -231,6 +238,8 @@ function collectValues(observed: DemoObservation, role: DemoRole): DemoValues {
     transactionalId,
     producer: role,
     osPid: producer?.osPid,
+    exitSignal: producer?.unexpectedExit?.signal ?? undefined,
+    exitCode: producer?.unexpectedExit?.code ?? undefined,
     epoch: producer?.epoch,
     initRetries: producer?.initRetries,
     exception: producer?.exception,

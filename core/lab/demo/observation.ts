@@ -1,12 +1,15 @@
 /** The input of the demo's narration: plain data, read from the lab at one instant. Offsets refer to partition 0. */
 import type { DemoRole } from '#core/lab-api/views/demo-views.ts';
 import type { ProcessState } from '#core/lab-api/views/lab-views.ts';
+import type { ProcessExit } from '../producers/launcher.ts';
 
 /** The latest process in one role. */
 export interface ObservedProducer {
   readonly role: DemoRole;
   readonly state: ProcessState;
   readonly osPid?: number | undefined;
+  /** Set if the process ended although the lab did not kill it. */
+  readonly unexpectedExit?: ProcessExit | undefined;
   /** The epoch that the client last reported; undefined until initTransactions() returns. */
   readonly epoch?: number | undefined;
   /** True if an earlier process in this role had been assigned an epoch. */

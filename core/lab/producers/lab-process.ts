@@ -135,6 +135,11 @@ export class LabProcess implements ProcessListener {
     return this.#exit;
   }
   /** The notes that the producer logged about its configuration. */
+  /** The exit of a process that the lab did not kill, or null. */
+  get unexpectedExit(): ProcessExit | null {
+    return this.#isKillRequested ? null : this.#exit;
+  }
+
   get configNotes(): readonly string[] {
     return this.#configNotes;
   }

@@ -73,7 +73,9 @@
       {label}
     </Button>
   {/each}
-  {#if session.lacks('control') && next.kind === 'act' && ['paused', 'killed'].includes(view.situation)}
+  {#if session.lacks('control') &&
+    next.kind === 'act' &&
+    ['paused', 'killed', 'exited'].includes(view.situation)}
     <Button icon={FastForward} disabled title={text.t('remoteLab.noSkip')}
       >{text.t('demo.action.skipToTimeout')}</Button
     >

@@ -11,7 +11,8 @@ const STEP_LABELS: { readonly [Situation in DemoSituation]?: MessageKey } = {
   idle: 'demo.step.idle',
   open: 'demo.step.open',
   killed: 'demo.step.killed',
-  dead: 'demo.step.killed',
+  exited: 'demo.step.exited',
+  dead: 'demo.step.exited',
   paused: 'demo.step.paused',
   suspended: 'demo.step.paused',
   timedOut: 'demo.step.timedOut',
@@ -66,8 +67,9 @@ export function formatSteps({ steps, actions, values }: DemoView, text: Translat
   }
   // Expect the pause path while a producer is paused or still has an old epoch, and otherwise the kill path.
   const path = last?.situation === 'paused' || values.staleProducer !== undefined ? PAUSE_PATH : KILL_PATH;
+  const reached = last?.situation === 'exited' ? 'killed' : last?.situation;
   const index = path.findIndex(
-    ({ situation, producer }) => situation === last?.situation && producer === last.producer,
+    ({ situation, producer }) => situation === reached && producer === last?.producer,
   );
   if (index >= 0) return [...taken, ...path.slice(index + 1).map(format)];
   return actions.length > 0 ? [...taken, text.t('demo.step.outcome')] : taken;

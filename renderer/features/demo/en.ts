@@ -9,6 +9,7 @@ export const demoEn = {
   'demo.actions': 'Next step',
   'demo.step.idle': '{producer} is ready',
   'demo.step.open': '{producer} writes',
+  'demo.step.exited': '{producer} ended',
   'demo.step.killed': '{producer} killed',
   'demo.step.paused': '{producer} paused',
   'demo.step.timedOut': 'Timeout',

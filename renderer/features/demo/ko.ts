@@ -10,6 +10,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.idle': '{producer}가 실행 중이고, 열린 트랜잭션은 없습니다.',
   'demo.headline.open': '{producer}의 트랜잭션이 열려 있습니다. 강제 종료하거나 멈춰 보세요.',
   'demo.headline.killed': '{producer}는 죽었지만 트랜잭션은 열려 있습니다.',
+  'demo.headline.exited': '{producer}가 예기치 않게 종료되었고, 트랜잭션은 열려 있습니다.',
   'demo.headline.paused': '{producer}는 멈췄지만 트랜잭션은 열려 있습니다.',
   'demo.headline.suspended': '{producer}가 작업을 끝내기 전에 일시 정지되었습니다.',
   'demo.headline.timedOut': '트랜잭션이 타임아웃으로 중단되었습니다.',
@@ -34,6 +35,10 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.consumerWaits':
     'read_committed 컨슈머는 {partition}의 LSO(마지막 안정 오프셋) {lso}에서 기다립니다.',
   'demo.sentence.consumerContinued': 'read_committed 컨슈머의 위치는 이제 오프셋 {consumerPosition}입니다.',
+  'demo.sentence.endedBySignal':
+    'Fencepost가 보내지 않은 {exitSignal} 시그널로 OS 프로세스가 종료되었습니다.',
+  'demo.sentence.endedWithCode':
+    'Fencepost가 강제 종료하지 않았는데 OS 프로세스가 끝났습니다(종료 코드 {exitCode}).',
   'demo.sentence.killAbortsNothing':
     '연결이 끊겨도 트랜잭션은 열려 있습니다. 프로듀서가 재시작하거나 트랜잭션 타임아웃이 지나야 중단됩니다.',
   'demo.sentence.pauseKeepsState':
@@ -78,6 +83,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.actions': '다음 단계',
   'demo.step.idle': '{producer} 준비',
   'demo.step.open': '{producer} 쓰기',
+  'demo.step.exited': '{producer} 종료',
   'demo.step.killed': '{producer} 강제 종료',
   'demo.step.paused': '{producer} 일시 정지',
   'demo.step.timedOut': '타임아웃',

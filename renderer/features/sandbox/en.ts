@@ -196,7 +196,8 @@ export const sandboxEn = {
     'read_committed consumers wait at offset {offset} of {partition} until the transaction ends.',
   'status.openEmpty': 'The transaction of {client} is open.',
   'status.openEmpty.detail': 'The transaction has no records in the sandbox’s topics.',
-  'status.killedOpen': '{subject} was killed. Its transaction is still open.',
+  'status.killedOpen':
+    '{subject} {end, select, exit {exited} other {was killed}}. Its transaction is still open.',
   'status.killedOpen.detail':
     'The LSO of {partition} stays at {offset} until the transaction times out or you restart {client}.',
   'status.pausedOpen': '{subject} is paused. Its transaction is still open.',

@@ -24,6 +24,7 @@
   const GLYPHS: { readonly [Situation in DemoSituation]?: GlyphName } = {
     open: 'open',
     killed: 'dead',
+    exited: 'dead',
     paused: 'frozen',
     timedOut: 'aborted',
     restarted: 'aborted',

@@ -133,7 +133,7 @@ function describeTransaction(transaction: TransactionView, { processes, lanes }:
   );
   if (lane === undefined) return { name: 'openEmpty', params: { client } };
   const params = { client, partition: partitionName(lane), offset: lane.lastStableOffset };
-  if (owner?.state === 'dead') return { name: 'killedOpen', params };
+  if (owner?.state === 'dead') return { name: 'killedOpen', params: { ...params, end: owner.exit?.signal === null ? 'exit' : 'signal' } };
   return { name: owner?.state === 'frozen' ? 'pausedOpen' : 'open', params };
 }
 

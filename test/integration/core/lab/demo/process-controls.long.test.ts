@@ -121,7 +121,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
   it('reports a kill by the operating system', async () => {
     const { values } = await playDemo(lab, 'kill', 1);
     process.kill(values.osPid ?? expect.unreachable(), 'SIGKILL');
-    await expect.poll(async () => (await lab.demo.describe()).situation, { timeout: 60_000 }).toBe('killed');
+    await expect.poll(async () => (await lab.demo.describe()).situation, { timeout: 60_000 }).toBe('exited');
     await expectToFinish('kill');
   });
 });

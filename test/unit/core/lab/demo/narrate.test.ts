@@ -92,6 +92,17 @@ describe('narrate', () => {
   });
 
   it.each([
+    [undefined, 'killed', []],
+    [{ code: null, signal: 'SIGKILL' }, 'exited', ['endedBySignal']],
+    [{ code: 1, signal: null }, 'exited', ['endedWithCode']],
+  ])('reports the unexpected exit %j as %s', (unexpectedExit, situation, causes) => {
+    const producers = [producerA('dead', { unexpectedExit })];
+    const sentences = [...causes, 'killAbortsNothing', 'consumerWaits'];
+    expect(narrate(observe(producers, OPEN))).toMatchObject({ situation, sentences });
+    expect(narrate(observe(producers)).sentences).toEqual([...causes, 'restartToContinue']);
+  });
+
+  it.each([
     [4, 2, 'commitKeptEpoch'],
     [5, 3, 'commitRaisedEpoch'],
   ])('describes the EndTxn v%i request that was sent', (endTxnVersion, epoch, messageKey) => {
