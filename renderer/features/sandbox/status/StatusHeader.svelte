@@ -73,7 +73,12 @@
     aria-live={labStore.autoProducers.length > 0 ? 'off' : 'polite'}
   >
     <h2>{headline}</h2>
-    <p><TermText text={detail} /></p>
+    <p>
+      {#if status.note}
+        <b>{text.t(`status.${status.note.name}`, status.note.params)}</b>
+      {/if}
+      <TermText text={detail} />
+    </p>
   </div>
   {#if open[0] && brokerState === 'running'}
     <Countdown transaction={open[0]} otherCount={open.length - 1} />

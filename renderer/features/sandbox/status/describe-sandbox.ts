@@ -18,6 +18,8 @@ import type { Status } from './status.ts';
 const AUTOMATIC_TRANSACTION_AGE_MIN_MS = 2_000;
 /** Write results that are shown only if no transaction is open. */
 const ROUTINE_STATUSES: readonly Status['name'][] = ['stored', 'committed', 'aborted'];
+/** Statuses that only suggest a first action. */
+const IDLE_STATUSES: readonly Status['name'][] = ['empty', 'external', 'ready', 'readyToBegin'];
 
 /** The recorded state from which the sandbox's status message is chosen. */
 export interface SandboxState {
@@ -60,7 +62,7 @@ export function describeSandbox(state: SandboxState): Status {
   const open = state.open.map((transaction) => describeTransaction(transaction, state));
   const isRoutine = lastWrite === undefined || ROUTINE_STATUSES.includes(lastWrite.name);
   const stopped = describeStopped(state);
-  const { name, params } =
+  const { name, params, note } =
     describeOutage(state) ??
     describeBlockedWrites(state.replication) ??
     describeFencing(state) ??
@@ -68,12 +70,18 @@ export function describeSandbox(state: SandboxState): Status {
     open.find((status) => status.name === 'killedOpen' || status.name === 'pausedOpen') ??
     stopped ??
     open[0] ??
-    describeAbsentBroker(state.replication) ??
-    describeActivity(state);
+    addAbsentBroker(describeActivity(state), state);
   return {
     name,
+    note,
     params: { client: process ? toProcessLabel(process.id) : (external?.clientId ?? ''), ...params },
   };
+}
+
+/** Reports a broker that is paused or down beside a client's result, or alone if there is no result yet. */
+function addAbsentBroker(activity: Status, { replication }: SandboxState): Status {
+  const absent = describeAbsentBroker(replication);
+  return absent && IDLE_STATUSES.includes(activity.name) ? absent : { ...activity, note: absent };
 }
 
 function findOwner(
@@ -133,7 +141,11 @@ function describeTransaction(transaction: TransactionView, { processes, lanes }:
   );
   if (lane === undefined) return { name: 'openEmpty', params: { client } };
   const params = { client, partition: partitionName(lane), offset: lane.lastStableOffset };
-  if (owner?.state === 'dead') return { name: 'killedOpen', params: { ...params, end: owner.exit?.signal === null ? 'exit' : 'signal' } };
+  if (owner?.state === 'dead')
+    return {
+      name: 'killedOpen',
+      params: { ...params, end: owner.exit?.signal === null ? 'exit' : 'signal' },
+    };
   return { name: owner?.state === 'frozen' ? 'pausedOpen' : 'open', params };
 }
 

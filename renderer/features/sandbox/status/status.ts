@@ -6,4 +6,6 @@ type StatusName<Key> = Key extends `status.${infer Name}.detail` ? Name : never;
 export interface Status {
   readonly name: StatusName<MessageKey>;
   readonly params?: { readonly [name: string]: string | number };
+  /** A second fact, whose headline precedes the detail. */
+  readonly note?: Status | undefined;
 }

@@ -48,11 +48,7 @@ it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['underMinIsr', {}, { replication: replicate([1], { rules, brokers }) }],
   ['replicationHeld', { pendingRecords: 1 }, { replication: replicate([1, 2], { rules, brokers }) }],
   ['brokerAbsent', { pendingRecords: 1 }, { replication: replicate([3, 1, 2], { brokers }) }],
-  [
-    'brokerAbsent',
-    {},
-    { open: [], lastWrite: { name: 'stored' }, replication: replicate([1, 2], { brokers }) },
-  ],
+  ['brokerAbsent', {}, { open: [], replication: replicate([1, 2], { brokers }) }],
   ['killedOpen', { state: 'dead', pendingRecords: 1 }, { lastWrite: { name: 'ackLost' } }],
   ['ackLost', { pendingRecords: 1 }, { lastWrite: { name: 'ackLost' } }],
   ['pending', { pendingRecords: 1 }, { lastWrite: { name: 'duplicated' } }],
@@ -87,4 +83,20 @@ it('shows the transaction of an auto-mode producer only once it is stuck', () =>
   expect(listLastingTransactions([transaction], [auto], 100)).toEqual([]);
   expect(listLastingTransactions([transaction], [auto], 2_000)).toEqual([transaction]);
   expect(listLastingTransactions([transaction], [{ ...auto, state: 'dead' }], 100)).toEqual([transaction]);
+});
+
+it.each(['stored', 'committed'] as const)('reports both a %s write and a broker that is down', (name) => {
+  const process = createProcess({});
+  const status = describeSandbox({
+    brokerState: 'running',
+    held: [],
+    replication: replicate([1, 2], { brokers }),
+    processes: [process],
+    process,
+    external: undefined,
+    lastWrite: { name, params: { count: 2 } },
+    open: [],
+    lanes: [],
+  });
+  expect(status).toMatchObject({ name, params: { count: 2 }, note: { name: 'brokerAbsent', params: { nodeId: 3 } } });
 });
