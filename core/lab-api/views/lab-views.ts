@@ -80,6 +80,8 @@ export type LabView = {
   readonly bootstrap: string;
   readonly clusterId: string;
   readonly dataDirectory: string;
+  /** The directory of the built-in brokers' logs. Null if that is `dataDirectory`, and for a remote cluster. */
+  readonly logDirectory: string | null;
   /** Set if the lab is temporary because the user's data `directory` could not be opened. `detail` is the error message. */
   readonly dataFallback: {
     readonly directory: string;

@@ -45,7 +45,7 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
 }
 
 function toLabView(lab: Lab): LabView {
-  const { bootstrap, port, metadata, files, control } = lab.cluster;
+  const { bootstrap, port, metadata, files, control, logs } = lab.cluster;
   const windowSettings = lab.state.read(WINDOW_SETTINGS_KEY, WINDOW_SETTINGS) ?? {};
   // Read these stored values only to validate them, so that a corrupt settings file is reported at start-up.
   listConnections(lab.state);
@@ -61,6 +61,7 @@ function toLabView(lab: Lab): LabView {
     bootstrap,
     clusterId: metadata.clusterId(),
     dataDirectory: lab.directory,
+    logDirectory: files === undefined || logs.path === lab.directory ? null : logs.path,
     dataFallback: lab.dataFallback,
     brokerFallback: lab.brokerFallback,
     storageFailure: control?.storageFailure() ?? null,

@@ -33,6 +33,8 @@
         createMonoRow(t('about.system'), about?.system ?? null),
         createMonoRow(t('about.license'), about?.license ?? null),
         createMonoRow(t('settings.dataFolder'), lab.dataDirectory, { isCopyable: true }),
+        lab.logDirectory !== null &&
+          createMonoRow(t('settings.logFolder'), lab.logDirectory, { isCopyable: true }),
       ]}
     />
     <p>{t('about.trademark')}</p>

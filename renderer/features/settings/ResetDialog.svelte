@@ -40,7 +40,7 @@
     <p>{text.t('reset.kept')}</p>
     {#if session.lab !== null && !session.isRemote}
       <p>
-        {text.t('settings.dataFolder')}: {session.lab.brokers.map(({ directory }) => directory).join(', ')}
+        {text.t('settings.logFolder')}: {session.lab.brokers.map(({ directory }) => directory).join(', ')}
       </p>
     {/if}
   </div>

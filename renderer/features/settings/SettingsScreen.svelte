@@ -54,7 +54,16 @@
       </SettingRow>
     </Panel>
     <Panel title={t('settings.data')}>
-      <SettingRow name={t('settings.dataFolder')} help={t('settings.dataFolder.help')}>
+      {@const { logDirectory } = session.lab}
+      {#if logDirectory !== null}
+        <SettingRow name={t('settings.logFolder')} help={t('settings.logFolder.help')}>
+          <CommandBlock command={logDirectory} />
+        </SettingRow>
+      {/if}
+      <SettingRow
+        name={t('settings.dataFolder')}
+        help={t(logDirectory === null ? 'settings.dataFolder.help' : 'settings.dataFolder.helpWithoutLogs')}
+      >
         <CommandBlock command={session.lab.dataDirectory} />
       </SettingRow>
       <SettingRow name={t('reset.action')} help={t('settings.reset.help')}>

@@ -17,6 +17,11 @@ export const settingsEn = {
     'transaction.version 2 (TV2), the default since Kafka 4.0, bumps the producer epoch after every transaction. After changing this setting, restart any running producers.',
   'settings.bootstrap.help': 'Connect your own Kafka client to this address.',
   'settings.data': 'Data',
+  'settings.logFolder': 'Log folder',
+  'settings.logFolder.help':
+    'The running brokers store their logs here. Each broker count has its own folder.',
+  'settings.dataFolder.helpWithoutLogs':
+    'The data folder holds the settings, the lesson progress and the logs of the other broker count.',
   'settings.dataFolder': 'Data folder',
   'settings.dataFolder.help':
     'The data folder holds the logs, settings and lesson progress. The --data option selects another folder at start-up.',

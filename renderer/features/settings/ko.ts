@@ -19,6 +19,11 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
     'Kafka 4.0부터 기본값인 transaction.version 2(TV2)는 트랜잭션이 끝날 때마다 프로듀서 에포크를 올립니다. 변경한 뒤에는 실행 중인 프로듀서를 재시작하세요.',
   'settings.bootstrap.help': '직접 만든 Kafka 클라이언트를 이 주소로 연결할 수 있습니다.',
   'settings.data': '데이터',
+  'settings.logFolder': '로그 폴더',
+  'settings.logFolder.help':
+    '지금 실행 중인 브로커가 로그를 저장하는 폴더입니다. 브로커 수마다 다른 폴더를 씁니다.',
+  'settings.dataFolder.helpWithoutLogs':
+    '설정과 학습 진도, 그리고 다른 브로커 수로 실행할 때의 로그를 저장하는 폴더입니다.',
   'settings.dataFolder': '데이터 폴더',
   'settings.dataFolder.help':
     '로그, 설정, 학습 진도를 저장하는 폴더입니다. 다른 폴더를 쓰려면 --data 옵션으로 시작하세요.',
