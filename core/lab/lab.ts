@@ -322,12 +322,6 @@ export class Lab implements LabContext {
       await this.scenarios.removeTemporaryLab();
       // Deleting a run's data needs the brokers. If one is down, the data is deleted when the lab next starts.
       if (areAllBrokersRunning(this.cluster)) await this.scenarios.close();
-      // After a failover, the next start could not tell the demo's records from an external client's by their leader epochs.
-      if (this.brokerCount > 1 && this.cluster.control?.state() === 'running') {
-        await this.demo.stop();
-        if (areAllBrokersRunning(this.cluster)) await this.workspaces.clear('demo');
-        else await this.workspaces.deleteTopics('demo');
-      }
       await this.#launcher.close();
       await this.opened.closeAll();
     }
@@ -377,7 +371,9 @@ export class Lab implements LabContext {
   /** Like `resolveSource`, for the logs. */
   getSource(id: string | undefined): LogSource {
     const source = this.resolveSource(id);
-    return 'cluster' in source ? toLogSource({ logs: source.logs, metadata: source.cluster.metadata }) : source;
+    return 'cluster' in source
+      ? toLogSource({ logs: source.logs, metadata: source.cluster.metadata })
+      : source;
   }
 
   /** Like `resolveSource`, for the recorded events and requests. Returns null if the source has only log files. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -28,6 +29,8 @@ const OWNERSHIP_CLAIM = v.object({
   id: v.string(),
   /** Set on a topic once another client has sent records to it. */
   hasExternalWrites: v.exactOptional(v.boolean()),
+  /** By partition of a topic, the latest leader epoch in which the workspace may have written. */
+  leaderEpochs: v.exactOptional(v.array(v.number())),
 });
 
 type OwnershipClaim = v.InferOutput<typeof OWNERSHIP_CLAIM>;
@@ -75,7 +78,11 @@ export class Workspaces {
     this.#claims = stored.filter(
       ({ kind, id }) => !this.isShared || kind === 'topicId' || id.startsWith(SHARED_NAME_PREFIX),
     );
-    options.cluster.brokerEvents?.observeArrival((exchange) => this.#recordExternalUse(exchange));
+    options.cluster.brokerEvents?.observeArrival((exchange) => {
+      if (exchange.api !== Produce && exchange.api !== InitProducerId) return;
+      if (!this.isTemporaryClient(exchange.clientId)) this.#recordExternalUse(exchange);
+      else if (exchange.api === Produce) ignoreDiskError(() => this.#recordLeaderEpochs(exchange));
+    });
   }
 
   /** Creates an empty topic and returns its name, which has a numeric suffix if the requested name is taken. */
@@ -93,7 +100,8 @@ export class Workspaces {
   /** Creates a topic under exactly the given name, and claims it. */
   async createClaimedTopic(workspace: Workspace, topic: TopicSpec): Promise<void> {
     const { id } = await this.#options.cluster.admin.createTopic(topic);
-    this.#claim({ workspace, kind: 'topicId', id });
+    // A new partition has leader epoch 0.
+    this.#claim({ workspace, kind: 'topicId', id, leaderEpochs: Array(topic.partitions).fill(0) });
   }
 
   /** Returns the non-internal topics, without the foreign ones that no lab process uses. */
@@ -225,7 +233,7 @@ export class Workspaces {
    * A resource that cannot be deleted yet, such as a group with members, stays claimed until the next call.
    */
   async clear(workspace: Workspace): Promise<void> {
-    await this.deleteTopics(workspace);
+    await this.#deleteTopics(workspace);
     const claims = this.#claims.filter((claim) => claim.workspace === workspace);
     if (claims.length === 0) return;
     const { metadata, admin } = this.#options.cluster;
@@ -244,8 +252,8 @@ export class Workspaces {
     this.#release(claims.filter(({ kind, id }) => !remaining[kind].includes(id)));
   }
 
-  /** Removes a workspace's processes and deletes its topics. Unlike `clear`, it needs no coordinator. */
-  async deleteTopics(workspace: Workspace): Promise<void> {
+  /** Removes a workspace's processes and deletes its topics. */
+  async #deleteTopics(workspace: Workspace): Promise<void> {
     const { cluster, processes } = this.#options;
     await processes.clear(workspace);
     this.#release(
@@ -312,8 +320,7 @@ export class Workspaces {
    * Exempts a topic or transactional ID from deletion when another client uses it. Runs before the request is handled, so that the
    * exemption is stored before any record is acknowledged.
    */
-  #recordExternalUse({ api, clientId, request }: Exchange): void {
-    if ((api !== Produce && api !== InitProducerId) || this.isTemporaryClient(clientId)) return;
+  #recordExternalUse({ api, request }: Exchange): void {
     if (api === InitProducerId) {
       this.#release(
         this.#claims.filter(
@@ -325,9 +332,23 @@ export class Workspaces {
     for (const { name, topicId } of (request as RequestData<typeof Produce>).topicData) {
       const written = this.#findClaim('topicId', this.#options.cluster.metadata.topic(name)?.id ?? topicId);
       if (written === undefined || written.hasExternalWrites) continue;
-      this.#store(
-        this.#claims.map((claim) => (claim === written ? { ...claim, hasExternalWrites: true } : claim)),
-      );
+      this.#update(written, { hasExternalWrites: true });
+    }
+  }
+
+  /**
+   * Stores the leader epochs in which a temporary workspace writes. After a failover or a broker restart, the next start could not
+   * otherwise distinguish its records from those of a later broker run.
+   */
+  #recordLeaderEpochs({ request }: Exchange): void {
+    const { metadata } = this.#options.cluster;
+    for (const { name, topicId } of (request as RequestData<typeof Produce>).topicData) {
+      const topic = metadata.topic(name) ?? metadata.topics().find(({ id }) => id === topicId);
+      const claim = this.#findClaim('topicId', topic?.id);
+      if (topic === undefined || claim === undefined) continue;
+      const leaderEpochs = metadata.partitions(topic.name).map(({ leaderEpoch }) => leaderEpoch);
+      if (leaderEpochs.length === topic.partitionCount && String(leaderEpochs) !== String(claim.leaderEpochs))
+        this.#update(claim, { leaderEpochs });
     }
   }
 
@@ -350,10 +371,10 @@ export class Workspaces {
    * Returns whether another client wrote to a claimed topic. A temporary workspace never writes after its lab exits, so records from a
    * later broker run (such as `fencepost broker`) count as external.
    */
-  #hasExternalRecords({ kind, id, hasExternalWrites }: OwnershipClaim): boolean {
+  #hasExternalRecords({ kind, id, hasExternalWrites, leaderEpochs = [] }: OwnershipClaim): boolean {
     return (
       kind === 'topicId' &&
-      (hasExternalWrites || this.#options.cluster.files?.hasRecordsFromLaterRun(id)) === true
+      (hasExternalWrites || this.#options.cluster.files?.hasRecordsFromLaterRun(id, leaderEpochs)) === true
     );
   }
 
@@ -380,6 +401,10 @@ export class Workspaces {
 
   #claim(claim: OwnershipClaim): void {
     this.#store([...this.#claims, claim]);
+  }
+
+  #update(updated: OwnershipClaim, changes: Partial<OwnershipClaim>): void {
+    this.#store(this.#claims.map((claim) => (claim === updated ? { ...claim, ...changes } : claim)));
   }
 
   #release(released: readonly OwnershipClaim[]): void {

@@ -32,7 +32,7 @@ export const appEn = {
   'diagnostics.save': 'Save diagnostics',
   'corruptSettings.title': 'Some saved settings could not be read and were reset.',
   'corruptSettings.body':
-    'Your topics and logs are not affected, but lesson progress or saved connections may be missing. The original file is kept at {path}',
+    'Your topics and logs are not affected, but lesson progress or saved connections may be missing. Topics of the last demo or scenario, such as demo-orders, may now be in the sandbox, where you can delete them. The original file is kept at {path}',
   'corruptSettings.layout': 'The saved panel layout could not be read and was reset.',
   'dataFallback.title': 'Temporary lab: its data is deleted when you quit.',
   'dataFallback.locked':

@@ -41,7 +41,7 @@ export interface Cluster extends Partial<ClusterCapabilities> {
   refresh?(): Promise<void>;
   /** Downloads logs with Fetch requests. Present if the `files` capability is missing. */
   readonly fetcher?: LogFetcher;
-  /** Releases the cluster. Embedded brokers stop without a failover, by default cleanly. A repeated call closes the files read since. */
+  /** Releases the cluster. Embedded brokers stop without a failover, by default cleanly. Idempotent. */
   close(mode?: 'clean' | 'crash'): Promise<void>;
 }
 
@@ -108,8 +108,11 @@ export interface ClusterFiles {
   snapshot(partitionFilter: PartitionFilter): Promise<LogSnapshot>;
   /** Returns warnings about settings that could not be determined from the directory. */
   warnings(): readonly string[];
-  /** Returns true if a topic has records that were written after the lab session that created it had ended. */
-  hasRecordsFromLaterRun(topicId: string): boolean;
+  /**
+   * Returns true if a topic has records that were written after the lab session that created it had ended.
+   * @param leaderEpochs The last leader epoch in which that session could write, by partition.
+   */
+  hasRecordsFromLaterRun(topicId: string, leaderEpochs: readonly number[]): boolean;
   /** Returns a partition's stored batches from an offset on. Does not yield, so it suits only short ranges. */
   readBatches(partition: TopicPartition, fromOffset: number): readonly RecordBatch[];
 }

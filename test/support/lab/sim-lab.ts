@@ -23,9 +23,11 @@ export class SimLab {
   readonly lab: Lab;
   readonly #clock: SimClock;
 
-  /** Starts a lab that is stopped when the current test ends. */
-  static async start(brokerCount: BrokerCount = 1): Promise<SimLab> {
-    const directory = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-lab-'));
+  /** Starts a lab that is stopped, and whose directory is deleted, when the current test ends. */
+  static async start(
+    brokerCount: BrokerCount = 1,
+    directory = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-lab-')),
+  ): Promise<SimLab> {
     const clock = new SimClock();
     const random = new SeededRandom(1);
     const platform = { clock, disk: new NodeDisk(), network: new SimNetwork(clock), random };

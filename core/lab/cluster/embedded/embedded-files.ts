@@ -2,7 +2,6 @@ import type { Cancel } from '#core/base/clock.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { BrokerNode } from '#core/broker/broker-node.ts';
 import type { BrokerOptions } from '#core/broker/broker-options.ts';
-import { INITIAL_LEADER_EPOCH } from '#core/broker/controller/partition-state.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -50,11 +49,15 @@ export function createEmbeddedFiles(
       return { ...snapshot, assertUnchanged };
     },
     warnings: () => router.anyNode.broker.warnings,
-    hasRecordsFromLaterRun: (topicId) =>
+    hasRecordsFromLaterRun: (topicId, leaderEpochs) =>
       !createdTopicIds.has(topicId) &&
-      hasRecordsAfterFirstEpoch(
-        router.listReplicas().flatMap(({ log }) => (log.topicId === topicId ? log : [])),
-      ),
+      router
+        .listReplicas()
+        .some(
+          ({ log }) =>
+            log.topicId === topicId &&
+            hasRecordsAfterEpoch(log, leaderEpochs[log.topicPartition.partition] ?? -1),
+        ),
     readBatches(partition, fromOffset) {
       const log = router.findReplica(partition)?.log;
       return log === undefined ? [] : [...log.batchesFrom(Math.max(fromOffset, log.logStartOffset))];
@@ -91,20 +94,13 @@ async function holdLogs({ broker, state }: BrokerNode): Promise<Cancel> {
 }
 
 /**
- * Returns true if a topic's logs have data batches from a later leader epoch than the first. Every broker
- * start bumps the leader epochs, so these may have been written after the lab that created the topic had
- * exited.
+ * Returns true if a log has data batches from a later leader epoch, or any if `leaderEpoch` is −1. Every broker start bumps the
+ * leader epochs, so these may have been written after the lab that created the topic had exited.
  */
-function hasRecordsAfterFirstEpoch(logs: readonly PartitionLog[]): boolean {
-  const topicEpoch = Math.max(...logs.map(({ leaderEpoch }) => leaderEpoch));
-  return logs.some((log) => {
-    // A partition with a lower leader epoch than the others may have been added after a restart, so all its
-    // records count.
-    const firstRunEndOffset =
-      log.leaderEpoch < topicEpoch ? 0 : log.endOffsetForEpoch(INITIAL_LEADER_EPOCH).endOffset;
-    const fromOffset = Math.max(firstRunEndOffset, log.logStartOffset);
-    if (fromOffset >= log.logEndOffset) return false;
-    for (const batch of log.batchesFrom(fromOffset)) if (!batch.isControl) return true;
-    return false;
-  });
+function hasRecordsAfterEpoch(log: PartitionLog, leaderEpoch: number): boolean {
+  const endOffset = leaderEpoch < 0 ? 0 : log.endOffsetForEpoch(leaderEpoch).endOffset;
+  const fromOffset = Math.max(endOffset, log.logStartOffset);
+  if (fromOffset >= log.logEndOffset) return false;
+  for (const batch of log.batchesFrom(fromOffset)) if (!batch.isControl) return true;
+  return false;
 }

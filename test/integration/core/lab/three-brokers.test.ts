@@ -3,6 +3,7 @@ import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
+import { SEED_ORDERS } from '#core/lab/demo/demo-run.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
@@ -35,14 +36,20 @@ async function start(config: { readonly [key: string]: string } = {}) {
 }
 
 describe('a lab with three brokers', () => {
-  test("deletes the demo's topic when it stops with one broker killed and one paused", async () => {
-    const sim = await SimLab.start(3);
-    const { demo, cluster } = sim.lab;
-    await sim.settle(demo.reset());
-    await sim.settle(Promise.all([cluster.control?.stop('crash', 1), cluster.control?.pause(2)]));
-    expect(cluster.metadata.topic('demo-orders')).toBeDefined();
-    await sim.settle(sim.lab.stop());
-    expect(cluster.metadata.topic('demo-orders')).toBeUndefined();
+  test.each([
+    [3, 'no broker', [1, 2, 3]],
+    [3, 'one broker killed', [1]],
+    [1, 'its broker', []],
+  ] as const)("deletes the demo's topic after a leader change and a stop of %i with %s", async (count, _, killed) => {
+    const sim = await SimLab.start(count);
+    const { lab } = sim;
+    const { control } = lab.cluster;
+    await sim.settle(lab.demo.reset());
+    await sim.settle(Promise.resolve(control?.stop('crash', 1).then(() => control.start(1))));
+    await sim.settle(lab.writeSeedRecords('demo-orders', SEED_ORDERS));
+    await sim.settle(Promise.all(killed.map((nodeId) => control?.stop('crash', nodeId))));
+    await sim.settle(lab.stop());
+    expect((await SimLab.start(count, lab.directory)).lab.topicNames()).toEqual([]);
   });
 
   test('follows the leader and the coordinator, and keeps their last state while they are down', async () => {
