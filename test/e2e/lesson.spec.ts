@@ -140,10 +140,15 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await ui.open(lab.url);
   await lesson.start('acks-and-leader-failure');
   for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
+  // The sandbox has one broker, so it cannot continue a replication lesson.
+  await expect(ui.button('Open in sandbox')).toBeHidden();
   // A later record takes this offset, so only the request still has record D.
   await diagram.getByRole('button', { name: /offset 3: not replicated/ }).click();
   await expect(ui.inspector).toContainText(/Produce v\d+.*c44-leader/s);
-  await diagram.getByRole('button', { name: /offset 1: replicated/ }).first().click();
+  await diagram
+    .getByRole('button', { name: /offset 1: replicated/ })
+    .first()
+    .click();
   await expect(ui.inspector).toContainText('c44-leader-0');
   await ui.inspector.getByRole('button', { name: 'Open in hex view' }).click();
   await expect(page.getByRole('main')).toContainText('partitionLeaderEpoch');

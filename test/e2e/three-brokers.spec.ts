@@ -25,6 +25,7 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await page.getByRole('tab', { name: 'Replicas' }).click();
   await ui.broker(1).getByRole('button', { name: 'Kill' }).click();
   await expect(ui.button('2 of 3 brokers running')).toBeVisible();
+  await expect(ui.status).toContainText(/The broker stored 1 record.*Broker 1 was killed/s);
 
   await ui.area('Requests').click();
   await expect(page.getByRole('columnheader', { name: 'Broker' })).toBeVisible();
@@ -42,4 +43,16 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await expectNoViolations(page, 'replicas in Logs');
   await replicas.getByRole('button', { name: 'Broker 1' }).click();
   await expect(page.getByRole('banner')).toContainText('broker-1');
+
+  await ui.area('Lab').click();
+  await ui.button('Switch to this lab').click();
+  await page.getByRole('tab', { name: 'Replicas' }).click();
+  await ui.broker(2).getByRole('button', { name: 'Kill' }).click();
+  const banner = page.getByRole('region', { name: 'Active faults' });
+  await expect(banner).toContainText('Only 1 of 3 brokers is running');
+  await ui.broker(3).getByRole('button', { name: 'Kill' }).click();
+  await expect(banner).toContainText('No broker is running');
+  await expect(ui.status).toContainText('No broker is running');
+  await banner.getByRole('button', { name: 'Start all brokers' }).click();
+  await expect(ui.button('3 of 3 brokers running')).toBeVisible();
 });

@@ -1,5 +1,7 @@
-import { describe, expect, test } from 'vitest';
+import fs from 'node:fs';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { verbatim } from '#core/base/message.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
@@ -40,17 +42,20 @@ describe('a lab with three brokers', () => {
     [3, 'no broker', [1, 2, 3]],
     [3, 'one broker killed', [1]],
     [1, 'its broker', []],
-  ] as const)("deletes the demo's topic after a leader change and a stop of %i with %s", async (count, _, killed) => {
-    const sim = await SimLab.start(count);
-    const { lab } = sim;
-    const { control } = lab.cluster;
-    await sim.settle(lab.demo.reset());
-    await sim.settle(Promise.resolve(control?.stop('crash', 1).then(() => control.start(1))));
-    await sim.settle(lab.writeSeedRecords('demo-orders', SEED_ORDERS));
-    await sim.settle(Promise.all(killed.map((nodeId) => control?.stop('crash', nodeId))));
-    await sim.settle(lab.stop());
-    expect((await SimLab.start(count, lab.directory)).lab.topicNames()).toEqual([]);
-  });
+  ] as const)(
+    "deletes the demo's topic after a leader change and a stop of %i with %s",
+    async (count, _, killed) => {
+      const sim = await SimLab.start(count);
+      const { lab } = sim;
+      const { control } = lab.cluster;
+      await sim.settle(lab.demo.reset());
+      await sim.settle(Promise.resolve(control?.stop('crash', 1).then(() => control.start(1))));
+      await sim.settle(lab.writeSeedRecords('demo-orders', SEED_ORDERS));
+      await sim.settle(Promise.all(killed.map((nodeId) => control?.stop('crash', nodeId))));
+      await sim.settle(lab.stop());
+      expect((await SimLab.start(count, lab.directory)).lab.topicNames()).toEqual([]);
+    },
+  );
 
   test('follows the leader and the coordinator, and keeps their last state while they are down', async () => {
     const { sim, lab, calls, producer, settle, send, kill } = await start({ 'transactional.id': 'tx' });
@@ -127,6 +132,47 @@ describe('a lab with three brokers', () => {
       'running',
       'running',
     ]);
+  });
+
+  test('runs a lesson while a broker is down', async () => {
+    const { sim, lab, calls, kill } = await start();
+    await kill(2);
+    calls['scenarios.run']({ scenario: 'at-least-once', variant: null, settings: {} });
+    await sim.waitFor(() => expect(lab.scenarios.list().current).toBeNull());
+    const runs = lab.scenarios.list().scenarios.flatMap(({ lastRuns }) => lastRuns);
+    expect(runs).toMatchObject([{ usesTemporaryCluster: true, outcomes: [{ result: 'passed' }] }]);
+  });
+
+  test('the Doctor lists every degraded partition of a topic, with the ISRs of the first three', async () => {
+    const { lab, calls, settle, kill } = await start();
+    const replicas = [
+      [1, 2],
+      [1, 3],
+      [3, 2],
+      [1, 2],
+      [1, 2],
+    ];
+    await lab.cluster.admin.createTopic({ name: 'wide', partitions: 5, replicas, overrides: {} });
+    await kill(2);
+    const { findings } = await settle(calls['doctor.diagnose']({ verifiesFiles: false }));
+    expect(findings.find(({ topic }) => topic === 'wide')).toMatchObject({
+      partitions: [0, 2, 3, 4],
+      evidence: ['ISR [1]', 'ISR [3]', 'ISR [1]'].map((text) => ({ label: verbatim(text) })),
+    });
+  });
+
+  test('reports the folder of its logs if the data folder was created with one broker', async () => {
+    const single = await SimLab.start();
+    const { directory } = single.lab;
+    const describeLab = ({ lab }: SimLab) => createLabHandlers(lab)['lab.describe'](null);
+    expect(await describeLab(single)).toMatchObject({ dataDirectory: directory, logDirectory: null });
+    await single.settle(single.lab.stop());
+    const logDirectory = `${directory}-3-brokers`;
+    onTestFinished(() => fs.rmSync(logDirectory, { recursive: true, force: true }));
+    expect(await describeLab(await SimLab.start(3, directory))).toMatchObject({
+      dataDirectory: directory,
+      logDirectory,
+    });
   });
 
   test.each(['embedded', 'remote'])(

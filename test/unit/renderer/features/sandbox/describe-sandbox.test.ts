@@ -42,6 +42,22 @@ const replicate = (
 const rules = [{ id: 1, rule: HOLD_REPLICATION, phase: 'response', appliedCount: 0 }] as const;
 const brokers = [{ nodeId: 3, state: 'paused' }] as BrokerView[];
 
+function describeState(overrides: Partial<ProcessView>, state: Partial<SandboxState>) {
+  const process = createProcess(overrides);
+  return describeSandbox({
+    brokerState: 'running',
+    held: [],
+    replication: replicate([1, 2, 3]),
+    processes: [process],
+    process,
+    external: undefined,
+    lastWrite: undefined,
+    open: [transaction],
+    lanes: [lane],
+    ...state,
+  });
+}
+
 it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['brokerDown', { state: 'dead' }, { brokerState: 'crashed' }],
   ['noLeader', {}, { replication: replicate([], { rules, brokers }) }],
@@ -62,20 +78,7 @@ it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['dead', { state: 'dead' }, { open: [], lastWrite: { name: 'aborted' } }],
   ['timedOut', { fencing: { ...fencing, cause: 'timeout' } }, {}],
 ])('ranks %s first', (name, overrides, state) => {
-  const process = createProcess(overrides);
-  const status = describeSandbox({
-    brokerState: 'running',
-    held: [],
-    replication: replicate([1, 2, 3]),
-    processes: [process],
-    process,
-    external: undefined,
-    lastWrite: undefined,
-    open: [transaction],
-    lanes: [lane],
-    ...state,
-  });
-  expect(status).toMatchObject({ name, params: { client: 'A' } });
+  expect(describeState(overrides, state)).toMatchObject({ name, params: { client: 'A' } });
 });
 
 it('shows the transaction of an auto-mode producer only once it is stuck', () => {
@@ -86,17 +89,21 @@ it('shows the transaction of an auto-mode producer only once it is stuck', () =>
 });
 
 it.each(['stored', 'committed'] as const)('reports both a %s write and a broker that is down', (name) => {
-  const process = createProcess({});
-  const status = describeSandbox({
-    brokerState: 'running',
-    held: [],
-    replication: replicate([1, 2], { brokers }),
-    processes: [process],
-    process,
-    external: undefined,
-    lastWrite: { name, params: { count: 2 } },
-    open: [],
-    lanes: [],
+  const lastWrite = { name, params: { count: 2 } };
+  const status = describeState({}, { open: [], lastWrite, replication: replicate([1, 2], { brokers }) });
+  expect(status).toMatchObject({ ...lastWrite, note: { name: 'brokerAbsent', params: { nodeId: 3 } } });
+});
+
+it("does not report one broker's state for a cluster in which none is running", () => {
+  const replication = replicate([], { brokers: [...brokers, ...brokers] });
+  expect(describeState({}, { brokerState: 'paused', replication }).params).toMatchObject({
+    state: 'several',
   });
-  expect(status).toMatchObject({ name, params: { count: 2 }, note: { name: 'brokerAbsent', params: { nodeId: 3 } } });
+});
+
+it.each([
+  ['exit', { code: 1, signal: null }],
+  ['signal', { code: null, signal: 'SIGKILL' }],
+])('reports that the owner of an open transaction ended by %s', (end, exit) => {
+  expect(describeState({ state: 'dead', exit }, {})).toMatchObject({ name: 'killedOpen', params: { end } });
 });

@@ -56,6 +56,15 @@ function listHeadlines(run: ScenarioRunView): readonly string[] {
 }
 
 describe('lesson pages', () => {
+  test('mention a temporary cluster at the set-up only if the run has one', async () => {
+    const run = await createRun('passed');
+    const text = createTranslator(() => 'en');
+    const [setup = expect.unreachable()] = listPages(run);
+    const format = (view: ScenarioRunView) => formatHeadline({ run: view, messages, text }, setup).detail;
+    expect(format(run)).not.toContain('temporary cluster');
+    expect(format({ ...run, usesTemporaryCluster: true })).toContain('temporary cluster');
+  });
+
   test("hide later events at the question, and prefer a panel's own position", async () => {
     const run = await createRun('passed');
     const pages = listPages(run);
