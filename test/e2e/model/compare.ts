@@ -109,8 +109,12 @@ function predictOverview(ledger: Ledger) {
   const { transactionVersion, processes, producers, openIds, brokerState, held } = ledger;
   const [oldest = '', ...others] = brokerState === 'running' ? openIds : [];
   const faultCount = producers.filter(({ fault }) => fault).length;
+  const outage =
+    ledger.brokerCount === 1
+      ? `^Broker ${brokerState}`
+      : `^No broker is running .*${brokerState === 'crashed' ? 'log recovery' : 'last known state'}\\.$`;
   const banner = [
-    brokerState !== 'running' && `^Broker ${brokerState}`,
+    brokerState !== 'running' && outage,
     held && `^The EndTxn request from .*-${held.producer.label} is held`,
     faultCount > 0 && `^${faultCount} active fault`,
   ];
