@@ -133,6 +133,8 @@ function createLegacyTopicTable(newestFormat: string): ConfigTable {
 const BROKER_3_9 = overrideDefinitions(BROKER_CONFIG, {
   'log.message.timestamp.after.max.ms': { default: LONG_MAX },
   'log.segment.bytes': { min: SEGMENT_BYTES_MIN_BEFORE_4 },
+  'offsets.topic.segment.bytes': { min: SEGMENT_BYTES_MIN_BEFORE_4 },
+  'transaction.state.log.segment.bytes': { min: SEGMENT_BYTES_MIN_BEFORE_4 },
 });
 /**
  * Before KIP-854, producer IDs expired on the same timeout as transactional IDs. Before KIP-890, there was no

@@ -282,6 +282,7 @@ export const BROKER_CONFIG = defineConfig({
   'log.flush.interval.ms': {
     type: 'long',
     default: null,
+    min: 0,
     dynamic: true,
     about: 'Default for the topic config flush.ms.',
   },
@@ -294,6 +295,7 @@ export const BROKER_CONFIG = defineConfig({
   'log.flush.scheduler.interval.ms': {
     type: 'long',
     default: LONG_MAX,
+    min: 0,
     about: 'How often logs are checked for a due flush.',
   },
   'log.flush.start.offset.checkpoint.interval.ms': {
@@ -372,16 +374,19 @@ export const BROKER_CONFIG = defineConfig({
   'log.retention.hours': {
     type: 'int',
     default: '168',
+    min: -1,
     about: 'Default for the topic config retention.ms, in hours.',
   },
   'log.retention.minutes': {
     type: 'int',
     default: null,
+    min: -1,
     about: 'Default for the topic config retention.ms, in minutes.',
   },
   'log.retention.ms': {
     type: 'long',
     default: null,
+    min: -1,
     dynamic: true,
     about: 'Default for the topic config retention.ms.',
   },
@@ -400,12 +405,14 @@ export const BROKER_CONFIG = defineConfig({
   'log.roll.jitter.ms': {
     type: 'long',
     default: null,
+    min: 0,
     dynamic: true,
     about: 'Default for the topic config segment.jitter.ms.',
   },
   'log.roll.ms': {
     type: 'long',
     default: null,
+    min: 1,
     dynamic: true,
     about: 'Default for the topic config segment.ms.',
   },
@@ -499,7 +506,7 @@ export const BROKER_CONFIG = defineConfig({
   'offsets.topic.segment.bytes': {
     type: 'int',
     default: '104857600',
-    min: 1,
+    min: 1048576,
     about: 'Segment size of __consumer_offsets.',
   },
   'producer.id.expiration.check.interval.ms': {
@@ -587,7 +594,7 @@ export const BROKER_CONFIG = defineConfig({
   'transaction.state.log.segment.bytes': {
     type: 'int',
     default: '104857600',
-    min: 1,
+    min: 1048576,
     about: 'Segment size of __transaction_state.',
   },
   'transaction.two.phase.commit.enable': {

@@ -8,6 +8,9 @@ import {
   resolveTopicConfig,
   validateTopicOverrides,
 } from '#core/broker/settings/topic-settings.ts';
+import { VERSION_PROFILES, type VersionProfile } from '#core/broker/version-profile.ts';
+import { TOPIC_SYNONYMS } from '#core/config/broker/topic-config.ts';
+import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { ClusterFile, readClusterState } from '#core/log/directory/cluster-file.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 
@@ -17,11 +20,15 @@ beforeEach(() => {
 });
 afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
 
-function createSettings(staticConfig: { readonly [key: string]: string } = {}): BrokerSettings {
+function createSettings(
+  staticConfig: { readonly [key: string]: string } = {},
+  profile?: VersionProfile,
+): BrokerSettings {
   const disk = new NodeDisk();
   return new BrokerSettings(
     new ClusterFile(disk, directory, readClusterState(disk, directory)),
     staticConfig,
+    profile,
   );
 }
 
@@ -203,3 +210,35 @@ describe('dynamic broker configs', () => {
     expect(current.getDynamicConfigs('brokerConfigs')).toEqual({});
   });
 });
+
+test.each(Object.entries(VERSION_PROFILES))(
+  'profile %s accepts a broker config only if topics can inherit it',
+  (_, profile) => {
+    const inherited = Object.values(TOPIC_SYNONYMS).flatMap((synonyms) => synonyms.map(({ key }) => key));
+    const copiedToInternalTopics: { readonly [key: string]: string } = {
+      'offsets.topic.segment.bytes': 'segment.bytes',
+      'transaction.state.log.segment.bytes': 'segment.bytes',
+      'transaction.state.log.min.isr': 'min.insync.replicas',
+    };
+    const succeeds = (action: () => unknown): boolean => {
+      try {
+        action();
+        return true;
+      } catch (error) {
+        if (error instanceof ConfigException) return false;
+        throw error;
+      }
+    };
+    const mismatches = [...inherited, ...Object.keys(copiedToInternalTopics)].flatMap((key) =>
+      ['-3', '-1', '0', '13', '14', '1048575', '2147483647'].flatMap((value) => {
+        const start = () => createSettings({ [key]: value }, profile);
+        const topicKey = copiedToInternalTopics[key];
+        const overrides = topicKey === undefined ? {} : { [topicKey]: value };
+        return succeeds(start) && !succeeds(() => resolveTopicConfig(overrides, start()))
+          ? [`${key}=${value}`]
+          : [];
+      }),
+    );
+    expect(mismatches).toEqual([]);
+  },
+);
