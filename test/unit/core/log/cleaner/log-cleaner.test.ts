@@ -1,13 +1,15 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { setImmediate } from 'node:timers/promises';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { iterateBatches, readRecords } from '#core/protocol/records/batch-reader.ts';
 import { FailingDisk } from '../../../../support/fakes/failing-disk.ts';
-import { runUntilIdle } from '../../../../support/fakes/simulated-time.ts';
+import { SimDisk } from '../../../../support/fakes/sim-disk.ts';
+import { advanceUntilSettled, runUntilIdle } from '../../../../support/fakes/simulated-time.ts';
 import {
   append,
   appendMarker,
@@ -343,4 +345,73 @@ test('applies a change to log.cleaner.backoff.ms immediately', async () => {
   manager.reconfigureAll(brokerConfig({ 'log.cleaner.backoff.ms': String(BACKOFF_MS) }));
   await clean();
   expect(readContents(log)).toEqual(['2 a=2', '3 b=2', '4 c=1']);
+});
+
+describe('a follower that truncates during a cleaning round', () => {
+  const RECORDS = ['a=1', 'b=1', 'a=2', 'c=1', 'b=2', 'c=2', 'd=1'];
+  /** The new leader's records, which replace the truncated ones. */
+  const REPLACEMENTS = ['x=1', 'x=2', 'x=3', 'y=1', 'y=2', 'z=1', 'z=2', 'end=1'];
+
+  function replicate(log: PartitionLog, records: readonly string[]): void {
+    for (const record of records) {
+      const [key = '', value = ''] = record.split('=');
+      const batch = buildBatch({
+        records: [{ timestamp: START_MS, key: Buffer.from(key), value: Buffer.from(value) }],
+      });
+      batch.writeBigInt64BE(BigInt(log.logEndOffset));
+      log.appendAsFollower(batch);
+    }
+    log.advanceHighWatermark(log.logEndOffset);
+  }
+
+  /** Truncates after the cleaner has yielded `yieldCount` times. Resolves to false if the round had ended by then. */
+  async function truncateAfter(yieldCount: number, offset: number): Promise<boolean> {
+    await manager.close();
+    const { clock } = harness;
+    harness.events.length = 0;
+    harness.disk = new SimDisk(clock, () => 1);
+    manager = await advanceUntilSettled(clock, harness.open(), 1);
+    const log = createOrders(manager, COMPACT);
+    log.becomeFollower(1);
+    replicate(log, RECORDS);
+    await clock.advance(BACKOFF_MS - 1);
+    // Every time slice expires at once, so the round yields after each batch.
+    let elapsedMs = 0;
+    const slowClock = vi.spyOn(clock, 'monotonicMs').mockImplementation(() => (elapsedMs += 10));
+    for (let i = 0; i < yieldCount; i++) {
+      clock.runNext(Infinity);
+      await setImmediate();
+    }
+    slowClock.mockRestore();
+    const isCleaning = harness.listEvents('log.cleaned').length === 0;
+    await advanceUntilSettled(clock, manager.truncateTo(log, offset), 1);
+    const kept = readContents(log);
+    expect(RECORDS.slice(0, offset).map((record, i) => `${i} ${record}`)).toEqual(
+      expect.arrayContaining(kept),
+    );
+    expect(log.logEndOffset).toBe(offset);
+
+    replicate(log, REPLACEMENTS);
+    await clock.advance(3 * BACKOFF_MS);
+    const contents = readContents(log);
+    expect(harness.listEvents('log.cleanFailed')).toEqual([]);
+    expect(contents).toEqual(expect.arrayContaining([`${offset + 2} x=3`, `${offset + 4} y=2`]));
+    expect(contents.filter((record) => /x=[12]|y=1/.test(record))).toEqual([]);
+    expect(harness.disk.list(log.directory).filter(({ name }) => /cleaned|swap/.test(name))).toEqual([]);
+
+    manager.abandon();
+    manager = await advanceUntilSettled(clock, harness.open(), 1);
+    expect([...manager.partitions()].map(readContents)).toEqual([contents]);
+    manager.abandon();
+    return isCleaning;
+  }
+
+  test.each([0, 1, 3, 6])(
+    'to offset %i restores no removed record, and compacts the new ones',
+    async (offset) => {
+      let yieldCount = 1;
+      while (await truncateAfter(yieldCount, offset)) yieldCount++;
+      expect(yieldCount).toBeGreaterThan(2 * RECORDS.length);
+    },
+  );
 });
