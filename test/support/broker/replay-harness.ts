@@ -11,13 +11,13 @@ import { createTransactionMetadata } from '#core/coordinator/transaction/transac
 import { encodeTransactionRecord } from '#core/coordinator/transaction/transaction-record.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
-import { SimNetwork } from '#core/platform/sim/sim-network.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
 import { SeededRandom } from '../fakes/seeded-random.ts';
+import { SimClock } from '../fakes/sim-clock.ts';
 import { SimDisk } from '../fakes/sim-disk.ts';
+import { SimNetwork } from '../fakes/sim-network.ts';
 import { advanceUntilSettled } from '../fakes/simulated-time.ts';
 import type { BrokerUnderTest } from '../protocol/broker-under-test.ts';
 import { createTopic, TestClient } from './broker-harness.ts';

@@ -16,11 +16,11 @@ import type {
 } from '#core/coordinator/group/group-requests.ts';
 import { GroupError } from '#core/coordinator/group/group-result.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { SeededRandom } from '../fakes/seeded-random.ts';
+import { SimClock } from '../fakes/sim-clock.ts';
 import { FakeTopicImage } from './fake-topic-image.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
 

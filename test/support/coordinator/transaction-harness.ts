@@ -12,11 +12,11 @@ import {
 } from '#core/coordinator/transaction/transaction-record.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload, EventType } from '#core/events/events.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
+import { SimClock } from '../fakes/sim-clock.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
 
 /** A `MarkerChannel` that records markers and can be made to reject them. */

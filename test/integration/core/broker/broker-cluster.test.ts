@@ -10,8 +10,6 @@ import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
-import { SimNetwork } from '#core/platform/sim/sim-network.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
@@ -24,6 +22,8 @@ import type { ApiDefinition, EncodableRequest } from '#core/protocol/schema/api.
 import { buildProduceRequest, TestClient } from '../../../support/broker/broker-harness.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
 import { SeededRandom } from '../../../support/fakes/seeded-random.ts';
+import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimNetwork } from '../../../support/fakes/sim-network.ts';
 import { advanceUntilSettled } from '../../../support/fakes/simulated-time.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };

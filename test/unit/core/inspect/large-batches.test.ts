@@ -9,8 +9,8 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { type ScanStep, SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { SimClock } from '../../../support/fakes/sim-clock.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
 
 const MB = 1024 * 1024;

@@ -9,9 +9,9 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { createLiveReader } from '#core/lab/cluster/embedded/live-partition-reader.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { SimClock } from '../../../support/fakes/sim-clock.ts';
 import { append, buildTestBatch, createOrders, LogHarness } from '../../../support/log-harness.ts';
 
 const RECORD_COUNT = 100_000;

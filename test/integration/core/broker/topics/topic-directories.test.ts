@@ -1,7 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
@@ -13,6 +12,7 @@ import {
   produceTo,
 } from '../../../../support/broker/broker-harness.ts';
 import { FailingDisk } from '../../../../support/fakes/failing-disk.ts';
+import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 let harness: BrokerHarness;

@@ -3,9 +3,9 @@ import type { FetchContext, FetchSessionRequest } from '#core/broker/replica/fet
 import { FetchSessionCache } from '#core/broker/replica/fetch-session.ts';
 import type { FetchedPartition, PartitionFetch } from '#core/broker/replica/replica-manager.ts';
 import { createFetchError } from '#core/broker/replica/replica-manager.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import { SeededRandom } from '../../../../support/fakes/seeded-random.ts';
+import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 function createPartitionFetch(partition: number, fetchOffset = 0): PartitionFetch {
   return {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Purgatory } from '#core/broker/replica/purgatory.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 function startWait(keys: readonly string[], bytes: number, timeoutMs = 1000) {
   const clock = new SimClock();
@@ -51,9 +51,9 @@ describe('a request in purgatory', () => {
     expect([purgatory.size, clock.pendingCount]).toEqual([0, 0]);
   });
 
-  test('completes when its partition is deleted', async () => {
+  test('completes when its partition is closed', async () => {
     const { clock, purgatory, ends } = startWait(['t-0'], 1_000_000);
-    purgatory.notifyDeleted('t-0');
+    purgatory.notifyClosed('t-0');
     await clock.advance(0);
     expect(ends).toEqual(['ready']);
   });

@@ -10,9 +10,9 @@ import type {
 } from '#core/coordinator/runtime/coordinator-shard.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { InMemoryCoordinatorLog } from '../../../../support/coordinator/in-memory-coordinator-log.ts';
+import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 const TOPIC = '__sums';
 const TOPIC_PARTITION = { topic: TOPIC, partition: 0 };

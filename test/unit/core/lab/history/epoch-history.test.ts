@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { EpochHistory } from '#core/lab/history/epoch-history.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 let bus: EventBus;
 let history: EpochHistory;

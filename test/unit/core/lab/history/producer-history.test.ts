@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { EventBus } from '#core/events/event-bus.ts';
 import { ProducerHistory } from '#core/lab/history/producer-history.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
+import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 const PRODUCER_ID = 1000;
 let bus: EventBus;

@@ -6,7 +6,6 @@ import { KAFKA_4_TV2 as variant } from '#core/lab/scenarios/runner/scenario.ts';
 import { ScenarioRun } from '#core/lab/scenarios/runner/scenario-run.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioResult, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
-import { SimClock } from '#core/platform/sim/sim-clock.ts';
 import { rateMatch } from '../../../../../renderer/features/scenarios/course-search.ts';
 import { formatHeadline } from '../../../../../renderer/features/scenarios/lesson/lesson-headline.ts';
 import {
@@ -16,6 +15,7 @@ import {
   selectSharedSettings,
 } from '../../../../../renderer/features/scenarios/lesson/lesson-pages.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
+import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 const messages = scenario.text.en;
 
