@@ -1,3 +1,4 @@
+import { TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { ReplicaCell, ReplicaDiagramView, StoredCell } from '#core/lab-api/views/replica-views.ts';
 import type { Ack, ReplicaLog, ReplicaReplay, ReplicatedBatch } from './replica-replay.ts';
 
@@ -166,13 +167,15 @@ function countRecords(batches: readonly ReplicatedBatch[]): number {
 function findStatuses(
   batches: readonly ReplicatedBatch[],
 ): ReadonlyMap<ReplicatedBatch, StoredCell['status']> {
-  const outcomes = new Map<number, 'committed' | 'aborted'>();
+  const tracker = new TransactionTracker();
+  const transactions = batches.map(({ append }) => {
+    const marker = append?.marker ? { type: append.marker } : undefined;
+    return append && tracker.add({ ...append, isControl: marker !== undefined }, append.recordCount, marker);
+  });
   return new Map(
-    batches.toReversed().map((batch): [ReplicatedBatch, StoredCell['status']] => {
-      if (!batch.append?.isTransactional) return [batch, 'plain'];
-      const { marker, producerId } = batch.append;
-      if (marker === '') return [batch, outcomes.get(producerId) ?? 'open'];
-      outcomes.set(producerId, marker === 'COMMIT' ? 'committed' : 'aborted');
+    batches.map((batch, i) => {
+      const marker = batch.append?.marker;
+      if (!marker) return [batch, transactions[i]?.outcome ?? 'plain'];
       return [batch, marker === 'COMMIT' ? 'marker-commit' : 'marker-abort'];
     }),
   );
