@@ -1,11 +1,12 @@
 import { requireNonNull } from '#core/base/assert.ts';
+import { getBrokerDirectory } from '#core/base/broker-directory.ts';
 import { LISTENER_KEYS } from '#core/config/broker/listeners.ts';
 import { parseConfig } from '#core/config/definition/config-def.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { Interceptor } from '#core/protocol/interceptor.ts';
 import { BrokerNode } from './broker-node.ts';
 import type { BrokerOptions, BrokerPlatform } from './broker-options.ts';
-import { getBrokerDirectory, openClusterDirectory } from './controller/cluster-directory.ts';
+import { openClusterDirectory } from './controller/cluster-directory.ts';
 import { Controller } from './controller/controller.ts';
 import { VERSION_PROFILES } from './version-profile.ts';
 

@@ -1,9 +1,9 @@
 import path from 'node:path';
+import { getBrokerDirectory } from '#core/base/broker-directory.ts';
 import type { Cancel } from '#core/base/clock.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { getBrokerDirectory } from '#core/broker/controller/cluster-directory.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';

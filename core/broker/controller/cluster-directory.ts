@@ -2,6 +2,7 @@
  * The data directory of a cluster. One broker uses it directly; with several, broker N uses its subdirectory
  * `broker-N`.
  */
+import { findClusterDirectory, getBrokerDirectory } from '#core/base/broker-directory.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Random } from '#core/base/random.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
@@ -27,18 +28,13 @@ import {
   withPartitionStates,
 } from './partition-state.ts';
 
-/** Returns the log directory of a broker in a cluster with several brokers. */
-export function getBrokerDirectory(directory: string, nodeId: number): string {
-  return `${directory}/broker-${nodeId}`;
-}
-
 /**
  * Checks that a single broker may open a directory whose cluster file, if any, contains `state`.
  * @throws {LogDirectoryError} If the directory belongs to a cluster with several brokers.
  */
 export function requireSingleBroker(disk: Disk, directory: string, state: ClusterState | undefined): void {
   if (state?.members !== undefined) throw createCountError(directory, state.members.brokers.length, 1);
-  const parent = /^(.*)[\\/]broker-\d+$/.exec(directory)?.[1];
+  const parent = findClusterDirectory(directory);
   // A single broker would start its own leader epochs in the logs, and the replicas would diverge undetected.
   if (parent !== undefined && readClusterState(disk, parent)?.members !== undefined)
     throw new LogDirectoryError(

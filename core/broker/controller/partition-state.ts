@@ -2,6 +2,7 @@
  * The rules for a partition's ISR, eligible leader replicas (ELR) and leader.
  * @see Kafka's `PartitionChangeBuilder`, KIP-966
  */
+import { getEffectiveMinIsr } from '#core/base/min-isr.ts';
 import { NO_LEADER, type StoredPartition, type StoredTopic } from '#core/log/directory/cluster-file.ts';
 
 /** The leader epoch of a new partition. */
@@ -117,7 +118,7 @@ export function changePartition(
     isr = [leader];
     elr = elr.includes(leader) ? elr.filter((id) => id !== leader) : [];
   }
-  if (isr.length >= Math.min(rules.minIsr, before.replicas.length)) elr = [];
+  if (isr.length >= getEffectiveMinIsr(rules.minIsr, before.replicas)) elr = [];
   if (leader === before.leader && hasSameMembers(isr, before.isr) && hasSameMembers(elr, before.elr))
     return before;
   return { ...withLeader(before, leader), isr, elr, partitionEpoch: before.partitionEpoch + 1 };

@@ -14,7 +14,7 @@
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { FetchIsolation } from '#core/log/log-types.ts';
 import { errorCode } from '#core/protocol/errors.ts';
-import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { Fetch, READ_COMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import type { HandlerResult, RequestContext } from '../handler.ts';
@@ -31,7 +31,6 @@ type FetchRequest = RequestData<typeof Fetch>;
 const FOLLOWER_READS_SINCE = 11;
 const USES_TOPIC_IDS_SINCE = 13;
 const LEADER_HINTS_SINCE = 16;
-const READ_COMMITTED = 1;
 
 export const fetch = defineHandler(Fetch, handle);
 

@@ -6,11 +6,17 @@
  * offset. Latest is the last stable offset for read_committed, the high watermark for read_uncommitted, and the log end
  * offset for replicas and the debugging replica ID −2, which may also query a follower.
  */
+
 import type { FetchIsolation, TimestampAndOffset } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { errorCode } from '#core/protocol/errors.ts';
-import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
+import { READ_COMMITTED, READ_UNCOMMITTED } from '#core/protocol/messages/01-fetch.ts';
+import {
+  EARLIEST_TIMESTAMP,
+  LATEST_TIMESTAMP,
+  ListOffsets,
+} from '#core/protocol/messages/02-list-offsets.ts';
 import type { EncodableResponse, RequestData } from '#core/protocol/schema/api.ts';
 import type { RequestContext } from '../handler.ts';
 import { defineHandler } from '../handler.ts';
@@ -18,18 +24,14 @@ import { defineHandler } from '../handler.ts';
 type ListOffsetsRequest = RequestData<typeof ListOffsets>;
 type PartitionRequest = ListOffsetsRequest['topics'][number]['partitions'][number];
 
-const READ_UNCOMMITTED = 0;
-const READ_COMMITTED = 1;
-const LATEST = -1;
-const EARLIEST = -2;
 const MAX_TIMESTAMP = -3;
 const EARLIEST_LOCAL = -4;
 const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
 /** The minimum request version for each special timestamp. */
 const MIN_VERSION_BY_TIMESTAMP = new Map([
-  [LATEST, 0],
-  [EARLIEST, 0],
+  [LATEST_TIMESTAMP, 0],
+  [EARLIEST_TIMESTAMP, 0],
   [MAX_TIMESTAMP, 7],
   [EARLIEST_LOCAL, 8],
   [LATEST_TIERED, 9],
@@ -140,7 +142,7 @@ async function findOffset(
       ? replicas.localPartition({ topic, partition }, currentLeaderEpoch)
       : replicas.leaderPartition({ topic, partition }, currentLeaderEpoch);
   if (typeof replica === 'string') return toErrorResult(replica);
-  const isEarliest = timestamp === EARLIEST || timestamp === EARLIEST_LOCAL;
+  const isEarliest = timestamp === EARLIEST_TIMESTAMP || timestamp === EARLIEST_LOCAL;
   // A new leader must not return a lower offset than its predecessor did (KIP-207).
   if (replicaId === CONSUMER_REPLICA_ID && !isEarliest && replica.isHighWatermarkStale)
     return toErrorResult(
@@ -148,9 +150,9 @@ async function findOffset(
     );
   const { log } = replica;
   switch (timestamp) {
-    case LATEST:
+    case LATEST_TIMESTAMP:
       return { ...NOT_FOUND, offset: getLatestOffset(log, isolation), leaderEpoch: log.leaderEpoch };
-    case EARLIEST:
+    case EARLIEST_TIMESTAMP:
     case EARLIEST_LOCAL:
       return {
         ...NOT_FOUND,

@@ -5,7 +5,7 @@ import type { SentBatch } from '#core/events/sent-batch.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
-import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { Fetch, READ_COMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -22,7 +22,6 @@ type Message = { readonly [field: string]: unknown };
 const PARTITIONS_MAX = 20;
 /** Maximum nesting depth of topics and partitions in a message. */
 const DEPTH_MAX = 4;
-const READ_COMMITTED = 1;
 
 /** The APIs whose arrival is published. Polling requests such as Fetch and Heartbeat would flood the journal. */
 export const ARRIVAL_APIS: ReadonlySet<string> = new Set([

@@ -1,6 +1,7 @@
 import { type Clock, sleep } from '#core/base/clock.ts';
 import { isDiskError } from '#core/base/disk-error.ts';
 import { andThen, type MaybePromise } from '#core/base/maybe-promise.ts';
+import { getEffectiveMinIsr } from '#core/base/min-isr.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { CheckRecorder } from '#core/events/produce-checks.ts';
@@ -116,7 +117,7 @@ export class Partition {
   applyState(state: PartitionState, minIsr: number): void {
     const isNewEpoch = this.#role === 'offline' || state.leaderEpoch !== this.#state.leaderEpoch;
     this.#state = state;
-    this.#minIsr = Math.min(minIsr, state.replicas.length);
+    this.#minIsr = getEffectiveMinIsr(minIsr, state.replicas);
     if (isNewEpoch) {
       this.close();
       if (state.leader === this.#context.nodeId) this.#becomeLeader();
@@ -130,7 +131,7 @@ export class Partition {
   close(): void {
     this.#role = 'offline';
     for (const waiter of this.#waiters) waiter.complete('NOT_LEADER_OR_FOLLOWER');
-    this.#context.purgatory.notifyDeleted(this.#name);
+    this.#context.purgatory.notifyClosed(this.#name);
     this.#completeFollowerFetches();
     this.#followers = [];
     this.#notifiedHighWatermark = this.log.highWatermark;

@@ -64,7 +64,7 @@ export class Purgatory {
   }
 
   /** Completes all waits on a partition that was deleted or changed its role, so that their fetches read again. */
-  notifyDeleted(key: string): void {
+  notifyClosed(key: string): void {
     for (const waiter of [...(this.#waiters.get(key) ?? [])]) waiter.complete('ready');
   }
 

@@ -6,7 +6,11 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
-import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
+import {
+  EARLIEST_TIMESTAMP,
+  LATEST_TIMESTAMP,
+  ListOffsets,
+} from '#core/protocol/messages/02-list-offsets.ts';
 import type { EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import { toHandlerFailure } from '../handler-failure.ts';
 import type { InterBrokerChannel } from '../network/inter-broker-channel.ts';
@@ -24,8 +28,6 @@ const RETRY_MS = 50;
 const FAILURE_BACKOFF_MS = 1000;
 const TOPIC_IDS_SINCE = 13;
 const REPLICA_STATE_SINCE = 15;
-const LATEST_TIMESTAMP = -1;
-const EARLIEST_TIMESTAMP = -2;
 
 type PartitionResponse = ResponseData<typeof Fetch>['responses'][number]['partitions'][number];
 

@@ -2,7 +2,7 @@
 
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { Fetch, READ_COMMITTED, READ_UNCOMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import { WriteTxnMarkers } from '#core/protocol/messages/27-write-txn-markers.ts';
 import { DescribeLogDirs } from '#core/protocol/messages/35-describe-log-dirs.ts';
@@ -79,7 +79,7 @@ export function listOffsets(
       versions: { min: 2 },
       body: {
         replicaId: CONSUMER_REPLICA_ID,
-        isolationLevel: Number(isReadCommitted),
+        isolationLevel: isReadCommitted ? READ_COMMITTED : READ_UNCOMMITTED,
         timeoutMs: driver.config['request.timeout.ms'],
         topics: groupByTopic(ledPartitions).map(({ topic, items }) => ({
           name: topic,
@@ -139,7 +139,7 @@ export async function fetchPartition(
         maxWaitMs: 0,
         minBytes: 1,
         maxBytes,
-        isolationLevel: Number(isReadCommitted),
+        isolationLevel: isReadCommitted ? READ_COMMITTED : READ_UNCOMMITTED,
         topics: [{ topic: partition.topic, partitions }],
       },
     });

@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { IllegalStateError, KafkaError } from '#core/protocol/kafka-error.ts';
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#core/protocol/messages/02-list-offsets.ts';
 import { ClientError, createKafkaError } from '../client-error.ts';
 import { Deadline } from '../deadline.ts';
 import type { PartitionInfo } from '../network/cluster.ts';
@@ -14,7 +15,6 @@ import type {
 } from './create-consumer-components.ts';
 import { createConsumerComponents, getConsumedOffsets } from './create-consumer-components.ts';
 import type { ListOffsetData, TimestampQuery } from './fetch/offset-fetcher.ts';
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from './subscription-state.ts';
 
 const CLOSE_TIMEOUT_MS = 30000;
 

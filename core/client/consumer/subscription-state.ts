@@ -5,9 +5,6 @@ import { IllegalStateError } from '#core/protocol/kafka-error.ts';
 /** A ListOffsets timestamp: -1 for latest, -2 for earliest, otherwise ms since the Unix epoch. */
 export type ResetTimestamp = number;
 
-export const LATEST_TIMESTAMP = -1;
-export const EARLIEST_TIMESTAMP = -2;
-
 /** The consumer's state for one assigned partition. */
 export interface TopicPartitionState extends TopicPartition {
   readonly key: string;

@@ -1,8 +1,9 @@
+import { findClusterDirectory } from '#core/base/broker-directory.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { tryListDirectory, tryStat } from './file-access.ts';
-import { baseName, isBrokerDirectory, NotALogError, readPartitionDirectory } from './partition-files.ts';
+import { baseName, NotALogError, readPartitionDirectory } from './partition-files.ts';
 import { pathMessage } from './path-messages.ts';
 
 /**
@@ -26,7 +27,7 @@ export async function findNestedLogDirectories(
   }
   const found = (formatted.length > 0 ? formatted : copied).sort();
   const [first = ''] = found;
-  if (found.length <= 1 || found.every(isBrokerDirectory)) return found;
+  if (found.length <= 1 || found.every((each) => findClusterDirectory(each) !== undefined)) return found;
   throw new NotALogError(
     pathMessage('path.severalLogDirectories', { name: baseName(parent), count: found.length, first }),
   );

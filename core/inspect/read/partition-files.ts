@@ -1,5 +1,6 @@
 /** Discovers the partitions and segments in a log directory, a partition directory or a single file. */
 
+import { findClusterDirectory } from '#core/base/broker-directory.ts';
 import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { type Message, MessageError } from '#core/base/message.ts';
@@ -175,7 +176,7 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
   if (partitions.length > 0) return partitions.sort(comparePartitions);
   const brokers = entries
     .map(({ name }) => `${trimmed}/${name}`)
-    .filter(isBrokerDirectory)
+    .filter((entry) => findClusterDirectory(entry) !== undefined)
     .sort();
   const [first = ''] = brokers;
   throw new NotALogError(
@@ -183,11 +184,6 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
       ? pathMessage('path.severalLogDirectories', { name: path, count: brokers.length, first })
       : pathMessage('path.noPartitions', { path }),
   );
-}
-
-/** Returns whether a path is named like a broker's log directory within the data directory of a cluster. */
-export function isBrokerDirectory(path: string): boolean {
-  return /\/broker-\d$/.test(path);
 }
 
 /**

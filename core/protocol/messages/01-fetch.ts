@@ -5,6 +5,10 @@
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, int64, records, string, struct, uuid } from '../schema/field.ts';
 
+/** The values of `isolationLevel` in Fetch and ListOffsets. */
+export const READ_UNCOMMITTED = 0;
+export const READ_COMMITTED = 1;
+
 export const Fetch = defineApi({
   key: 1,
   name: 'Fetch',

@@ -5,6 +5,11 @@
 import { defineApi } from '../schema/api.ts';
 import { array, int8, int16, int32, int64, string, struct } from '../schema/field.ts';
 
+/** The `timestamp` that requests the latest offset. */
+export const LATEST_TIMESTAMP = -1;
+/** The `timestamp` that requests the log start offset. */
+export const EARLIEST_TIMESTAMP = -2;
+
 export const ListOffsets = defineApi({
   key: 2,
   name: 'ListOffsets',

@@ -2,7 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import type { ConsumerConfig } from '#core/config/client/consumer-config.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { Fetch, READ_COMMITTED, READ_UNCOMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import type { EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
 import { ZERO_UUID } from '#core/protocol/uuid.ts';
 import { groupByTopic } from '../../group-by-topic.ts';
@@ -168,7 +168,8 @@ export class Fetcher {
       maxWaitMs,
       minBytes: this.#config['fetch.min.bytes'],
       maxBytes: this.#config['fetch.max.bytes'],
-      isolationLevel: this.#config['isolation.level'] === 'read_committed' ? 1 : 0,
+      isolationLevel:
+        this.#config['isolation.level'] === 'read_committed' ? READ_COMMITTED : READ_UNCOMMITTED,
       sessionId: plan.sessionId,
       sessionEpoch: plan.sessionEpoch,
       topics: groupByTopic(plan.toSend).map(({ topic, items }) => ({

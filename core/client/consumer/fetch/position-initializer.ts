@@ -2,15 +2,11 @@ import type { Clock } from '#core/base/clock.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { parseByDuration } from '#core/config/definition/parse-by-duration.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#core/protocol/messages/02-list-offsets.ts';
 import { ClientError, createKafkaError } from '../../client-error.ts';
 import { Deadline } from '../../deadline.ts';
 import type { CommitManager } from '../group/commit-manager.ts';
-import {
-  EARLIEST_TIMESTAMP,
-  LATEST_TIMESTAMP,
-  type SubscriptionState,
-  type TopicPartitionState,
-} from '../subscription-state.ts';
+import type { SubscriptionState, TopicPartitionState } from '../subscription-state.ts';
 import type { OffsetFetcher } from './offset-fetcher.ts';
 
 /** Returns the ListOffsets timestamp to reset to, or `undefined` if the strategy is `none`. */

@@ -8,10 +8,10 @@ import {
   listOffsets,
   type ProducerState,
 } from '#core/client/admin/partition-requests.ts';
-import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#core/client/consumer/subscription-state.ts';
 import type { PartitionInfo } from '#core/client/network/cluster.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
+import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP } from '#core/protocol/messages/02-list-offsets.ts';
 import { UNKNOWN } from './cluster-state.ts';
 
 /**

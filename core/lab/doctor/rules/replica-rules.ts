@@ -2,8 +2,10 @@
  * Rules about the leaders and in-sync replicas of a cluster. Each reports a topic once, and a partition
  * matches at most one.
  */
+
 import { groupBy } from '#core/base/group-by.ts';
 import { verbatim } from '#core/base/message.ts';
+import { getEffectiveMinIsr } from '#core/base/min-isr.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { formatDescribeTopicCommand } from '#core/lab-api/kafka-commands.ts';
 import type { REPLICA_CODES } from '#core/lab-api/views/diagnosis-views.ts';
@@ -16,8 +18,7 @@ const LINKS_MAX = 3;
 
 function classify({ leader, isr, replicas, minIsr = 1 }: DegradedPartition): ReplicaCode {
   if (leader < 0) return 'offline-partition';
-  // Kafka caps min.insync.replicas at the number of replicas.
-  return isr.length < Math.min(minIsr, replicas.length) ? 'below-min-isr' : 'under-replicated';
+  return isr.length < getEffectiveMinIsr(minIsr, replicas) ? 'below-min-isr' : 'under-replicated';
 }
 
 /** Returns the rule that reports offline, below-min-ISR or under-replicated partitions. */

@@ -1,3 +1,4 @@
+import { getEffectiveMinIsr } from '#core/base/min-isr.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
 import type { BrokerView, SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
@@ -18,8 +19,9 @@ export function describeBlockedWrites({ brokers, topic, rules }: ReplicationStat
   const getName = (partition: number) => partitionName({ topic: topic?.name ?? '', partition });
   const offline = partitions.findIndex(({ leader }) => leader < 0);
   if (offline >= 0) return { name: 'noLeader', params: { partition: getName(offline) } };
-  // Kafka caps min.insync.replicas at the number of replicas.
-  const below = partitions.findIndex(({ isr, replicas }) => isr.length < Math.min(minIsr, replicas.length));
+  const below = partitions.findIndex(
+    ({ isr, replicas }) => isr.length < getEffectiveMinIsr(minIsr, replicas),
+  );
   if (below >= 0)
     return {
       name: 'underMinIsr',

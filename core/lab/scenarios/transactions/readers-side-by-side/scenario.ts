@@ -1,4 +1,4 @@
-import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { Fetch, READ_COMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { runTransaction } from '../../../runs/producer-actions.ts';
 import { consumeKeys, listDataBatches, listMarkers, toBatchRefs } from '../../log-contents.ts';
@@ -9,7 +9,6 @@ import { text } from './text.ts';
 
 /** The last Fetch version that identifies topics by name, which makes the response easier to read. */
 const FETCH_VERSION = 12;
-const READ_COMMITTED = 1;
 const FETCH_BYTES_MAX = 1 << 20;
 
 /**

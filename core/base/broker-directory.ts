@@ -1,0 +1,9 @@
+/** Returns the log directory of a broker within the data directory of a cluster with several brokers. */
+export function getBrokerDirectory(directory: string, nodeId: number): string {
+  return `${directory}/broker-${nodeId}`;
+}
+
+/** Returns the parent of a path that is named like a broker's log directory, or undefined for any other path. */
+export function findClusterDirectory(path: string): string | undefined {
+  return /^(.*)[\\/]broker-\d+$/.exec(path)?.[1];
+}
