@@ -352,6 +352,9 @@ describe('a follower that truncates during a cleaning round', () => {
   /** The new leader's records, which replace the truncated ones. */
   const REPLACEMENTS = ['x=1', 'x=2', 'x=3', 'y=1', 'y=2', 'z=1', 'z=2', 'end=1'];
 
+  // Closing a manager on a `SimDisk` completes only while the clock advances.
+  afterEach(() => advanceUntilSettled(harness.clock, manager.close(), 1));
+
   function replicate(log: PartitionLog, records: readonly string[]): void {
     for (const record of records) {
       const [key = '', value = ''] = record.split('=');
