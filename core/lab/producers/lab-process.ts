@@ -134,12 +134,11 @@ export class LabProcess implements ProcessListener {
   get exit(): ProcessExit | null {
     return this.#exit;
   }
-  /** The notes that the producer logged about its configuration. */
   /** The exit of a process that the lab did not kill, or null. */
   get unexpectedExit(): ProcessExit | null {
     return this.#isKillRequested ? null : this.#exit;
   }
-
+  /** The notes that the producer logged about its configuration. */
   get configNotes(): readonly string[] {
     return this.#configNotes;
   }

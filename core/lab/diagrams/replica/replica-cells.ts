@@ -1,5 +1,5 @@
-import { TransactionTracker } from '#core/format/transaction-tracker.ts';
 import type { ReplicaCell, ReplicaDiagramView, StoredCell } from '#core/lab-api/views/replica-views.ts';
+import { findAppendStatuses } from '../append-statuses.ts';
 import type { Ack, ReplicaLog, ReplicaReplay, ReplicatedBatch } from './replica-replay.ts';
 
 /**
@@ -36,7 +36,7 @@ export class ReplicaCells {
   /** Returns the cells of one replica, including those that it truncated last. */
   listStored(log: ReplicaLog): readonly StoredCell[] {
     const list = (batches: readonly ReplicatedBatch[], isTruncated: boolean) =>
-      [...findStatuses(batches)].flatMap(([batch, status]) =>
+      [...findAppendStatuses(batches)].flatMap(([batch, status]) =>
         this.#listVisible(batch)
           .filter(({ lastOffset }) => lastOffset >= log.logStartOffset)
           .map((cell): StoredCell => {
@@ -74,7 +74,7 @@ export class ReplicaCells {
   describeFetched(): Pick<ReplicaDiagramView, 'fetched' | 'fetchedCount'> {
     const { fetched } = this.#replay;
     if (fetched === undefined) return { fetched: [], fetchedCount: null };
-    const statuses = findStatuses(this.#leaderLog.batches);
+    const statuses = findAppendStatuses(this.#leaderLog.batches);
     const received = [...fetched].flatMap(([batch, isReadCommitted]) =>
       batch.append?.marker || (isReadCommitted && statuses.get(batch) === 'aborted') ? [] : batch,
     );
@@ -161,22 +161,4 @@ export class ReplicaCells {
 
 function countRecords(batches: readonly ReplicatedBatch[]): number {
   return batches.reduce((sum, { baseOffset, lastOffset }) => sum + lastOffset - baseOffset + 1, 0);
-}
-
-/** Returns the transaction status of each batch in a log, according to the markers that follow it there. */
-function findStatuses(
-  batches: readonly ReplicatedBatch[],
-): ReadonlyMap<ReplicatedBatch, StoredCell['status']> {
-  const tracker = new TransactionTracker();
-  const transactions = batches.map(({ append }) => {
-    const marker = append?.marker ? { type: append.marker } : undefined;
-    return append && tracker.add({ ...append, isControl: marker !== undefined }, append.recordCount, marker);
-  });
-  return new Map(
-    batches.map((batch, i) => {
-      const marker = batch.append?.marker;
-      if (!marker) return [batch, transactions[i]?.outcome ?? 'plain'];
-      return [batch, marker === 'COMMIT' ? 'marker-commit' : 'marker-abort'];
-    }),
-  );
 }

@@ -10,6 +10,7 @@ import type {
 } from '#core/lab-api/views/sequence-views.ts';
 import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
 import { type Attempt, forgetAppends, recordAppend, recordAttempt } from '../../history/batch-attempts.ts';
+import { findAppendStatuses } from '../append-statuses.ts';
 
 const CELLS_MAX = 12;
 const PRODUCERS_MAX = 3;
@@ -19,7 +20,7 @@ export class PartitionReplay {
   readonly #topicPartition: TopicPartition;
   readonly #producers = new Map<number, ProducerStateRow>();
   readonly #attemptsByClient = new Map<string | null, Attempt[]>();
-  #cells: LogCell[] = [];
+  #cells: { readonly cell: Omit<LogCell, 'status'>; readonly append: EventPayload<'log.appended'> }[] = [];
   /**
    * The result of the latest lost, rejected or resent batch. Set by `ExchangeReplay`, which selects the clients in the
    * diagram.
@@ -39,17 +40,9 @@ export class PartitionReplay {
 
   /** Applies an append. Returns the evidence that it duplicates a stored batch, if any. */
   append(data: EventPayload<'log.appended'>, attempt: Attempt | undefined): ResendConfidence | null {
-    const { baseOffset, lastOffset, producerId, marker } = data;
+    const { baseOffset, lastOffset, producerId } = data;
     const duplicate = attempt === undefined ? null : recordAppend(attempt, baseOffset);
     if (producerId !== NONE) this.#updateProducer(data);
-    let status: LogCell['status'] = data.isTransactional ? 'open' : 'plain';
-    if (marker !== '') {
-      status = marker === 'COMMIT' ? 'marker-commit' : 'marker-abort';
-      const ended = marker === 'COMMIT' ? 'committed' : 'aborted';
-      this.#cells = this.#cells.map((cell) =>
-        cell.status === 'open' && cell.producerId === producerId ? { ...cell, status: ended } : cell,
-      );
-    }
     const records = attempt?.batch.records ?? [];
     const isSingleCell = records.length < data.recordCount;
     for (const [index, record] of (isSingleCell ? [records[0] ?? null] : records).entries()) {
@@ -62,10 +55,9 @@ export class PartitionReplay {
         producerEpoch: data.producerEpoch,
         produceFrame: data.frame,
         record,
-        status,
         duplicate,
       };
-      if (this.#cells.push(cell) > CELLS_MAX) this.#cells.shift();
+      if (this.#cells.push({ cell, append: data }) > CELLS_MAX) this.#cells.shift();
     }
     return duplicate;
   }
@@ -83,7 +75,7 @@ export class PartitionReplay {
     for (const attempts of this.#attemptsByClient.values()) forgetAppends(attempts, offset);
     if (this.outcome !== null && 'offset' in this.outcome && this.outcome.offset >= offset)
       this.outcome = null;
-    this.#cells = this.#cells.filter((cell) => cell.offset < offset);
+    this.#cells = this.#cells.filter(({ cell }) => cell.offset < offset);
   }
 
   /** Returns the producer state that is relevant to a batch, with its own producer first. */
@@ -98,7 +90,8 @@ export class PartitionReplay {
   }
 
   toView(): PartitionLogTail {
-    return { ...this.#topicPartition, cells: this.#cells, outcome: this.outcome };
+    const cells = [...findAppendStatuses(this.#cells)].map(([{ cell }, status]) => ({ ...cell, status }));
+    return { ...this.#topicPartition, cells, outcome: this.outcome };
   }
 
   /** @see Kafka's `ProducerStateEntry.maybeUpdateProducerEpoch` */
