@@ -19,6 +19,12 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await expect(page.getByRole('main')).toContainText(`${lab.dataDirectory}-3-brokers`);
   await ui.area('Lab').click();
 
+  // The demo lists its producer's requests, and not those that brokers send for its transaction.
+  await ui.step('Start producer A').click();
+  await expect(ui.step('Kill A')).toBeEnabled();
+  await expect(ui.inspector).toContainText(/Recent requests.*Produce/s);
+  await expect(ui.inspector).not.toContainText('AddPartitionsToTxn');
+
   await ui.openSandbox();
   const producer = await ui.addProducer({ guarantee: 'Idempotent', topic: 'orders' });
   for (const name of ['Send', 'Flush']) await producer.press(name);

@@ -4,9 +4,11 @@ import { sleep } from '#core/base/clock.ts';
 import { verbatim } from '#core/base/message.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { EmbeddedCluster } from '#core/lab/cluster/embedded/embedded-cluster.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import { SEED_ORDERS } from '#core/lab/demo/demo-run.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import { writeSeedRecords } from '#core/lab/lab-clients.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
@@ -56,6 +58,31 @@ describe('a lab with three brokers', () => {
       expect((await SimLab.start(count, lab.directory)).lab.topicNames()).toEqual([]);
     },
   );
+
+  test("keeps the demo's topic if a later broker run wrote to a partition whose leader had not changed", async () => {
+    const sim = await SimLab.start(3);
+    const { lab } = sim;
+    const { platform, bus, directory } = lab;
+    const { control } = lab.cluster;
+    const replicas = [
+      [1, 2, 3],
+      [3, 2, 1],
+    ];
+    await lab.workspaces.createTopic('demo', { name: 'orders', partitions: 2, replicas, overrides: {} });
+    // Partition 0 reaches a higher leader epoch than partition 1 has after the next start.
+    for (const nodeId of [1, 2, 1, 2]) {
+      await sim.settle(Promise.resolve(control?.stop('crash', nodeId).then(() => control.start(nodeId))));
+      await sim.waitFor(() => expect(lab.cluster.metadata.partition(ORDERS)?.isr).toHaveLength(3));
+    }
+    await sim.settle(lab.writeSeedRecords('orders', SEED_ORDERS));
+    await sim.settle(lab.stop());
+    const cluster = await sim.settle(
+      EmbeddedCluster.start({ platform, bus, directory, port: 0, brokerCount: 3, config: {} }),
+    );
+    await sim.settle(writeSeedRecords({ cluster }, 'orders', [{ partition: 1, key: 'k', value: 'v' }]));
+    await sim.settle(cluster.close());
+    expect((await SimLab.start(3, directory)).lab.topicNames()).toEqual(['orders']);
+  });
 
   test('follows the leader and the coordinator, and keeps their last state while they are down', async () => {
     const { sim, lab, calls, producer, settle, send, kill } = await start({ 'transactional.id': 'tx' });
