@@ -1,3 +1,4 @@
+import type { Cancel } from '#core/base/clock.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { RequestView } from '#core/lab-api/views/request-views.ts';
@@ -10,6 +11,8 @@ import { isIdleExchange } from './idle-exchange.ts';
 const BYTES_MAX = 32 * 1024 * 1024;
 /** The maximum number of stored frames. A byte limit alone is not enough, because each frame has a memory overhead. */
 const FRAMES_MAX = 10_000;
+const PINNED_BYTES_MAX = 8 * 1024 * 1024;
+const PINNED_FRAMES_MAX = 2_000;
 const IDLE_BYTES_MAX = 1024 * 1024;
 /** Number of heartbeats and empty fetches that are retained. */
 export const IDLE_FRAMES_MAX = 1_000;
@@ -48,6 +51,8 @@ export class FrameStore {
   readonly #bytesMax: number;
   readonly #active: FramePool;
   readonly #idle = new FramePool(IDLE_BYTES_MAX, IDLE_FRAMES_MAX);
+  readonly #pinned = new FramePool(PINNED_BYTES_MAX, PINNED_FRAMES_MAX);
+  #isPinning = false;
 
   constructor(bytesMax = BYTES_MAX) {
     this.#bytesMax = bytesMax;
@@ -55,10 +60,22 @@ export class FrameStore {
   }
 
   get(frame: number): StoredFrame | undefined {
-    return this.#active.frames.get(frame) ?? this.#idle.frames.get(frame);
+    return this.#active.frames.get(frame) ?? this.#idle.frames.get(frame) ?? this.#pinned.frames.get(frame);
   }
 
-  /** Returns all stored exchanges, the last to arrive first. */
+  /**
+   * Keeps the first non-idle exchanges from now on available to `get` after their eviction, and releases those pinned earlier.
+   * @returns A function that stops pinning further exchanges.
+   */
+  pinNext(): Cancel {
+    this.#pinned.clear();
+    this.#isPinning = true;
+    return () => {
+      this.#isPinning = false;
+    };
+  }
+
+  /** Returns the exchanges that have not been evicted, the last to arrive first. */
   list(): readonly StoredFrame[] {
     return [...this.#active.frames.values(), ...this.#idle.frames.values()].sort((a, b) => b.frame - a.frame);
   }
@@ -72,6 +89,7 @@ export class FrameStore {
   clear(): void {
     this.#active.clear();
     this.#idle.clear();
+    this.#pinned.clear();
   }
 
   /** Stores an exchange, or replaces a held one that has completed. Ignores the lab's own consumers, and an exchange that is too large to store. */
@@ -82,7 +100,7 @@ export class FrameStore {
     const { frame, connection, clientId, correlationId, api, version, tookMs } = exchange;
     const faults = this.get(frame)?.faults ?? [];
     const isIdle = faults.length === 0 && isIdleExchange(exchange);
-    (isIdle ? this.#idle : this.#active).add({
+    const stored: StoredFrame = {
       frame,
       connection,
       nodeId: exchange.nodeId,
@@ -101,7 +119,9 @@ export class FrameStore {
       isIdle,
       faults,
       completion: null,
-    });
+    };
+    (isIdle ? this.#idle : this.#active).add(stored);
+    if (this.#isPinning && !isIdle && this.#pinned.hasRoomFor(stored)) this.#pinned.add(stored);
   }
 
   /** Attaches a fault or completion event to its stored exchange, so that it remains available after the journal evicts it. */
@@ -124,6 +144,10 @@ class FramePool {
   constructor(bytesMax: number, framesMax: number) {
     this.#bytesMax = bytesMax;
     this.#framesMax = framesMax;
+  }
+
+  hasRoomFor(stored: StoredFrame): boolean {
+    return this.frames.size < this.#framesMax && this.#bytes + countBytes(stored) <= this.#bytesMax;
   }
 
   add(added: StoredFrame): void {

@@ -26,6 +26,8 @@ export class RunRecording {
       accepts: (event) => isUserVisibleEvent(event) && !isUnrelated(run.lab, prefix, event),
     });
     run.onStop(() => this.#journal.close());
+    // A load or benchmark later in the run would evict the requests that the diagrams show.
+    run.onStop(run.lab.frames.pinNext());
   }
 
   /** The lab in which the run took place, which identifies its clients and epochs. */
