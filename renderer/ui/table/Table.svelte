@@ -69,6 +69,8 @@
     const found = cursorKey === null ? -1 : rows.findIndex((row) => keyOf(row) === cursorKey);
     return found >= 0 ? found : Math.max(0, selectedIndex);
   });
+  /** The row that Tab focuses: the cursor's, unless it has been scrolled out of the rendered range. */
+  const tabStopIndex = $derived((shown.find(({ index }) => index === cursorIndex) ?? shown[0])?.index);
   const selectedKey = $derived.by(() => {
     const row = rows[selectedIndex];
     return row === undefined ? null : keyOf(row);
@@ -181,7 +183,7 @@
               rowIndex={index + 2}
               isSelected={isSelected(row)}
               isLinked={isLinked(row)}
-              hasCursor={index === cursorIndex}
+              hasCursor={index === tabStopIndex}
               onSelect={onSelect ? () => select(row) : undefined}
               onOpen={onOpen ? () => onOpen(row) : undefined}
               onKeyDown={(event) => onKeyDown(event, row)}
