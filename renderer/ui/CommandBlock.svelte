@@ -12,16 +12,23 @@
     readonly changeable?: string;
   }
 
-  const { command, changeable }: Props = $props();
+  const { command, changeable = '' }: Props = $props();
   const text = useText();
   const copier = new Copier();
   const parts = $derived(changeable ? command.split(changeable) : [command]);
 </script>
 
+<!-- Lets a list of addresses wrap after a comma instead of within a port. -->
+{#snippet wrapAtCommas(value: string)}
+  {#each value.split(/(?<=,)/) as item, i (i)}
+    {item}<wbr>
+  {/each}
+{/snippet}
+
 <div class="command">
   <code
     >{#each parts as part, i (i)}
-      {part}<u>{i < parts.length - 1 ? changeable : ''}</u>
+      {@render wrapAtCommas(part)}<u>{@render wrapAtCommas(i < parts.length - 1 ? changeable : '')}</u>
     {/each}</code
   >
   <IconButton

@@ -36,6 +36,7 @@
       {@const step = index + 1}
       {@const isCurrent = step === current}
       {@const isDone = step < current}
+      {@const transform = step > 9 && !isDone ? 'scale(1.5 1)' : undefined}
       <li>
         <button
           type="button"
@@ -46,18 +47,16 @@
           disabled={step > reachable}
           onclick={() => onStep(step)}
         >
-          <svg width="16" height="26" viewBox="-8 0 16 26" aria-hidden="true">
+          <svg width="22" height="26" viewBox="-11 0 22 26" aria-hidden="true">
             {#if isDone || isCurrent}
-              <path class="marker" d="M-7 25V8l7-8 7 8v17z" />
+              <path class="marker" d="M-7 25V8l7-8 7 8v17z" {transform} />
             {:else}
-              <path class="outline" d="M-5.5 24.5v-16l5.5-6.5 5.5 6.5v16z" />
+              <path class="outline" d="M-5.5 24.5v-16l5.5-6.5 5.5 6.5v16z" {transform} />
             {/if}
             {#if isDone}
               <path class="check" d="M-3 15l2.2 2.4 3.8-5" />
             {:else}
-              <text y="18.5" textLength={step > 9 ? 9 : undefined} lengthAdjust="spacingAndGlyphs">
-                {step}
-              </text>
+              <text y="18.5">{step}</text>
             {/if}
           </svg>
           <span id="{id}-{step}">{label}</span>
@@ -133,6 +132,7 @@
     fill: var(--bg-1);
     stroke: var(--line-strong);
     stroke-width: 1.4;
+    vector-effect: non-scaling-stroke;
   }
   .check {
     fill: none;

@@ -47,7 +47,7 @@ async function runLesson(id: string, edits: LessonSettings = {}) {
 
 test.each([
   ['at-least-once', ['order-1: none', ': lost'], ['order-1 order-1: duplicated', 'order-1: retried']],
-  ['at-most-once', ['A: none', 'A: none'], ['A C: lost', 'A C: lost']],
+  ['at-most-once', ['m1: none', 'm1: none'], ['m1 m3: lost', 'm1 m3: lost']],
   [
     'known-retry',
     ['order-1: none', 'order-1: none'],
@@ -66,7 +66,7 @@ test.each([
   ['at-least-once', 'enable.idempotence', 'true', ['order-1: deduplicated', 'order-1: retried']],
   ['at-least-once', 'retries', '0', ['order-1: none', ': lost']],
   ['at-least-once', 'acks', '0', ['order-1: none', ': lost']],
-  ['at-most-once', 'retries', '3', ['A B C: none', 'A C: lost']],
+  ['at-most-once', 'retries', '3', ['m1 m2 m3: none', 'm1 m3: lost']],
   ['order-kept', 'enable.idempotence', 'false', ['B0 B2 B1: reordered']],
   ['order-lost', 'enable.idempotence', 'true', ['B0 B1 B2: retried', 'B0 B1 B2: none']],
 ])('%s draws a different outcome with %s=%s', async (id, name, value, expected) => {

@@ -124,10 +124,10 @@
   }
   .under {
     position: absolute;
-    bottom: -8px;
+    bottom: -4px;
     left: 50%;
     translate: -50%;
-    scale: 0.5;
+    scale: 0.6 0.35;
     line-height: 0;
   }
   .button[aria-busy="true"] {

@@ -12,7 +12,7 @@ export function listSetupRows(lab: LabView, { values }: DemoView, text: Translat
     directory: lab.brokers.map(({ directory }) => directory).join(', '),
   });
   return [
-    { label: text.t('inspector.broker'), value: lab.bootstrap },
+    { label: text.t('inspector.broker'), value: lab.bootstrap.replaceAll(',', ', ') },
     ...(lab.capabilities.includes('files') ? [{ label: text.t('inspector.files'), value: files }] : []),
     { label: text.t('inspector.topic'), value: values.topic },
   ];

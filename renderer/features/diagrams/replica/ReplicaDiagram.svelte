@@ -60,7 +60,8 @@
   {#if view?.isComplete === false}
     {t('replica.incomplete')}
   {:else}
-    <p class="truncate" title={t('replica.legend')}>{t('replica.legend')}</p>
+    {@const legend = t('replica.legend', { hasElr: String(Boolean(view?.leadership.elr?.length)) })}
+    <p class="truncate" title={legend}>{legend}</p>
   {/if}
 {/snippet}
 

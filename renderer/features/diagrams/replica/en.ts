@@ -3,7 +3,7 @@ export const replicaEn = {
   'replica.name': 'Replica diagram',
   'replica.empty': 'The partition does not exist yet',
   'replica.legend':
-    'ISR: in-sync replicas · LEO: log end offset · HW: high watermark · dashed: not replicated yet',
+    'ISR: in-sync replicas · {hasElr, select, true {ELR: eligible leader replicas · } other {}}LEO: log end offset · HW: high watermark · dashed: not replicated yet',
   'replica.incomplete':
     'The partition is older than the recorded events. Earlier records are not drawn or counted.',
   'replica.factor': 'replication factor {count}',

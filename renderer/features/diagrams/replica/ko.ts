@@ -4,7 +4,8 @@ import type { replicaEn } from './en.ts';
 export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.name': '레플리카 다이어그램',
   'replica.empty': '파티션이 아직 없습니다',
-  'replica.legend': 'ISR: 동기화된 레플리카 · LEO: 로그 끝 오프셋 · HW: 하이 워터마크 · 점선: 복제 전',
+  'replica.legend':
+    'ISR: 동기화된 레플리카 · {hasElr, select, true {ELR: 리더 후보 레플리카 · } other {}}LEO: 로그 끝 오프셋 · HW: 하이 워터마크 · 점선: 복제 전',
   'replica.incomplete':
     '이벤트 기록보다 먼저 만들어진 파티션입니다. 그 이전의 레코드는 그림과 개수에서 빠집니다.',
   'replica.factor': '복제 팩터 {count}',

@@ -25,7 +25,7 @@ export const sequenceEn = {
 
   'sequence.retry': 'Retry',
   'sequence.records': '{count, plural, one {# record} other {# records}}',
-  'sequence.moreRecords': '{record} and {count, number} more',
+  'sequence.firstOfRecords': '{record}… ({count, number} records)',
   'sequence.noSequence': 'no PID, no sequence',
   'sequence.pidEpoch': 'PID {producerId}, epoch {producerEpoch}',
   'sequence.sequence': 'sequence {range}',

@@ -27,7 +27,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
 
   'sequence.retry': '재전송',
   'sequence.records': '레코드 {count, number}개',
-  'sequence.moreRecords': '{record} 외 {count, number}개',
+  'sequence.firstOfRecords': '{record}… (레코드 {count, number}개)',
   'sequence.noSequence': 'PID·시퀀스 번호 없음',
   'sequence.pidEpoch': 'PID {producerId}, 에포크 {producerEpoch}',
   'sequence.sequence': '시퀀스 {range}',

@@ -47,8 +47,8 @@ export function formatRecords(first: LogCell['record'] | undefined, count: numbe
   const { key, value } = first;
   const characters = [...(key === null || key === value ? (value ?? 'null') : `${key}=${value}`)];
   const start = characters.slice(0, RECORD_CHARACTERS_MAX).join('');
-  const record = characters.length > RECORD_CHARACTERS_MAX ? `${start.trimEnd()}…` : start || '""';
-  return count === 1 ? record : t('sequence.moreRecords', { record, count: count - 1 });
+  if (count > 1) return t('sequence.firstOfRecords', { record: start.trimEnd() || '""', count });
+  return characters.length > RECORD_CHARACTERS_MAX ? `${start.trimEnd()}…` : start || '""';
 }
 
 /** Returns the header labels of the lifelines, from left to right. */

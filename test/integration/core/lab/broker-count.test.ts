@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -74,12 +74,17 @@ test("a snapshot and an offset summary read each partition's leader, and the sna
   await running.lab.writeSeedRecords('orders', RECORDS);
   const { value: summary } = await client.call('logs.summary', { topic: null, partition: 0 });
   expect(summary.partitions.map(({ logEndOffset }) => logEndOffset)).toEqual([2, 2, 2]);
+  await vi.waitUntil(() => running.lab.frames.list().some(({ isIdle }) => isIdle), 30_000);
 
   const path = join(folder, 'orders.fence');
   const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
   await client.call('snapshots.export', { ...selection, path, scenario: null });
-  const { directory, checks } = await client.call('snapshots.open', { path, upload: null });
+  const { archiveId, directory, checks } = await client.call('snapshots.open', { path, upload: null });
   expect(checks.filter(({ outcome }) => outcome !== 'good')).toEqual([]);
+  // The snapshot stores the followers' empty fetches, but its timeline omits them like the live one.
+  const { value: stored } = await client.call('timeline.read', { source: archiveId, sinceSeq: 0 });
+  const { value: live } = await client.call('timeline.read', { sinceSeq: 0 });
+  expect(live.map(({ id }) => id)).toEqual(expect.arrayContaining(stored.map(({ id }) => id)));
   const { lab } = (await start({ data: directory })).running;
   await lab.writeSeedRecords('orders', RECORDS);
   expect(lab.cluster.metadata.partitions('orders')).toMatchObject(

@@ -39,27 +39,27 @@ async function run(context: ScenarioContext): Promise<void> {
   const mark = context.mark();
   const sendFromBoth = (key: string) =>
     Promise.all([noRetries, noAcks].map((process) => sendKey(context, process, key)));
-  await context.step('first', () => sendFromBoth('A'));
+  await context.step('first', () => sendFromBoth('m1'));
   context.askQuestion();
   await context.step('noRetries', async () => {
     loseNextRequest(context, noRetries.clientId);
     context.check('toldOfLoss', {
       expected: 'NETWORK_EXCEPTION',
-      observed: await sendKey(context, noRetries, 'B'),
+      observed: await sendKey(context, noRetries, 'm2'),
     });
   });
   await context.step('noAcks', async () => {
     const connections = await countConnections(noAcks);
     loseNextRequest(context, noAcks.clientId);
-    context.check('toldNothing', { expected: 'NONE', observed: await sendKey(context, noAcks, 'B') });
-    // Until the producer detects the disconnect, it would write C to the closed connection and lose that too.
+    context.check('toldNothing', { expected: 'NONE', observed: await sendKey(context, noAcks, 'm2') });
+    // Until the producer detects the disconnect, it would write m3 to the closed connection and lose that too.
     await context.eventually(
       async () => (await countConnections(noAcks)) < connections,
       'The producer did not detect the disconnect.',
     );
   });
   await context.step('last', async () => {
-    await sendFromBoth('C');
+    await sendFromBoth('m3');
     context.setCorrectAnswer('ac');
     checkLoss(context, mark, noRetries, '');
     checkLoss(context, mark, noAcks, 'NoAcks');
@@ -80,7 +80,7 @@ function checkLoss(context: ScenarioContext, mark: number, process: LabProcess, 
   const requests = listProducedBatches(context, mark, process.clientId);
   context.check(`requests${checkIdSuffix}`, { expected: 3, observed: requests.length, requests });
   context.check(`log${checkIdSuffix}`, {
-    expected: 'A C',
+    expected: 'm1 m3',
     observed: formatStoredKeys(context, topic),
     refs: listBatchRefs(context, topic),
   });
