@@ -34,7 +34,7 @@ const en = {
   stepLabels: { assign: 'Five records', requests: 'Requests' },
   steps: {
     assign: 'Round robin opens three batches for five records. Sticky opens one.',
-    requests: 'Round robin needs three requests for them. Sticky needs one.',
+    requests: 'Round robin needs three requests, one per broker. Sticky needs one.',
   },
   bars: { roundRobin: 'Round robin', sticky: 'Sticky 2.4 (emulated)', builtIn: 'Sticky 3.3+' },
 };
@@ -47,7 +47,7 @@ const ko: typeof en = {
   stepLabels: { assign: '레코드 5개', requests: '요청 전송' },
   steps: {
     assign: '레코드 5개를 라운드 로빈은 배치 3개에, 스티키는 1개에 담습니다.',
-    requests: '같은 레코드에 라운드 로빈은 요청 3개, 스티키는 1개를 씁니다.',
+    requests: '같은 레코드에 라운드 로빈은 브로커마다 하나씩 요청 3개, 스티키는 1개를 씁니다.',
   },
   bars: { roundRobin: '라운드 로빈', sticky: '스티키 2.4(에뮬레이션)', builtIn: '스티키 3.3+' },
 };

@@ -15,7 +15,7 @@ const en = {
   },
   title: 'batch.size with small and large records',
   intro:
-    'Records of 4.5 KB, 20 KB and 100 bytes are sent to one partition. linger.ms is one minute, so time closes no batch.',
+    'Records of 4.5 KB, 20 KB and 100 bytes are sent to one partition. linger.ms is one minute, so it never expires.',
   result: 'batch.size limits a batch, but never splits a record.',
   cause:
     'A record that does not fit closes the batch and starts the next one, which is made as large as that record needs.',

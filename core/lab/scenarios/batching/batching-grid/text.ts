@@ -23,7 +23,7 @@ const en = {
   stepLabels: { records: 'Three records', expiry: 'linger.ms', grid: 'Throughput', compare: 'Latency' },
   steps: {
     records: 'With linger.ms=0, each record leaves at once in its own request.',
-    expiry: 'With a long linger.ms, they leave later but share one request.',
+    expiry: 'With a long linger.ms, the records are sent later but share one request.',
     grid: 'Four combinations send as fast as they can.',
     compare: 'At 200 records per second, waiting for a large batch adds latency.',
   },
@@ -73,7 +73,7 @@ const ko: typeof en = {
   stepLabels: { records: '레코드 3개', expiry: 'linger.ms', grid: '처리량', compare: '지연 시간' },
   steps: {
     records: 'linger.ms=0이면 레코드마다 요청 하나로 바로 전송됩니다.',
-    expiry: 'linger.ms가 길면 늦게 출발하지만 요청 하나로 충분합니다.',
+    expiry: 'linger.ms가 길면 레코드는 늦게 전송되지만 요청 하나로 충분합니다.',
     grid: '네 가지 조합으로 최대 속도로 보냅니다.',
     compare: '초당 200개를 보낼 때는 큰 배치를 기다리는 만큼 지연 시간이 늘어납니다.',
   },

@@ -19,8 +19,11 @@ const ACKS_CASES = [
 
 const RETRIABLE_ERROR = 'NOT_LEADER_OR_FOLLOWER';
 
-/** A small load, so that all runs finish within seconds. */
-const LOAD = { rounds: 3, count: 10_000, runMsMax: 120, ratePerSecond: 500, durationMs: 200 } as const;
+/**
+ * A small load, so that all runs finish within seconds. The rate is low because a broker handles a connection's requests
+ * one at a time: on a busy machine, a higher rate would measure queueing instead of the round trip.
+ */
+const LOAD = { rounds: 3, count: 10_000, runMsMax: 120, ratePerSecond: 100, durationMs: 250 } as const;
 
 /** Claim C19: with acks=0, the broker sends no response and the producer does not wait. */
 export const acksZero: Scenario = {

@@ -17,7 +17,7 @@ const en = {
   panels: { acks0: { title: 'Without waiting' }, acksAll: { title: 'Waiting for the ACK' } },
   charts: {
     throughput: { title: 'Throughput', unit: 'records/s' },
-    latency: { title: 'Median latency', unit: 'ms' },
+    latency: { title: 'Median time until a send completes', unit: 'ms' },
   },
   parameters: { error: 'Error on the first request' },
   stepLabels: { frames: 'Send one record', load: 'Measure' },
@@ -66,7 +66,7 @@ const ko: typeof en = {
   panels: { acks0: { title: '기다리지 않음' }, acksAll: { title: 'ACK를 기다림' } },
   charts: {
     throughput: { title: '처리량', unit: '레코드/초' },
-    latency: { title: '지연 시간 중앙값', unit: 'ms' },
+    latency: { title: '전송 완료까지 걸린 시간의 중앙값', unit: 'ms' },
   },
   parameters: { error: '첫 요청의 오류' },
   stepLabels: { frames: '레코드 전송', load: '측정' },

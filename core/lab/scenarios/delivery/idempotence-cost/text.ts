@@ -66,7 +66,7 @@ const ko: typeof en = {
   observation: '멱등성으로 인한 처리량 감소율의 중앙값은 {costPercent} %입니다.',
   stepLabels: { pairs: '측정' },
   steps: {
-    pairs: '7쌍을 측정합니다.',
+    pairs: '멱등성을 끈 실행과 켠 실행을 한 쌍으로 묶어 7번 측정합니다.',
   },
   checks: {
     pairs: '오류 없이 끝난 측정 쌍의 수',

@@ -10,7 +10,7 @@ const en = {
   },
   title: 'When enable.idempotence is not set',
   intro:
-    'Three producers leave enable.idempotence unset. Their batches show whether it is enabled: producer ID -1 means that it is not.',
+    'Three producers leave enable.idempotence unset. Their batches show whether it is enabled: without it, a batch has no producer ID (PID).',
   result:
     '{byDefault, select, on {Idempotence is on by default, but acks=1 silently turns it off.} other {In this older client, idempotence is off by default.}}',
   cause:
@@ -58,7 +58,7 @@ const ko: typeof en = {
   },
   title: 'enable.idempotence를 설정하지 않았을 때',
   intro:
-    '프로듀서 3개가 enable.idempotence를 설정하지 않습니다. 배치의 프로듀서 ID가 -1이면 멱등성이 꺼진 것입니다.',
+    '프로듀서 3개가 enable.idempotence를 설정하지 않습니다. 배치에 프로듀서 ID(PID)가 없으면 멱등성이 꺼진 것입니다.',
   result:
     '{byDefault, select, on {멱등성은 기본으로 켜지지만, acks=1이면 오류 없이 꺼집니다.} other {이 구버전 클라이언트는 멱등성이 기본으로 꺼져 있습니다.}}',
   cause:

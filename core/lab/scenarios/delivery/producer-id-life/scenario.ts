@@ -31,7 +31,7 @@ async function run(context: ScenarioContext): Promise<void> {
       context.startReadyProducer({ name: 'producer', topic }),
       context.startReadyProducer({ name: 'producer', topic, transactionalId }),
     ]);
-    await send(started[0], [{ partition: 0, key: 'A', value: 'A' }]);
+    await send(started[0], [{ partition: 0, key: 'm1', value: 'm1' }]);
     return started;
   });
   context.addPanel('plain', { clients: [nonTransactional], topics: [topic] });
@@ -42,7 +42,7 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('plain', async () => {
     const first = await waitForProducerId(context, mark, nonTransactional);
     const restartMark = await restart(context, nonTransactional);
-    await send(nonTransactional, [{ partition: 0, key: 'B', value: 'B' }]);
+    await send(nonTransactional, [{ partition: 0, key: 'm2', value: 'm2' }]);
     const second = await waitForProducerId(context, restartMark, nonTransactional);
     context.textParams['firstId'] = first.producerId;
     context.textParams['secondId'] = second.producerId;

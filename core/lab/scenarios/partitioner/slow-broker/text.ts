@@ -11,8 +11,8 @@ const en = {
   },
   title: 'Partitioning with one slow broker',
   intro:
-    'Three brokers lead one partition each. One of them first holds a single request, and then delays every request by 20 ms under load.',
-  result: 'The sticky partitioner of 2.4 sent {sticky} of the records to the slow broker.',
+    'Three brokers lead one partition each. First, one broker holds a single request. Then, under load, the broker of P0 delays every request by 20 ms.',
+  result: 'The sticky partitioner of Kafka 2.4 sent {sticky} of the records to the slow broker.',
   cause:
     'It moves on only when a batch closes, and a waiting batch stays open. Since 3.3 it counts bytes instead.',
   keywords: ['skew', 'uneven distribution', 'adaptive partitioning'],
@@ -44,7 +44,8 @@ const en = {
     p99: '99th percentile latency (ms)',
   },
   question: {
-    prompt: 'With the sticky partitioner of 2.4, what share of the records does the slow broker receive?',
+    prompt:
+      'With the sticky partitioner of Kafka 2.4, what share of the records does the slow broker receive?',
     options: {
       more: {
         label: 'More than a third',
@@ -66,8 +67,8 @@ const ko: typeof en = {
   },
   title: '브로커 하나가 느릴 때의 파티셔닝',
   intro:
-    '브로커 3대가 파티션을 하나씩 맡습니다. 그중 1대가 먼저 요청 하나를 보류하고, 이어지는 측정에서는 모든 요청을 20 ms 늦게 처리합니다.',
-  result: '2.4의 스티키 파티셔너는 레코드의 {sticky}를 느린 브로커로 보냈습니다.',
+    '브로커 3대가 파티션을 하나씩 맡습니다. 먼저 그중 1대가 요청 하나를 보류합니다. 이어지는 측정에서는 P0의 브로커가 모든 요청을 20 ms 늦게 처리합니다.',
+  result: 'Kafka 2.4의 스티키 파티셔너는 레코드의 {sticky}를 느린 브로커로 보냈습니다.',
   cause:
     '배치가 닫혀야 파티션을 바꾸는데, 대기 중인 배치는 계속 열려 있기 때문입니다. 3.3부터는 바이트 수를 기준으로 바꿉니다.',
   keywords: ['쏠림', '불균형', '편향', '적응형 파티셔닝'],
@@ -91,7 +92,7 @@ const ko: typeof en = {
     p99: '지연 시간 99번째 백분위수(ms)',
   },
   question: {
-    prompt: '2.4의 스티키 파티셔너에서 느린 브로커는 레코드를 얼마나 받을까요?',
+    prompt: 'Kafka 2.4의 스티키 파티셔너에서 느린 브로커는 레코드를 얼마나 받을까요?',
     options: {
       more: {
         label: '3분의 1보다 많이',

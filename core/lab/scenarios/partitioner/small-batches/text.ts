@@ -22,14 +22,18 @@ const en = {
       unit: 'requests',
       bars: comparisonText.en.bars,
     },
-    bytesOnDisk: { title: 'Size on disk', unit: 'B', bars: comparisonText.en.bars },
-    ratio: { title: 'Compression ratio with zstd', unit: '×', bars: comparisonText.en.bars },
+    bytesOnDisk: { title: 'Size on disk', unit: 'bytes', bars: comparisonText.en.bars },
+    ratio: {
+      title: 'Compression ratio with zstd',
+      unit: 'original size / size on disk',
+      bars: comparisonText.en.bars,
+    },
   },
   stepLabels: { ...comparisonText.en.stepLabels, race: '2,700 records', compare: 'Disk usage' },
   steps: {
     ...comparisonText.en.steps,
     race: 'With three brokers, round robin sends three times as many requests.',
-    compare: 'Its small batches also compress less.',
+    compare: 'The small round-robin batches also compress less.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -72,8 +76,8 @@ const ko: typeof en = {
       unit: '개',
       bars: comparisonText.ko.bars,
     },
-    bytesOnDisk: { title: '디스크 사용량', unit: 'B', bars: comparisonText.ko.bars },
-    ratio: { title: 'zstd 압축률', unit: '배', bars: comparisonText.ko.bars },
+    bytesOnDisk: { title: '디스크 사용량', unit: '바이트', bars: comparisonText.ko.bars },
+    ratio: { title: 'zstd 압축률', unit: '원본 크기 / 디스크 사용량', bars: comparisonText.ko.bars },
   },
   stepLabels: { ...comparisonText.ko.stepLabels, race: '레코드 2,700개', compare: '디스크 사용량' },
   steps: {

@@ -21,7 +21,7 @@ const en = {
     ...comparisonText.en.panels,
     load: { title: 'Sticky under load', subtitle: '4,800 records of 100 bytes' },
   },
-  charts: { spread: { title: 'Records per partition with sticky partitioning', unit: 'records' } },
+  charts: { spread: { title: 'Records per partition, sticky with batch.size=100', unit: 'records' } },
   stepLabels: {
     assign: 'Three records',
     full: 'Two more',
@@ -32,7 +32,7 @@ const en = {
   },
   steps: {
     assign: 'Round robin starts three batches. Sticky fills one.',
-    full: 'The full batch is sent at once, and sticky picks a partition again.',
+    full: 'The full batch is sent at once, and sticky picks a partition at random, possibly the same one.',
     expiry: 'The partly filled batches are sent only when linger.ms expires.',
     fill: 'Under load, batch after batch fills and is sent without waiting.',
     rest: 'flush() sends the batches that did not fill.',
@@ -78,7 +78,7 @@ const ko: typeof en = {
     ...comparisonText.ko.panels,
     load: { title: '스티키 대량 전송', subtitle: '100바이트 레코드 4,800개' },
   },
-  charts: { spread: { title: '스티키 파티셔닝의 파티션별 레코드 수', unit: '개' } },
+  charts: { spread: { title: '파티션별 레코드 수(스티키, batch.size=100)', unit: '개' } },
   stepLabels: {
     assign: '레코드 3개',
     full: '2개 더',
@@ -89,7 +89,7 @@ const ko: typeof en = {
   },
   steps: {
     assign: '라운드 로빈은 배치 3개를 만들고, 스티키는 1개를 가득 채웁니다.',
-    full: '가득 찬 배치는 바로 전송되고, 스티키는 파티션을 다시 고릅니다.',
+    full: '가득 찬 배치는 바로 전송되고, 스티키는 파티션을 무작위로 다시 고릅니다(같은 파티션일 수도 있음).',
     expiry: '덜 찬 배치는 linger.ms가 만료되어야 전송됩니다.',
     fill: '레코드가 많으면 배치가 연달아 차서 기다림 없이 전송됩니다.',
     rest: '덜 찬 배치는 flush()로 보냅니다.',

@@ -36,8 +36,9 @@ const en = {
   steps: {
     ...comparisonText.en.steps,
     race: 'With three brokers, round robin sends three times as many requests.',
-    compare: 'Sticky compared with round robin: latency {latency} %, CPU time {cpu} %.',
-    oneBroker: 'With one broker, the round-robin batches can share a request.',
+    compare: 'Sticky 3.3+ compared with round robin: latency {latency} %, CPU time {cpu} %.',
+    oneBroker:
+      'The last chart repeats the load on one broker, where round-robin batches can share a request.',
   },
   checks: {
     runs: 'Configurations × rounds completed without errors',
@@ -94,8 +95,9 @@ const ko: typeof en = {
   steps: {
     ...comparisonText.ko.steps,
     race: '브로커가 3대이면 라운드 로빈은 요청을 3배 보냅니다.',
-    compare: '스티키는 라운드 로빈 대비 지연 시간 {latency} %, CPU 시간 {cpu} %입니다.',
-    oneBroker: '브로커가 1대이면 라운드 로빈의 배치도 한 요청에 실립니다.',
+    compare: '스티키 3.3+는 라운드 로빈 대비 지연 시간 {latency} %, CPU 시간 {cpu} %입니다.',
+    oneBroker:
+      '마지막 차트는 브로커 1대에서 측정한 값입니다. 이때는 라운드 로빈의 배치도 한 요청에 실립니다.',
   },
   checks: {
     runs: '오류 없이 끝난 설정 수 × 반복 횟수',

@@ -66,6 +66,8 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('recover', async () => {
     await startBroker(context, 2, topic);
     context.check('recovered', { expected: 'NONE', observed: await sendAndReplicate('C') });
+    const consumed = await consumeKeys(context, topic, 'read_uncommitted');
+    context.check('readableAgain', { expected: 'A B C', observed: consumed });
   });
   context.setResultStep('send');
 }

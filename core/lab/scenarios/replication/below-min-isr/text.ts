@@ -19,7 +19,7 @@ const en = {
     recover: 'Start broker 2',
   },
   steps: {
-    three: 'A is acknowledged once all three in-sync replicas have it.',
+    three: 'Record A is acknowledged once all three in-sync replicas have it.',
     two: 'Broker 3 leaves the ISR. B is acknowledged with two copies.',
     one: 'Broker 2 is killed too. Only the leader remains in the ISR.',
     send: 'The leader rejects C with NOT_ENOUGH_REPLICAS. A and B can still be read.',
@@ -33,6 +33,7 @@ const en = {
     stored: "Records in the leader's log",
     readable: 'Records consumed with 1 in-sync replica',
     recovered: 'Error from send() after broker 2 has rejoined',
+    readableAgain: 'Records consumed after broker 2 rejoined',
   },
   question: {
     prompt: 'Only the leader is in the ISR. What does it do with the next acks=all record?',
@@ -69,7 +70,7 @@ const ko: typeof en = {
     recover: '브로커 2 시작',
   },
   steps: {
-    three: 'ISR의 레플리카 3개가 모두 A를 저장한 뒤에 ACK가 옵니다.',
+    three: 'ISR의 레플리카 3개가 모두 레코드 A를 저장한 뒤에 ACK가 옵니다.',
     two: '브로커 3이 ISR에서 빠집니다. B는 사본 2개만으로 ACK를 받습니다.',
     one: '브로커 2도 종료되어 ISR에는 리더만 남습니다.',
     send: '리더가 C를 NOT_ENOUGH_REPLICAS로 거부합니다. A와 B는 계속 읽을 수 있습니다.',
@@ -83,6 +84,7 @@ const ko: typeof en = {
     stored: '리더의 로그에 있는 레코드',
     readable: 'ISR 크기가 1일 때 컨슈머가 읽은 레코드',
     recovered: '브로커 2가 복귀한 뒤의 send() 오류',
+    readableAgain: '브로커 2가 복귀한 뒤 읽은 레코드',
   },
   question: {
     prompt: 'ISR에 리더만 남았습니다. 리더는 다음 acks=all 레코드를 어떻게 처리할까요?',

@@ -11,8 +11,8 @@ const en = {
   keywords: ['failover', 'idempotence', 'deduplication', 'duplicate', 'producer state', 'leader election'],
   stepLabels: { send: 'Send A', hold: 'Send B', kill: 'Kill broker 1', retry: 'Retry' },
   steps: {
-    send: 'A is replicated to all three brokers and acknowledged.',
-    hold: 'B is replicated too, but its ACK has not reached the producer yet.',
+    send: 'Record A is replicated to all three brokers and acknowledged.',
+    hold: 'Record B is replicated too, but its ACK has not reached the producer yet.',
     kill: 'Broker 1 is killed and the ACK is lost. The producer resends B to broker 2.',
     retry: 'Broker 2 stores nothing and returns the original offset, {offset}.',
   },
@@ -31,7 +31,7 @@ const en = {
         reason: "Broker 2 took the producer's last sequence numbers from the batches that it replicated.",
       },
       twice: {
-        label: 'Stores B again',
+        label: 'Stores it again',
         reason: 'That happens only without idempotence, when a batch has no sequence number.',
       },
       error: {
@@ -52,8 +52,8 @@ const ko: typeof en = {
   keywords: ['페일오버', '멱등성', '중복 제거', '재시도', '프로듀서 상태', '리더 선출'],
   stepLabels: { send: 'A 전송', hold: 'B 전송', kill: '리더 강제 종료', retry: '재전송' },
   steps: {
-    send: 'A가 브로커 3대에 복제되고 ACK가 도착합니다.',
-    hold: 'B도 복제되었지만 ACK는 아직 프로듀서에 도착하지 않았습니다.',
+    send: '레코드 A가 브로커 3대에 복제되고 ACK가 도착합니다.',
+    hold: '레코드 B도 복제되었지만 ACK는 아직 프로듀서에 도착하지 않았습니다.',
     kill: '브로커 1이 종료되어 ACK가 유실됩니다. 프로듀서는 B를 브로커 2에 재전송합니다.',
     retry: '브로커 2는 다시 저장하지 않고 원래 오프셋({offset})을 반환합니다.',
   },
@@ -72,7 +72,7 @@ const ko: typeof en = {
         reason: '브로커 2는 복제한 배치에서 이 프로듀서의 최근 시퀀스 번호를 읽어 두었습니다.',
       },
       twice: {
-        label: 'B를 다시 저장한다',
+        label: '다시 저장한다',
         reason: '멱등성을 꺼서 배치에 시퀀스 번호가 없을 때만 그렇습니다.',
       },
       error: {

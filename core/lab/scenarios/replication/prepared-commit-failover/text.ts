@@ -19,9 +19,9 @@ const en = {
   },
   steps: {
     write: 'The producer writes two records. Broker {coordinator} is its transaction coordinator.',
-    prepare: 'commitTransaction() returns after PrepareCommit. The marker is still on its way.',
-    kill: 'Broker {successor} takes over, loads PrepareCommit and sends the marker again.',
-    complete: 'The COMMIT marker is replicated, and read_committed receives both records.',
+    prepare: 'commitTransaction() returns after PrepareCommit. The partition has no marker yet.',
+    kill: 'Broker {successor} takes over and loads PrepareCommit from its replica of __transaction_state.',
+    complete: 'Broker {successor} resends the COMMIT marker, and read_committed receives both records.',
   },
   checks: {
     prepared: 'Transaction state when commitTransaction() has returned',
@@ -70,9 +70,9 @@ const ko: typeof en = {
   },
   steps: {
     write: '프로듀서가 레코드 2개를 씁니다. 트랜잭션 코디네이터는 {coordinator}번 브로커입니다.',
-    prepare: 'PrepareCommit이 기록되자 commitTransaction()이 반환됩니다. 마커는 아직 전송 중입니다.',
-    kill: '{successor}번 브로커가 이어받아 PrepareCommit을 읽고 마커를 다시 보냅니다.',
-    complete: 'COMMIT 마커가 복제되고 read_committed가 레코드 2개를 받습니다.',
+    prepare: 'PrepareCommit이 기록되자 commitTransaction()이 반환됩니다. 파티션에는 아직 마커가 없습니다.',
+    kill: '{successor}번 브로커가 이어받아, 복제해 둔 __transaction_state에서 PrepareCommit을 읽습니다.',
+    complete: '{successor}번 브로커가 COMMIT 마커를 다시 보내고, read_committed가 레코드 2개를 받습니다.',
   },
   checks: {
     prepared: 'commitTransaction() 반환 직후의 트랜잭션 상태',

@@ -7,7 +7,7 @@ const en = {
     'A producer stalls mid-transaction and a second instance with the same transactional.id replaces it. The broker that is both partition leader and coordinator is killed. Then the first producer, now a zombie, continues.',
   result: 'The zombie is still fenced on broker {successor}, and each order is committed once.',
   cause:
-    'The higher epoch is stored in the partition and in __transaction_state, and both logs are replicated.',
+    'The higher producer epoch is stored in the partition and in __transaction_state, and both logs are replicated.',
   keywords: ['failover', 'zombie', 'fencing', 'epoch', 'leader election'],
   parameters: zombieText.en.parameters,
   stepLabels: {
@@ -18,7 +18,8 @@ const en = {
   },
   steps: {
     stall: 'The producer sends two records and stalls before it commits.',
-    replace: 'A second instance raises the epoch, aborting both records, and commits the same orders.',
+    replace:
+      'A second instance raises the producer epoch, aborting both records, and commits the same orders.',
     kill: 'Broker {killed} is killed. Broker {successor} becomes leader and coordinator.',
     continue: "Broker {successor} rejects the zombie's Produce and EndTxn requests.",
   },
@@ -44,7 +45,8 @@ const ko: typeof en = {
   intro:
     '프로듀서가 트랜잭션 도중 멈추고, 같은 transactional.id의 새 프로듀서가 이를 대체합니다. 파티션 리더이자 코디네이터인 브로커를 강제 종료한 뒤, 좀비가 된 이전 프로듀서가 작업을 이어 갑니다.',
   result: '좀비는 {successor}번 브로커에서도 펜싱되고, 주문은 한 번씩만 커밋됩니다.',
-  cause: '올라간 에포크는 파티션과 __transaction_state에 기록되고, 두 로그 모두 복제되기 때문입니다.',
+  cause:
+    '올라간 프로듀서 에포크는 파티션과 __transaction_state에 기록되고, 두 로그 모두 복제되기 때문입니다.',
   keywords: ['페일오버', '좀비 프로듀서', '좀비 펜싱', '에포크', '리더 선출'],
   parameters: zombieText.ko.parameters,
   stepLabels: {
@@ -55,7 +57,7 @@ const ko: typeof en = {
   },
   steps: {
     stall: '프로듀서가 레코드 2개를 보내고 커밋 전에 멈춥니다.',
-    replace: '새 프로듀서가 에포크를 올려 이전 트랜잭션을 중단하고, 같은 주문을 커밋합니다.',
+    replace: '새 인스턴스가 프로듀서 에포크를 올려 이전 트랜잭션을 중단하고, 같은 주문을 커밋합니다.',
     kill: '{killed}번 브로커가 종료되고 {successor}번 브로커가 리더와 코디네이터를 맡습니다.',
     continue: '{successor}번 브로커가 좀비의 Produce와 EndTxn 요청을 모두 거부합니다.',
   },

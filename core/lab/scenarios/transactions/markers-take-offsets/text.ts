@@ -19,7 +19,7 @@ const en = {
   stepLabels: { write: 'Send records', markers: 'Commit', gap: 'Offset gap' },
   steps: {
     write: 'A producer sends two records to partition 0 and one to partition 1.',
-    markers: 'It commits. The marker in partition 0 is at offset {markerOffset}.',
+    markers: 'The transaction commits. The marker in partition 0 is at offset {markerOffset}.',
     gap: 'It commits one more record. Consumers skip offset {gap}.',
   },
   checks: {
