@@ -43,15 +43,17 @@
             rx="2"
             style:fill="var(--series-{(i % SERIES_COLOUR_COUNT) + 1})"
           />
-          <line
-            x1="{toPercent(stats.min)}%"
-            x2="{toPercent(stats.max)}%"
-            y1={barHeight / 2}
-            y2={barHeight / 2}
-          />
-          {#each [stats.min, stats.max].filter((end) => end <= scaleMax) as end, side (side)}
-            <line x1="{toPercent(end)}%" x2="{toPercent(end)}%" y1="4" y2={barHeight - 4} />
-          {/each}
+          {#if stats.min < stats.max}
+            <line
+              x1="{toPercent(stats.min)}%"
+              x2="{toPercent(stats.max)}%"
+              y1={barHeight / 2}
+              y2={barHeight / 2}
+            />
+            {#each [stats.min, stats.max].filter((end) => end <= scaleMax) as end, side (side)}
+              <line x1="{toPercent(end)}%" x2="{toPercent(end)}%" y1="4" y2={barHeight - 4} />
+            {/each}
+          {/if}
         </svg>
         <span class="value mono"
           >{formatMetric(stats.median)}

@@ -68,11 +68,13 @@ export const scenariosEn = {
   'lesson.running': 'Running on the broker…',
   'lesson.setup.title': 'In this lesson',
   'lesson.setup.note':
-    'The scenario runs on the built-in broker. You then step through its recording at your own pace.',
+    'The scenario first runs to its end. You then step through its recording at your own pace.',
   'lesson.setup.temporaryNote':
     'The scenario runs on a temporary cluster of its own. You then step through its recording at your own pace.',
   'lesson.setup.producer': 'Producer {label}',
   'lesson.setup.topic': 'Topic {name}',
+  'lesson.setup.defaults': 'default settings',
+  'lesson.lanesLegend': 'LSO: last stable offset · HW: high watermark · LEO: log end offset',
   'lesson.setup.partitions': '{partitions, plural, one {# partition} other {# partitions}}',
   'lesson.inspectorNote': 'The inspector shows the state after the run.',
   'lesson.views': 'Diagrams and charts',

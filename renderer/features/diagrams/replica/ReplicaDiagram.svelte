@@ -48,6 +48,12 @@
       selection.selectBatch(view, mark.baseOffset, mark.offset);
     else if (mark.produceFrame !== undefined) labWindow.selectFrame(mark.produceFrame);
   };
+
+  /** Formats broker IDs. A single ID is labelled, because "ISR 1" would read as a count. */
+  function formatBrokers(nodeIds: readonly number[]): string {
+    const list = nodeIds.toSorted((a, b) => a - b).join(', ');
+    return nodeIds.length === 1 ? t('replica.broker', { nodeId: list }) : list || t('replica.none');
+  }
 </script>
 
 {#snippet table()}
@@ -80,14 +86,12 @@
     <span class="space"></span>
     <span
       >{t('replica.leader')}
-      <b>{leader < 0 ? t('replica.none') : t('replica.broker', { nodeId: leader })}</b></span
+      <b>{formatBrokers(leader < 0 ? [] : [leader])}</b></span
     >
     <span><TermText text={t('replica.leaderEpoch')} /> <b>{leaderEpoch}</b></span>
-    <span
-      ><TermText text="ISR" /> <b>{isr.toSorted((a, b) => a - b).join(', ') || t('replica.none')}</b></span
-    >
+    <span><TermText text="ISR" /> <b>{formatBrokers(isr)}</b></span>
     {#if elr.length > 0}
-      <span><TermText text="ELR" /> <b>{elr.toSorted((a, b) => a - b).join(', ')}</b></span>
+      <span><TermText text="ELR" /> <b>{formatBrokers(elr)}</b></span>
     {/if}
   </div>
   <DiagramFrame label={t('replica.name')} {table} {note} {tools}>

@@ -37,7 +37,7 @@ export const replicaEn = {
   'replica.ack.noResponse': 'No ACK',
   'replica.response':
     '{status, select, waiting {waiting for the ACK from broker {nodeId}} acknowledged {acknowledged by broker {nodeId}} deduplicated {broker {nodeId} acknowledged the retry without appending it} failed {broker {nodeId} returned {error}} other {no response from broker {nodeId}}}',
-  'replica.rejected': 'Last request rejected: {error}',
+  'replica.rejected': 'Last Produce request rejected: {error}',
   'replica.loss.pending': '{record}: acknowledged, but not on the new leader',
   'replica.loss.pending.detail':
     'Broker {nodeId} sent the ACK before the new leader had fetched offset\u00a0{offset}. It truncates its copy when it rejoins as a follower.',

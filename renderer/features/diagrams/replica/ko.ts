@@ -40,7 +40,7 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.ack.noResponse': 'ACK 없음',
   'replica.response':
     '브로커 {nodeId}{status, select, waiting {의 ACK를 기다리는 중} acknowledged {에서 ACK를 받음} deduplicated {에서 재시도를 저장하지 않고 ACK만 보냄} failed {에서 {error} 반환} other {의 응답을 받지 못함}}',
-  'replica.rejected': '마지막 요청 거부됨: {error}',
+  'replica.rejected': '마지막 Produce 요청 거부됨: {error}',
   'replica.loss.pending': '{record}: ACK를 받았지만 새 리더에는 없습니다',
   'replica.loss.pending.detail':
     '새 리더가 오프셋 {offset}의 레코드를 복제하기 전에 브로커 {nodeId}에서 ACK를 보냈습니다. 이 브로커는 팔로워로 복귀할 때 그 레코드를 잘라 냅니다.',

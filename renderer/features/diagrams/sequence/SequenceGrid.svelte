@@ -134,6 +134,9 @@
         {/if}
       </div>
     {/each}
+    {#if lastScroll.scrollTop > ITEM_PADDING_PX}
+      <span class="earlier" title={text.t('sequence.earlier.hint')}>{text.t('sequence.earlier')}</span>
+    {/if}
   </div>
   <div
     class="rows"
@@ -256,6 +259,11 @@
   .heads.scrolled {
     box-shadow: 0 1px var(--line-strong);
   }
+  .earlier {
+    position: absolute;
+    right: 6px;
+    bottom: 1px;
+  }
   /* A partly visible item is hidden until the user scrolls. */
   .following :global([data-covered]:not(:focus-within)) {
     opacity: 0;
@@ -283,6 +291,7 @@
     overflow-wrap: anywhere;
   }
   .head span,
+  .earlier,
   .time {
     color: var(--text-3);
     font-size: var(--fs-micro);
@@ -342,6 +351,9 @@
   }
   .item.reply {
     align-self: end;
+  }
+  .item:has(+ .after-marker) {
+    align-self: start;
   }
   .item.note {
     display: flex;

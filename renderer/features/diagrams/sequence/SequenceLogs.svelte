@@ -13,7 +13,7 @@
   import { formatOffsets } from '../../../i18n/format-units.ts';
   import { type MessageParams, useText } from '../../../i18n/use-text.svelte.ts';
   import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
-  import { formatRecords } from './sequence-labels.ts';
+  import { formatRecord, formatRecords } from './sequence-labels.ts';
 
   interface Props {
     readonly view: SequenceView;
@@ -39,7 +39,9 @@
   function formatCell({ record, status, offset, lastOffset }: LogCell): string {
     if (status === 'marker-commit') return 'COMMIT';
     if (status === 'marker-abort') return 'ABORT';
-    return formatRecords(record, lastOffset - offset + 1, text.t);
+    const count = lastOffset - offset + 1;
+    // The cell shows its offset range, so the count is omitted to save space.
+    return record ? formatRecord(record, count > 1) : text.t('sequence.records', { count });
   }
 
   function formatStatus({ duplicate, status }: LogCell): string {

@@ -25,7 +25,6 @@ export const sequenceEn = {
 
   'sequence.retry': 'Retry',
   'sequence.records': '{count, plural, one {# record} other {# records}}',
-  'sequence.firstOfRecords': '{record}… ({count, number} records)',
   'sequence.noSequence': 'no PID, no sequence',
   'sequence.pidEpoch': 'PID {producerId}, epoch {producerEpoch}',
   'sequence.sequence': 'sequence {range}',
@@ -86,6 +85,8 @@ export const sequenceEn = {
   'sequence.missingRecords': 'The new leader does not have the records from offset {offset} on',
   'sequence.fold': 'Show more',
   'sequence.time': '{seconds} s',
+  'sequence.earlier': '↑ earlier',
+  'sequence.earlier.hint': 'Scroll up to see earlier events',
   'sequence.now': 'now',
   'sequence.expected': 'If no EndTxn arrives before the timeout, the coordinator aborts the transaction.',
 

@@ -27,7 +27,6 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
 
   'sequence.retry': '재전송',
   'sequence.records': '레코드 {count, number}개',
-  'sequence.firstOfRecords': '{record}… (레코드 {count, number}개)',
   'sequence.noSequence': 'PID·시퀀스 번호 없음',
   'sequence.pidEpoch': 'PID {producerId}, 에포크 {producerEpoch}',
   'sequence.sequence': '시퀀스 {range}',
@@ -87,6 +86,8 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.missingRecords': '새 리더에는 오프셋 {offset}부터의 레코드가 없습니다',
   'sequence.fold': '더 보기',
   'sequence.time': '{seconds}초',
+  'sequence.earlier': '↑ 이전',
+  'sequence.earlier.hint': '위로 스크롤하면 이전 이벤트를 볼 수 있습니다',
   'sequence.now': '현재',
   'sequence.expected': '타임아웃 전에 EndTxn이 오지 않으면 코디네이터가 트랜잭션을 중단합니다.',
 
@@ -100,9 +101,9 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.duplicate.certain': '중복',
   'sequence.duplicate.likely': '중복 추정',
   'sequence.outcome.lost': '배치 저장 안 됨',
-  'sequence.outcome.lost.detail': '유실된 레코드: {records}',
+  'sequence.outcome.lost.detail': '유실됨: {records}',
   'sequence.outcome.rejected': '배치 저장 안 됨',
-  'sequence.outcome.rejected.detail': '거부된 레코드: {records}',
+  'sequence.outcome.rejected.detail': '거부됨: {records}',
   'sequence.outcome.retried': '한 번만 저장됨',
   'sequence.outcome.retried.detail': '재전송한 배치는 오프셋 {offset}에 있습니다.',
   'sequence.outcome.reordered': '순서 바뀜',

@@ -41,14 +41,21 @@ const BROKER_GLYPHS = {
 
 const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
 
-/** Formats records by their count and the first one, as `key=value` or as its value if the key adds nothing. */
-export function formatRecords(first: LogCell['record'] | undefined, count: number, t: Translate): string {
-  if (!first) return t('sequence.records', { count });
-  const { key, value } = first;
+/**
+ * Formats a record as `key=value`, or as its value if the key adds nothing. An ellipsis follows if the text is
+ * truncated or `hasMore` is set.
+ */
+export function formatRecord({ key, value }: NonNullable<LogCell['record']>, hasMore = false): string {
   const characters = [...(key === null || key === value ? (value ?? 'null') : `${key}=${value}`)];
-  const start = characters.slice(0, RECORD_CHARACTERS_MAX).join('');
-  if (count > 1) return t('sequence.firstOfRecords', { record: start.trimEnd() || '""', count });
-  return characters.length > RECORD_CHARACTERS_MAX ? `${start.trimEnd()}…` : start || '""';
+  const start = characters.slice(0, RECORD_CHARACTERS_MAX).join('') || '""';
+  return hasMore || characters.length > RECORD_CHARACTERS_MAX ? `${start.trimEnd()}…` : start;
+}
+
+/** Formats records by the first one and their count. */
+export function formatRecords(first: LogCell['record'] | undefined, count: number, t: Translate): string {
+  const total = t('sequence.records', { count });
+  if (!first) return total;
+  return count === 1 ? formatRecord(first) : `${formatRecord(first, true)} (${total})`;
 }
 
 /** Returns the header labels of the lifelines, from left to right. */
@@ -92,7 +99,7 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
     }
     case 'response': {
       const label = describeResponse(item, t);
-      const subject = item.inReplyTo ? `${formatRecords(item.inReplyTo, 1, t).trimEnd()}: ` : '';
+      const subject = item.inReplyTo ? `${formatRecord(item.inReplyTo).trimEnd()}: ` : '';
       return { ...label, title: subject + label.title, remark: describeDelivery(item, t) };
     }
     case 'verification':

@@ -53,9 +53,10 @@
       ? text.t('lesson.customRun.panel', sumTotals(run, topics))
       : undefined,
   );
+  const legend = $derived(shown === 'lanes' ? text.t('lesson.lanesLegend') : undefined);
 </script>
 
-<Panel {title} subtitle={run.edits === null ? subtitle : observation} isFilled>
+<Panel {title} subtitle={(run.edits === null ? subtitle : observation) || legend} isFilled>
   {#snippet tools()}
     <SettingsList settings={panel.settings} edits={run.edits} />
     {#if firstTab}

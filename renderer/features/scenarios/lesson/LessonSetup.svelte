@@ -35,6 +35,9 @@
                   : { 'transactional.id': transactionalId, ...config }}
                 edits={run.edits}
               />
+              {#if transactionalId === null && Object.keys(config).length === 0}
+                <p>{text.t('lesson.setup.defaults')}</p>
+              {/if}
             </div>
           {/each}
         </div>

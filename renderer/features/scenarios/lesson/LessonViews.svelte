@@ -99,7 +99,7 @@
               title={labels?.title ?? id}
               unit={labels?.unit}
               bars={bars.map((bar) => ({ ...bar, label: labels?.bars?.[bar.label] ?? bar.label }))}
-              barHeight={bars.length > 5 ? 22 : 32}
+              barHeight={bars.length > 5 || charts.length > 2 ? 22 : 32}
               note={bars.some(({ stats }) => stats.min < stats.max)
                 ? text.t('lesson.chartLegend')
                 : undefined}
