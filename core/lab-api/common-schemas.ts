@@ -23,7 +23,7 @@ export const topic = pipe(string(), regex(/^[a-zA-Z0-9._-]{1,249}$/, 'is not a l
 export const partitionNumber = integerBetween(0, 2 ** 31 - 1);
 export const transactionalId = pipe(string(), minLength(1), maxLength(32_767));
 
-/** The ID of an opened directory, file or log snapshot. */
-export const sourceId = pipe(string(), regex(/^[or][1-9][0-9]{0,9}$/, 'is not the id of anything opened'));
-/** The log source to read: the ID of an opened one, a result of `toRunSourceId`, or the lab's cluster if omitted. */
+/** The ID of an opened directory, file or log snapshot (`o1`), or of a scenario's temporary cluster (`r1`). */
+export const sourceId = pipe(string(), regex(/^[or][1-9][0-9]{0,9}$/, 'is not a source ID'));
+/** The log source to read. Defaults to the lab's cluster. */
 export const sourceRef = { source: optional(sourceId) };

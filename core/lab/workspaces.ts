@@ -29,7 +29,7 @@ const OWNERSHIP_CLAIM = v.object({
   id: v.string(),
   /** Set on a topic once another client has sent records to it. */
   hasExternalWrites: v.exactOptional(v.boolean()),
-  /** By partition of a topic, the latest leader epoch in which the workspace may have written. */
+  /** For each partition of a topic, the latest leader epoch in which the workspace may have written. */
   leaderEpochs: v.exactOptional(v.array(v.number())),
 });
 
@@ -403,8 +403,8 @@ export class Workspaces {
     this.#store([...this.#claims, claim]);
   }
 
-  #update(updated: OwnershipClaim, changes: Partial<OwnershipClaim>): void {
-    this.#store(this.#claims.map((claim) => (claim === updated ? { ...claim, ...changes } : claim)));
+  #update(target: OwnershipClaim, changes: Partial<OwnershipClaim>): void {
+    this.#store(this.#claims.map((claim) => (claim === target ? { ...claim, ...changes } : claim)));
   }
 
   #release(released: readonly OwnershipClaim[]): void {

@@ -88,8 +88,8 @@ export class LabWindow {
   }
 
   /**
-   * Selects the temporary cluster of the lesson on screen, so that its marks open its own requests and logs. Returns to
-   * the lab when that cluster is deleted or the area needs a running one. Call it in an effect.
+   * Selects the temporary cluster of the lesson on screen, so that its diagrams open that cluster's requests and logs. Returns to
+   * the lab when that cluster is deleted or the area needs a running cluster. Call it in an effect.
    */
   followLessonSource(): void {
     const { kind, isBuiltIn } = this.source;

@@ -2,7 +2,12 @@
 
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { Fetch, READ_COMMITTED, READ_UNCOMMITTED } from '#core/protocol/messages/01-fetch.ts';
+import {
+  CONSUMER_REPLICA_ID,
+  Fetch,
+  READ_COMMITTED,
+  READ_UNCOMMITTED,
+} from '#core/protocol/messages/01-fetch.ts';
 import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import { WriteTxnMarkers } from '#core/protocol/messages/27-write-txn-markers.ts';
 import { DescribeLogDirs } from '#core/protocol/messages/35-describe-log-dirs.ts';
@@ -11,7 +16,6 @@ import { groupByTopic } from '../group-by-topic.ts';
 import type { AdminDriver } from './admin-driver.ts';
 import { type AdminResult, type ErrorFields, throwIfError, toResult, unwrap } from './admin-result.ts';
 
-const CONSUMER_REPLICA_ID = -1;
 /** The last Fetch version that addresses topics by name, and so also suits clusters without topic IDs. */
 const FETCH_VERSION_MAX = 12;
 

@@ -120,7 +120,7 @@ function createFetchComponents(
   const { platform, config, core, subscription, progress } = context;
   const { client, metadata, backoff } = core;
   const { clock } = platform;
-  const reset = parseOffsetReset(config['auto.offset.reset']);
+  const resetStrategy = parseOffsetReset(config['auto.offset.reset']);
   const onProgress = (): void => progress.notify();
   const isReadCommitted = config['isolation.level'] === 'read_committed';
   const offsetFetcher = new OffsetFetcher({ client, metadata, backoff, isReadCommitted });
@@ -128,7 +128,7 @@ function createFetchComponents(
     subscription,
     offsetFetcher,
     commits: group?.commits,
-    reset,
+    resetStrategy,
     apiTimeoutMs: config['default.api.timeout.ms'],
     onProgress,
   });

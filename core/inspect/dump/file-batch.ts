@@ -99,7 +99,7 @@ export interface DumpedRecord {
   readonly key: Buffer | null;
   readonly value: Buffer | null;
   /** The printed fields that are specific to the message format. */
-  readonly formatFields: string;
+  readonly formatSpecificText: string;
 }
 
 /**
@@ -149,7 +149,7 @@ function* iterateV2Records(batch: RecordBatch, cursor: RecordCursor): Generator<
       valueSize: value?.length ?? NONE,
       key,
       value,
-      formatFields: `sequence: ${sequence} headerKeys: [${headerKeys.join(',')}]`,
+      formatSpecificText: `sequence: ${sequence} headerKeys: [${headerKeys.join(',')}]`,
     };
     if (isLast) return;
   }

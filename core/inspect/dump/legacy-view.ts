@@ -63,7 +63,7 @@ export class LegacyView {
     return this.crc === crc32(this.#bytes.subarray(MAGIC_POSITION)) >>> 0;
   }
 
-  get formatFields(): string {
+  get formatSpecificText(): string {
     return `isValid: ${this.isValid} crc: ${this.crc}`;
   }
 

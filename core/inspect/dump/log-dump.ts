@@ -103,7 +103,7 @@ function printRecord(
     output.print(
       `| offset: ${record.offset} ${timestampType}: ${record.timestamp} keySize: ${record.keySize} valueSize: ${record.valueSize}`,
     );
-    output.print(` ${record.formatFields}`);
+    output.print(` ${record.formatSpecificText}`);
     if (isControl) output.print(formatControlRecord(record.key, record.value));
   }
   if (!isControl) {

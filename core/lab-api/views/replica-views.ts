@@ -96,6 +96,6 @@ export type ReplicaDiagramView = {
   readonly isComplete: boolean;
   /** Whether the UI can open the bytes of requests and batches. */
   readonly hasBytes: boolean;
-  /** The Produce requests whose offsets hold other records by the end of the scenario run. */
+  /** The frame numbers of the Produce requests whose batch was lost and whose offsets were reused later in the run. */
   readonly replacedFrames: readonly number[];
 };

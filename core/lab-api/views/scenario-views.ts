@@ -141,7 +141,7 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly textParams: { readonly [name: string]: number | string };
   /** False once the run's data has been deleted. Its topics, processes and links are then empty. */
   readonly hasData: boolean;
-  /** Set if the run had a cluster of its own, which `toRunSourceId` selects once the run has ended and while it has data. */
+  /** Set if the run had a temporary cluster. After the run, and while `hasData` is true, `toRunSourceId` selects it as a source. */
   readonly usesTemporaryCluster?: true;
   /** The topics to display for this run. */
   readonly topics: readonly string[];

@@ -144,7 +144,7 @@ export type LogCell = {
   readonly lastOffset: number;
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** Undefined if a coordinator wrote the batch. */
+  /** The frame number of the batch's Produce request. Undefined if a coordinator wrote the batch. */
   readonly produceFrame: number | undefined;
   /** The first record, if it has a preview. */
   readonly record: RecordPreview | null;
@@ -201,7 +201,7 @@ export type SequenceView = {
   readonly isComplete: boolean;
   /** Whether the UI can open the bytes of requests and batches. False if a scenario ran its own broker process. */
   readonly hasBytes: boolean;
-  /** The Produce requests whose offsets hold other records by the end of the scenario run. */
+  /** The frame numbers of the Produce requests whose batch was lost and whose offsets were reused later in the run. */
   readonly replacedFrames: readonly number[];
   /** The frames that can be released or dropped. */
   readonly heldFrames: readonly number[];

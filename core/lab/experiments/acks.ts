@@ -30,7 +30,7 @@ const VARIANTS: readonly BenchmarkVariantPlan[] = ['0', '1', 'all'].map((acks) =
 }));
 
 /** The number of measured runs with the default options. */
-export const ACKS_RUNS = 2 * VARIANTS.length * DEFAULTS.rounds;
+export const ACKS_RUN_COUNT = 2 * VARIANTS.length * DEFAULTS.rounds;
 
 /**
  * Measures throughput and latency for each acks setting.

@@ -22,7 +22,7 @@ const DEFAULTS = {
 };
 
 /** The number of measured runs with the default options. */
-export const BATCHING_RUNS = DEFAULTS.batchSizes.length * DEFAULTS.lingersMs.length * DEFAULTS.rounds;
+export const BATCHING_RUN_COUNT = DEFAULTS.batchSizes.length * DEFAULTS.lingersMs.length * DEFAULTS.rounds;
 
 /**
  * Measures throughput and latency for each cell of the batch.size × linger.ms grid.

@@ -36,7 +36,7 @@ const DEFAULTS = {
 type BlockMetrics = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicros'>;
 
 /** The number of measured runs with the default options. */
-export const CODECS_RUNS = CODECS.length * DEFAULTS.rounds;
+export const CODECS_RUN_COUNT = CODECS.length * DEFAULTS.rounds;
 
 /**
  * Measures compression ratio, speed and producer latency for each codec.
@@ -49,9 +49,9 @@ export async function measureCodecs(
 ): Promise<CodecsResult> {
   const { blockBytes, repeats, rounds, valueSize, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
   const block = createBlock(run.lab.platform.random, valueSize, blockBytes);
-  const blocks = new Map<CodecName, BlockMetrics>();
+  const metricsByCodec = new Map<CodecName, BlockMetrics>();
   for (const codec of CODECS) {
-    blocks.set(codec, await measureBlock(run, CODEC[codec], block, repeats));
+    metricsByCodec.set(codec, await measureBlock(run, CODEC[codec], block, repeats));
   }
   const variants = await runBenchmark(
     run,
@@ -69,7 +69,7 @@ export async function measureCodecs(
   );
   const codecs = variants.map((producer) => ({
     codec: producer.id,
-    ...(blocks.get(producer.id as CodecName) as BlockMetrics),
+    ...(metricsByCodec.get(producer.id as CodecName) as BlockMetrics),
     producer,
   }));
   return { blockBytes, codecs };

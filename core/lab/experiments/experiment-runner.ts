@@ -12,13 +12,13 @@ import type {
 } from '#core/lab-api/views/experiment-views.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { type Run, Runner } from '../runs/runner.ts';
-import { ACKS_RUNS, measureAcks } from './acks.ts';
-import { BATCHING_RUNS, measureBatching } from './batching.ts';
-import { CODECS_RUNS, measureCodecs } from './codecs.ts';
-import { IDEMPOTENCE_RUNS, measureIdempotenceCost } from './idempotence-cost.ts';
-import { measurePartitioners, PARTITIONERS_RUNS } from './partitioners.ts';
+import { ACKS_RUN_COUNT, measureAcks } from './acks.ts';
+import { BATCHING_RUN_COUNT, measureBatching } from './batching.ts';
+import { CODECS_RUN_COUNT, measureCodecs } from './codecs.ts';
+import { IDEMPOTENCE_RUN_COUNT, measureIdempotenceCost } from './idempotence-cost.ts';
+import { measurePartitioners, PARTITIONERS_RUN_COUNT } from './partitioners.ts';
 import type { RunListener } from './run-benchmark.ts';
-import { measureSlowBroker, SLOW_BROKER_RUNS } from './slow-broker.ts';
+import { measureSlowBroker, SLOW_BROKER_RUN_COUNT } from './slow-broker.ts';
 
 type Experiment<Result> = {
   readonly total: number;
@@ -27,16 +27,16 @@ type Experiment<Result> = {
 
 const DEFINITIONS: { readonly [E in ExperimentName]: Experiment<ExperimentResults[E]> } = {
   partitioner: {
-    total: PARTITIONERS_RUNS + SLOW_BROKER_RUNS,
+    total: PARTITIONERS_RUN_COUNT + SLOW_BROKER_RUN_COUNT,
     measure: async (...args) => ({
       race: await measurePartitioners(...args),
       slowBroker: await measureSlowBroker(...args),
     }),
   },
-  batching: { total: BATCHING_RUNS, measure: measureBatching },
-  codecs: { total: CODECS_RUNS, measure: measureCodecs },
-  acks: { total: ACKS_RUNS, measure: measureAcks },
-  idempotence: { total: IDEMPOTENCE_RUNS, measure: measureIdempotenceCost },
+  batching: { total: BATCHING_RUN_COUNT, measure: measureBatching },
+  codecs: { total: CODECS_RUN_COUNT, measure: measureCodecs },
+  acks: { total: ACKS_RUN_COUNT, measure: measureAcks },
+  idempotence: { total: IDEMPOTENCE_RUN_COUNT, measure: measureIdempotenceCost },
 };
 
 /**

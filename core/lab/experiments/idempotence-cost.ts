@@ -34,7 +34,7 @@ const DEFAULTS = {
 };
 
 /** The number of measured runs with the default options. */
-export const IDEMPOTENCE_RUNS = 2 * DEFAULTS.runsPerPair * DEFAULTS.pairs;
+export const IDEMPOTENCE_RUN_COUNT = 2 * DEFAULTS.runsPerPair * DEFAULTS.pairs;
 
 /**
  * Measures the throughput and CPU cost of idempotence, in percent.

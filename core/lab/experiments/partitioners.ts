@@ -43,7 +43,7 @@ export function createPartitionerVariants(config: {
 }
 
 /** The number of measured runs with the default options. */
-export const PARTITIONERS_RUNS = createPartitionerVariants({}).length * DEFAULTS.rounds;
+export const PARTITIONERS_RUN_COUNT = createPartitionerVariants({}).length * DEFAULTS.rounds;
 
 /**
  * Measures batching, latency and CPU time for each partitioner.

@@ -38,7 +38,7 @@ const CONFIG = {
 const SLOW_PARTITION = 0;
 
 /** The number of measured runs with the default options. */
-export const SLOW_BROKER_RUNS = createPartitionerVariants(CONFIG).length * DEFAULTS.rounds;
+export const SLOW_BROKER_RUN_COUNT = createPartitionerVariants(CONFIG).length * DEFAULTS.rounds;
 
 /**
  * Measures the share of records that each partitioner sends to the slow broker.

@@ -11,6 +11,7 @@ import { isIdleExchange } from './idle-exchange.ts';
 const BYTES_MAX = 32 * 1024 * 1024;
 /** The maximum number of stored frames. A byte limit alone is not enough, because each frame has a memory overhead. */
 const FRAMES_MAX = 10_000;
+/** Limits of the exchanges that `pinNext` protects from eviction. */
 const PINNED_BYTES_MAX = 8 * 1024 * 1024;
 const PINNED_FRAMES_MAX = 2_000;
 const IDLE_BYTES_MAX = 1024 * 1024;
@@ -64,7 +65,7 @@ export class FrameStore {
   }
 
   /**
-   * Keeps the first non-idle exchanges from now on available to `get` after their eviction, and releases those pinned earlier.
+   * Pins the next non-idle exchanges, up to a limit, so that `get` returns them even after eviction. Releases those pinned earlier.
    * @returns A function that stops pinning further exchanges.
    */
   pinNext(): Cancel {

@@ -12,12 +12,13 @@ type Request = EventPayload<'frame.received'>;
 export interface Attempt {
   readonly request: Request;
   readonly batch: SentBatch;
+  /** How certain it is that this attempt repeats an earlier one. Null for a first transmission. */
   readonly resend: ResendConfidence | null;
   /**
    * The base offsets at which the batch was appended. Shared by all its attempts, because a delayed original can be appended
    * after its retry.
    */
-  readonly stored: { offsets: number[]; resend?: ResendConfidence };
+  readonly appends: { offsets: number[]; resend?: ResendConfidence };
   /** True once no further retry of this attempt is expected: it succeeded, used acks=0, or has been resent. */
   isSettled: boolean;
 }
@@ -26,24 +27,25 @@ export interface Attempt {
 export function recordAttempt(attempts: Attempt[], request: Request, batch: SentBatch): Attempt {
   const identical = attempts.findLast((earlier) => isSameBatch(earlier, request, batch));
   const original = identical ?? attempts.findLast((earlier) => mayBeReencoded(earlier, request, batch));
-  const stored = original?.stored ?? { offsets: [] };
+  const appends = original?.appends ?? { offsets: [] };
   if (original !== undefined) {
     original.isSettled = true;
-    stored.resend = identical === undefined ? 'likely' : (stored.resend ?? 'certain');
+    appends.resend = identical === undefined ? 'likely' : (appends.resend ?? 'certain');
   }
-  const attempt = { request, batch, resend: stored.resend ?? null, stored, isSettled: request.acks === 0 };
+  const attempt = { request, batch, resend: appends.resend ?? null, appends, isSettled: request.acks === 0 };
   if (attempts.push(attempt) > ATTEMPTS_MAX) attempts.shift();
   return attempt;
 }
 
-/** Records that an attempt was appended. Returns the evidence that it duplicates a stored batch, if any. */
-export function recordAppend({ stored }: Attempt, baseOffset: number): ResendConfidence | null {
-  return stored.offsets.push(baseOffset) > 1 ? (stored.resend ?? null) : null;
+/** Records that an attempt was appended. Returns how certain it is that the append is a duplicate, or null if it is not one. */
+export function recordAppend({ appends }: Attempt, baseOffset: number): ResendConfidence | null {
+  return appends.offsets.push(baseOffset) > 1 ? (appends.resend ?? null) : null;
 }
 
 /** Discards the appends at or above an offset after the log has lost them, so that a retry is not taken for a duplicate. */
 export function forgetAppends(attempts: readonly Attempt[], fromOffset: number): void {
-  for (const { stored } of attempts) stored.offsets = stored.offsets.filter((offset) => offset < fromOffset);
+  for (const { appends } of attempts)
+    appends.offsets = appends.offsets.filter((offset) => offset < fromOffset);
 }
 
 function isSameBatch(earlier: Attempt, request: Request, batch: SentBatch): boolean {

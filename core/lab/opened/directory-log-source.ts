@@ -45,7 +45,8 @@ const NO_LOGS = {
 /** The cached state of a partition, valid while its file signature is unchanged. */
 interface CachedPartition {
   readonly signature: string;
-  readonly end: Promise<SourcePartitionView>;
+  /** The view once the end offset has loaded. */
+  readonly endView: Promise<SourcePartitionView>;
   /** The full partition state. Loaded after the end offset, because it can be slow. */
   fullState: Promise<SourcePartitionView> | undefined;
   /** The most complete view loaded so far. */
@@ -60,7 +61,7 @@ interface DirectoryLogSourceOptions {
   readonly clock: Clock;
   readonly scanWorker: ScanWorker;
   /**
-   * Reports a change, as in `opened.changed`: `files` changed on disk, more state has loaded (`survey`), or the path is `gone`.
+   * Called when files change on disk (`files`), more state has loaded (`survey`) or the path no longer exists (`gone`).
    */
   readonly onChange: (change: 'files' | 'survey' | 'gone') => void;
   /** Reports progress of the background integrity check. */
@@ -191,7 +192,7 @@ export class DirectoryLogSource implements LogSource {
   /** Returns a reader once the partition's end offset has loaded. */
   async openPartition(partition: TopicPartition): Promise<PartitionReader> {
     const listed = this.#select(partition);
-    const { logStartOffset } = await this.#getOrLoad(listed).end;
+    const { logStartOffset } = await this.#getOrLoad(listed).endView;
     const openTransactions = async () => (await this.#loadFullState(listed)).openTransactions;
     return {
       ...createFileReader({
@@ -213,7 +214,7 @@ export class DirectoryLogSource implements LogSource {
   readonly listGroups = this.#cachePerRevision(async (task) => {
     const highWatermarks = new Map<string, number>();
     for (const listed of this.#listing.partitions) {
-      const end = await this.#getOrLoad(listed).end;
+      const end = await this.#getOrLoad(listed).endView;
       // Without a clean shutdown, the checkpointed high watermark can be older than the committed offsets.
       highWatermarks.set(
         partitionName(end),
@@ -232,7 +233,7 @@ export class DirectoryLogSource implements LogSource {
     if (archive && archive.point !== 'closed' && archive.point !== 'crashed') return archive.createdAtMs;
     let timeMs = -1;
     for (const listed of this.#listing.partitions) {
-      const { logEndOffset } = await this.#getOrLoad(listed).end;
+      const { logEndOffset } = await this.#getOrLoad(listed).endView;
       const from = findLogPosition(this.#options.disk, listed.files, logEndOffset - 1);
       if (from === undefined) continue;
       for await (const { scanner } of walkBatches(this.#options.disk, listed.files, {
@@ -305,15 +306,15 @@ export class DirectoryLogSource implements LogSource {
     const name = partitionName(listed.files);
     const cached = this.#cache.get(name);
     if (cached?.signature === listed.signature) return cached;
-    const end = this.#run((task) => readLogEnd(this.#options.disk, listed, task));
+    const endView = this.#run((task) => readLogEnd(this.#options.disk, listed, task));
     const fresh: CachedPartition = {
       signature: listed.signature,
-      end,
+      endView,
       fullState: undefined,
       view: toPreliminaryView(listed),
     };
     this.#cache.set(name, fresh);
-    end.then(
+    endView.then(
       (view) => {
         fresh.view = view;
       },
@@ -331,13 +332,13 @@ export class DirectoryLogSource implements LogSource {
     const cached = this.#getOrLoad(listed);
     const { files } = listed;
     const isDirectory = this.#listing.kind !== 'file';
-    cached.fullState ??= cached.end
+    cached.fullState ??= cached.endView
       .then((end) =>
         this.#run(async (task) => {
           const { disk } = this.#options;
           const view = await readPartitionState(disk, { files, end }, task);
-          const quick = isDirectory ? await runQuickCheck(disk, files, task) : [];
-          return { ...view, corruptions: [...view.corruptions, ...quick] };
+          const quickCheckCorruptions = isDirectory ? await runQuickCheck(disk, files, task) : [];
+          return { ...view, corruptions: [...view.corruptions, ...quickCheckCorruptions] };
         }),
       )
       .then((view) => {
@@ -353,7 +354,7 @@ export class DirectoryLogSource implements LogSource {
     const { partitions } = this.#listing;
     const loadAll = async (): Promise<void> => {
       for (const step of [
-        (listed: ListedPartition) => this.#getOrLoad(listed).end,
+        (listed: ListedPartition) => this.#getOrLoad(listed).endView,
         this.#loadFullState.bind(this),
       ]) {
         for (const listed of partitions) {
@@ -377,7 +378,7 @@ export class DirectoryLogSource implements LogSource {
     return listed === undefined ? null : this.#check.findGaps(listed);
   }
 
-  /** Suspends the background check while the summary runs, and gives it the result. */
+  /** Computes the offset summary. The background check is suspended meanwhile, and then reuses the summary. */
   async #summarize(start: StartSummary): Promise<OffsetSummaryView> {
     this.#summaryScan?.cancel();
     const check = this.#check.suspend();

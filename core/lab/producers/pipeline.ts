@@ -11,7 +11,7 @@ export type PipelinePlan = {
   /** Maximum records per round. The first round's value applies to all rounds. */
   readonly count: number;
   /** If false, the round stops between produce and commit, so that a crash can be simulated there. */
-  readonly commits: boolean;
+  readonly shouldCommit: boolean;
 };
 
 /** The result of one round. */
@@ -60,23 +60,23 @@ export class Pipeline {
   }
 
   /** Runs one round, which is empty if the input has no new records. Producer and consumer errors propagate. */
-  async runRound({ input, commits }: PipelinePlan): Promise<PipelineResult> {
+  async runRound({ input, shouldCommit }: PipelinePlan): Promise<PipelineResult> {
     const { consumer, print } = this.#options;
     if (consumer.assignment().length === 0) await this.#assign(input);
     const records = await consumer.poll(POLL_MS);
     print(`polled ${records.length} of ${input}: ${records.map(decodeKey).join(' ')}`);
     if (records.length > 0) {
       await this.process(records);
-      if (commits) await this.commit();
+      if (shouldCommit) await this.commit();
     }
-    print(commits ? 'committed' : 'not committed yet');
+    print(shouldCommit ? 'committed' : 'not committed yet');
     return {
       keys: records.map(decodeKey),
       nextOffsets: consumer.consumedOffsets().map(({ offset }) => offset),
     };
   }
 
-  /** Writes the outputs of the latest poll. A transaction is begun if none is open, and receives the consumer's offsets. */
+  /** Writes one output per record. If transactional, begins a transaction when none is open and adds the consumer's offsets to it. */
   async process(records: readonly ConsumerRecord[]): Promise<void> {
     const { producer, consumer, isTransactional, print } = this.#options;
     if (isTransactional && producer.transactionState === 'READY') producer.beginTransaction();

@@ -33,7 +33,7 @@ interface ExampleRecords {
 export class BatchingExample {
   readonly processes: readonly LabProcess[];
   readonly #context: ScenarioContext;
-  readonly #mark: number;
+  readonly #startMark: number;
   #recordCount = 0;
 
   /** Starts the producers and adds their panels, which are shown during `steps`. */
@@ -55,13 +55,13 @@ export class BatchingExample {
 
   private constructor(context: ScenarioContext, processes: readonly LabProcess[]) {
     this.#context = context;
-    this.#mark = context.mark();
+    this.#startMark = context.mark();
     this.processes = processes;
   }
 
   /** Returns the diagram of each producer that has appended a record. */
-  draw(): readonly ProducerDiagramView[] {
-    const events = this.#context.events(this.#mark);
+  buildDiagrams(): readonly ProducerDiagramView[] {
+    const events = this.#context.events(this.#startMark);
     return this.processes.flatMap(
       ({ clientId }) =>
         buildProducerDiagram(
@@ -86,7 +86,7 @@ export class BatchingExample {
     await this.#waitFor(({ accumulator }) => accumulator.appendedRecords === this.#recordCount);
   }
 
-  /** Sends records one by one. After each, waits for the batches that are ready to complete. */
+  /** Sends records one by one. After each, waits until every batch that is ready to send has completed. */
   async send({ count = 1, ...record }: ExampleRecords = {}): Promise<void> {
     for (let i = 0; i < count; i++) {
       await this.append(record);
@@ -115,7 +115,7 @@ export class BatchingExample {
 
   async #waitFor(isReached: (view: ProducerDiagramView) => boolean): Promise<void> {
     await this.#context.eventually(
-      () => this.draw().filter(isReached).length === this.processes.length,
+      () => this.buildDiagrams().filter(isReached).length === this.processes.length,
       'The producer did not report its batches.',
     );
   }

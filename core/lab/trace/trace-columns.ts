@@ -28,13 +28,13 @@ export function describeColumns(
 ): TransactionTraceView['columns'] {
   const processCount = findings.nodes.filter(({ column }) => column === 'process').length;
   const fetched = source.logs.partitions.filter(isFetched);
-  const unobserved = fetched.length > 0 ? createTraceMessage('missing.remote') : null;
-  const unread = explainUnread(fetched.filter((log) => !isTransactionStateLog(log)));
+  const remoteReason = fetched.length > 0 ? createTraceMessage('missing.remote') : null;
+  const incompleteFetchReason = explainIncompleteFetch(fetched.filter((log) => !isTransactionStateLog(log)));
   return [
-    { column: 'process', reason: unobserved ?? explainMissingProcesses(source, findings, processCount) },
-    { column: 'requests', reason: unobserved ?? explainMissingRequests(source, findings) },
+    { column: 'process', reason: remoteReason ?? explainMissingProcesses(source, findings, processCount) },
+    { column: 'requests', reason: remoteReason ?? explainMissingRequests(source, findings) },
     { column: 'coordinator', reason: explainMissingStates(source, findings) },
-    { column: 'partition', reason: unread ?? explainMissingPartitionData(findings) },
+    { column: 'partition', reason: incompleteFetchReason ?? explainMissingPartitionData(findings) },
     { column: 'consumer', reason: null },
   ];
 }
@@ -64,7 +64,7 @@ function explainMissingPartitionData({
       });
 }
 
-function explainUnread(logs: readonly TracePartition[]): TraceMessage | undefined {
+function explainIncompleteFetch(logs: readonly TracePartition[]): TraceMessage | undefined {
   const incomplete = logs.find((log) => isFetched(log) && log.isIncomplete);
   return incomplete && createTraceMessage('missing.unread', { topicPartition: partitionName(incomplete) });
 }
@@ -111,7 +111,7 @@ function explainMissingStates(
     );
   if (history === undefined || !history.records.some(({ state }) => state === 'Ongoing')) {
     return (
-      explainUnread(logs.partitions.filter(isTransactionStateLog)) ??
+      explainIncompleteFetch(logs.partitions.filter(isTransactionStateLog)) ??
       createTraceMessage('missing.transactionStateCompacted')
     );
   }

@@ -8,6 +8,8 @@ import { array, int8, int16, int32, int64, records, string, struct, uuid } from 
 /** The values of `isolationLevel` in Fetch and ListOffsets. */
 export const READ_UNCOMMITTED = 0;
 export const READ_COMMITTED = 1;
+/** The `replicaId` of a request from a client, in Fetch, ListOffsets and OffsetForLeaderEpoch. */
+export const CONSUMER_REPLICA_ID = -1;
 
 export const Fetch = defineApi({
   key: 1,

@@ -11,6 +11,7 @@ const DEFLATE_LEVEL = 4;
 interface NewEntry {
   readonly name: string;
   readonly modifiedMs: number;
+  /** If set, the entry is stored without compression. */
   readonly stored?: StoredEntry | undefined;
   /** The contents, in chunks of at most a few hundred KiB. */
   readonly contents: Iterable<Buffer> | AsyncIterable<Buffer>;

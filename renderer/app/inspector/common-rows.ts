@@ -25,6 +25,10 @@ export function createMarkerCauseRow(
   text: Translator,
   fencing?: FencingView,
 ): KeyValueRow {
-  const named = cause === 'fence' && fencing !== undefined ? formatFencing(text.t, fencing) : undefined;
-  return { label: text.t('markerCause.label'), value: named ?? text.t(`markerCause.${cause ?? 'unknown'}`) };
+  const fencingLabel =
+    cause === 'fence' && fencing !== undefined ? formatFencing(text.t, fencing) : undefined;
+  return {
+    label: text.t('markerCause.label'),
+    value: fencingLabel ?? text.t(`markerCause.${cause ?? 'unknown'}`),
+  };
 }

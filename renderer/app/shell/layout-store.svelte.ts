@@ -27,9 +27,9 @@ export class LayoutStore {
 
   readonly #settings: SettingsStore;
   readonly #lacksTimeline: () => boolean;
+  /** In a lesson the timeline starts folded, because it would reveal later steps. */
   readonly #isLessonShown: () => boolean;
 
-  /** @param isLessonShown In a lesson the timeline starts folded, because it would reveal later steps. */
   constructor(settings: SettingsStore, isLessonShown: () => boolean, lacksTimeline: () => boolean) {
     this.#lacksTimeline = lacksTimeline;
     this.#isLessonShown = isLessonShown;

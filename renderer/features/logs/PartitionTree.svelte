@@ -1,8 +1,8 @@
 <script lang="ts">
-  import Folder from '@lucide/svelte/icons/folder';
   /**
    * Lists the source's partitions by topic, and its other files. Internal partitions come last and appear only if they have been written to.
    */
+  import Folder from '@lucide/svelte/icons/folder';
   import { isSamePartition } from '#core/base/topic-partition.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
@@ -23,7 +23,7 @@
         !view.isInternal || view.logEndOffset > 0 || view.sizeBytes > 0 || view.corruptions.length > 0,
     ),
   );
-  const groups = $derived(
+  const topics = $derived(
     [...new Set(visiblePartitions.map((view) => view.topic))].map((topic) => ({
       topic,
       partitions: visiblePartitions.filter((view) => view.topic === topic),
@@ -62,7 +62,7 @@
       aria-label={text.t('logs.partitions')}
       {@attach attachRovingTabindex}
     >
-      {#each groups as { topic, partitions } (topic)}
+      {#each topics as { topic, partitions } (topic)}
         <h3>
           <Folder size={13} strokeWidth={1.5} aria-hidden="true" />
           <span class="truncate" title={topic}>{topic}</span>

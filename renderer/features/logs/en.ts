@@ -262,7 +262,7 @@ export const logsEn = {
   'offsetSummary.col.lastSeq': 'last seq',
   'offsetSummary.col.open': 'txn start offset',
   'offsetSummary.col.transactions': 'commits / aborts',
-  'offsetSummary.batchFormat': 'Batches are shown as sequence number@offset',
+  'offsetSummary.batchFormat': 'Batches are shown as “sequence number@offset”',
   'offsetSummary.col.batches': 'newest batches',
   'offsetSummary.producers': 'Producers',
   'offsetSummary.noProducers': 'No producer IDs found.',

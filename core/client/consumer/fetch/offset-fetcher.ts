@@ -3,7 +3,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { READ_COMMITTED, READ_UNCOMMITTED } from '#core/protocol/messages/01-fetch.ts';
+import { CONSUMER_REPLICA_ID, READ_COMMITTED, READ_UNCOMMITTED } from '#core/protocol/messages/01-fetch.ts';
 import { ListOffsets } from '#core/protocol/messages/02-list-offsets.ts';
 import { createKafkaError } from '../../client-error.ts';
 import type { Deadline } from '../../deadline.ts';
@@ -100,7 +100,7 @@ export class OffsetFetcher {
         api: ListOffsets,
         versions: { min: isReadCommitted ? MIN_ISOLATION_LEVEL_VERSION : undefined },
         body: {
-          replicaId: -1,
+          replicaId: CONSUMER_REPLICA_ID,
           isolationLevel: isReadCommitted ? READ_COMMITTED : READ_UNCOMMITTED,
           topics: groupByTopic(queries).map(({ topic, items }) => ({
             name: topic,

@@ -43,7 +43,7 @@ export interface PositionInitializerDeps {
   readonly offsetFetcher: OffsetFetcher;
   /** `undefined` if `group.id` is not set. */
   readonly commits: CommitManager | undefined;
-  readonly reset: OffsetResetStrategy;
+  readonly resetStrategy: OffsetResetStrategy;
   /** Timeout for one position update. */
   readonly apiTimeoutMs: number;
   readonly onProgress: () => void;
@@ -106,7 +106,7 @@ export class PositionInitializer {
    * @throws {KafkaError} OFFSET_OUT_OF_RANGE if `auto.offset.reset` is `none`.
    */
   handleOutOfRange(state: TopicPartitionState): void {
-    const timestamp = this.#deps.reset(this.#clock);
+    const timestamp = this.#deps.resetStrategy(this.#clock);
     if (timestamp === undefined) {
       throw createKafkaError(
         'OFFSET_OUT_OF_RANGE',
@@ -145,7 +145,7 @@ export class PositionInitializer {
     for (const state of states) {
       if (subscription.find(state) !== state || state.position !== undefined) continue;
       const offset = committed.get(state.key);
-      const timestamp = this.#deps.reset(this.#clock);
+      const timestamp = this.#deps.resetStrategy(this.#clock);
       if (offset !== undefined) subscription.seek(state, offset.offset, offset.leaderEpoch ?? -1);
       else if (timestamp !== undefined) subscription.requestReset(state, timestamp);
       else partitionsWithoutOffset.push(state.key);

@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
+import { CONSUMER_REPLICA_ID } from '#core/protocol/messages/01-fetch.ts';
 import { OffsetForLeaderEpoch } from '#core/protocol/messages/23-offset-for-leader-epoch.ts';
 import { ClientError, createKafkaError } from '../../client-error.ts';
 import { groupByTopic } from '../../group-by-topic.ts';
@@ -122,7 +123,7 @@ export class PositionsValidator {
         api: OffsetForLeaderEpoch,
         versions: { min: MIN_CONSUMER_VERSION },
         body: {
-          replicaId: -1,
+          replicaId: CONSUMER_REPLICA_ID,
           topics: groupByTopic(
             validations.map((validation) => ({ ...validation, topic: validation.state.topic })),
           ).map(({ topic, items }) => ({

@@ -18,7 +18,7 @@ export interface RemoteState {
   readonly clusterId: string;
   readonly brokers: readonly Node[];
   readonly topics: ReadonlyMap<string, TopicInfo>;
-  /** By `partitionName`. A partition is absent until its leader has reported its offsets. */
+  /** Keyed by partition name, such as `orders-0`. A partition is absent until its leader has reported its offsets. */
   readonly partitions: ReadonlyMap<string, PartitionView>;
   readonly transactions: CoordinatorListing<ClusterTransaction>;
   readonly groups: CoordinatorListing<GroupView>;

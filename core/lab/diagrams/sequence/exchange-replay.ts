@@ -194,9 +194,9 @@ export class ExchangeReplay {
   }
 
   #markLost(frame: number): void {
-    for (const { batch, stored } of this.#attempts.get(frame) ?? []) {
+    for (const { batch, appends } of this.#attempts.get(frame) ?? []) {
       const log = this.#findPartition(batch);
-      if (log !== undefined && stored.offsets.length === 0) log.outcome = { kind: 'lost', batch };
+      if (log !== undefined && appends.offsets.length === 0) log.outcome = { kind: 'lost', batch };
     }
   }
 
@@ -264,7 +264,7 @@ export class ExchangeReplay {
     exchange.offsets.push(baseOffset);
     if (duplicate !== null) {
       const kind = duplicate === 'certain' ? 'duplicated' : 'likelyDuplicated';
-      const offsets = attempt?.stored.offsets ?? [];
+      const offsets = attempt?.appends.offsets ?? [];
       log.outcome = {
         kind,
         offset: baseOffset,
@@ -319,7 +319,7 @@ export class ExchangeReplay {
     const log = this.#findPartition(data);
     if (log === undefined || this.#findClient(data.clientId) < 0) return;
     const attempt = this.#completedAttempts.find(({ batch }) => isSamePartition(batch, data));
-    if (attempt?.stored.offsets.length === 0) log.outcome = { kind: 'rejected', batch: attempt.batch };
+    if (attempt?.appends.offsets.length === 0) log.outcome = { kind: 'rejected', batch: attempt.batch };
     // Clear an earlier `deduplicated` outcome, which would otherwise appear to describe this rejected retry.
     else if (log.outcome?.kind === 'deduplicated') log.outcome = null;
     const check = data.checks.find(({ outcome }) => outcome === 'failed')?.check ?? null;

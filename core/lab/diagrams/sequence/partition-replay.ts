@@ -38,7 +38,7 @@ export class PartitionReplay {
     return recordAttempt(attempts, request, batch);
   }
 
-  /** Applies an append. Returns the evidence that it duplicates a stored batch, if any. */
+  /** Applies an append. Returns how certain it is that the append is a duplicate, or null if it is not one. */
   append(data: EventPayload<'log.appended'>, attempt: Attempt | undefined): ResendConfidence | null {
     const { baseOffset, lastOffset, producerId } = data;
     const duplicate = attempt === undefined ? null : recordAppend(attempt, baseOffset);
@@ -63,11 +63,11 @@ export class PartitionReplay {
   }
 
   /** Returns true if a stored batch was first sent after this one, by the same client. */
-  isOvertaken({ request, stored }: Attempt): boolean {
+  isOvertaken({ request, appends }: Attempt): boolean {
     const batches = [
-      ...new Set(this.#attemptsByClient.get(request.clientId)?.map((attempt) => attempt.stored)),
+      ...new Set(this.#attemptsByClient.get(request.clientId)?.map((attempt) => attempt.appends)),
     ];
-    return batches.slice(batches.indexOf(stored) + 1).some(({ offsets }) => offsets.length > 0);
+    return batches.slice(batches.indexOf(appends) + 1).some(({ offsets }) => offsets.length > 0);
   }
 
   /** Removes the cells at or above an offset, which log recovery removed or a new leader does not have. */

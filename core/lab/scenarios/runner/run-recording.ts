@@ -3,7 +3,7 @@ import { Journal } from '#core/events/journal.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import { isUserVisibleEvent } from '../../consumers/consumer-client-id.ts';
 import type { RecordedEvents } from '../../diagrams/recorded-events.ts';
-import { findReplacedFrames } from '../../diagrams/replaced-batches.ts';
+import { findReplacedFrames } from '../../diagrams/replaced-frames.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
 

@@ -11,7 +11,7 @@ export const producerDiagramEn = {
   'batches.requests': 'Requests',
   'batches.lastOf': 'last {count} of {total, number}',
   'batches.timeHint':
-    'Time (ms) from the creation of the oldest batch shown until this record was added to its batch',
+    'When this record was added to its batch, in ms since the oldest batch shown was created',
   'batches.ms': '{ms, number} ms',
   'batches.bytes': '{bytes, number} B',
   'batches.count': '{count, plural, one {# record} other {# records}}',

@@ -52,5 +52,5 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.table.leaderEpoch': '리더 에포크',
   'replica.table.record': '레코드',
   'replica.table.status': '상태',
-  'replica.table.fetched': '가져감',
+  'replica.table.fetched': 'Fetch로 받음',
 };

@@ -19,7 +19,7 @@
   const labWindow = useLabWindow();
   const { logs, inspected, selection, layout } = labWindow;
   const text = useText();
-  const oldestFirst = $derived(logs.batches.toReversed());
+  const batchesOldestFirst = $derived(logs.batches.toReversed());
   const selectedOffset = $derived(
     logs.hexTarget?.kind === 'batch'
       ? logs.hexTarget.baseOffset
@@ -48,7 +48,7 @@
   <SegmentMap
     partition={partitionName(partition)}
     segments={partition.segments}
-    batches={oldestFirst}
+    batches={batchesOldestFirst}
     {corruptions}
     onCorruption={showCorruption}
     {selectedOffset}

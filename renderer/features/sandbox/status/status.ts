@@ -6,6 +6,6 @@ type StatusName<Key> = Key extends `status.${infer Name}.detail` ? Name : never;
 export interface Status {
   readonly name: StatusName<MessageKey>;
   readonly params?: { readonly [name: string]: string | number };
-  /** A second fact, whose headline precedes the detail. */
+  /** A second status, such as a broker that is down. Its headline is shown before this status's detail text. */
   readonly note?: Status | undefined;
 }

@@ -26,7 +26,7 @@
   const text = useText();
   const EPOCH_ROW_HEIGHT = 30;
   const transaction = $derived(transactions.find(transactionalId));
-  /** A remote cluster does not report every field. */
+  /** Returns `formatted`, or a placeholder if `value` is negative because a remote cluster does not report it. */
   const ifKnown = (value: number, formatted: string) => (value < 0 ? text.t('ui.notKnown') : formatted);
 </script>
 

@@ -37,7 +37,7 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('compress', async () => {
     await example.finish();
-    const [plainBytes, compressedBytes] = example.draw().map(({ batches }) => batches[0]?.sentBytes);
+    const [plainBytes, compressedBytes] = example.buildDiagrams().map(({ batches }) => batches[0]?.sentBytes);
     Object.assign(context.textParams, { plainBytes, compressedBytes });
   });
   context.askQuestion();

@@ -48,10 +48,10 @@ async function showBacklog(context: ScenarioContext): Promise<void> {
     });
     await example.append();
     const { exchange } = await context.waitForHeld(fault);
-    const slowPartition = requireNonNull(example.draw()[0]?.batches[0], 'a batch').partition;
+    const slowPartition = requireNonNull(example.buildDiagrams()[0]?.batches[0], 'a batch').partition;
     context.textParams['slowPartition'] = slowPartition;
     for (let sent = 0; sent < RECORDS_MAX; sent++) {
-      if (example.draw()[0]?.queues[slowPartition]?.batch?.recordCount === BACKLOG_RECORDS) break;
+      if (example.buildDiagrams()[0]?.queues[slowPartition]?.batch?.recordCount === BACKLOG_RECORDS) break;
       await example.append();
       await example.settle(slowPartition);
     }

@@ -173,9 +173,9 @@ function start(context: ScenarioContext, { output, transactionalId }: Applicatio
 async function runRound(
   process: LabProcess,
   { input, groupId, recordsPerRound }: Application,
-  commits: boolean,
+  shouldCommit: boolean,
 ): Promise<PipelineResult> {
-  const plan = { input, groupId, count: recordsPerRound, commits };
+  const plan = { input, groupId, count: recordsPerRound, shouldCommit };
   return (await process.request({ kind: 'pipeline', plan })) as PipelineResult;
 }
 

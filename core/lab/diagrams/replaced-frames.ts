@@ -2,7 +2,7 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 
-/** Returns the numbers of the Produce requests whose batch was lost, and whose offsets a later batch has taken. */
+/** Returns the frame numbers of the Produce requests whose batch was lost and whose offsets a later batch reused. */
 export function findReplacedFrames(events: readonly AnyEvent[]): readonly number[] {
   const logs = new Map<string, EventPayload<'log.appended'>[]>();
   const replaced: number[] = [];
