@@ -15,6 +15,9 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await page.getByRole('radio', { name: '3 brokers' }).click();
   await expectNoViolations(page, 'broker count dialog');
   await ui.button('Restart').click();
+  await page.setViewportSize({ width: 1000, height: 640 });
+  await expect(ui.button('3 of 3 brokers running')).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 1366, height: 768 });
   await ui.button('3 of 3 brokers running').click();
   await expect(page.getByRole('main')).toContainText(`${lab.dataDirectory}-3-brokers`);
   await ui.area('Lab').click();

@@ -93,4 +93,10 @@
     border-color: var(--line-strong);
     color: var(--text-2);
   }
+  /* Leaves room for the broker count. */
+  @media (max-width: 1099px) {
+    .wordmark span {
+      display: none;
+    }
+  }
 </style>
