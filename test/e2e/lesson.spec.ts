@@ -161,6 +161,10 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await ui.area('Scenarios').click();
   await expect(diagram).toBeVisible();
   await expect(source).toContainText('Temporary cluster');
+  await lesson.start('failover-retry');
+  await lesson.skipToResult();
+  await ui.button('Details').click();
+  await expect(ui.button('Export results without logs')).toBeVisible();
   await lesson.start('at-least-once');
   await expect(source).toContainText('This lab');
 });
