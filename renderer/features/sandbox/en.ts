@@ -212,7 +212,7 @@ export const sandboxEn = {
     'The ABORT marker is at offset {offset} of {partition}. read_committed consumers skip the aborted records.',
   'status.zombie': '{by} fenced {client}, which is now a zombie.',
   'status.zombie.detail':
-    'Both producers share a transactional.id, and {client} holds an old epoch. Press Send or Commit on {client} to see the broker reject the request.',
+    'Both producers share a transactional.id, and {client} holds an old epoch. The broker will reject the next Send or Commit from {client}.',
   'status.fenced': '{by} fenced {client}, so the broker rejected its request.',
   'status.fenced.detail': '{client} used its old epoch and received {error}. Nothing was written.',
   'status.timedOut': 'The transaction of {client} timed out and was aborted.',
