@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { findReplacedFrames } from '#core/lab/diagrams/replaced-frames.ts';
 import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
@@ -150,7 +151,7 @@ describe('a run on a temporary cluster', () => {
     });
     expect(JSON.stringify(await sim.settle(Promise.resolve(page)))).toContain('"E"');
     // In both topics, the first copy of record D was lost in the failover.
-    const [frame = 0, ...others] = sim.lab.recordedEvents(runId).replacedFrames ?? [];
+    const [frame = 0, ...others] = findReplacedFrames(sim.lab.recordedEvents(runId).events);
     expect(others).toHaveLength(1);
     const { summary } = await sim.settle(Promise.resolve(calls['requests.read']({ source, frame })));
     expect(summary).toMatchObject({ api: 'Produce', nodeId: 1, topics: [topic] });

@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
 import { buildReplicaView } from '#core/lab/diagrams/replica/replica-view.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
@@ -9,6 +10,7 @@ import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
+import { isWriteLost } from '../../renderer/features/diagrams/sequence/lost-writes.ts';
 import { describeLastWrite } from '../../renderer/features/sandbox/status/last-write.ts';
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
 
@@ -19,6 +21,7 @@ const QUERY: InputOf<'diagrams.replicas'> = {
   untilSeq: null,
   partition: 0,
 };
+const ACKS_1 = { config: { acks: '1', 'enable.idempotence': 'false' } };
 const SIGNS = { replicated: '', unreplicated: '?', truncated: '-', unknown: '~' };
 
 /** Formats a replica, such as `A B? D- LEO 2`, where `?` marks an unreplicated record and `-` a truncated one. */
@@ -96,7 +99,7 @@ async function startCluster(settings: Partial<ProducerSettings>) {
 }
 
 test('draws an acknowledged acks=1 record as lost, then as truncated, and any earlier position', async () => {
-  const cluster = await startCluster({ config: { acks: '1', 'enable.idempotence': 'false' } });
+  const cluster = await startCluster(ACKS_1);
   const { driver, sim, producer, leader, successor, draw } = cluster;
   const beforeKill = await cluster.killLeader(producer);
   expect(await draw()).toMatchObject({
@@ -125,6 +128,70 @@ test('draws an acknowledged acks=1 record as lost, then as truncated, and any ea
   expect([leader, successor].map((nodeId) => formatLane(earlier, nodeId))).toEqual(['A B? LEO 2', 'A LEO 1']);
   expect(earlier).toMatchObject({ leadership: { leader }, highWatermark: 1, loss: null, isComplete: true });
 });
+
+test('omits a lost record from the log of a client that started after the failover', async () => {
+  const { driver, producer, killLeader } = await startCluster(ACKS_1);
+  await killLeader(producer);
+  const later = await driver.startProducer(ACKS_1);
+  await driver.send(later, 'C');
+  const { logs } = await driver.view(later);
+  expect(logs[0]?.cells.map(({ offset, record }) => `${offset} ${record?.value}`)).toEqual(['0 A', '1 C']);
+});
+
+test('identifies the lost append in a live sequence diagram, before and after its offset is reused', async () => {
+  const { driver, producer, killLeader } = await startCluster(ACKS_1);
+  const listLost = async () => {
+    const view = await driver.view(producer);
+    return view.items.filter((item) => item.kind === 'appended').map((item) => isWriteLost(item, view));
+  };
+  await killLeader(producer);
+  expect(await listLost()).toEqual([false, true]);
+  await driver.send(producer, 'C');
+  expect(await listLost()).toEqual([false, true, false]);
+  expect((await driver.view(producer)).replacedFrames).toHaveLength(1);
+});
+
+test.each(['true', 'false'])(
+  'draws a timed-out request that a resumed broker reads as delayed (enable.idempotence=%s)',
+  async (idempotence) => {
+    const { driver, producer, sim, lab, control, leader } = await startCluster({
+      config: { 'request.timeout.ms': '3000', 'enable.idempotence': idempotence },
+    });
+    await driver.send(producer, 'A');
+    await sim.settle(control.pause(leader));
+    await driver.send(producer, 'B');
+    await sim.settle(control.resume(leader));
+    // A real socket keeps the timed-out request until the broker resumes. The simulated network discards it.
+    const recorded = lab.recordedEvents(null);
+    const produces = recorded.events
+      .filter((event) => event.type === 'frame.received' || event.type === 'frame.exchanged')
+      .filter(({ data }) => data.api === 'Produce');
+    const fields = { frame: 9999, connection: produces[0]?.data.connection, errorCode: 6 };
+    const rejection = {
+      ...produces[0],
+      type: 'produce.rejected',
+      data: { ...produces[0]?.data, topic: 'payments', partition: 0, checks: [] },
+    };
+    const late = [...produces.slice(-2), rejection].map(
+      (event, i) =>
+        ({
+          ...event,
+          seq: lab.bus.seq + 1 + i,
+          nodeId: leader,
+          data: { ...event.data, ...fields },
+        }) as AnyEvent,
+    );
+    vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events: [...recorded.events, ...late] });
+    const { items, logs } = await driver.view(producer);
+    expect(logs[0]?.outcome).toBeNull();
+    expect(items.slice(-3)).toMatchObject([
+      { kind: 'request', delivery: 'delayed', resend: null },
+      { kind: 'rejected' },
+      { kind: 'response', delivery: 'lost' },
+    ]);
+    expect(describeLastWrite(items)?.name).toBe('stored');
+  },
+);
 
 test('draws the retry of an unacknowledged acks=all record as neither a loss nor a duplicate', async () => {
   const cluster = await startCluster({});

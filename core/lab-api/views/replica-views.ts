@@ -96,6 +96,6 @@ export type ReplicaDiagramView = {
   readonly isComplete: boolean;
   /** Whether the UI can open the bytes of requests and batches. */
   readonly hasBytes: boolean;
-  /** The frame numbers of the Produce requests whose batch was lost and whose offsets were reused later in the run. */
+  /** The frame numbers of the Produce requests whose batch was lost and whose offsets were reused later. */
   readonly replacedFrames: readonly number[];
 };

@@ -201,7 +201,7 @@ export type SequenceView = {
   readonly isComplete: boolean;
   /** Whether the UI can open the bytes of requests and batches. False if a scenario ran its own broker process. */
   readonly hasBytes: boolean;
-  /** The frame numbers of the Produce requests whose batch was lost and whose offsets were reused later in the run. */
+  /** The frame numbers of the Produce requests whose batch was lost and whose offsets were reused later. */
   readonly replacedFrames: readonly number[];
   /** The frames that can be released or dropped. */
   readonly heldFrames: readonly number[];

@@ -12,8 +12,6 @@ export interface RecordedEvents {
   readonly isComplete: boolean;
   /** True if the broker events come from a broker other than the lab's. */
   readonly isSeparateBroker?: boolean;
-  /** For a scenario run, the result of `findReplacedFrames`. */
-  readonly replacedFrames?: readonly number[];
 }
 
 /**

@@ -4,6 +4,7 @@ import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { ClusterReplay, type LiveCluster } from '../cluster-replay.ts';
 import { type RecordedEvents, replayEvents } from '../recorded-events.ts';
+import { findReplacedFrames } from '../replaced-frames.ts';
 import { findTopicParticipants } from '../sequence/participants.ts';
 import { ReplicaCells } from './replica-cells.ts';
 import { ReplicaReplay } from './replica-replay.ts';
@@ -18,7 +19,7 @@ const COORDINATOR_ROLES = ['transactionCoordinator', 'groupCoordinator'] as cons
  * @returns Null if the partition does not exist at that position, or the cluster has one broker.
  */
 export async function buildReplicaView(
-  { events, isComplete, isSeparateBroker, replacedFrames = [] }: RecordedEvents,
+  { events, isComplete, isSeparateBroker }: RecordedEvents,
   query: InputOf<'diagrams.replicas'>,
   live: LiveCluster | undefined,
   task: YieldingTask,
@@ -67,6 +68,6 @@ export async function buildReplicaView(
     rejection: replay.rejection,
     isComplete: replay.isComplete,
     hasBytes: !isSeparateBroker,
-    replacedFrames,
+    replacedFrames: findReplacedFrames(events),
   };
 }

@@ -4,6 +4,7 @@ import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import type { Attempt } from '../../history/batch-attempts.ts';
+import { AbandonedConnections } from './abandoned-connections.ts';
 import { findBrokerRole, type Participants } from './participants.ts';
 import { PartitionReplay } from './partition-replay.ts';
 
@@ -37,6 +38,7 @@ export class ExchangeReplay {
   readonly #items: SequenceItem[];
   readonly #participants: Participants;
   readonly #showsPolling: boolean;
+  readonly #abandoned = new AbandonedConnections();
   readonly #open = new Map<number, OpenExchange>();
   /** The batches of all clients' open requests, by frame. */
   readonly #attempts = new Map<number, readonly Attempt[]>();
@@ -59,6 +61,7 @@ export class ExchangeReplay {
   }
 
   apply(event: AnyEvent): void {
+    this.#abandoned.apply(event);
     switch (event.type) {
       case 'frame.received':
         this.#onReceived(event);
@@ -129,6 +132,11 @@ export class ExchangeReplay {
       return;
     const exchange = this.#addRequest(event, data, data);
     if (exchange === undefined) return;
+    if (this.#abandoned.has(data.connection)) {
+      exchange.request.delivery = 'delayed';
+      exchange.isDisconnected = true;
+      return;
+    }
     exchange.request.resend = attempts.find(({ resend }) => resend !== null)?.resend ?? null;
     if (data.acks !== 0) this.#awaited.set(data.connection, exchange);
   }
@@ -241,6 +249,7 @@ export class ExchangeReplay {
       );
     this.#lastNoResponse.delete(key);
     if (unanswered !== undefined) unanswered.isTimeout = error === 'REQUEST_TIMED_OUT';
+    else if (api === 'Produce' && error === 'REQUEST_TIMED_OUT') this.#abandoned.addTimeout(clientId);
   }
 
   #onSendResult({ seq, atMs, data }: LabEvent<'producer.recordRejected' | 'producer.batchCompleted'>): void {
@@ -319,7 +328,9 @@ export class ExchangeReplay {
     const log = this.#findPartition(data);
     if (log === undefined || this.#findClient(data.clientId) < 0) return;
     const attempt = this.#completedAttempts.find(({ batch }) => isSamePartition(batch, data));
-    if (attempt?.appends.offsets.length === 0) log.outcome = { kind: 'rejected', batch: attempt.batch };
+    // The retry of an abandoned request may already be stored, and without idempotence the two are not linked.
+    if (attempt?.appends.offsets.length === 0 && !this.#abandoned.has(attempt.request.connection))
+      log.outcome = { kind: 'rejected', batch: attempt.batch };
     // Clear an earlier `deduplicated` outcome, which would otherwise appear to describe this rejected retry.
     else if (log.outcome?.kind === 'deduplicated') log.outcome = null;
     const check = data.checks.find(({ outcome }) => outcome === 'failed')?.check ?? null;

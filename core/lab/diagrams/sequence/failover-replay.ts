@@ -60,8 +60,7 @@ export class FailoverReplay {
     const name = partitionName(data);
     const role = this.#cluster.storesTransactions(data) ? 'transactionCoordinator' : 'leader';
     if (role === 'leader' && !this.#participants.partitions.has(name)) return;
-    if (this.#items.length === 0 || cause === 'created' || cause === 'isrShrunk' || cause === 'isrExpanded')
-      return;
+    if (cause === 'created' || cause === 'isrShrunk' || cause === 'isrExpanded') return;
     if (this.#cluster.partitions.get(name)?.leader === leader) return;
     const appended = role === 'leader' && leader >= 0 ? this.#appended.get(name) : undefined;
     const end = this.#logEndOffsets.get(`${leader} ${name}`) ?? appended?.start ?? 0;
@@ -70,6 +69,8 @@ export class FailoverReplay {
       appended.end = end;
       this.#exchanges.partitions.get(name)?.truncate(end);
     }
+    // A failover before the participants' first message changes the log, but gets no note.
+    if (this.#items.length === 0) return;
     this.#items.push({
       kind: 'leaderChanged',
       seq,

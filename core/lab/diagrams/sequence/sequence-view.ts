@@ -5,6 +5,7 @@ import type { PartitionLogTail, SequenceItem, SequenceView } from '#core/lab-api
 import type { EpochHistory } from '../../history/epoch-history.ts';
 import { ClusterReplay, type LiveCluster } from '../cluster-replay.ts';
 import { type RecordedEvents, replayEvents } from '../recorded-events.ts';
+import { findReplacedFrames } from '../replaced-frames.ts';
 import { CoordinatorReplay } from './coordinator-replay.ts';
 import { ExchangeReplay } from './exchange-replay.ts';
 import { FailoverReplay } from './failover-replay.ts';
@@ -38,7 +39,7 @@ interface SequenceContext {
  * that the broker is not blocked.
  */
 export async function buildSequenceView(
-  { events, isComplete, isSeparateBroker, replacedFrames = [] }: RecordedEvents,
+  { events, isComplete, isSeparateBroker }: RecordedEvents,
   query: InputOf<'diagrams.sequence'>,
   { findProcessId, epochHistory, startedAtMs, live }: SequenceContext,
   task: YieldingTask,
@@ -78,7 +79,7 @@ export async function buildSequenceView(
     items: query.runId === null ? items : orderPipelinedResponses(items, events),
     isComplete: items.length === folded.length && isComplete,
     hasBytes: !isSeparateBroker,
-    replacedFrames,
+    replacedFrames: findReplacedFrames(events),
     heldFrames: exchanges.heldFrames,
     openTransaction:
       state?.to === 'Ongoing'

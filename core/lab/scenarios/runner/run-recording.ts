@@ -3,7 +3,6 @@ import { Journal } from '#core/events/journal.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import { isUserVisibleEvent } from '../../consumers/consumer-client-id.ts';
 import type { RecordedEvents } from '../../diagrams/recorded-events.ts';
-import { findReplacedFrames } from '../../diagrams/replaced-frames.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
 
@@ -41,7 +40,6 @@ export class RunRecording {
     return {
       isSeparateBroker: events.some(({ type }) => type === 'scenario.brokerReported'),
       events: events.map(unwrapBrokerEvent),
-      replacedFrames: findReplacedFrames(events),
       isComplete: this.#journal.hasAllSince(0),
     };
   }

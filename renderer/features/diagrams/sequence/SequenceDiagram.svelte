@@ -6,6 +6,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import DiagramFrame from '../DiagramFrame.svelte';
   import { useDiagrams } from '../diagrams-store.svelte.ts';
+  import { isWriteLost } from './lost-writes.ts';
   import SequenceGrid from './SequenceGrid.svelte';
   import SequenceLogs from './SequenceLogs.svelte';
   import SequenceTable from './SequenceTable.svelte';
@@ -39,7 +40,7 @@
   }
 
   function select({ key, item }: PlacedItem): void {
-    if (item.kind !== 'fold' && !view?.hasBytes) return;
+    if (!view || (item.kind !== 'fold' && !view.hasBytes)) return;
     clickedKey = key;
     if (item.kind === 'fold') {
       expanded = [...expanded, item.range].slice(-EXPANDED_RANGES_MAX);
@@ -51,14 +52,16 @@
       );
     } else if (item.kind === 'rejected') {
       selection.select({ kind: 'rejectedWrite', topic: item.topic, partition: item.partition, id: item.seq });
+    } else if (item.kind === 'marker' && isWriteLost(item, view)) {
+      selection.clear();
+      labWindow.toasts.add({ glyph: 'fails', title: '', titleKey: 'sequence.markerLost' });
     } else if (item.kind === 'marker') selection.selectBatch(item, item.offset);
-    else if ('baseOffset' in item && !view?.replacedFrames.includes(item.frame))
-      selection.selectBatch(item, item.baseOffset);
+    else if ('baseOffset' in item && !isWriteLost(item, view)) selection.selectBatch(item, item.baseOffset);
     else if ('frame' in item) labWindow.selectFrame(item.frame);
     else if ('transactionalId' in item)
       selection.select({ kind: 'transaction', transactionalId: item.transactionalId });
     else if ('client' in item) {
-      const process = view?.clients[item.client]?.process;
+      const process = view.clients[item.client]?.process;
       if (process) selection.select({ kind: 'process', process });
     }
   }

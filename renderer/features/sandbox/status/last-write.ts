@@ -1,11 +1,24 @@
-import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
+import { isLostInFailover } from '../../diagrams/sequence/lost-writes.ts';
 import type { Status } from './status.ts';
 
 /** Describes the result of a client's latest Produce request or transaction, given its sequence diagram items, oldest first. */
 export function describeLastWrite(items: readonly SequenceItem[]): Status | undefined {
-  return describeLateEndTxn(items) ?? describeLastResult(items);
+  return describeLateEndTxn(items) ?? describeLastResult(omitAbandonedRejections(items));
+}
+
+/** Omits the exchanges that the broker rejected only after the client had stopped waiting for them. */
+function omitAbandonedRejections(items: readonly SequenceItem[]): readonly SequenceItem[] {
+  const delayed = new Set<number>();
+  const abandoned = new Set<number>();
+  for (const item of items) {
+    if (item.kind === 'request' && item.delivery === 'delayed') delayed.add(item.frame);
+    if (item.kind === 'response' && item.delivery === 'lost' && item.errorCode && delayed.has(item.frame))
+      abandoned.add(item.frame);
+  }
+  return items.filter((item) => !('frame' in item && abandoned.has(item.frame)));
 }
 
 /**
@@ -81,13 +94,8 @@ function describeRequest(
   const write = effects.find((item) => item.kind === 'appended' || item.kind === 'deduplicated');
   if (write === undefined) return undefined;
   const params = { count, partition: partitionName(write), offset: write.baseOffset };
-  const isMissing = later.some(
-    (item) =>
-      item.kind === 'leaderChanged' &&
-      isSamePartition(item, write) &&
-      (item.missingFromOffset ?? Infinity) <= write.baseOffset,
-  );
-  if (isMissing) return response?.delivery === 'delivered' ? { name: 'lostInFailover', params } : undefined;
+  if (isLostInFailover(write, later))
+    return response?.delivery === 'delivered' ? { name: 'lostInFailover', params } : undefined;
   if (response?.delivery === 'lost') return { name: 'ackLost', params };
   if (write.kind === 'deduplicated')
     return { name: 'deduplicated', params: { ...params, sequence: write.baseSequence } };
