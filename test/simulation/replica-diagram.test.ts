@@ -138,6 +138,23 @@ test('omits a lost record from the log of a client that started after the failov
   expect(logs[0]?.cells.map(({ offset, record }) => `${offset} ${record?.value}`)).toEqual(['0 A', '1 C']);
 });
 
+test('reports a lost record of a re-created topic from the offsets of the new topic', async () => {
+  const { driver, producer, sim, lab, control, draw, successor, waitForLane } = await startCluster(ACKS_1);
+  await driver.send(producer, 'A');
+  await waitForLane(successor, 'A LEO 1');
+  await sim.settle(Promise.resolve(driver.calls['topics.delete']({ topic: 'payments' })));
+  await sim.settle(lab.createTopic('payments', 1));
+  const later = await driver.startProducer(ACKS_1);
+  lab.faults.add(HOLD_REPLICATION);
+  await driver.send(later, 'B');
+  const { leader } = (await draw()).leadership;
+  await sim.settle(control.stop('crash', leader));
+  await sim.waitFor(async () => expect((await draw()).loss).not.toBeNull());
+  const { items, logs } = await driver.view(later);
+  expect(items.findLast(({ kind }) => kind === 'leaderChanged')).toMatchObject({ missingFromOffset: 0 });
+  expect(logs[0]?.cells).toEqual([]);
+});
+
 test('identifies the lost append in a live sequence diagram, before and after its offset is reused', async () => {
   const { driver, producer, killLeader } = await startCluster(ACKS_1);
   const listLost = async () => {
@@ -154,7 +171,7 @@ test('identifies the lost append in a live sequence diagram, before and after it
 test.each(['true', 'false'])(
   'draws a timed-out request that a resumed broker reads as delayed (enable.idempotence=%s)',
   async (idempotence) => {
-    const { driver, producer, sim, lab, control, leader } = await startCluster({
+    const { driver, producer, sim, lab, control, leader, draw } = await startCluster({
       config: { 'request.timeout.ms': '3000', 'enable.idempotence': idempotence },
     });
     await driver.send(producer, 'A');
@@ -166,7 +183,8 @@ test.each(['true', 'false'])(
     const produces = recorded.events
       .filter((event) => event.type === 'frame.received' || event.type === 'frame.exchanged')
       .filter(({ data }) => data.api === 'Produce');
-    const fields = { frame: 9999, connection: produces[0]?.data.connection, errorCode: 6 };
+    const partitionErrors = [{ topic: 'payments', partition: 0, errorCode: 6 }];
+    const fields = { frame: 9999, connection: produces[0]?.data.connection, errorCode: 6, partitionErrors };
     const rejection = {
       ...produces[0],
       type: 'produce.rejected',
@@ -190,6 +208,7 @@ test.each(['true', 'false'])(
       { kind: 'response', delivery: 'lost' },
     ]);
     expect(describeLastWrite(items)?.name).toBe('stored');
+    expect((await draw()).rejection).toBeNull();
   },
 );
 

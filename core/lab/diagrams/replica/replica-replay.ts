@@ -5,6 +5,7 @@ import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { AckView, ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
+import { AbandonedConnections } from '../abandoned-connections.ts';
 
 /** A batch that a leader appended. The replicas that have it share one object. */
 export interface ReplicatedBatch {
@@ -95,6 +96,7 @@ export class ReplicaReplay {
   readonly #batches = new Map<string, ReplicatedBatch>();
   /** By frame number. */
   readonly #open = new Map<number | undefined, OpenRequest>();
+  readonly #abandoned = new AbandonedConnections();
 
   /** @param clientIds The clients whose responses are tracked. Empty selects all. */
   constructor(partition: TopicPartition, clientIds: readonly string[]) {
@@ -110,10 +112,12 @@ export class ReplicaReplay {
 
   apply(event: AnyEvent): void {
     const { type, data, nodeId = NONE } = event;
+    this.#abandoned.apply(event);
     if (type === 'frame.received' && data.batches.some(this.#matchesPartition)) {
       this.#open.set(data.frame, { request: data, nodeId });
       if (this.#isTracked(data.clientId) && typeof data.acks === 'number') this.requiredAcks.add(data.acks);
     } else if (type === 'frame.exchanged') this.#onExchanged(data, nodeId);
+    else if (type === 'producer.requestFailed') this.#onRequestFailed(data);
     else if (type === 'connection.closed')
       this.#abandon(({ request }) => request.connection === data.connection);
     else if (type === 'broker.stopped' || (type === 'broker.stateChanged' && data.isKill))
@@ -200,12 +204,20 @@ export class ReplicaReplay {
     if (open === undefined) return;
     const { ack } = open;
     const errorCode = data.partitionErrors.find(this.#matchesPartition)?.errorCode ?? 0;
-    this.rejection = ack === undefined && errorCode !== 0 ? { frame, errorCode } : null;
+    // A request that a resumed broker reads late is older than its retry.
+    if (!this.#abandoned.has(data.connection))
+      this.rejection = ack === undefined && errorCode !== 0 ? { frame, errorCode } : null;
     if (ack?.status !== 'waiting') return;
     ack.errorCode = errorCode;
     if (responseSize < 0) ack.status = 'noResponse';
     else if (errorCode !== 0) ack.status = 'failed';
     else ack.status = ack.isDuplicate ? 'deduplicated' : 'acknowledged';
+  }
+
+  #onRequestFailed({ clientId, api, error }: EventPayload<'producer.requestFailed'>): void {
+    if (api !== 'Produce' || error !== 'REQUEST_TIMED_OUT') return;
+    const isReceived = [...this.#open.values()].some(({ request }) => request.clientId === clientId);
+    if (!isReceived) this.#abandoned.addTimeout(clientId);
   }
 
   /** Marks the waiting requests whose responses can no longer reach their producers. */

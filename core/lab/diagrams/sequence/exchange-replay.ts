@@ -4,7 +4,7 @@ import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import type { Attempt } from '../../history/batch-attempts.ts';
-import { AbandonedConnections } from './abandoned-connections.ts';
+import { AbandonedConnections } from '../abandoned-connections.ts';
 import { findBrokerRole, type Participants } from './participants.ts';
 import { PartitionReplay } from './partition-replay.ts';
 

@@ -1,4 +1,4 @@
-import { partitionName } from '#core/base/topic-partition.ts';
+import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { BrokerState } from '#core/lab-api/views/lab-views.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
@@ -15,8 +15,8 @@ export class FailoverReplay {
   readonly #participants: Participants;
   readonly #cluster: ClusterReplay;
   readonly #exchanges: ExchangeReplay;
-  /** By node ID and partition name. */
-  readonly #logEndOffsets = new Map<string, number>();
+  /** By partition name and node ID. */
+  readonly #logEndOffsets = new Map<string, Map<number, number>>();
   /**
    * The offsets that the leaders appended since the first recorded event, by partition name. The end is
    * exclusive.
@@ -42,16 +42,25 @@ export class FailoverReplay {
   apply(event: AnyEvent): void {
     const { seq, atMs, nodeId, type, data } = event;
     if (type === 'partition.changed') this.#onPartitionChanged(event);
+    else if (type === 'topic.deleted') this.#forgetOffsets(data.topic);
     if (nodeId === undefined) return;
     if (type === 'log.appended' || type === 'replica.appended' || type === 'log.truncated') {
       const name = partitionName(data);
       const end = type === 'log.truncated' ? data.logEndOffset : data.lastOffset + 1;
-      this.#logEndOffsets.set(`${nodeId} ${name}`, end);
+      this.#logEndOffsets.set(name, (this.#logEndOffsets.get(name) ?? new Map()).set(nodeId, end));
       if (type === 'log.appended')
         this.#appended.set(name, { start: this.#appended.get(name)?.start ?? data.baseOffset, end });
     } else if (type === 'broker.stateChanged' && this.#items.length > 0) {
       const change = toChange(data, this.#cluster.states.get(nodeId));
       if (change !== undefined) this.#items.push({ kind: 'broker', seq, atMs, nodeId, change });
+    }
+  }
+
+  #forgetOffsets(topic: string): void {
+    for (const name of this.#logEndOffsets.keys()) {
+      if (parsePartitionName(name)?.topic !== topic) continue;
+      this.#logEndOffsets.delete(name);
+      this.#appended.delete(name);
     }
   }
 
@@ -63,7 +72,7 @@ export class FailoverReplay {
     if (cause === 'created' || cause === 'isrShrunk' || cause === 'isrExpanded') return;
     if (this.#cluster.partitions.get(name)?.leader === leader) return;
     const appended = role === 'leader' && leader >= 0 ? this.#appended.get(name) : undefined;
-    const end = this.#logEndOffsets.get(`${leader} ${name}`) ?? appended?.start ?? 0;
+    const end = this.#logEndOffsets.get(name)?.get(leader) ?? appended?.start ?? 0;
     const missingFromOffset = appended !== undefined && end < appended.end ? end : undefined;
     if (appended !== undefined && missingFromOffset !== undefined) {
       appended.end = end;
