@@ -21,6 +21,19 @@ test.describe('kafkajs', { tag: '@long' }, () => {
     await expect(ui.lane('orders-0')).toBeAttached();
   });
 
+  test('lists a client.id once if a lab process takes it from an external client', async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    const brokers = [await ui.readBootstrap()];
+    const admin = new kafkajs.Kafka({ clientId: 'shop-A', brokers, connectionTimeout: 30_000 }).admin();
+    await admin.listTopics();
+    await admin.disconnect();
+    await expect(ui.clients).toHaveText([/shop-A/]);
+    await ui.addProducer({ name: 'shop' });
+    await expect(ui.clients).toHaveText([/Producer/]);
+  });
+
   // kafkajs sends ApiVersions v2, which has no software name.
   defineExternalClientTests(
     'not reported by the client',

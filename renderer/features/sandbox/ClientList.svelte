@@ -23,7 +23,7 @@
   const text = useText();
   const rows = $derived([
     ...labStore.sandboxProcesses.map((process) => toProcessRow(process, text.t)),
-    ...sandbox.externalClients.value.map((client) => toExternalRow(client, text.t)),
+    ...sandbox.listedExternalClients.map((client) => toExternalRow(client, text.t)),
   ]);
   const isDense = $derived(rows.length > TALL_ROWS_MAX);
   const selectedIndex = $derived(rows.findIndex(({ clientId }) => clientId === sandbox.clientId));

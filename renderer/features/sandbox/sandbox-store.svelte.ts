@@ -51,10 +51,16 @@ export class SandboxStore {
     this.#labWindow = labWindow;
   }
 
+  /** The external clients, except those whose client.id a lab process has taken since. */
+  readonly listedExternalClients = $derived.by(() => {
+    const taken = new Set(this.#labWindow.labStore.sandboxProcesses.map(({ clientId }) => clientId));
+    return this.externalClients.value.filter(({ clientId }) => !taken.has(clientId));
+  });
+
   /** The selected client, if it is external. */
   readonly external = $derived.by(() => {
     const { sandboxProcesses, selectedClientId } = this.#labWindow.labStore;
-    const clients = this.externalClients.value;
+    const clients = this.listedExternalClients;
     return (
       clients.find(({ clientId }) => clientId === selectedClientId) ??
       (sandboxProcesses.length === 0 ? clients[0] : undefined)
