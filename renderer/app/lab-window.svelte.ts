@@ -96,6 +96,9 @@ export class LabWindow {
     if (!isBuiltIn) return;
     const readsRun = this.area === 'scenarios' || (kind === 'run' && RUN_SOURCE_AREAS.includes(this.area));
     const run = readsRun ? this.scenarios.shown : null;
+    // These areas report on a source, so their results could be mistaken for the lesson's.
+    if (kind === 'run' && (this.area === 'doctor' || this.area === 'snapshots'))
+      untrack(() => this.toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.switchedToLab' }));
     untrack(() => this.source.selectRun(run));
   }
 

@@ -156,7 +156,8 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await ui.area('Requests').click();
   await expect(page.getByRole('main')).toContainText('c44-all');
 
-  await ui.area('Lab').click();
+  await ui.area('Doctor').click();
+  await expect(page.getByText(/^Switched to this lab/)).toBeVisible();
   await expect(source).toContainText('This lab');
   await ui.area('Scenarios').click();
   await expect(diagram).toBeVisible();

@@ -28,3 +28,16 @@ test('the producer diagram opens requests and stored batches, and has a table', 
   await page.keyboard.press('l');
   await expect(diagram.getByRole('row', { name: /20,072 B/ })).toContainText('offset 4');
 });
+
+test('explains why an unsent record of a temporary cluster cannot be inspected', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await new LessonPage(page).start('sticky-fills-batches');
+  await page.keyboard.press('PageDown');
+  await page.getByRole('figure', { name: 'Producer diagram' }).getByTitle(/^key=/).last().click();
+  await expect(page.getByText(/still in the producer’s buffer/)).toBeVisible();
+  await expect(ui.inspector).toBeHidden();
+});

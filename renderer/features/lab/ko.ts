@@ -70,7 +70,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'process.pause': '일시 정지',
   'process.resume': '재개',
   'process.kill': '강제 종료',
-  'process.begin': '시작',
+  'process.begin': '트랜잭션 시작',
   'process.send': '전송',
   'process.commit': '커밋',
   'process.abort': '중단',

@@ -26,12 +26,17 @@
 
   /**
    * Selects a request in the inspector. If the request has not completed (`frame` is null), selects the producer
-   * instead.
+   * instead. A temporary cluster keeps no details of its producers.
    */
   function selectRequest(frame: number | null): void {
     if (!view?.hasBytes) return;
     if (frame !== null) void labWindow.selectFrame(frame);
-    else labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
+    else if (labWindow.source.isLive)
+      labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
+    else {
+      labWindow.selection.clear();
+      labWindow.toasts.add({ glyph: 'waiting', title: '', titleKey: 'batches.notInspectable' });
+    }
   }
 
   function selectBatch({ partition, baseOffset, frame }: ProducerBatchView, recordIndex = 0): void {

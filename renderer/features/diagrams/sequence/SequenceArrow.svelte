@@ -4,6 +4,7 @@
   import X from '@lucide/svelte/icons/x';
   import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
+  import WrappableText from '../../../ui/WrappableText.svelte';
   import type { SequenceLabel } from './sequence-labels.ts';
 
   interface Props {
@@ -30,7 +31,7 @@
     {#if label.glyph}
       <Glyph name={label.glyph} />
     {/if}
-    {label.title}
+    <WrappableText value={label.title} />
   </span>
   <span class="track">
     {#if delivery !== 'delivered'}

@@ -4,6 +4,7 @@
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import WrappableText from '../../../ui/WrappableText.svelte';
   import type { SequenceLabel } from './sequence-labels.ts';
   import { isBand } from './sequence-layout.ts';
 
@@ -33,7 +34,7 @@
       <Glyph name={label.glyph} size={14} isInherited />
     {/if}
     <span
-      >{label.title}
+      ><WrappableText value={label.title} />
       <span class="detail">{'topic' in item || item.kind === 'process' ? label.detail : ''}</span></span
     >
   </b>

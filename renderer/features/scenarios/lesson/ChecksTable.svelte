@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** A run's checks, with expected and observed values and links to the underlying data. */
   import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { CheckLink, ScenarioCheckView, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  /** A run's checks, with expected and observed values and links to the underlying data. */
+  import WrappableText from '../../../ui/WrappableText.svelte';
   import { RESULT_GLYPHS } from '../claim-results.ts';
   import SourceLabels from '../SourceLabels.svelte';
 
@@ -33,15 +34,8 @@
   }
 </script>
 
-<!-- Lets long error names wrap at their underscores. -->
-{#snippet wrappable(value: string)}
-  {#each value.split(/(?<=_)/) as part}
-    {part}<wbr>
-  {/each}
-{/snippet}
-
 {#snippet observed(check: ScenarioCheckView)}
-  <span class="mono">{@render wrappable(check.observed)}</span>
+  <span class="mono"><WrappableText value={check.observed} /></span>
   <SourceLabels sources={check.sources.filter((source) => source !== 'measured')} />
 {/snippet}
 
@@ -65,7 +59,7 @@
           {#if check.expected === check.observed && check.observed.length > UNMERGED_CHARACTERS_MAX}
             <td class="value" colspan="2">{@render observed(check)}</td>
           {:else}
-            <td class="value mono">{@render wrappable(check.expected || '–')}</td>
+            <td class="value mono"><WrappableText value={check.expected || '–'} /></td>
             <td class="value">{@render observed(check)}</td>
           {/if}
           <td class="result">
