@@ -12,13 +12,12 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
-import WebSocket from 'ws';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { connectToLab, PackagedApp } from '../package/packaged-app.ts';
 import { formatLoadAverage, formatMs, print, quantile } from './window/report.ts';
 import { createSandboxLoad, TOPIC } from './window/sandbox-load.ts';
 
-const START_TIMEOUT_MS = 15_000;
+const DEMO_START_BUTTON = '[aria-label="Next step"] button:enabled';
 const SETTLE_MS = 5_000;
 /** The default resolution of Node's `monitorEventLoopDelay`. */
 const PROBE_INTERVAL_MS = 10;
@@ -39,29 +38,12 @@ function report(label: string, value: number, target: number, unit: string, deta
   );
 }
 
-/** Returns the time of the first frame that has the demo's start button. Playwright is not used, because attaching it slows the start. */
-async function waitForDemo(app: PackagedApp): Promise<number> {
-  const expression = `new Promise(function poll(resolve) {
-    const isShown = document.querySelector('[aria-label="Next step"] button:enabled');
-    requestAnimationFrame(() => (isShown ? resolve(Date.now()) : poll(resolve)));
-  })`;
-  const socket = new WebSocket(await app.waitForPageUrl());
-  const signal = AbortSignal.timeout(START_TIMEOUT_MS);
-  await once(socket, 'open', { signal });
-  socket.send(
-    JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression, awaitPromise: true } }),
-  );
-  const [response] = await once(socket, 'message', { signal });
-  socket.close();
-  return JSON.parse(String(response)).result.result.value;
-}
-
 /** Starts the application and passes on its page and the time from launch until the demo was shown. */
 async function withApp(run: (page: Page, startMs: number) => Promise<unknown>): Promise<void> {
   const launchedAtMs = Date.now();
   const app = new PackagedApp(home);
   try {
-    const startMs = (await waitForDemo(app)) - launchedAtMs;
+    const startMs = (await app.waitForElement(DEMO_START_BUTTON)) - launchedAtMs;
     await run(await app.connect(), startMs);
     await app.quit();
   } finally {

@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, expect, type Page } from '@playwright/test';
+import WebSocket from 'ws';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { XAUTHORITY } from '../electron/desktop-window.ts';
 import { createUserEnvironment } from '../support/system/user-environment.ts';
@@ -55,7 +56,7 @@ export class PackagedApp {
   }
 
   /** Waits until the page has started to load, and returns its DevTools WebSocket URL. */
-  async waitForPageUrl(): Promise<string> {
+  async #waitForPageUrl(): Promise<string> {
     let url = '';
     await expect(async () => {
       expect(this.#stderr).toContain('DevTools listening on');
@@ -67,14 +68,33 @@ export class PackagedApp {
     return url;
   }
 
+  /**
+   * Waits for the first frame that shows an element, and returns its time in ms since the epoch. Playwright is not used, because
+   * attaching it slows the start.
+   */
+  async waitForElement(selector: string): Promise<number> {
+    const expression = `new Promise(function poll(resolve) {
+      const isShown = document.querySelector(${JSON.stringify(selector)});
+      requestAnimationFrame(() => (isShown ? resolve(Date.now()) : poll(resolve)));
+    })`;
+    const socket = new WebSocket(await this.#waitForPageUrl());
+    const signal = AbortSignal.timeout(START_TIMEOUT_MS);
+    await once(socket, 'open', { signal });
+    socket.send(
+      JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression, awaitPromise: true } }),
+    );
+    const [response] = await once(socket, 'message', { signal });
+    socket.close();
+    return JSON.parse(String(response)).result.result.value;
+  }
+
   /** Waits for the window and returns its page. */
   async connect(): Promise<Page> {
-    // Playwright can hang if it attaches before the first navigation.
-    const { host } = new URL(await this.waitForPageUrl());
+    // Playwright can hang if it attaches while the page is loading.
+    await this.waitForElement('nav');
+    const { host } = new URL(await this.#waitForPageUrl());
     this.#browser = await chromium.connectOverCDP(`http://${host}`, { noDefaults: true });
-    const page = this.#browser.contexts()[0]?.pages()[0] as Page;
-    await page.waitForSelector('nav');
-    return page;
+    return this.#browser.contexts()[0]?.pages()[0] as Page;
   }
 
   /** Quits as the menu does, and returns the exit status. */
