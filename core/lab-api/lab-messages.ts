@@ -18,7 +18,7 @@ export const labMessage = defineMessages({
   'lab.noSegment': '{partition} has no segment {segment}.',
   'lab.noDownload': 'Download {download} is no longer available.',
   'lab.noFile': 'The file {file} does not exist.',
-  'lab.commandUnavailable': '{process} cannot {command}: it is {state}.',
+  'lab.commandUnavailable': '{process} cannot {command} in its current state ({state}).',
   'lab.snapshotsUnavailable': 'Log snapshots are unavailable because this lab has no working directory.',
   'lab.frameEvicted': 'Frame {frame} is not in the capture buffer.',
   'lab.noResponse': 'Frame {frame} has no response.',

@@ -25,7 +25,10 @@ describe('a sandbox producer', () => {
     const begun = await client.call('producers.begin', { process: 'A' });
     expect(begun.clientState?.transaction).toBe('IN_TRANSACTION');
     await expect(client.call('producers.begin', { process: 'A' })).rejects.toMatchObject({
-      failure: { code: 'COMMAND_UNAVAILABLE', message: 'A cannot begin: it is running, IN_TRANSACTION.' },
+      failure: {
+        code: 'COMMAND_UNAVAILABLE',
+        message: 'A cannot begin in its current state (running, IN_TRANSACTION).',
+      },
     });
     await client.call('producers.send', { process: 'A', count: 3 });
     await waitForProcess(client, 'A', (view) => view.output.at(-1)?.text.startsWith('acked') === true);
