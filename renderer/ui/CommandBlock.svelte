@@ -5,6 +5,7 @@
   import { useText } from '../i18n/use-text.svelte.ts';
   import IconButton from './controls/IconButton.svelte';
   import { Copier } from './copier.svelte.ts';
+  import WrappableText from './WrappableText.svelte';
 
   interface Props {
     readonly command: string;
@@ -18,17 +19,11 @@
   const parts = $derived(changeable ? command.split(changeable) : [command]);
 </script>
 
-<!-- Lets a list of addresses wrap after a comma instead of within a port. -->
-{#snippet wrapAtCommas(value: string)}
-  {#each value.split(/(?<=,)/) as item, i (i)}
-    {item}<wbr>
-  {/each}
-{/snippet}
-
 <div class="command">
   <code
     >{#each parts as part, i (i)}
-      {@render wrapAtCommas(part)}<u>{@render wrapAtCommas(i < parts.length - 1 ? changeable : '')}</u>
+      <span><WrappableText value={part} separator="," /></span
+      ><u><WrappableText value={i < parts.length - 1 ? changeable : ''} separator="," /></u>
     {/each}</code
   >
   <IconButton

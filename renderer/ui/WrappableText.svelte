@@ -1,8 +1,8 @@
 <script lang="ts">
-  /** Text in which long error names wrap at their underscores. */
-  const { value }: { readonly value: string } = $props();
+  /** Text that may wrap after a separator, such as the underscores of an error name or the commas between addresses. */
+  const { value, separator = '_' }: { readonly value: string; readonly separator?: '_' | ',' } = $props();
 </script>
 
-{#each value.split(/(?<=_)/) as part}
+{#each value.split(new RegExp(`(?<=${separator})`)) as part}
   {part}<wbr>
 {/each}
