@@ -78,7 +78,7 @@ export function describeSandbox(state: SandboxState): Status {
   };
 }
 
-/** Reports a broker that is paused or down beside a client's result, or alone if there is no result yet. */
+/** Adds a note about a paused or stopped broker to a client's status. Returns only the broker's status if no client has a result yet. */
 function addAbsentBroker(activity: Status, { replication }: SandboxState): Status {
   const absent = describeAbsentBroker(replication);
   return absent && IDLE_STATUSES.includes(activity.name) ? absent : { ...activity, note: absent };
