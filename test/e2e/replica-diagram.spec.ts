@@ -80,3 +80,30 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
   await page.keyboard.press('l');
   await expect(diagram.getByRole('row', { name: /no response from broker/ })).toHaveCount(1);
 });
+
+test.describe('on three brokers', () => {
+  test.use({ brokerCount: 3, viewport: { width: 1366, height: 768 } });
+
+  test('keeps its labels whole beside the inspector', { tag: '@long' }, async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    const diagram = page.getByRole('figure', { name: 'Replica diagram' });
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    await page.getByRole('tab', { name: 'Replicas' }).click();
+    await ui.button('Add topic').click();
+    await page.getByRole('dialog').getByLabel('name', { exact: true }).fill('pay');
+    await page.getByRole('dialog').getByLabel('partitions').fill('1');
+    await ui.button('Create topic').click();
+    const producer = await ui.addProducer({ topic: 'pay' });
+    for (const end of ['Commit', 'Abort', 'Commit'])
+      for (const action of ['Begin', 'Send', end]) await producer.press(action);
+    const marker = diagram.getByRole('button', { name: /^COMMIT, offset 5: replicated/ }).first();
+    await marker.click();
+    await expect(ui.inspector).toContainText('pay-0 @5');
+    const listCut = (elements: Element[]) =>
+      elements.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent);
+    expect(await diagram.locator('li *, p').evaluateAll(listCut)).toEqual([]);
+    for (const label of [marker, diagram.getByText('HW = LEO 6').first(), diagram.getByText('Broker 1')])
+      await expect(label).toBeInViewport({ ratio: 1 });
+  });
+});

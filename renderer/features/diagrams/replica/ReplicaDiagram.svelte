@@ -66,8 +66,7 @@
   {#if view?.isComplete === false}
     {t('replica.incomplete')}
   {:else}
-    {@const legend = t('replica.legend', { hasElr: String(Boolean(view?.leadership.elr?.length)) })}
-    <p class="truncate" title={legend}>{legend}</p>
+    <p>{t('replica.legend', { hasElr: String(Boolean(view?.leadership.elr?.length)) })}</p>
   {/if}
 {/snippet}
 

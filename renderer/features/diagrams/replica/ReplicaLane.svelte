@@ -33,9 +33,8 @@
   {#each epochStarts as { offset, leaderEpoch }, index (offset)}
     {@const next = epochStarts[index + 1]}
     <span
-      class="epoch truncate"
+      class="epoch"
       style:grid-column="{findColumn(view, offset)} / {next ? findColumn(view, next.offset) : -1}"
-      title={t('replica.epochStart', { leaderEpoch })}
       >{t('replica.epochStart', { leaderEpoch })}</span
     >
   {/each}
@@ -59,7 +58,7 @@
       onclick={() => onSelect(cell)}
     >
       <b class="mono truncate">{formatCell(cell, t)}</b>
-      <span class="truncate"
+      <span
         >{cell.replication === 'truncated'
           ? t('replica.replication.truncated')
           : t('replica.offset', { offsets, status: cell.status })}</span
@@ -81,12 +80,17 @@
 <style>
   .lane {
     display: grid;
-    grid-template: 1fr [replaced] auto [epoch] auto [cell] 2.75rem [flag] auto 1fr / var(--columns);
-    padding: 1px 0 1px var(--pad-panel);
+    grid-column: 3 / -1;
+    grid-template: 1fr [replaced] auto [epoch] auto [cell] 2.75rem [flag] auto 1fr / subgrid;
+    padding-block: 1px;
   }
   .epoch {
+    position: sticky;
+    left: var(--head-width);
     grid-row: epoch;
+    justify-self: start;
     padding-left: 5px;
+    white-space: nowrap;
     color: var(--text-2);
     font-size: var(--fs-micro);
   }
@@ -102,8 +106,9 @@
   button {
     display: grid;
     grid-row: cell;
+    grid-template-columns: max-content;
     align-content: center;
-    min-width: 0;
+    scroll-margin-left: var(--head-width);
     margin-inline: 3px;
     padding-inline: 6px;
     border: 1px solid var(--tone);
@@ -113,8 +118,10 @@
     font-size: var(--fs-micro);
     line-height: 1.25;
     text-align: left;
+    white-space: nowrap;
   }
   button b {
+    max-width: 20ch;
     color: var(--text-1);
     font-size: var(--fs-read);
   }
@@ -144,7 +151,6 @@
   }
   .replaced b {
     flex: none;
-    max-width: 100%;
     font-size: var(--fs-dense);
   }
   .flag {
@@ -156,7 +162,7 @@
   .flag-label {
     grid-row: flag;
     justify-self: start;
-    margin: 2px 0 0 1px;
+    margin: 2px 6px 0 1px;
     padding-inline: 4px;
     background: var(--bg-4);
     font-size: var(--fs-micro);

@@ -19,7 +19,7 @@
 
   /** The combined width of the row headers and the loss notice. */
   const SIDES_WIDTH_PX = 580;
-  const COLUMN_WIDTH_PX = 120;
+  const COLUMN_WIDTH_PX = 88;
 
   const { view, controls, onSelect }: Props = $props();
   const { t } = useText();
@@ -27,7 +27,7 @@
   const { loss, rejection } = $derived(view);
   const isWide = $derived(width >= SIDES_WIDTH_PX + view.columns.length * COLUMN_WIDTH_PX);
   const columns = $derived(
-    view.columns.map(({ isGap }) => (isGap ? '1.5rem' : 'minmax(3.5rem, 7.5rem)')).join(' '),
+    view.columns.map(({ isGap }) => (isGap ? '1.5rem' : 'minmax(min-content, 7.5rem)')).join(' '),
   );
   /** The broker whose row has the loss notice. Without room, the notice is below the rows. */
   const noticeNodeId = $derived(isWide ? loss?.nodeId : undefined);
@@ -48,116 +48,134 @@
   {/if}
 {/snippet}
 
-<ul
-  class="rows"
-  class:narrow={width < 760}
-  style:--columns="{columns} minmax(6rem, 1fr)"
-  bind:clientWidth={width}
->
-  <li class="row">
-    <div class="head">
-      <b>{t('sequence.role.producer')}</b>
-      {#if view.requiredAcks.length > 0}
-        <span class="mono">acks={view.requiredAcks.map((acks) => (acks < 0 ? 'all' : acks)).join(', ')}</span>
-      {/if}
-      <p>{t('replica.acknowledged', { count: view.acknowledgedCount })}</p>
-    </div>
-    <div class="marks" {@attach attachRovingTabindex}>
-      {#each view.acks as ack (`${ack.frame} ${ack.offset}`)}
-        {@const isLost = ack.isLost && ACK_GLYPHS[ack.status] === 'holds'}
-        <button
-          type="button"
-          class:lost={isLost}
-          style:grid-column={findColumn(view, ack.offset)}
-          style:color={ACK_GLYPHS[ack.status] === 'holds'
-            ? undefined
-            : `var(--${GLYPH_COLOURS[ACK_GLYPHS[ack.status]]})`}
-          title="{formatCell(ack, t)}: {formatAck(ack, t)}"
-          onclick={() => onSelect(ack)}
-        >
-          <Glyph name={ACK_GLYPHS[ack.status]} isInherited />
-          {t(`replica.ack.${ack.status}`)}
-          <span class="record mono truncate">{formatCell(ack, t)}</span>
-        </button>
-      {/each}
-      {#if rejection}
-        <button type="button" class="rejection" onclick={() => onSelect(rejection)}>
-          <Glyph name="rejected" isInherited />
-          {t('replica.rejected', { error: formatErrorLabel(rejection.errorCode) })}
-        </button>
-      {/if}
-    </div>
-  </li>
-  {#each view.brokers as broker (broker.nodeId)}
-    <li class="row broker {broker.state}" class:leader={broker.nodeId === view.leadership.leader}>
-      <div class="head"><ReplicaHeader {broker} leadership={view.leadership} {controls} /></div>
-      <ReplicaLane
-        {view}
-        {broker}
-        {onSelect}
-        notice={broker.nodeId === noticeNodeId ? lossNotice : undefined}
-      />
-    </li>
-  {/each}
-  {#if view.fetchedCount !== null}
+<div class="scroller" class:narrow={width < 760} bind:clientWidth={width}>
+  <ul
+    class="rows"
+    style:--broker-count={view.brokers.length}
+    style:--columns="{columns} minmax({noticeNodeId === undefined ? 'min-content' : '19rem'}, 1fr)"
+  >
     <li class="row">
       <div class="head">
-        <b>{t('sequence.role.consumer')}</b>
-        <span>{t('replica.fetched', { count: view.fetchedCount })}</span>
+        <b>{t('sequence.role.producer')}</b>
+        {#if view.requiredAcks.length > 0}
+          <span class="mono"
+            >acks={view.requiredAcks.map((acks) => (acks < 0 ? 'all' : acks)).join(', ')}</span
+          >
+        {/if}
+        <p>{t('replica.acknowledged', { count: view.acknowledgedCount })}</p>
       </div>
       <div class="marks" {@attach attachRovingTabindex}>
-        {#each view.fetched as cell (`${cell.leaderEpoch} ${cell.offset}`)}
+        {#each view.acks as ack (`${ack.frame} ${ack.offset}`)}
+          {@const isLost = ack.isLost && ACK_GLYPHS[ack.status] === 'holds'}
           <button
             type="button"
-            class="mono"
-            style:grid-column={findColumn(view, cell.offset)}
-            title={formatCell(cell, t)}
-            onclick={() => onSelect(cell)}
+            class:lost={isLost}
+            style:grid-column={findColumn(view, ack.offset)}
+            style:color={ACK_GLYPHS[ack.status] === 'holds'
+              ? undefined
+              : `var(--${GLYPH_COLOURS[ACK_GLYPHS[ack.status]]})`}
+            title="{formatCell(ack, t)}: {formatAck(ack, t)}"
+            onclick={() => onSelect(ack)}
           >
-            <span class="truncate">{formatCell(cell, t)}</span>
+            <span class="status"
+              ><Glyph name={ACK_GLYPHS[ack.status]} isInherited />{t(`replica.ack.${ack.status}`)}</span
+            >
+            <span class="record mono truncate">{formatCell(ack, t)}</span>
           </button>
         {/each}
+        {#if rejection}
+          <button type="button" class="rejection" onclick={() => onSelect(rejection)}>
+            <Glyph name="rejected" isInherited />
+            {t('replica.rejected', { error: formatErrorLabel(rejection.errorCode) })}
+          </button>
+        {/if}
       </div>
     </li>
-  {/if}
-</ul>
+    {#each view.brokers as broker (broker.nodeId)}
+      <li class="row broker {broker.state}" class:leader={broker.nodeId === view.leadership.leader}>
+        <div class="head"><ReplicaHeader {broker} leadership={view.leadership} {controls} /></div>
+        <ReplicaLane
+          {view}
+          {broker}
+          {onSelect}
+          notice={broker.nodeId === noticeNodeId ? lossNotice : undefined}
+        />
+      </li>
+    {/each}
+    {#if view.fetchedCount !== null}
+      <li class="row">
+        <div class="head">
+          <b>{t('sequence.role.consumer')}</b>
+          <span>{t('replica.fetched', { count: view.fetchedCount })}</span>
+        </div>
+        <div class="marks" {@attach attachRovingTabindex}>
+          {#each view.fetched as cell (`${cell.leaderEpoch} ${cell.offset}`)}
+            <button
+              type="button"
+              class="mono"
+              style:grid-column={findColumn(view, cell.offset)}
+              title={formatCell(cell, t)}
+              onclick={() => onSelect(cell)}
+            >
+              <span class="record truncate">{formatCell(cell, t)}</span>
+            </button>
+          {/each}
+        </div>
+      </li>
+    {/if}
+  </ul>
+</div>
 {#if !isWide && loss}
   <div class="notice">{@render lossNotice()}</div>
 {/if}
 
 <style>
-  .rows {
+  /* The reversed direction keeps the end of the log in view when the columns do not fit. */
+  .scroller {
     --head-width: 15.5rem;
     display: flex;
     flex: 1;
-    flex-direction: column;
+    flex-direction: row-reverse;
     overflow: auto;
     font-size: var(--fs-dense);
   }
   .narrow {
     --head-width: 13.75rem;
   }
+  .rows {
+    display: grid;
+    flex: 1;
+    grid-auto-rows: min-content;
+    grid-template: min-content repeat(var(--broker-count), auto) / var(--head-width) var(--pad-panel) var(
+        --columns
+      );
+  }
   .row {
     display: grid;
-    grid-template-columns: var(--head-width) 1fr;
+    grid-column: 1 / -1;
+    grid-template-columns: subgrid;
+  }
+  .row,
+  .head {
+    background: var(--shade, none), var(--bg-2);
   }
   .row + .row {
     border-top: 1px solid var(--line);
   }
-  .broker {
-    flex: 1;
-  }
   .leader {
-    background: var(--bg-well);
+    --shade: linear-gradient(var(--bg-well) 0 0);
   }
   .paused {
-    background: repeating-linear-gradient(135deg, var(--hatch) 0 2px, transparent 2px 8px);
+    --shade: repeating-linear-gradient(135deg, var(--hatch) 0 2px, transparent 2px 8px);
   }
   .crashed,
   .stopped {
-    background: var(--process-dead-tint);
+    --shade: linear-gradient(var(--process-dead-tint) 0 0);
   }
   .head {
+    position: sticky;
+    left: 0;
+    z-index: 1;
     align-content: center;
     display: flex;
     flex-wrap: wrap;
@@ -177,16 +195,23 @@
   .marks {
     display: grid;
     grid-auto-flow: dense;
-    grid-template-columns: var(--columns);
+    grid-column: 3 / -1;
+    grid-template-columns: subgrid;
     align-content: center;
     gap: 2px 0;
-    padding: 3px 0 3px var(--pad-panel);
+    padding-block: 3px;
   }
-  button {
+  button,
+  .status {
     display: flex;
     align-items: center;
-    gap: 4px;
-    min-width: 0;
+    gap: 0 4px;
+    line-height: var(--hit-min);
+  }
+  /* A record's value that does not fit wraps out of view. */
+  button {
+    flex-wrap: wrap;
+    scroll-margin-left: var(--head-width);
     height: var(--hit-min);
     margin-inline: 3px;
     padding-inline: 6px;
@@ -195,13 +220,8 @@
     white-space: nowrap;
     overflow: hidden;
   }
-  button:has(.record) {
-    container-type: inline-size;
-  }
-  @container (width < 5rem) {
-    .record {
-      display: none;
-    }
+  .record {
+    max-width: 20ch;
   }
   .lost {
     border: 1px solid;
@@ -210,6 +230,9 @@
     font-weight: var(--fw-strong);
   }
   .rejection {
+    position: sticky;
+    left: var(--head-width);
+    flex-wrap: nowrap;
     grid-column: 1 / -1;
     justify-self: start;
     color: var(--status-rejected);
