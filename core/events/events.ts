@@ -526,6 +526,8 @@ export const EVENTS = {
   'producer.requestFailed': event<
     ProducerOrigin & {
       readonly api: string;
+      /** The broker to which the request was sent. Negative for a bootstrap address. */
+      readonly nodeId: number;
       /** REQUEST_TIMED_OUT if the producer closed the connection after request.timeout.ms. */
       readonly error: string;
     }

@@ -168,15 +168,24 @@ test('identifies the lost append in a live sequence diagram, before and after it
   expect((await driver.view(producer)).replacedFrames).toHaveLength(1);
 });
 
-test.each(['true', 'false'])(
-  'draws a timed-out request that a resumed broker reads as delayed (enable.idempotence=%s)',
-  async (idempotence) => {
+test.each([
+  ['true', 1],
+  ['false', 1],
+  ['false', 2],
+])(
+  'draws a late request to a paused broker as delayed, after its retry (enable.idempotence=%s, %i paused)',
+  async (idempotence, pausedCount) => {
     const { driver, producer, sim, lab, control, leader, draw } = await startCluster({
       config: { 'request.timeout.ms': '3000', 'enable.idempotence': idempotence },
     });
     await driver.send(producer, 'A');
-    await sim.settle(control.pause(leader));
-    await driver.send(producer, 'B');
+    const paused = [leader, ...(await draw()).leadership.replicas.slice(-1)].slice(0, pausedCount);
+    for (const nodeId of paused) await sim.settle(control.pause(nodeId));
+    const timedOut = driver.waitForEvent('producer.requestFailed');
+    const sent = producer.command({ kind: 'send', count: 1, records: null });
+    await sim.settle(timedOut);
+    for (const nodeId of paused.slice(1)) await sim.settle(control.resume(nodeId));
+    await sim.settle(sent);
     await sim.settle(control.resume(leader));
     // A real socket keeps the timed-out request until the broker resumes. The simulated network discards it.
     const recorded = lab.recordedEvents(null);
@@ -184,7 +193,13 @@ test.each(['true', 'false'])(
       .filter((event) => event.type === 'frame.received' || event.type === 'frame.exchanged')
       .filter(({ data }) => data.api === 'Produce');
     const partitionErrors = [{ topic: 'payments', partition: 0, errorCode: 6 }];
-    const fields = { frame: 9999, connection: produces[0]?.data.connection, errorCode: 6, partitionErrors };
+    const fields = {
+      frame: 9999,
+      correlationId: -1,
+      connection: produces[0]?.data.connection,
+      errorCode: 6,
+      partitionErrors,
+    };
     const rejection = {
       ...produces[0],
       type: 'produce.rejected',
@@ -202,12 +217,14 @@ test.each(['true', 'false'])(
     vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events: [...recorded.events, ...late] });
     const { items, logs } = await driver.view(producer);
     expect(logs[0]?.outcome).toBeNull();
+    const requests = items.filter((item) => item.kind === 'request').filter(({ api }) => api === 'Produce');
+    expect(requests.map(({ resend }) => resend)).toEqual([null, 'certain', null]);
     expect(items.slice(-3)).toMatchObject([
       { kind: 'request', delivery: 'delayed', resend: null },
       { kind: 'rejected' },
       { kind: 'response', delivery: 'lost' },
     ]);
-    expect(describeLastWrite(items)?.name).toBe('stored');
+    expect(describeLastWrite(items)?.name).toBe('retried');
     expect((await draw()).rejection).toBeNull();
   },
 );

@@ -1,5 +1,6 @@
 import { parsePartitionName, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
 import type { BrokerState } from '#core/lab-api/views/lab-views.ts';
 import type { Leadership } from '#core/lab-api/views/replica-views.ts';
 import type { BrokerRole } from '#core/lab-api/views/sequence-views.ts';
@@ -19,6 +20,13 @@ export class ClusterReplay {
   readonly states = new Map<number, BrokerState | null>();
   /** By partition name. */
   readonly partitions = new Map<string, Leadership>();
+  /**
+   * The connections that a producer closed after a Produce request to a paused broker timed out. The broker still
+   * reads the request from the socket when it resumes, possibly after the retry has succeeded elsewhere.
+   */
+  readonly abandonedConnections = new Set<number>();
+  /** The connection of the latest Produce request, by node ID and client ID. */
+  readonly #produceConnections = new Map<string, number>();
   readonly #participants: Participants;
   /** The coordinator of each `__transaction_state` partition that the participants use. */
   readonly #transactionCoordinators = new Map<number, number>();
@@ -36,7 +44,9 @@ export class ClusterReplay {
     } else if (type === 'broker.fencingChanged' && data.isFenced) {
       for (const [clientId, coordinator] of this.#groupCoordinators)
         if (coordinator === data.nodeId) this.#groupCoordinators.delete(clientId);
-    }
+    } else if (type === 'frame.received' && data.api === 'Produce')
+      this.#produceConnections.set(`${nodeId} ${data.clientId}`, data.connection);
+    else if (type === 'producer.requestFailed') this.#onRequestFailed(data);
     if (nodeId === undefined) return;
     if (type === 'broker.stateChanged') this.states.set(nodeId, data.state);
     else if (!this.states.has(nodeId)) this.states.set(nodeId, null);
@@ -46,6 +56,12 @@ export class ClusterReplay {
     const client = this.#participants.clients.find(({ clientId }) => clientId === data.clientId);
     if (client !== undefined && data.errorCode === 0 && data.partitionErrors.length === 0)
       this.#groupCoordinators.set(client.clientId, nodeId);
+  }
+
+  #onRequestFailed({ clientId, nodeId, api, error }: EventPayload<'producer.requestFailed'>): void {
+    if (api !== 'Produce' || error !== 'REQUEST_TIMED_OUT' || this.states.get(nodeId) !== 'paused') return;
+    const connection = this.#produceConnections.get(`${nodeId} ${clientId}`);
+    if (connection !== undefined) this.abandonedConnections.add(connection);
   }
 
   /** Returns true if a `__transaction_state` partition stores a transactional ID of the participants. */

@@ -15,18 +15,17 @@ export interface RecordedEvents {
 }
 
 /**
- * Passes the events up to a sequence number to `apply`, or all of them if it is null. Yields to the event loop periodically,
- * so that the broker is not blocked.
+ * Passes every event to `apply`. Yields to the event loop periodically, so that the broker is not blocked.
+ * @param apply `isLater` is true after the sequence number `untilSeq`, and never if that is null.
  */
 export async function replayEvents(
   events: readonly AnyEvent[],
   untilSeq: number | null,
   task: YieldingTask,
-  apply: (event: AnyEvent) => void,
+  apply: (event: AnyEvent, isLater: boolean) => void,
 ): Promise<void> {
   for (const [index, event] of events.entries()) {
     if (index % YIELD_CHECK_EVENTS === 0) await task.yieldIfDue();
-    if (untilSeq !== null && event.seq > untilSeq) return;
-    apply(event);
+    apply(event, event.seq > (untilSeq ?? Infinity));
   }
 }

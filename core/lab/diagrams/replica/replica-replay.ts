@@ -5,7 +5,6 @@ import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { AckView, ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import { AbandonedConnections } from '../abandoned-connections.ts';
 
 /** A batch that a leader appended. The replicas that have it share one object. */
 export interface ReplicatedBatch {
@@ -96,12 +95,16 @@ export class ReplicaReplay {
   readonly #batches = new Map<string, ReplicatedBatch>();
   /** By frame number. */
   readonly #open = new Map<number | undefined, OpenRequest>();
-  readonly #abandoned = new AbandonedConnections();
+  readonly #abandoned: ReadonlySet<number>;
 
-  /** @param clientIds The clients whose responses are tracked. Empty selects all. */
-  constructor(partition: TopicPartition, clientIds: readonly string[]) {
+  /**
+   * @param clientIds The clients whose responses are tracked. Empty selects all.
+   * @param abandoned See `ClusterReplay.abandonedConnections`.
+   */
+  constructor(partition: TopicPartition, clientIds: readonly string[], abandoned: ReadonlySet<number>) {
     this.#partition = partition;
     this.#clientIds = clientIds;
+    this.#abandoned = abandoned;
   }
 
   getLog(nodeId: number): ReplicaLog {
@@ -112,12 +115,10 @@ export class ReplicaReplay {
 
   apply(event: AnyEvent): void {
     const { type, data, nodeId = NONE } = event;
-    this.#abandoned.apply(event);
     if (type === 'frame.received' && data.batches.some(this.#matchesPartition)) {
       this.#open.set(data.frame, { request: data, nodeId });
       if (this.#isTracked(data.clientId) && typeof data.acks === 'number') this.requiredAcks.add(data.acks);
     } else if (type === 'frame.exchanged') this.#onExchanged(data, nodeId);
-    else if (type === 'producer.requestFailed') this.#onRequestFailed(data);
     else if (type === 'connection.closed')
       this.#abandon(({ request }) => request.connection === data.connection);
     else if (type === 'broker.stopped' || (type === 'broker.stateChanged' && data.isKill))
@@ -212,12 +213,6 @@ export class ReplicaReplay {
     if (responseSize < 0) ack.status = 'noResponse';
     else if (errorCode !== 0) ack.status = 'failed';
     else ack.status = ack.isDuplicate ? 'deduplicated' : 'acknowledged';
-  }
-
-  #onRequestFailed({ clientId, api, error }: EventPayload<'producer.requestFailed'>): void {
-    if (api !== 'Produce' || error !== 'REQUEST_TIMED_OUT') return;
-    const isReceived = [...this.#open.values()].some(({ request }) => request.clientId === clientId);
-    if (!isReceived) this.#abandoned.addTimeout(clientId);
   }
 
   /** Marks the waiting requests whose responses can no longer reach their producers. */

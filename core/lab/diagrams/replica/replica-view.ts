@@ -31,10 +31,11 @@ export async function buildReplicaView(
     (id) => [id, live?.control?.findLogEndOffset(id, topicPartition)] as const,
   );
   const cluster = new ClusterReplay(findTopicParticipants(events, query));
-  let replay = new ReplicaReplay(topicPartition, query.clientIds);
-  await replayEvents(events, query.untilSeq, task, (event) => {
-    if (event.type === 'topic.deleted' && event.data.topic === topicPartition.topic)
-      replay = new ReplicaReplay(topicPartition, query.clientIds);
+  const createReplay = () => new ReplicaReplay(topicPartition, query.clientIds, cluster.abandonedConnections);
+  let replay = createReplay();
+  await replayEvents(events, query.untilSeq, task, (event, isLater) => {
+    if (isLater) return;
+    if (event.type === 'topic.deleted' && event.data.topic === topicPartition.topic) replay = createReplay();
     cluster.apply(event);
     replay.apply(event);
   });

@@ -4,7 +4,6 @@ import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import type { Attempt } from '../../history/batch-attempts.ts';
-import { AbandonedConnections } from '../abandoned-connections.ts';
 import { findBrokerRole, type Participants } from './participants.ts';
 import { PartitionReplay } from './partition-replay.ts';
 
@@ -38,7 +37,7 @@ export class ExchangeReplay {
   readonly #items: SequenceItem[];
   readonly #participants: Participants;
   readonly #showsPolling: boolean;
-  readonly #abandoned = new AbandonedConnections();
+  readonly #abandoned: ReadonlySet<number>;
   readonly #open = new Map<number, OpenExchange>();
   /** The batches of all clients' open requests, by frame. */
   readonly #attempts = new Map<number, readonly Attempt[]>();
@@ -49,11 +48,20 @@ export class ExchangeReplay {
   /** The batches of the request that completed last, to which `produce.rejected` events refer. */
   #completedAttempts: readonly Attempt[] = [];
 
-  /** @param items Receives the items. */
-  constructor(items: SequenceItem[], participants: Participants, showsPolling: boolean) {
+  /**
+   * @param items Receives the items.
+   * @param abandoned See `ClusterReplay.abandonedConnections`.
+   */
+  constructor(
+    items: SequenceItem[],
+    participants: Participants,
+    showsPolling: boolean,
+    abandoned: ReadonlySet<number>,
+  ) {
     this.#items = items;
     this.#participants = participants;
     this.#showsPolling = showsPolling;
+    this.#abandoned = abandoned;
   }
 
   get heldFrames(): readonly number[] {
@@ -61,7 +69,6 @@ export class ExchangeReplay {
   }
 
   apply(event: AnyEvent): void {
-    this.#abandoned.apply(event);
     switch (event.type) {
       case 'frame.received':
         this.#onReceived(event);
@@ -249,7 +256,6 @@ export class ExchangeReplay {
       );
     this.#lastNoResponse.delete(key);
     if (unanswered !== undefined) unanswered.isTimeout = error === 'REQUEST_TIMED_OUT';
-    else if (api === 'Produce' && error === 'REQUEST_TIMED_OUT') this.#abandoned.addTimeout(clientId);
   }
 
   #onSendResult({ seq, atMs, data }: LabEvent<'producer.recordRejected' | 'producer.batchCompleted'>): void {

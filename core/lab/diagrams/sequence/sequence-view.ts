@@ -13,6 +13,7 @@ import { foldItems } from './fold-items.ts';
 import { LifecycleReplay } from './lifecycle-replay.ts';
 import { findParticipants, type Participants } from './participants.ts';
 import { orderPipelinedResponses } from './pipelined-responses.ts';
+import { ProduceReports } from './produce-reports.ts';
 
 const ITEMS_MAX = 200;
 const LOGS_MAX = 3;
@@ -46,12 +47,20 @@ export async function buildSequenceView(
 ): Promise<SequenceView> {
   const participants = findParticipants(events, query, findProcessId);
   const all: SequenceItem[] = [];
-  const exchanges = new ExchangeReplay(all, participants, query.showsPolling ?? false);
-  const coordinator = new CoordinatorReplay(all, participants.transactionalIds, epochHistory);
+  const reports = new ProduceReports();
   const cluster = new ClusterReplay(participants);
+  const exchanges = new ExchangeReplay(
+    all,
+    participants,
+    query.showsPolling ?? false,
+    cluster.abandonedConnections,
+  );
+  const coordinator = new CoordinatorReplay(all, participants.transactionalIds, epochHistory);
   const lifecycle = new LifecycleReplay(all, participants.clients);
   const failovers = new FailoverReplay(all, participants, cluster, exchanges);
-  await replayEvents(events, query.untilSeq, task, (event) => {
+  await replayEvents(events, query.untilSeq, task, (event, isLater) => {
+    reports.apply(event);
+    if (isLater) return;
     failovers.apply(event);
     cluster.apply(event);
     exchanges.apply(event);
@@ -59,7 +68,10 @@ export async function buildSequenceView(
     lifecycle.apply(event);
   });
   if (live !== undefined) cluster.update(live);
-  const folded = foldItems(all, query.expanded ?? []);
+  const folded = foldItems(
+    all.map((item) => markRetry(item, reports)),
+    query.expanded ?? [],
+  );
   const items = folded.slice(-ITEMS_MAX);
   const state = all.findLast((item) => item.kind === 'state')?.change;
   const current = state && live?.metadata.transaction(state.transactionalId);
@@ -76,7 +88,7 @@ export async function buildSequenceView(
     })),
     startedAtMs: (query.runId !== null && isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
     // Reorder only scenario recordings. In a live diagram, rows would move whenever a late producer report arrived.
-    items: query.runId === null ? items : orderPipelinedResponses(items, events),
+    items: query.runId === null ? items : orderPipelinedResponses(items, reports),
     isComplete: items.length === folded.length && isComplete,
     hasBytes: !isSeparateBroker,
     replacedFrames: findReplacedFrames(events),
@@ -91,6 +103,12 @@ export async function buildSequenceView(
     logs,
     omittedLogs: participants.partitions.size - logs.length,
   };
+}
+
+/** Marks a retry whose original no broker has read, such as one that was sent to a paused broker. */
+function markRetry(item: SequenceItem, reports: ProduceReports): SequenceItem {
+  const isUnmarked = item.kind === 'request' && item.resend === null && reports.get(item.frame)?.isRetry;
+  return isUnmarked ? { ...item, resend: 'certain' } : item;
 }
 
 function findProducerId(items: readonly SequenceItem[], client: number): number | null {
