@@ -84,7 +84,10 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
 test.describe('on three brokers', () => {
   test.use({ brokerCount: 3, viewport: { width: 1366, height: 768 } });
 
-  test('keeps its labels whole beside the inspector', { tag: '@long' }, async ({ page, lab }) => {
+  test('keeps its labels whole beside the inspector, and reports a lost marker', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
     const ui = new LabPage(page);
     const diagram = page.getByRole('figure', { name: 'Replica diagram' });
     await ui.open(lab.url);
@@ -105,5 +108,25 @@ test.describe('on three brokers', () => {
     expect(await diagram.locator('li *, p').evaluateAll(listCut)).toEqual([]);
     for (const label of [marker, diagram.getByText('HW = LEO 6').first(), diagram.getByText('Broker 1')])
       await expect(label).toBeInViewport({ ratio: 1 });
+
+    // The marker is written after PrepareCommit is replicated, and then reaches only the leader.
+    for (const action of ['Begin', 'Send']) await producer.press(action);
+    await ui.button('Hold marker').click();
+    await producer.press('Commit');
+    await expect(producer.button('Begin')).toBeEnabled();
+    await ui.button('Hold replication').click();
+    await ui.button('Hold marker').click();
+    const leader = diagram.getByRole('listitem').filter({ hasText: 'LEO 8' });
+    await leader.getByRole('button', { name: 'Kill' }).click();
+    await expect(page.getByRole('tabpanel')).toContainText('Leader epoch 1');
+    await ui.button('Hold replication').click();
+    await expect(diagram.getByText('HW = LEO 8')).toHaveCount(2);
+    await page.getByRole('tab', { name: 'Sequence' }).click();
+    const markers = page.getByRole('button', { name: /WriteTxnMarkers: COMMIT.*offset 7/ });
+    await markers.last().click();
+    await expect(ui.inspector).toContainText('pay-0 @7');
+    await markers.first().click();
+    await expect(page.getByText(/^This marker cannot be opened/)).toBeVisible();
+    await expect(ui.inspector).toBeHidden();
   });
 });

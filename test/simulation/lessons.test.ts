@@ -1,10 +1,10 @@
 import { describe, expect, test, vi } from 'vitest';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { findReplacedFrames } from '#core/lab/diagrams/replaced-frames.ts';
 import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
+import { isWriteLost } from '../../renderer/features/diagrams/sequence/lost-writes.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 
 const RECORDS = [{ partition: 0, key: 'k', value: 'v' }];
@@ -151,8 +151,13 @@ describe('a run on a temporary cluster', () => {
     });
     expect(JSON.stringify(await sim.settle(Promise.resolve(page)))).toContain('"E"');
     // In both topics, the first copy of record D was lost in the failover.
-    const [frame = 0, ...others] = findReplacedFrames(sim.lab.recordedEvents(runId).events);
-    expect(others).toHaveLength(1);
+    const scope = { runId, clientIds: [], topics: [topic], untilSeq: null };
+    const { items, truncations } = await calls['diagrams.sequence'](scope);
+    expect(truncations.filter((each) => topics.includes(each.topic))).toHaveLength(2);
+    const lost = items
+      .filter((item) => item.kind === 'appended')
+      .find((item) => isWriteLost(item, truncations));
+    const frame = lost?.frame ?? 0;
     const { summary } = await sim.settle(Promise.resolve(calls['requests.read']({ source, frame })));
     expect(summary).toMatchObject({ api: 'Produce', nodeId: 1, topics: [topic] });
   });

@@ -159,13 +159,15 @@ test('identifies the lost append in a live sequence diagram, before and after it
   const { driver, producer, killLeader } = await startCluster(ACKS_1);
   const listLost = async () => {
     const view = await driver.view(producer);
-    return view.items.filter((item) => item.kind === 'appended').map((item) => isWriteLost(item, view));
+    return view.items
+      .filter((item) => item.kind === 'appended')
+      .map((item) => isWriteLost(item, view.truncations));
   };
   await killLeader(producer);
   expect(await listLost()).toEqual([false, true]);
   await driver.send(producer, 'C');
   expect(await listLost()).toEqual([false, true, false]);
-  expect((await driver.view(producer)).replacedFrames).toHaveLength(1);
+  expect((await driver.view(producer)).truncations).toMatchObject([{ missingFromOffset: 1 }]);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** The views of the replica diagram. A null value is unknown from the recorded events. */
 import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { BrokerState } from './lab-views.ts';
-import type { BrokerRole, LogCell } from './sequence-views.ts';
+import type { BrokerRole, LogCell, Truncation } from './sequence-views.ts';
 
 /** The controller's state of a partition. */
 export type Leadership = {
@@ -96,6 +96,6 @@ export type ReplicaDiagramView = {
   readonly isComplete: boolean;
   /** Whether the UI can open the bytes of requests and batches. */
   readonly hasBytes: boolean;
-  /** The frame numbers of the Produce requests whose batch was lost and whose offsets were reused later. */
-  readonly replacedFrames: readonly number[];
+  /** Includes those after the drawn position, because the inspector reads the final log. */
+  readonly truncations: readonly Truncation[];
 };

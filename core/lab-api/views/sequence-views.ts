@@ -18,6 +18,14 @@ export type EventRange = { readonly fromSeq: number; readonly toSeq: number };
  */
 export type MessageDelivery = 'delivered' | 'delayed' | 'lost' | 'held' | 'released';
 
+/** The loss of a partition's offsets, from `missingFromOffset` upwards, at the event with the sequence number `seq`. */
+export type Truncation = {
+  readonly seq: number;
+  readonly topic: string;
+  readonly partition: number;
+  readonly missingFromOffset: number;
+};
+
 /**
  * The evidence that a batch was sent before. `certain`: it has the same CRC, or the same PID, epoch, sequence numbers and
  * records. `likely`: only its keys and values match an unacknowledged batch, as when a client encodes the records again.
@@ -201,8 +209,8 @@ export type SequenceView = {
   readonly isComplete: boolean;
   /** Whether the UI can open the bytes of requests and batches. False if a scenario ran its own broker process. */
   readonly hasBytes: boolean;
-  /** The frame numbers of the Produce requests whose batch was lost and whose offsets were reused later. */
-  readonly replacedFrames: readonly number[];
+  /** Includes those after the drawn position, because the inspector reads the final log. */
+  readonly truncations: readonly Truncation[];
   /** The frames that can be released or dropped. */
   readonly heldFrames: readonly number[];
   readonly openTransaction: { readonly startedAtMs: number; readonly timeoutMs: number } | null;

@@ -3,8 +3,8 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { ClusterReplay, type LiveCluster } from '../cluster-replay.ts';
+import { LogTruncations } from '../log-truncations.ts';
 import { type RecordedEvents, replayEvents } from '../recorded-events.ts';
-import { findReplacedFrames } from '../replaced-frames.ts';
 import { findTopicParticipants } from '../sequence/participants.ts';
 import { ReplicaCells } from './replica-cells.ts';
 import { ReplicaReplay } from './replica-replay.ts';
@@ -32,8 +32,10 @@ export async function buildReplicaView(
   );
   const cluster = new ClusterReplay(findTopicParticipants(events, query));
   const createReplay = () => new ReplicaReplay(topicPartition, query.clientIds, cluster.abandonedConnections);
+  const truncations = new LogTruncations();
   let replay = createReplay();
   await replayEvents(events, query.untilSeq, task, (event, isLater) => {
+    truncations.apply(event);
     if (isLater) return;
     if (event.type === 'topic.deleted' && event.data.topic === topicPartition.topic) replay = createReplay();
     cluster.apply(event);
@@ -69,6 +71,6 @@ export async function buildReplicaView(
     rejection: replay.rejection,
     isComplete: replay.isComplete,
     hasBytes: !isSeparateBroker,
-    replacedFrames: findReplacedFrames(events),
+    truncations: truncations.all,
   };
 }

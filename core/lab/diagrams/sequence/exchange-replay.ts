@@ -104,9 +104,6 @@ export class ExchangeReplay {
       case 'producer.batchCompleted':
         this.#onSendResult(event);
         break;
-      case 'log.recovered':
-        if (event.nodeId === undefined) this.#findPartition(event.data)?.truncate(event.data.logEndOffset);
-        break;
       case 'topic.deleted':
         for (const [name, log] of this.partitions)
           if (log.toView().topic === event.data.topic) this.partitions.delete(name);

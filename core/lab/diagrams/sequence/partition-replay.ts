@@ -41,8 +41,6 @@ export class PartitionReplay {
   /** Applies an append. Returns how certain it is that the append is a duplicate, or null if it is not one. */
   append(data: EventPayload<'log.appended'>, attempt: Attempt | undefined): ResendConfidence | null {
     const { baseOffset, lastOffset, producerId } = data;
-    // The log also loses its end without a leader change, for example if its only replica recovers from a crash.
-    if (baseOffset <= (this.#cells.at(-1)?.cell.lastOffset ?? -1)) this.truncate(baseOffset);
     const duplicate = attempt === undefined ? null : recordAppend(attempt, baseOffset);
     if (producerId !== NONE) this.#updateProducer(data);
     const records = attempt?.batch.records ?? [];

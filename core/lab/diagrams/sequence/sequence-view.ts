@@ -1,11 +1,11 @@
 import type { YieldingTask } from '#core/base/task.ts';
-import { comparePartitions, parsePartitionName } from '#core/base/topic-partition.ts';
+import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { PartitionLogTail, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import type { EpochHistory } from '../../history/epoch-history.ts';
 import { ClusterReplay, type LiveCluster } from '../cluster-replay.ts';
+import { LogTruncations } from '../log-truncations.ts';
 import { type RecordedEvents, replayEvents } from '../recorded-events.ts';
-import { findReplacedFrames } from '../replaced-frames.ts';
 import { CoordinatorReplay } from './coordinator-replay.ts';
 import { ExchangeReplay } from './exchange-replay.ts';
 import { FailoverReplay } from './failover-replay.ts';
@@ -47,6 +47,7 @@ export async function buildSequenceView(
 ): Promise<SequenceView> {
   const participants = findParticipants(events, query, findProcessId);
   const all: SequenceItem[] = [];
+  const truncations = new LogTruncations();
   const reports = new ProduceReports();
   const cluster = new ClusterReplay(participants);
   const exchanges = new ExchangeReplay(
@@ -57,11 +58,15 @@ export async function buildSequenceView(
   );
   const coordinator = new CoordinatorReplay(all, participants.transactionalIds, epochHistory);
   const lifecycle = new LifecycleReplay(all, participants.clients);
-  const failovers = new FailoverReplay(all, participants, cluster, exchanges);
+  const failovers = new FailoverReplay(all, participants, cluster);
   await replayEvents(events, query.untilSeq, task, (event, isLater) => {
     reports.apply(event);
+    truncations.apply(event);
     if (isLater) return;
-    failovers.apply(event);
+    const truncation = truncations.findLatest(event);
+    if (truncation)
+      exchanges.partitions.get(partitionName(truncation))?.truncate(truncation.missingFromOffset);
+    failovers.apply(event, truncation);
     cluster.apply(event);
     exchanges.apply(event);
     coordinator.apply(event);
@@ -91,7 +96,7 @@ export async function buildSequenceView(
     items: query.runId === null ? items : orderPipelinedResponses(items, reports),
     isComplete: items.length === folded.length && isComplete,
     hasBytes: !isSeparateBroker,
-    replacedFrames: findReplacedFrames(events),
+    truncations: truncations.all,
     heldFrames: exchanges.heldFrames,
     openTransaction:
       state?.to === 'Ongoing'

@@ -12,6 +12,7 @@
   import TermText from '../../../ui/terms/TermText.svelte';
   import DiagramFrame from '../DiagramFrame.svelte';
   import { useDiagrams } from '../diagrams-store.svelte.ts';
+  import { isWriteLost } from '../sequence/lost-writes.ts';
   import ReplicaRows from './ReplicaRows.svelte';
   import ReplicaTable from './ReplicaTable.svelte';
   import type { SelectMark } from './replica-labels.ts';
@@ -44,7 +45,10 @@
   const select: SelectMark = (mark) => {
     if (!view?.hasBytes) return;
     if ('frame' in mark) labWindow.selectFrame(mark.frame);
-    else if (mark.isOnLeader && !view.replacedFrames.some((frame) => frame === mark.produceFrame))
+    else if (
+      mark.isOnLeader &&
+      !isWriteLost({ ...view, ...mark, seq: scope.untilSeq ?? Infinity }, view.truncations)
+    )
       selection.selectBatch(view, mark.baseOffset, mark.offset);
     else if (mark.produceFrame !== undefined) labWindow.selectFrame(mark.produceFrame);
   };

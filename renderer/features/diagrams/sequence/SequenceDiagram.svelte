@@ -1,12 +1,13 @@
 <script lang="ts">
   /** The messages between a scope's clients and the broker, and the resulting log. */
+  import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
-  import type { EventRange } from '#core/lab-api/views/sequence-views.ts';
+  import type { EventRange, LogCell } from '#core/lab-api/views/sequence-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import DiagramFrame from '../DiagramFrame.svelte';
   import { useDiagrams } from '../diagrams-store.svelte.ts';
-  import { isWriteLost } from './lost-writes.ts';
+  import { isWriteLost, type Write } from './lost-writes.ts';
   import SequenceGrid from './SequenceGrid.svelte';
   import SequenceLogs from './SequenceLogs.svelte';
   import SequenceTable from './SequenceTable.svelte';
@@ -39,6 +40,22 @@
     void diagram.reload();
   }
 
+  /** Opens a batch or, if the log has lost it, the request that wrote it. */
+  function selectWrite(write: Write, frame?: number, offset?: number): void {
+    if (!view?.hasBytes) return;
+    if (!isWriteLost(write, view.truncations)) selection.selectBatch(write, write.baseOffset, offset);
+    else if (frame !== undefined) labWindow.selectFrame(frame);
+    else {
+      selection.clear();
+      labWindow.toasts.add({ glyph: 'fails', title: '', titleKey: 'sequence.markerLost' });
+    }
+  }
+
+  function selectCell(log: TopicPartition, { baseOffset, offset, produceFrame }: LogCell): void {
+    clickedKey = null;
+    selectWrite({ ...log, baseOffset, seq: scope.untilSeq ?? Infinity }, produceFrame, offset);
+  }
+
   function select({ key, item }: PlacedItem): void {
     if (!view || (item.kind !== 'fold' && !view.hasBytes)) return;
     clickedKey = key;
@@ -52,11 +69,8 @@
       );
     } else if (item.kind === 'rejected') {
       selection.select({ kind: 'rejectedWrite', topic: item.topic, partition: item.partition, id: item.seq });
-    } else if (item.kind === 'marker' && isWriteLost(item, view)) {
-      selection.clear();
-      labWindow.toasts.add({ glyph: 'fails', title: '', titleKey: 'sequence.markerLost' });
-    } else if (item.kind === 'marker') selection.selectBatch(item, item.offset);
-    else if ('baseOffset' in item && !isWriteLost(item, view)) selection.selectBatch(item, item.baseOffset);
+    } else if (item.kind === 'marker') selectWrite({ ...item, baseOffset: item.offset });
+    else if ('baseOffset' in item) selectWrite(item, item.frame);
     else if ('frame' in item) labWindow.selectFrame(item.frame);
     else if ('transactionalId' in item)
       selection.select({ kind: 'transaction', transactionalId: item.transactionalId });
@@ -87,7 +101,7 @@
   {#if view}
     <SequenceGrid {...{ view, scope }} {highlightAfterSeq} {selectedKey} onSelect={select} />
     {#if view.logs.length > 0}
-      <SequenceLogs {view} onSelect={() => (clickedKey = null)} />
+      <SequenceLogs {view} onSelect={selectCell} />
     {/if}
   {/if}
 </DiagramFrame>

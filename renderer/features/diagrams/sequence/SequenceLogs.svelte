@@ -7,7 +7,6 @@
     PartitionLogTail,
     SequenceView,
   } from '#core/lab-api/views/sequence-views.ts';
-  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
   import { formatOffsets } from '../../../i18n/format-units.ts';
@@ -17,8 +16,7 @@
 
   interface Props {
     readonly view: SequenceView;
-    /** Called after a cell was selected. */
-    readonly onSelect: () => void;
+    readonly onSelect: (log: PartitionLogTail, cell: LogCell) => void;
   }
 
   const OUTCOME_GLYPHS = {
@@ -33,8 +31,6 @@
 
   const { view, onSelect }: Props = $props();
   const text = useText();
-  const labWindow = useLabWindow();
-  const { selection } = labWindow;
 
   function formatCell({ record, status, offset, lastOffset }: LogCell): string {
     if (status === 'marker-commit') return 'COMMIT';
@@ -51,13 +47,6 @@
   function toParams(outcome: DeliveryOutcome): MessageParams {
     if (!('batch' in outcome)) return outcome;
     return { records: formatRecords(outcome.batch.records[0], outcome.batch.recordCount, text.t) };
-  }
-
-  function select(log: PartitionLogTail, cell: LogCell): void {
-    const replacedFrame = view.replacedFrames.find((frame) => frame === cell.produceFrame);
-    if (replacedFrame !== undefined) labWindow.selectFrame(replacedFrame);
-    else if (view.hasBytes) selection.selectBatch(log, cell.baseOffset, cell.offset);
-    onSelect();
   }
 </script>
 
@@ -78,7 +67,7 @@
             title={formatStatus(cell)}
             style:--tone="var(--{GLYPH_COLOURS[tone]})"
             style:background="var(--{GLYPH_BACKGROUNDS[tone]})"
-            onclick={() => select(log, cell)}
+            onclick={() => onSelect(log, cell)}
           >
             <b class="mono">{formatCell(cell)}</b>
             <span class="offset">

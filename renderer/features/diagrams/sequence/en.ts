@@ -90,7 +90,8 @@ export const sequenceEn = {
   'sequence.now': 'now',
   'sequence.expected': 'If no EndTxn arrives before the timeout, the coordinator aborts the transaction.',
 
-  'sequence.markerLost': 'This marker was lost in a leader change, so it cannot be opened.',
+  'sequence.markerLost':
+    'This marker cannot be opened. It was lost in a broker failure, or its topic was deleted.',
   'sequence.log': 'Log',
   'sequence.offset': '{count, plural, one {offset} other {offsets}} {offsets}',
   'sequence.cellEpoch': 'epoch {epoch}',

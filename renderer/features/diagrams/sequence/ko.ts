@@ -91,7 +91,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.now': '현재',
   'sequence.expected': '타임아웃 전에 EndTxn이 오지 않으면 코디네이터가 트랜잭션을 중단합니다.',
 
-  'sequence.markerLost': '리더가 바뀌면서 유실된 마커여서 열 수 없습니다.',
+  'sequence.markerLost': '브로커 장애로 유실되었거나 토픽이 삭제되어 이 마커를 열 수 없습니다.',
   'sequence.log': '로그',
   'sequence.offset': '{count, plural, other {오프셋}} {offsets}',
   'sequence.cellEpoch': '에포크 {epoch}',

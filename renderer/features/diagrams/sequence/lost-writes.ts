@@ -1,21 +1,21 @@
-import { isSamePartition } from '#core/base/topic-partition.ts';
-import type { SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { SequenceItem, Truncation } from '#core/lab-api/views/sequence-views.ts';
 
-type Write = SequenceItem<'appended' | 'deduplicated' | 'marker'>;
-
-/** Returns true if a later leader among `items` did not have the batch. */
-export function isLostInFailover(write: Write, items: readonly SequenceItem[]): boolean {
-  const offset = write.kind === 'marker' ? write.offset : write.baseOffset;
-  return items.some(
-    (item) =>
-      item.kind === 'leaderChanged' &&
-      item.seq > write.seq &&
-      isSamePartition(item, write) &&
-      (item.missingFromOffset ?? Infinity) <= offset,
-  );
+/** A batch that was in a partition at the event with the sequence number `seq`. */
+export interface Write extends TopicPartition {
+  readonly seq: number;
+  readonly baseOffset: number;
 }
 
-/** Returns true if the batch is no longer in the log, so that its offset is empty or holds another batch. */
-export function isWriteLost(write: Write, { items, replacedFrames }: SequenceView): boolean {
-  return isLostInFailover(write, items) || ('frame' in write && replacedFrames.includes(write.frame));
+/** Returns true if a later truncation removed the batch, so that its offset is empty or holds another batch. */
+export function isWriteLost(
+  write: Write,
+  changes: readonly (Truncation | SequenceItem<'leaderChanged'>)[],
+): boolean {
+  return changes.some(
+    (change) =>
+      change.seq > write.seq &&
+      isSamePartition(change, write) &&
+      (change.missingFromOffset ?? Infinity) <= write.baseOffset,
+  );
 }

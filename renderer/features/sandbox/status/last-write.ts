@@ -1,7 +1,7 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import { formatErrorLabel, getErrorTone } from '../../../drawings/error-labels.ts';
-import { isLostInFailover } from '../../diagrams/sequence/lost-writes.ts';
+import { isWriteLost } from '../../diagrams/sequence/lost-writes.ts';
 import type { Status } from './status.ts';
 
 /** Describes the result of a client's latest Produce request or transaction, given its sequence diagram items, oldest first. */
@@ -94,7 +94,8 @@ function describeRequest(
   const write = effects.find((item) => item.kind === 'appended' || item.kind === 'deduplicated');
   if (write === undefined) return undefined;
   const params = { count, partition: partitionName(write), offset: write.baseOffset };
-  if (isLostInFailover(write, later))
+  const leaderChanges = later.filter((item) => item.kind === 'leaderChanged');
+  if (isWriteLost(write, leaderChanges))
     return response?.delivery === 'delivered' ? { name: 'lostInFailover', params } : undefined;
   if (response?.delivery === 'lost') return { name: 'ackLost', params };
   if (write.kind === 'deduplicated')
