@@ -222,7 +222,7 @@ export class Lab implements LabContext {
     this.journal = journal;
     this.#idleJournal = new Journal(bus, {
       eventsMax: IDLE_FRAMES_MAX,
-      accepts: (event) => frames.isIdleEvent(event),
+      accepts: (event) => isUserVisibleEvent(event) && frames.isIdleEvent(event),
     });
     this.startedAtMs = clock.nowMs();
     this.#launcher = launcher;

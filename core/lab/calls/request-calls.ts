@@ -1,5 +1,4 @@
 import { Task } from '#core/base/task.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
 import { toFrameHexView } from '#core/inspect/pages/hex-view.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { InputOf, OutputOf } from '#core/lab-api/contract.ts';
@@ -7,13 +6,12 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { RequestDetailsView } from '#core/lab-api/views/request-views.ts';
-import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { createTopicResolver } from '../cluster/cluster.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
 import { FieldTreeBuilder } from '../frames/field-tree.ts';
 import { listRequests, toRequestView } from '../frames/list-requests.ts';
 import type { Lab } from '../lab.ts';
-import { findFirstErrorCode, toTimelineItems } from '../views/timeline-items.ts';
+import { toTimelineItems } from '../views/timeline-items.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 const ITEMS_MAX = 5_000;
@@ -49,21 +47,11 @@ async function readTimeline(
   const items: TimelineItem[] = [];
   for (const event of history?.journal.since(sinceSeq) ?? []) {
     // A log snapshot stores idle exchanges among its events.
-    if (history?.frames.isIdleEvent(event) || isEmptyFollowerFetch(event)) continue;
+    if (history?.frames.isIdleEvent(event)) continue;
     items.push(...toTimelineItems(event, (clientId) => history?.findProcessId(clientId) ?? null));
     if (items.length >= ITEMS_MAX) return { seq: event.seq, value: items };
   }
   return { seq: lab.bus.seq, value: items };
-}
-
-/** Recognises an idle follower from the event alone, because a log snapshot may omit the requests. */
-function isEmptyFollowerFetch({ type, data }: AnyEvent): boolean {
-  return (
-    type === 'frame.exchanged' &&
-    isBrokerClientId(data.clientId) &&
-    data.fetchedBytes === 0 &&
-    findFirstErrorCode(data) === 0
-  );
 }
 
 async function readRequest(lab: Lab, input: InputOf<'requests.read'>): Promise<RequestDetailsView> {

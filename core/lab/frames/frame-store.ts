@@ -6,6 +6,7 @@ import type { CompletedExchange } from '#core/protocol/interceptor.ts';
 import { findTopicName, listTopics, type TopicNameResolver } from '#core/protocol/request-resources.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { isLabConsumer } from '../consumers/consumer-client-id.ts';
+import { findFirstErrorCode } from '../views/timeline-items.ts';
 import { isIdleExchange } from './idle-exchange.ts';
 
 const BYTES_MAX = 32 * 1024 * 1024;
@@ -81,9 +82,13 @@ export class FrameStore {
     return [...this.#active.frames.values(), ...this.#idle.frames.values()].sort((a, b) => b.frame - a.frame);
   }
 
-  /** Returns true if an event reports the completion of an idle exchange. */
+  /**
+   * Returns true if an event reports the completion of an idle exchange. An empty fetch is recognised even if it is not
+   * stored, because a log snapshot may omit the requests.
+   */
   isIdleEvent({ type, data }: AnyEvent): boolean {
-    return type === 'frame.exchanged' && this.#idle.frames.has(data.frame);
+    if (type !== 'frame.exchanged') return false;
+    return this.get(data.frame)?.isIdle ?? (data.fetchedBytes === 0 && findFirstErrorCode(data) === 0);
   }
 
   /** Discards all stored exchanges. */
