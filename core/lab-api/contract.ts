@@ -290,7 +290,7 @@ export const labContract = {
   /** Lists the clients that do not belong to the lab, in order of appearance. */
   'clients.external': query(noInput).returns<Sequenced<readonly ExternalClientView[]>>(),
 
-  'producers.list': query(noInput).returns<Sequenced<readonly ProcessView[]>>(),
+  'producers.list': query(object(sourceRef)).returns<Sequenced<readonly ProcessView[]>>(),
   /** Validates the input of `producers.start` without side effects. */
   'producers.validate': query(producerSettings).returns<ProducerValidationView>(),
   'producers.start': command(producerSettings).returns<ProcessView>(),

@@ -48,10 +48,10 @@ export class LabWindow {
     () => this.lacksTimeline,
   );
   readonly session = new LabSession(this.ticker);
-  readonly labStore = new LabStore(this.session);
   /** The view before the page was reloaded. Null in a new window. */
   readonly savedView = loadView();
   readonly source = new SourceStore(this.session, this.ticker, this.savedView?.source);
+  readonly labStore = new LabStore(this.session, this.source);
   readonly timeline = new TimelineStore(this.session, this.source);
   readonly transactions = new TransactionsStore(this.session, this.source);
   readonly logs = new LogsStore(this.session, this.source);
@@ -96,8 +96,8 @@ export class LabWindow {
     if (!isBuiltIn) return;
     const readsRun = this.area === 'scenarios' || (kind === 'run' && RUN_SOURCE_AREAS.includes(this.area));
     const run = readsRun ? this.scenarios.shown : null;
-    // These areas report on a source, so their results could be mistaken for the lesson's.
-    if (kind === 'run' && (this.area === 'doctor' || this.area === 'snapshots'))
+    // An export of the lab could be mistaken for one of the lesson's cluster.
+    if (kind === 'run' && this.area === 'snapshots')
       untrack(() => this.toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.switchedToLab' }));
     untrack(() => this.source.selectRun(run));
   }

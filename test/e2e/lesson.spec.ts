@@ -157,6 +157,9 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await expect(page.getByRole('main')).toContainText('c44-all');
 
   await ui.area('Doctor').click();
+  await expect(page.getByRole('main')).toContainText('Problems ruled out');
+  await expect(source).toContainText('Temporary cluster');
+  await ui.area('Snapshots').click();
   await expect(page.getByText(/^Switched to this lab/)).toBeVisible();
   await expect(source).toContainText('This lab');
   await ui.area('Scenarios').click();

@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
@@ -160,6 +161,19 @@ describe('a run on a temporary cluster', () => {
     const frame = lost?.frame ?? 0;
     const { summary } = await sim.settle(Promise.resolve(calls['requests.read']({ source, frame })));
     expect(summary).toMatchObject({ api: 'Produce', nodeId: 1, topics: [topic] });
+  });
+
+  test('serves its processes, and is diagnosed as it was when it ended', async () => {
+    const sim = await SimLab.start();
+    const calls = createLabHandlers(sim.lab);
+    const { runId, processes, endedAtMs } = await sim.run('failover-retry', KAFKA_4_TV2);
+    const source = toRunSourceId(runId);
+    await sim.settle(sleep(sim.lab.clock, 60_000));
+    const diagnosis = calls['doctor.diagnose']({ source, verifiesFiles: false }, {});
+    const { findings, observedAtMs } = await sim.settle(Promise.resolve(diagnosis));
+    expect(findings.map(({ code }) => code)).toContain('under-replicated');
+    expect(observedAtMs).toBeLessThanOrEqual(endedAtMs ?? 0);
+    expect((await calls['producers.list']({ source })).value.map(({ id }) => id)).toEqual(processes);
   });
 
   test.each<[string, (sim: SimLab) => Promise<unknown>]>([

@@ -9,11 +9,16 @@ import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the `doctor.*` calls. */
 export function createDoctorCalls(lab: Lab): NamespaceHandlers<'doctor'> {
-  const { clock, cluster, epochHistory } = lab;
+  const { clock } = lab;
   return {
     'doctor.diagnose': (input, control) => {
       const source = lab.getSource(input.source);
-      const live = input.source === undefined ? { cluster, epochHistory } : {};
+      const owner = lab.resolveSource(input.source);
+      const live = 'cluster' in owner && {
+        cluster: owner.cluster,
+        epochHistory: owner.epochHistory,
+        stoppedAtMs: owner === lab ? undefined : owner.journal.since(0).at(-1)?.atMs,
+      };
       const scanWorker = input.verifiesFiles ? lab.scanWorker : undefined;
       return withUserErrors(source.path, () => diagnose({ ...control, ...live, source, clock, scanWorker }));
     },

@@ -5,6 +5,7 @@ import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Lab } from '../lab.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import { validateProducer } from '../producers/validate-producer.ts';
+import type { LabContext } from '../runs/lab-context.ts';
 import { ensureTopic } from '../sandbox/sandbox-topics.ts';
 import { toConsumptionView } from '../views/consumer-views.ts';
 import { toProcessView } from '../views/transaction-views.ts';
@@ -23,7 +24,12 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     return toView(process);
   };
   return {
-    'producers.list': () => withSequence(bus, processes.all().map(toView)),
+    'producers.list': ({ source }) => {
+      const owner = lab.resolveSource(source);
+      const views =
+        'cluster' in owner ? owner.processes.all().map((each) => describeProcess(owner, each)) : [];
+      return withSequence(bus, views);
+    },
     'producers.validate': async (settings) => {
       lab.workspaces.checkAccess('sandbox', settings);
       return { ...(await validateProducer(lab, settings)), warnings: lab.workspaces.listWarnings(settings) };
@@ -88,7 +94,7 @@ async function prepareLaunch(lab: Lab, settings: ProducerSettings, workspace: Wo
   await ensureTopic(lab, settings.topic);
 }
 
-function describeProcess(lab: Lab, process: LabProcess): ProcessView {
+function describeProcess(lab: LabContext, process: LabProcess): ProcessView {
   const { metadata } = lab.cluster;
   const reported = process.reportedState;
   return {

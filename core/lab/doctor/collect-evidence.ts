@@ -44,6 +44,8 @@ export interface DiagnosisOptions extends TaskControl {
   readonly cluster?:
     | Pick<Cluster, 'bootstrap' | 'clientPlatform' | 'admin' | 'refresh' | 'failure'>
     | undefined;
+  /** Set if the cluster has stopped for good. Ages are then measured from this time. */
+  readonly stoppedAtMs?: number | undefined;
   /** The epoch bumps that the lab observed on this source. */
   readonly epochHistory?: EpochHistory | undefined;
   /** If given, verifies every batch. Otherwise only the corruption that the source has already found is reported. */
@@ -68,14 +70,15 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
   const directory = source.loadDirectory && (await task.race(source.loadDirectory()));
   const partitions = await listPartitions(context);
   // Taken before the state is read, so that a slow diagnosis does not make transactions appear older.
-  const nowMs = clock.nowMs();
+  const nowMs = context.stoppedAtMs ?? clock.nowMs();
   const state = await readTransactions(context, partitions);
   const { tls, sasl } = cluster?.clientPlatform.security ?? {};
+  const bootstrap = context.stoppedAtMs === undefined ? cluster?.bootstrap : undefined;
   const mapPaths = <T extends { readonly path: string }>(items: readonly T[]) =>
     items.map((item) => ({ ...item, path: toCommandPath(item.path) }));
   const evidence = {
     ...state,
-    target: { bootstrap: cluster?.bootstrap ?? 'localhost:9092', isSecured: Boolean(tls ?? sasl) },
+    target: { bootstrap: bootstrap ?? 'localhost:9092', isSecured: Boolean(tls ?? sasl) },
     degradedPartitions: await readDegradedPartitions(context, partitions),
     histories: await readTransactionStateHistories(context, partitions, state.transactions?.length !== 0),
     lags: await readLags(context),

@@ -56,12 +56,17 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
       // Reload on log events too, because the demo's topic moves to the sandbox when an external client writes to it.
       { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },
       { view: labStore.sandboxTopics, invalidatedBy: ['topic', 'partition', 'demo', 'scenario', 'process'] },
-      { view: labStore.processes, invalidatedBy: ['topic', 'group', 'log', 'txn', 'process', 'producer'] },
+      {
+        view: labStore.processes,
+        followsSource: true,
+        invalidatedBy: ['topic', 'group', 'log', 'txn', 'process', 'producer'],
+      },
       { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
       { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
     ],
     inspector: {
-      process: ({ process }) => withProps(source.isLive ? ProcessDetails : RecordedProcess, { id: process }),
+      process: ({ process }) =>
+        withProps(source.openedId === undefined ? ProcessDetails : RecordedProcess, { id: process }),
       rejectedWrite: (selected) => withProps(RejectedWritePanel, { selected }),
     },
     paletteGroups: () => [

@@ -7,6 +7,7 @@ import type {
 import type { OwnershipView } from '#core/lab-api/workspace.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 /** A process command that takes no arguments. */
 export type ProcessAction =
@@ -22,6 +23,7 @@ const AUTO_LANE_RECORDS = 64;
 
 /** State of the Lab area: producer processes and partition lanes, for both the demo and the sandbox. */
 export class LabStore {
+  /** The processes of the selected source. Empty for files. */
   readonly processes: LiveView<readonly ProcessView[]>;
   /** Lanes of every topic that is not internal. */
   readonly lanes: LiveView<readonly LaneView[]>;
@@ -35,11 +37,11 @@ export class LabStore {
 
   readonly #session: LabSession;
 
-  constructor(session: LabSession) {
+  constructor(session: LabSession, source: Pick<SourceStore, 'ref'>) {
     this.#session = session;
     this.processes = new LiveView<readonly ProcessView[]>(
       [],
-      async () => (await session.call('producers.list', null)).value,
+      async () => (await session.call('producers.list', source.ref)).value,
     );
     this.rejectedWithoutLane = new LiveView<readonly RejectedWriteView[]>([], () =>
       session.call('rejectedWrites.withoutLane', null),

@@ -37,7 +37,7 @@ export async function waitForProcess(
 ): Promise<ProcessView> {
   return vi.waitFor(
     async () => {
-      const view = (await client.call('producers.list', null)).value.find((process) => process.id === id);
+      const view = (await client.call('producers.list', {})).value.find((process) => process.id === id);
       if (view === undefined || !isWanted(view))
         throw new Error(`Process ${id} is still ${JSON.stringify(view)}`);
       return view;

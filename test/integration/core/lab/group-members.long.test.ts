@@ -22,7 +22,7 @@ async function setUp() {
   const run = <T>(result: T | Promise<T>) => sim.settle(Promise.resolve(result));
   const start = async (input: Partial<InputOf<'consumers.start'>> = {}) => {
     const { id } = await run(calls['consumers.start']({ ...CONSUMER, ...input }));
-    const read = async () => (await calls['producers.list'](null)).value.find((view) => view.id === id);
+    const read = async () => (await calls['producers.list']({})).value.find((view) => view.id === id);
     return {
       process: id,
       act: (action: 'kill' | 'restart' | 'commit' | 'abort') =>

@@ -43,7 +43,7 @@ it('does not record a signal sent by the lab as output of the process', async ()
 
   expect(printed).not.toHaveLength(0);
   expect(printed).not.toContain('SIGKILL: killed');
-  const [view] = (await calls['producers.list'](null)).value;
+  const [view] = (await calls['producers.list']({})).value;
   expect(view?.output.map(({ text }) => text)).toContain('SIGKILL: killed');
 });
 

@@ -90,7 +90,7 @@ describe.each<TransactionVersion>([1, 2])(
     });
 
     it('shows A fenced with the old epoch and B running', async () => {
-      const { value: processes } = await client.call('producers.list', null);
+      const { value: processes } = await client.call('producers.list', {});
       const [a, b] = processes;
       expect(a).toMatchObject({
         id: view.processes.A,

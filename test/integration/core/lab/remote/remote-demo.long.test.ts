@@ -58,5 +58,5 @@ test('attributes an abort after the deadline to the timeout', async () => {
 
   await vi.waitUntil(() => lab.epochHistory.list('service-1').length > 1, 60_000);
 
-  expect((await calls['producers.list'](null)).value[0]?.fencing?.cause).toBe('timeout');
+  expect((await calls['producers.list']({})).value[0]?.fencing?.cause).toBe('timeout');
 });

@@ -9,7 +9,7 @@ import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
 
 async function classifyAll({ calls }: SandboxLab): Promise<readonly string[]> {
   const transactions = (await calls['transactions.list']({})).value ?? [];
-  return (await calls['producers.list'](null)).value.map((process) =>
+  return (await calls['producers.list']({})).value.map((process) =>
     classifyProcess(
       process,
       transactions.find(({ processes }) => processes.includes(process.id))?.epochHistory.at(-1),
@@ -56,6 +56,6 @@ it.each([
   }));
   await expect(process.command({ kind: 'commit' })).rejects.toThrow();
   await expect.poll(() => process.state).toBe('fenced');
-  const { value } = await sandbox.calls['producers.list'](null);
+  const { value } = await sandbox.calls['producers.list']({});
   expect(value.map((view) => describeProcessState(view, String).glyph)).toEqual([glyph]);
 });
