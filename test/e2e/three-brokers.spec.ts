@@ -20,6 +20,9 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await page.setViewportSize({ width: 1366, height: 768 });
   await ui.button('3 of 3 brokers running').click();
   await expect(page.getByRole('main')).toContainText(`${lab.dataDirectory}-3-brokers`);
+  await ui.button('Reset lab').click();
+  await expect(page.getByText(`Log folder: ${lab.dataDirectory}-3-brokers`, { exact: true })).toBeVisible();
+  await ui.button('Cancel').click();
   await ui.area('Lab').click();
 
   // The demo lists its producer's requests, and not those that brokers send for its transaction.

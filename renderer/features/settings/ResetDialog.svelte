@@ -39,9 +39,7 @@
     {/if}
     <p>{text.t('reset.kept')}</p>
     {#if session.lab !== null && !session.isRemote}
-      <p>
-        {text.t('settings.logFolder')}: {session.lab.brokers.map(({ directory }) => directory).join(', ')}
-      </p>
+      <p>{text.t('settings.logFolder')}: {session.lab.logDirectory ?? session.lab.dataDirectory}</p>
     {/if}
   </div>
   {#snippet actions()}
