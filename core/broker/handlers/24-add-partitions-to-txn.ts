@@ -96,8 +96,8 @@ function addOrVerify(transaction: Transaction, context: RequestContext): TopicRe
     );
   }
   const error = services.transactions.addPartitions({
-    ...input,
     clientTransactionVersion: version < BATCHED_SINCE ? 0 : 2,
+    ...input,
   });
   return toTopicResults(topics, () => downgradeFencedError(PRODUCER_FENCED_SINCE, version, error));
 }

@@ -49,7 +49,7 @@ export class AddPartitionsToTxnManager {
     if (coordinator !== this.#nodeId) return this.#sendRequest(coordinator, request);
     const errors = verifyOnly
       ? transactions.verifyPartitions(request)
-      : forAll(transactions.addPartitions({ ...request, clientTransactionVersion: 2 }));
+      : forAll(transactions.addPartitions({ clientTransactionVersion: 2, ...request }));
     return transactions.whenCommitted(transactionalId, errors, forAll);
   }
 

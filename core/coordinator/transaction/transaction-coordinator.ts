@@ -232,7 +232,7 @@ export class TransactionCoordinator {
     const nowMs = this.#init.clock.nowMs();
     const allocate = (): number | undefined => this.#producerIds.next();
     const result = this.#run(transactionalId, 'endTxn', (entry) =>
-      decideEndTxn({ ...request, entry, nowMs, allocate }),
+      decideEndTxn({ entry, nowMs, allocate, ...request }),
     );
     const { decision, entry } = result;
     const next = decision?.kind === 'write' ? prepareComplete(decision.next, nowMs) : entry?.metadata;
