@@ -150,11 +150,12 @@ export class NodeNetwork implements Network {
     );
     return new Promise((resolve, reject) => {
       server.once('error', reject);
-      server.listen(port, host, () => {
+      server.once('listening', () => {
         // A failed accept, as with EMFILE, affects only that client. Unhandled, it would crash the process.
         server.off('error', reject).on('error', () => undefined);
         resolve({ port: getPort(server), close: () => stopListening(server) });
       });
+      startListening(server, host, port);
     });
   }
 
@@ -193,6 +194,16 @@ async function awaitOpen(
     // A host name with several addresses fails with one error for each.
     throw error instanceof AggregateError ? error.errors[0] : error;
   }
+}
+
+/**
+ * Binds a server. For the loopback address, this skips the DNS and cluster modules that `listen` loads, which take
+ * about 8 ms of the broker's start-up. `_listen2` is undocumented, but Node keeps it for compatibility.
+ */
+function startListening(server: Server, host: string, port: number): void {
+  const { _listen2: bind } = server as { _listen2?: (host: string, port: number, family: 4) => void };
+  if (host === LOOPBACK && bind !== undefined) bind.call(server, host, port, 4);
+  else server.listen(port, host);
 }
 
 function getPort(server: Server): number {

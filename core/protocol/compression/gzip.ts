@@ -3,7 +3,8 @@
  * @see Kafka's `GzipCompression`
  */
 import { promisify } from 'node:util';
-import zlib from 'node:zlib';
+import type zlib from 'node:zlib';
+import { loadNativeAddon } from '../records/native-addon.ts';
 import { CompressionError, corruptDataError, outputTooLargeError } from './compression-error.ts';
 
 const FLAGS_OFFSET = 3;
@@ -12,17 +13,26 @@ const CHUNKED_OUTPUT_BYTES_MAX = 32 * 1024 * 1024;
 /** Each output chunk takes a round trip to the thread pool. With the default of 16 KiB, these dominate on a busy machine. */
 const ASYNC_CHUNK_BYTES = 256 * 1024;
 
-const gzipAsync = promisify<Buffer, zlib.ZlibOptions, Buffer>(zlib.gzip);
-const gunzipAsync = promisify<Buffer, zlib.ZlibOptions, Buffer>(zlib.gunzip);
+/** Returns node:zlib. It is loaded on first use, because a broker does not need it to start. */
+export const getZlib = loadNativeAddon<typeof zlib>('node:zlib').get;
+
+/** Runs a node:zlib function in the thread pool. */
+export function runZlibAsync(
+  name: 'gzip' | 'gunzip' | 'zstdCompress' | 'zstdDecompress',
+  bytes: Buffer,
+  options: zlib.ZlibOptions & zlib.ZstdOptions,
+): Promise<Buffer> {
+  return promisify<Buffer, typeof options, Buffer>(getZlib()[name])(bytes, options);
+}
 
 /** Compresses with gzip. `level` is 1 to 9, or −1 for zlib's default. */
 export function compressGzip(bytes: Buffer, level = -1): Buffer {
-  return zlib.gzipSync(bytes, { level });
+  return getZlib().gzipSync(bytes, { level });
 }
 
 /** Like `compressGzip`, but runs in the thread pool. */
 export function compressGzipAsync(bytes: Buffer, level = -1): Promise<Buffer> {
-  return gzipAsync(bytes, { level });
+  return runZlibAsync('gzip', bytes, { level });
 }
 
 /**
@@ -34,7 +44,7 @@ export function decompressGzip(bytes: Buffer, maxSize: number): Buffer {
     return checkOutputSize(
       'gzip',
       maxSize,
-      zlib.gunzipSync(clearReservedFlags(bytes), outputLimitOptions(maxSize)),
+      getZlib().gunzipSync(clearReservedFlags(bytes), outputLimitOptions(maxSize)),
     );
   } catch (error) {
     throw toCompressionError('gzip', maxSize, error);
@@ -49,7 +59,7 @@ export async function decompressGzipAsync(
 ): Promise<Buffer> {
   const options = { chunkSize: ASYNC_CHUNK_BYTES, ...outputLimitOptions(maxSize, limitsMemory) };
   try {
-    return checkOutputSize('gzip', maxSize, await gunzipAsync(clearReservedFlags(bytes), options));
+    return checkOutputSize('gzip', maxSize, await runZlibAsync('gunzip', clearReservedFlags(bytes), options));
   } catch (error) {
     throw toCompressionError('gzip', maxSize, error);
   }

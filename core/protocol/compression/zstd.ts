@@ -3,24 +3,18 @@
  * since Node 22.15. Each is the other's fallback (ADR 0019). Concatenated frames are read as one stream.
  * @see Kafka's `ZstdCompression`
  */
-import { promisify } from 'node:util';
-import zlib from 'node:zlib';
+import type zlib from 'node:zlib';
 import { loadNativeAddon, type NativeAddon } from '../records/native-addon.ts';
 import { corruptDataError, outputTooLargeError } from './compression-error.ts';
-import { checkOutputSize, outputLimitOptions, toCompressionError } from './gzip.ts';
+import { checkOutputSize, getZlib, outputLimitOptions, runZlibAsync, toCompressionError } from './gzip.ts';
 
 /** Kafka's default level. */
 const DEFAULT_LEVEL = 3;
 
-/** True if this runtime supports synchronous zstd. */
-export const isZstdSync = typeof zlib.zstdDecompressSync === 'function';
-
-const zlibAsync = isZstdSync
-  ? {
-      compress: promisify<Buffer, zlib.ZstdOptions, Buffer>(zlib.zstdCompress),
-      decompress: promisify<Buffer, zlib.ZstdOptions, Buffer>(zlib.zstdDecompress),
-    }
-  : undefined;
+/** Returns whether this runtime supports synchronous zstd. */
+export function isZstdSync(): boolean {
+  return typeof getZlib().zstdDecompressSync === 'function';
+}
 
 type ZstdAddon = NativeAddon<typeof import('@mongodb-js/zstd')>;
 let addon: ZstdAddon | undefined;
@@ -32,7 +26,7 @@ function loadAddon(): ZstdAddon {
 }
 
 function levelOptions(level: number): zlib.ZstdOptions {
-  return { params: { [zlib.constants.ZSTD_c_compressionLevel]: level } };
+  return { params: { [getZlib().constants.ZSTD_c_compressionLevel]: level } };
 }
 
 /** Limits the bytes allocated for a frame that declares a false content size. */
@@ -44,7 +38,7 @@ const CHUNK_SIZE_MAX = 1048576;
  */
 function outputOptions({ declaredSize, maxOutputSize }: ZstdFrame, maxSize: number): zlib.ZstdOptions {
   const size = Math.min(declaredSize, maxOutputSize, maxSize, CHUNK_SIZE_MAX);
-  const { Z_MIN_CHUNK, Z_DEFAULT_CHUNK } = zlib.constants;
+  const { Z_MIN_CHUNK, Z_DEFAULT_CHUNK } = getZlib().constants;
   return {
     chunkSize: size === 0 ? Z_DEFAULT_CHUNK : Math.max(size + 1, Z_MIN_CHUNK),
     ...outputLimitOptions(maxSize),
@@ -53,13 +47,13 @@ function outputOptions({ declaredSize, maxOutputSize }: ZstdFrame, maxSize: numb
 
 /** Compresses with zstd. Requires `isZstdSync`. */
 export function compressZstd(bytes: Buffer, level = DEFAULT_LEVEL): Buffer {
-  return zlib.zstdCompressSync(bytes, levelOptions(level));
+  return getZlib().zstdCompressSync(bytes, levelOptions(level));
 }
 
 /** Compresses with zstd in the thread pool, on any runtime. */
 export async function compressZstdAsync(bytes: Buffer, level = DEFAULT_LEVEL): Promise<Buffer> {
-  if (!loadAddon().isAvailable && zlibAsync !== undefined)
-    return zlibAsync.compress(bytes, levelOptions(level));
+  if (!loadAddon().isAvailable && isZstdSync())
+    return runZlibAsync('zstdCompress', bytes, levelOptions(level));
   return loadAddon().get().compress(bytes, level);
 }
 
@@ -77,7 +71,7 @@ export function decompressZstd(bytes: Buffer, maxSize: number): Buffer {
         checkOutputSize(
           'zstd',
           remaining,
-          zlib.zstdDecompressSync(frame.bytes, outputOptions(frame, remaining)),
+          getZlib().zstdDecompressSync(frame.bytes, outputOptions(frame, remaining)),
         ),
       );
     } catch (error) {
@@ -95,7 +89,7 @@ export async function decompressZstdAsync(
   limitsMemory = false,
 ): Promise<Buffer> {
   const frames = splitZstdFrames(bytes);
-  if (zlibAsync === undefined) return decompressWithAddon(bytes, frames, maxSize, limitsMemory);
+  if (!isZstdSync()) return decompressWithAddon(bytes, frames, maxSize, limitsMemory);
   const parts: Buffer[] = [];
   let remaining = maxSize;
   for (const frame of frames) {
@@ -104,7 +98,8 @@ export async function decompressZstdAsync(
         checkOutputSize(
           'zstd',
           remaining,
-          await zlibAsync.decompress(
+          await runZlibAsync(
+            'zstdDecompress',
             frame.bytes,
             outputLimitOptions(remaining, limitsMemory && frames.length === 1),
           ),

@@ -4,28 +4,33 @@ import { loadNativeAddon } from './native-addon.ts';
 /** Returns an unsigned 32-bit checksum. For data that arrives in chunks, `previous` is the checksum of all earlier chunks. */
 type Checksum = (bytes: Uint8Array, previous?: number) => number;
 
+/** Shorter inputs, such as markers, are as fast in JavaScript, and do not need the addon to be loaded. */
+const ADDON_BYTES_MIN = 128;
+
 const addon = loadNativeAddon<typeof import('@node-rs/crc32')>('@node-rs/crc32');
 
 /** CRC-32 (IEEE 802.3), used by message formats v0 and v1, ZIP files and librdkafka's partitioner. */
-export const crc32: Checksum = addon.isAvailable ? addon.get().crc32 : createChecksum(0xedb88320);
+export const crc32: Checksum = createChecksum('crc32', 0xedb88320);
 
 /** CRC-32C (Castagnoli), used by record batches and producer snapshots. */
-export const crc32c: Checksum = addon.isAvailable ? addon.get().crc32c : createChecksum(0x82f63b78);
+export const crc32c: Checksum = createChecksum('crc32c', 0x82f63b78);
 
 /** Formats a checksum as `0x` and eight hexadecimal digits. */
 export function formatChecksum(checksum: number): string {
   return `0x${checksum.toString(16).padStart(8, '0')}`;
 }
 
-function createChecksum(reversedPolynomial: number): Checksum {
+function createChecksum(name: 'crc32' | 'crc32c', reversedPolynomial: number): Checksum {
   const table = Int32Array.from({ length: 256 }, (_, byte) => {
     let crc = byte;
     for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? reversedPolynomial : 0);
     return crc;
   });
   return (bytes, previous = 0) => {
+    if (bytes.length >= ADDON_BYTES_MIN && addon.isAvailable) return addon.get()[name](bytes, previous);
     let crc = ~previous;
-    for (const byte of bytes) crc = (crc >>> 8) ^ (table[(crc ^ byte) & 0xff] as number);
+    for (let i = 0; i < bytes.length; i++)
+      crc = (crc >>> 8) ^ (table[(crc ^ (bytes[i] as number)) & 0xff] as number);
     return ~crc >>> 0;
   };
 }

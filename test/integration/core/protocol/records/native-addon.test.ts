@@ -15,6 +15,12 @@ function runWithoutAddons(script: string, ...input: readonly Buffer[]): unknown 
   );
 }
 
+it('checksums continue between short chunks, computed in JavaScript, and long ones', () => {
+  const chunks = [BYTES.subarray(0, 9), BYTES.subarray(9, -9), BYTES.subarray(-9)];
+  for (const crc of [crc32, crc32c])
+    expect(chunks.reduce((previous, chunk) => crc(chunk, previous), 0)).toBe(crc(BYTES));
+});
+
 describe('when no native addon loads', () => {
   it('checksums match their check values and the addon, whole and in chunks', () => {
     const script = `import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
