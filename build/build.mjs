@@ -13,17 +13,14 @@ if (!process.argv.includes('--if-stale') || isBuildStale()) {
   const { NODE_ENTRIES, nodeConfig } = await import('./vite.node.config.mjs');
   fs.mkdirSync(path.join(ROOT, 'dist'), { recursive: true });
   await fs.promises.rm(rendererConfig.build.outDir, { recursive: true, force: true });
-  // The names of the CLI's chunks depend on the sources, so a build does not overwrite all earlier ones.
+  // The names of the CLI's chunks and code caches depend on the sources, so a build does not overwrite all earlier ones.
   for (const file of fs.readdirSync(path.join(ROOT, 'dist')))
     if (file.startsWith('cli-')) fs.unlinkSync(path.join(ROOT, 'dist', file));
   const bundled = [];
   for (const config of [rendererConfig, ...Object.keys(NODE_ENTRIES).map(nodeConfig)])
     bundled.push(...(await buildWithLicenses(config)));
   writeNotices(bundled);
-  const cli = path.join(ROOT, 'dist', 'cli.cjs');
-  const code = fs.readFileSync(cli, 'utf8');
-  if (!code.startsWith('#!')) fs.writeFileSync(cli, `#!/usr/bin/env node\n${code}`);
-  fs.chmodSync(cli, 0o755);
+  fs.chmodSync(path.join(ROOT, 'dist', 'cli.cjs'), 0o755);
   const sample = path.join(ROOT, 'dist', 'sample');
   await fs.promises.rm(sample, { recursive: true, force: true });
   await fs.promises.cp(path.join(ROOT, SAMPLE_SOURCE), sample, { recursive: true });

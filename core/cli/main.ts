@@ -5,7 +5,6 @@
  * Commands are imported lazily so that `broker` starts quickly.
  */
 
-import module from 'node:module';
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
 import { describeDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
@@ -437,8 +436,6 @@ async function reportError(error: unknown): Promise<number> {
   return EXIT_FAILED;
 }
 
-// Caches the bytecode of the commands, which load later. Available since Node 22.8.
-module.enableCompileCache?.();
 restoreWorkingDirectory();
 const fencepost = createProgram();
 /** The running command, such as `scenario run`. */

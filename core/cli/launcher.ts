@@ -1,0 +1,13 @@
+#!/usr/bin/env node
+/** Entry point of dist/cli.cjs. Runs the bundled `main.ts` with one code cache per command. */
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { CodeCache } from './code-cache.ts';
+
+const command = /^[a-z]+$/.exec(process.argv[2] ?? '')?.[0] ?? 'help';
+const cache = new CodeCache(path.dirname(fileURLToPath(import.meta.url)), command);
+// A run that fails may be a mistyped command, and has skipped most of the functions worth caching.
+process.on('exit', (status) => {
+  if (status === 0) cache.save();
+});
+cache.require('./cli-main.cjs');

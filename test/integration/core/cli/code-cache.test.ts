@@ -1,0 +1,58 @@
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+
+let directory: string;
+
+const write = (name: string, content: string) => fs.writeFileSync(path.join(directory, name), content);
+const listCacheFiles = () => fs.readdirSync(directory).filter((name) => name.endsWith('.cache'));
+const getInodes = () => listCacheFiles().map((name) => fs.statSync(path.join(directory, name)).ino);
+
+/** Runs the built launcher. Each run needs its own process, because V8 also caches scripts in memory. */
+function launch(command = 'broker'): string {
+  return execFileSync(process.execPath, [path.join(directory, 'cli.cjs'), command]).toString();
+}
+
+beforeEach(() => {
+  directory = fs.mkdtempSync(path.join(tmpdir(), 'fencepost-code-cache-'));
+  fs.copyFileSync(new URL('../../../../dist/cli.cjs', import.meta.url), path.join(directory, 'cli.cjs'));
+  write('cli-main.cjs', `exports.name = 'one'; process.stdout.write(require('./cli-chunk.cjs').describe());`);
+  write('cli-chunk.cjs', `exports.describe = () => require('./cli-main.cjs').name + ' 한글';`);
+});
+afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
+
+test('writes a cache per chunk and command, and accepts it in the next run', () => {
+  expect(launch()).toBe('one 한글');
+  const inodes = getInodes();
+  expect(inodes).toHaveLength(2);
+  expect(launch()).toBe('one 한글');
+  expect(getInodes()).toEqual(inodes);
+  launch('inspect');
+  expect(listCacheFiles()).toHaveLength(4);
+});
+
+test('runs the new code after a chunk changes without changing its length', () => {
+  launch();
+  const file = path.join(directory, 'cli-main.cjs');
+  fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace('one', 'two'));
+  expect(launch()).toBe('two 한글');
+});
+
+test('replaces a truncated cache', () => {
+  launch();
+  for (const name of listCacheFiles()) fs.truncateSync(path.join(directory, name), 40);
+  expect(launch()).toBe('one 한글');
+  for (const name of listCacheFiles())
+    expect(fs.statSync(path.join(directory, name)).size).toBeGreaterThan(40);
+});
+
+test('runs if the cache can be neither read nor written', () => {
+  launch();
+  for (const name of listCacheFiles()) {
+    fs.unlinkSync(path.join(directory, name));
+    fs.mkdirSync(path.join(directory, name));
+  }
+  expect(launch()).toBe('one 한글');
+});
