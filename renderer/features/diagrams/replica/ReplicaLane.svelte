@@ -81,7 +81,7 @@
   .lane {
     display: grid;
     grid-column: 3 / -1;
-    grid-template: 1fr [replaced] auto [epoch] auto [cell] 2.75rem [flag] auto 1fr / subgrid;
+    grid-template: 1fr [replaced] auto [epoch] auto [cell] 2.75rem [flag] auto 1fr / var(--shared-columns);
     padding-block: 1px;
   }
   .epoch {
@@ -119,6 +119,7 @@
     line-height: 1.25;
     text-align: left;
     white-space: nowrap;
+    overflow: hidden;
   }
   button b {
     max-width: 20ch;

@@ -27,7 +27,7 @@
   const { loss, rejection } = $derived(view);
   const isWide = $derived(width >= SIDES_WIDTH_PX + view.columns.length * COLUMN_WIDTH_PX);
   const columns = $derived(
-    view.columns.map(({ isGap }) => (isGap ? '1.5rem' : 'minmax(min-content, 7.5rem)')).join(' '),
+    view.columns.map(({ isGap }) => (isGap ? '1.5rem' : 'var(--column-width)')).join(' '),
   );
   /** The broker whose row has the loss notice. Without room, the notice is below the rows. */
   const noticeNodeId = $derived(isWide ? loss?.nodeId : undefined);
@@ -133,6 +133,8 @@
   /* The reversed direction keeps the end of the log in view when the columns do not fit. */
   .scroller {
     --head-width: 15.5rem;
+    --column-width: minmax(min-content, 7.5rem);
+    --shared-columns: subgrid;
     display: flex;
     flex: 1;
     flex-direction: row-reverse;
@@ -196,7 +198,7 @@
     display: grid;
     grid-auto-flow: dense;
     grid-column: 3 / -1;
-    grid-template-columns: subgrid;
+    grid-template-columns: var(--shared-columns);
     align-content: center;
     gap: 2px 0;
     padding-block: 3px;
@@ -236,6 +238,16 @@
     grid-column: 1 / -1;
     justify-self: start;
     color: var(--status-rejected);
+  }
+  /* Before Chromium 117, only fixed widths keep the columns of all rows aligned. */
+  @supports not (grid-template-columns: subgrid) {
+    .scroller {
+      --column-width: 7.5rem;
+    }
+    .row {
+      --shared-columns: var(--columns);
+      grid-template-columns: var(--head-width) var(--pad-panel) auto;
+    }
   }
   .notice {
     padding: 3px var(--pad-panel);
