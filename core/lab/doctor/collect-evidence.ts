@@ -6,6 +6,7 @@ import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { FINDING_CODES } from '#core/lab-api/views/diagnosis-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { countLag } from '../groups/count-lag.ts';
 import type { EpochHistory } from '../history/epoch-history.ts';
@@ -27,6 +28,8 @@ const HISTORY_CHECKS = ['fencing-loop', 'producer-fenced'] as const;
 const LAG_CHECKS = ['lag-without-records'] as const;
 const TRAFFIC_CHECKS = ['key-skew', 'tiny-batches'] as const;
 const FILE_CHECKS = ['corrupt-file'] as const;
+/** The checks that depend on a cluster's polled metadata, offsets or coordinator state. */
+const CLUSTER_STATE_CHECKS = FINDING_CODES.filter((code) => code !== 'corrupt-file');
 
 /** A directory without a clean shutdown marker is treated as no longer in use after this time without a write. */
 const DIRECTORY_INACTIVE_AFTER_MS = 30_000;
@@ -164,11 +167,7 @@ async function readTransactions(context: Context, partitions: Partitions) {
   if (transactions === null)
     coverage.skip(COORDINATOR_CHECKS, diagnosisMessage('diagnosis.skip.noTransactions'));
   const failure = cluster?.failure;
-  if (failure)
-    coverage.skip(
-      [...OPEN_TRANSACTION_CHECKS, 'stuck-in-prepare', ...LAG_CHECKS],
-      failure.localizable.message,
-    );
+  if (failure) coverage.skip(CLUSTER_STATE_CHECKS, failure.localizable.message);
   const open = await listOpenTransactions(context, blocked);
   const owned = new Set(transactions?.map(({ producerId }) => producerId));
   if (transactions && open.some(({ producerId }) => !owned.has(producerId)))

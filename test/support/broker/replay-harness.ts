@@ -116,9 +116,9 @@ export class ReplayHarness implements Network, BrokerUnderTest {
     await this.settle(broker.stop());
   }
 
-  /** Shuts the broker down cleanly and restarts it on the same directory. */
+  /** Shuts the broker down cleanly, if it is running, and restarts it on the same directory. */
   async restart(): Promise<void> {
-    await this.stop();
+    if (this.#broker !== undefined) await this.stop();
     await this.#boot();
   }
 

@@ -11,7 +11,7 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import type { KafkaError } from '#core/protocol/kafka-error.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import { describeFailure } from '../../describe-failure.ts';
 import { ADMIN_CLIENT_ID } from '../../lab-clients.ts';
@@ -58,6 +58,8 @@ export class RemoteCluster implements Cluster {
   readonly #closing = new AbortController();
   #state = INITIAL_STATE;
   #failure: LabFailure | null = null;
+  /** Set while no broker returns metadata: the latest error, and the monotonic time of the first. */
+  #outage: { readonly error: KafkaError; readonly sinceMs: number } | undefined;
   /** The serialised state and failure of the last `cluster.refreshed` event. */
   #published = '';
   #isWritable = false;
@@ -112,7 +114,7 @@ export class RemoteCluster implements Cluster {
     this.fetcher = createLogFetcher(this.#reader);
     this.admin = createRemoteAdmin(this.#adminClient, this);
     this.logs = {
-      ...createRemoteLogs(this.#reader, getState),
+      ...createRemoteLogs(this.#reader, getState, () => this.#getLongOutage()),
       path: bootstrap,
       signal: this.#closing.signal,
     };
@@ -151,6 +153,11 @@ export class RemoteCluster implements Cluster {
     await this.#adminClient.close();
   }
 
+  #getLongOutage(): KafkaError | undefined {
+    const nowMs = this.clientPlatform.clock.monotonicMs();
+    return this.#outage && nowMs - this.#outage.sinceMs >= RETRY_TIMEOUT_MS ? this.#outage.error : undefined;
+  }
+
   async #poll(): Promise<void> {
     const { clock } = this.clientPlatform;
     const startedMs = clock.monotonicMs();
@@ -160,9 +167,11 @@ export class RemoteCluster implements Cluster {
       const { state, errors } = await pollCluster(this.#poller, previous);
       const outage = errors.find(isOutage);
       this.#state = state;
+      this.#outage = undefined;
       this.#failure = outage === undefined ? null : describeFailure(outage);
     } catch (error) {
       this.#failure = describeFailure(error);
+      if (error instanceof KafkaError) this.#outage = { error, sinceMs: this.#outage?.sinceMs ?? startedMs };
     }
     if (this.#bus === undefined || this.#closing.signal.aborted) return;
     const { readOnlyMs, writableMs, maxMs, durationFactor } = POLL_PAUSE;

@@ -1,16 +1,22 @@
 import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AdminDriver } from '#core/client/admin/admin-driver.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
+import type { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { ClusterLogs } from '../../logs/log-source.ts';
 import type { RemoteState } from './cluster-state.ts';
 import { toPartitionView } from './poll-partitions.ts';
-import { createNoPartitionError } from './remote-errors.ts';
+import { createNoPartitionError, toReadError } from './remote-errors.ts';
 import { createRemoteReader } from './remote-partition-reader.ts';
 
-/** Creates the log source of a remote cluster. Partitions are listed from its last known state, and read with `driver`. */
+/**
+ * Creates the log source of a remote cluster. Partitions are listed from its last known state, and read with `driver`.
+ * @param getLongOutage Returns an error if the cluster has been down for longer than a read retries. Opening a partition then
+ * fails at once, so that a search does not wait for each partition in turn.
+ */
 export function createRemoteLogs(
   driver: AdminDriver,
   getState: () => RemoteState,
+  getLongOutage: () => KafkaError | undefined,
 ): Omit<ClusterLogs, 'path'> {
   const describePartition = (partition: TopicPartition): PartitionView => {
     const { topics, partitions } = getState();
@@ -22,7 +28,11 @@ export function createRemoteLogs(
   };
   return {
     describePartition,
-    openPartition: async (partition) => createRemoteReader(driver, describePartition(partition)),
+    async openPartition(partition) {
+      const outage = getLongOutage();
+      if (outage !== undefined) throw toReadError(outage, partition);
+      return createRemoteReader(driver, describePartition(partition));
+    },
     listPartitions: async () =>
       [...getState().topics.values()]
         .flatMap(({ partitions }) => partitions.map(describePartition))

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { diagnose } from '#core/lab/doctor/diagnose.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { readTransactionRecords } from '#core/lab/views/transaction-records.ts';
+import { FINDING_CODES } from '#core/lab-api/views/diagnosis-views.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ReplayHarness } from '../../../../support/broker/replay-harness.ts';
@@ -104,6 +106,27 @@ test('keeps the last state while the broker is down, and completes a read when i
   );
   controller.abort();
   await expect(cancelled).rejects.toThrow(TaskCancelledError);
+});
+
+test('rejects reads at once during a long outage, until the cluster responds', async () => {
+  const { harness, remote } = await startWithOpenTransaction();
+  await harness.stop();
+  await harness.advance(10_000);
+  await expect(remote.logs.openPartition(T0)).resolves.toBeDefined();
+  await harness.advance(25_000);
+  await expect(remote.logs.openPartition(T0)).rejects.toThrow(/Cannot read t-0: Cannot connect/);
+  await harness.restart();
+  await harness.settle(remote.refresh());
+  await expect(remote.logs.openPartition(T0)).resolves.toBeDefined();
+});
+
+test('rules out no problem on a cluster that is down', async () => {
+  const { harness, remote } = await startWithOpenTransaction();
+  await harness.stop();
+  const { skipped } = await harness.settle(
+    diagnose({ source: toLogSource(remote), cluster: remote, clock: harness.clock }),
+  );
+  expect(new Set(skipped.flatMap(({ codes }) => codes))).toEqual(new Set(FINDING_CODES));
 });
 
 test('changes the cluster only once it is writable', async () => {
