@@ -25,7 +25,7 @@ const ROW_GAP = 6;
 const COLUMN_GAP = 16;
 const NODE_WIDTH_MIN = 124;
 const VERTICAL_PADDING = 6;
-const PHASE_GAP = 22;
+const PHASE_LABEL_HEIGHT = 20;
 
 export interface TraceBox {
   readonly node: TraceNode;
@@ -75,10 +75,9 @@ export function layoutTrace(
   let y = VERTICAL_PADDING;
   for (const node of nodes) {
     if (!seen.has(node.phase)) {
-      if (seen.size > 0) y += PHASE_GAP;
-      phases.push({ phase: node.phase, y: y - (seen.size > 0 ? PHASE_GAP / 2 : 0) });
+      phases.push({ phase: node.phase, y });
       seen.add(node.phase);
-      if (phases.length === 1) y += PHASE_GAP / 2;
+      y += PHASE_LABEL_HEIGHT;
     }
     const x = columns[TRACE_COLUMNS.indexOf(node.column)]?.x ?? 0;
     const lineCount = Math.max(

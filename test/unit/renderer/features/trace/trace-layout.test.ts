@@ -88,6 +88,12 @@ describe('the trace layout', () => {
     ]);
   });
 
+  it('leaves room for the label of a phase above its first node', () => {
+    const { phases, boxes } = layoutTrace(NODES, 1000, getText);
+    for (const { phase, y } of phases)
+      expect(boxes.find(({ node }) => node.phase === phase)?.y).toBeGreaterThanOrEqual(y + 18);
+  });
+
   it('relates a node only to its transitive causes and effects', () => {
     expect([...findRelatedNodes(NODES, 'batch')].sort()).toEqual(['batch', 'call', 'frame', 'marker']);
     expect(findRelatedNodes(NODES, null).size).toBe(0);
