@@ -45,7 +45,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.lso.young':
     'It has been open for only {age}, which is normal; read_committed consumers continue when it ends.',
   'diagnosis.lso.stored':
-    'It had been open for {age} at the last write, and read_committed consumers cannot read past it until it commits, aborts or times out.',
+    'It had been open for {age} at the end of the recorded data, and read_committed consumers cannot read past it until it commits, aborts or times out.',
   'diagnosis.hanging':
     '{producer} has an open transaction in {partition} since offset {firstOffset}, but its coordinator is in state {state} and does not list this partition.',
   'diagnosis.hanging.noOwner':

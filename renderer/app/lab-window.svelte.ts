@@ -123,6 +123,14 @@ export class LabWindow {
     return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
   });
 
+  /**
+   * The origin for the timestamps of records and transactions. On a remote cluster they are shown as dates, which can be
+   * matched with an application's own logs.
+   */
+  get timestampOriginMs(): number {
+    return this.source.kind === 'remote' ? Number.POSITIVE_INFINITY : this.runStartMs;
+  }
+
   /** The bootstrap address of the selected cluster, or a placeholder for files. */
   get bootstrap(): string {
     return (this.source.isLive && this.session.lab?.bootstrap) || 'localhost:9092';

@@ -52,7 +52,7 @@
 <style>
   dl {
     display: grid;
-    grid-template-columns: minmax(92px, max-content) minmax(0, 1fr);
+    grid-template-columns: minmax(92px, max-content) minmax(96px, 1fr);
     gap: 5px 12px;
     font-size: var(--fs-base);
   }
@@ -62,6 +62,7 @@
   }
   dt {
     color: var(--text-3);
+    overflow-wrap: anywhere;
   }
   dd {
     position: relative;

@@ -18,7 +18,7 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   await new SourceMenu(page).choose('Connect to a remote cluster');
   await dialog.getByLabel('bootstrap.servers').fill(bootstrap);
   await dialog.getByLabel('bootstrap.servers').press('Enter');
-  await expect(page.getByRole('switch', { name: 'Allow writing' })).toBeVisible();
+  await expect(page.getByRole('switch', { name: 'Enable writing' })).toBeVisible();
   await ui.area('Lab').click();
   await ui.button('Enable writing…').click();
   await expectNoViolations(page, 'confirmation');

@@ -1,18 +1,26 @@
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import kafkajs from 'kafkajs';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-test('browses, traces and exports the logs of a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
-  const [ui, sources] = [new LabPage(page), new SourceMenu(page)];
-  await ui.open(lab.url);
-  await ui.playDemo();
+/** Connects the window to the lab's own broker as a remote cluster, and returns its address. */
+async function connect(page: Page): Promise<string> {
+  const sources = new SourceMenu(page);
   const bootstrap = (await page.getByRole('banner').getByText(/:\d+$/).textContent()) ?? '';
   await sources.choose('Connect to a remote cluster');
   await page.getByRole('dialog').getByLabel('bootstrap.servers').fill(bootstrap);
   await page.keyboard.press('Enter');
   await expect(sources.selected(bootstrap)).toBeVisible();
+  return bootstrap;
+}
+
+test('browses, traces and exports the logs of a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.playDemo();
+  await connect(page);
 
   await ui.area('Logs').click();
   const aborted = page.getByRole('row', { name: /aborted/ }).first();
@@ -30,4 +38,40 @@ test('browses, traces and exports the logs of a remote cluster', { tag: '@long' 
   await page.getByRole('button', { name: 'Export snapshot' }).click();
   await expect(page.getByText(/^Saved \S+\.fence \(/)).toBeVisible();
   await expect(page.getByText(/no transaction ended while/)).toBeVisible();
+});
+
+test('follows what another application does on a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  const kafka = new kafkajs.Kafka({ brokers: [await connect(page)], logLevel: kafkajs.logLevel.NOTHING });
+  const [admin, producer] = [kafka.admin(), kafka.producer({ transactionalId: 'checkout' })];
+  const topic = 'com.example.checkout.inventory-reservations.dead-letters';
+  await Promise.all([admin.connect(), producer.connect()]);
+  await ui.area('Snapshots').click();
+  await expect(page.getByText('Kafka log files: 2 partitions')).toBeVisible();
+  await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
+  await (await producer.transaction()).send({ topic, messages: [{ key: 'stuck', value: '' }] });
+
+  await test.step('the export contents include a new topic', async () => {
+    await expect.soft(page.getByText(/Kafka log files: [34] partitions/)).toBeVisible();
+  });
+
+  await test.step('times are dates, not durations since the window connected', async () => {
+    await ui.area('Transactions').click();
+    await expect.soft(ui.inspector).toContainText(/start time\s*\d{4}-/);
+    await expect.soft(page.getByRole('row', { name: /\d{4}-\d\d-.* checkout Ongoing/ })).toBeVisible();
+  });
+
+  await test.step('the records of a deleted topic leave the screen', async () => {
+    await ui.area('Logs').click();
+    await page.getByRole('button', { name: `${topic}-0`, exact: true }).click();
+    await expect(ui.inspector).toContainText('stuck');
+    await admin.deleteTopics({ topics: [topic] });
+    await expect.soft(page.getByText(`${topic}-0 was not found`)).toBeVisible();
+    await expect.soft(ui.inspector).not.toContainText('stuck');
+    await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
+    await expect(page.getByText('This log is empty')).toBeVisible();
+    await expect(page.getByText('Select a batch to see its bytes.')).toBeVisible();
+  });
+  await Promise.all([admin.disconnect(), producer.disconnect()]);
 });

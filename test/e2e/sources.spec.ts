@@ -74,7 +74,7 @@ test('the connection dialog cancels, reports errors and saves no secret in a bro
   await address.press('Enter');
   await expect(sources.selected(bootstrap)).toBeVisible();
   expect(reloads).toBe(1);
-  await expect(page.getByRole('switch', { name: 'Allow writing' })).not.toBeChecked();
+  await expect(page.getByRole('switch', { name: 'Enable writing' })).not.toBeChecked();
   const stored = fs.readFileSync(`${lab.dataDirectory}/fencepost-lab.json`, 'utf8');
   expect(stored).toContain('staging');
   expect(stored + (await page.evaluate(() => JSON.stringify([localStorage, history.state])))).not.toContain(

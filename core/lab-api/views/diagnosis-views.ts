@@ -82,8 +82,8 @@ export type SkippedChecks = { readonly codes: readonly FindingCode[]; readonly r
 /** The findings of all checks, most urgent first. */
 export type DiagnosisView = {
   /**
-   * The reference time for durations: the current time for a cluster, or the time of the last write for files. Null if
-   * unknown.
+   * The reference time for durations: the current time for a cluster, or the end of the recorded data for files. Null
+   * if unknown.
    */
   readonly observedAtMs: number | null;
   /** True for a cluster, false for files. */

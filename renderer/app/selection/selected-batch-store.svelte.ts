@@ -120,6 +120,11 @@ export class SelectedBatchStore {
     this.#missing = null;
   }
 
+  /** Discards the batch if it belongs to a deleted topic. */
+  forgetTopic(topic: string): void {
+    if (this.#cached?.topic === topic) this.#cached = null;
+  }
+
   #findBatch(ref: BatchRef): BatchView | null {
     const lane: LaneView | undefined = this.#labStore.lanes.value.find(
       (candidate) => this.#source.isLive && isSamePartition(candidate, ref),

@@ -125,7 +125,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'writes.creates':
     '데모와 자유 실습은 토픽, 그룹, transactional.id를 만들며, 이름에는 기본적으로 “{prefix}” 접두사가 붙습니다. 토픽에는 클러스터의 기본 복제 팩터를 적용합니다.',
   'writes.deletes':
-    'Fencepost는 자신이 만든 토픽만 삭제합니다. 데모 토픽은 연결을 끊을 때 삭제하고, 자유 실습 토픽은 사용자가 삭제하거나 실습을 초기화할 때까지 남습니다.',
+    'Fencepost는 자신이 만든 토픽만 삭제합니다. 데모 토픽은 쓰기 허용을 끄거나 연결을 끊을 때 삭제하고, 자유 실습 토픽은 사용자가 삭제하거나 실습을 초기화할 때까지 남습니다.',
   'writes.warns':
     '다른 애플리케이션의 토픽에 쓰거나, 프로듀서를 펜싱하거나, 트랜잭션을 중단할 때는 먼저 사용자에게 확인을 요청합니다.',
   'writes.confirm': '쓰기 허용',

@@ -80,6 +80,13 @@
       <BytesPanel {partition} />
     {:else if logs.standaloneFile}
       <StandaloneFilePanel name={logs.standaloneFile} />
+    {:else if logs.open !== null && logs.partitions.value.length > 0}
+      <Panel title={text.t('logs.records')} isFilled>
+        <EmptyState
+          title={text.t('logs.partitionGone', { partition: partitionName(logs.open) })}
+          text={text.t('logs.partitionGone.body')}
+        />
+      </Panel>
     {:else}
       <Panel title={text.t('logs.records')} isFilled isLoading={!logs.partitions.isLoaded}>
         <EmptyState

@@ -48,7 +48,7 @@ export const logsEn = {
   'search.open': 'Open record',
   'search.cancelled': 'The search was cancelled.',
   'search.count':
-    '{count, plural, =0 {No record contains} one {# record contains} other {# records contain}} “{text}”.',
+    '{count, plural, =0 {No match was found for} one {# record contains} other {# records contain}} “{text}”.',
   'search.truncated':
     'Showing the first {count, number} records that contain “{text}”. Use a more specific search or choose a topic.',
   'search.incomplete':
@@ -59,6 +59,8 @@ export const logsEn = {
   'logs.empty.body': 'Send records to this partition from a producer in the sandbox.',
   'logs.noPartition': 'No partition yet',
   'logs.noPartition.body': 'Run the demo, or add a producer in the sandbox.',
+  'logs.partitionGone': '{partition} was not found',
+  'logs.partitionGone.body': 'Its topic may have been deleted. Select another partition.',
   'logs.lsoLine': 'read_committed consumers read only offsets below the LSO',
   'logs.order': 'Reverse order',
   'logs.coordinatorEpoch': 'coordinator epoch {epoch}',

@@ -43,11 +43,22 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
     if (lane !== undefined) void labWindow.openTable(lane);
   }
 
+  function forgetTopic(topic: string): void {
+    selection.removeWhere((selected) => 'topic' in selected && selected.topic === topic);
+    inspected.forgetTopic(topic);
+    if (labWindow.area === 'logs') void logs.forgetTopic(topic);
+    else if (logs.open?.topic === topic) logs.clear();
+  }
+
   return {
     area: { id: 'logs', icon: Logs, screen: { component: LogsScreen } },
     views: [{ view: logs.partitions, followsSource: true, invalidatedBy: ['log', 'topic'] }],
     onSourceChanged() {
       for (const store of [logs, offsetSummary, inspected, search]) store.clear();
+    },
+    onEvents({ events }) {
+      for (const { type, data } of events)
+        if (type === 'topic.deleted' && source.isLive) forgetTopic(data.topic);
     },
     inspector: { batch: (selected) => withProps(BatchDetails, { selected }) },
     paletteGroups: () => [

@@ -56,6 +56,8 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.empty.body': '자유 실습에서 프로듀서로 레코드를 보내 보세요.',
   'logs.noPartition': '아직 파티션이 없습니다',
   'logs.noPartition.body': '데모를 실행하거나 자유 실습에서 프로듀서를 추가하세요.',
+  'logs.partitionGone': '{partition} 파티션을 찾을 수 없습니다',
+  'logs.partitionGone.body': '토픽이 삭제되었을 수 있습니다. 다른 파티션을 선택하세요.',
   'logs.lsoLine': 'read_committed 컨슈머는 LSO보다 작은 오프셋만 읽습니다',
   'logs.order': '역순 정렬',
   'logs.coordinatorEpoch': '코디네이터 에포크 {epoch}',

@@ -191,6 +191,13 @@ export class LogsStore {
     void this.#show(null);
   }
 
+  /** Discards the rows and bytes of a deleted topic. Its partition stays open, because the topic may be created again. */
+  async forgetTopic(topic: string): Promise<void> {
+    if (this.open?.topic !== topic) return;
+    await this.partitions.reload();
+    if (this.open?.topic === topic) await this.#show(this.open);
+  }
+
   /** Returns the arguments that identify a partition of the selected source in a call. */
   toSourcePartition({ topic, partition }: TopicPartition) {
     return { ...this.#source.ref, topic, partition };

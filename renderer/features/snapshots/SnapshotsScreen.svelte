@@ -17,7 +17,7 @@
   import { isTimeRangeInvalid } from './export/time-range.ts';
 
   const labWindow = useLabWindow();
-  const { snapshots, opener, layout, scenarios, session, source } = labWindow;
+  const { snapshots, opener, layout, logs, scenarios, session, source } = labWindow;
   const text = useText();
   const isDiskFull = $derived(
     snapshots.plan.value?.checks.some(({ check }) => check === 'diskSpaceInsufficient') ?? false,
@@ -27,7 +27,11 @@
     return source.view?.kind === 'file' || source.view?.partitionCount === 0 ? 'source.cannotExport' : null;
   });
 
+  const partitionCount = $derived(logs.partitions.value.length);
+
   $effect(() => {
+    // Reading the count reloads the plan when a topic is created or deleted.
+    void partitionCount;
     if (whyUnavailable === null) untrack(() => void snapshots.plan.reload());
   });
 </script>

@@ -103,7 +103,7 @@ export const snapshotsEn = {
   'snapshots.choose': 'choose a source',
   'snapshots.compareNone': 'Compare two snapshots',
   'snapshots.compareNone.body':
-    'Open a snapshot or a log directory, then compare it with the running lab or another snapshot.',
+    '{isRemote, select, true {To compare a remote cluster over time, export two snapshots and open both.} other {Open a snapshot or a log directory, then compare it with the running lab or another snapshot.}}',
   'snapshots.compareFailed': 'The comparison failed',
   'snapshots.unknownCluster':
     'These logs may be from different clusters: at least one side has no meta.properties.',

@@ -100,7 +100,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.choose': '소스 선택',
   'snapshots.compareNone': '두 스냅샷 비교',
   'snapshots.compareNone.body':
-    '로그 스냅샷이나 로그 디렉터리를 열고, 실행 중인 실습 환경이나 다른 스냅샷과 비교하세요.',
+    '{isRemote, select, true {원격 클러스터의 변화를 비교하려면 스냅샷을 두 번 내보낸 뒤 둘 다 여세요.} other {로그 스냅샷이나 로그 디렉터리를 열고, 실행 중인 실습 환경이나 다른 스냅샷과 비교하세요.}}',
   'snapshots.compareFailed': '로그를 비교하지 못했습니다',
   'snapshots.unknownCluster':
     '같은 클러스터의 로그인지 알 수 없습니다. 적어도 한쪽에 meta.properties가 없습니다.',

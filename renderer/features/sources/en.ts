@@ -34,7 +34,7 @@ export const sourcesEn = {
   'source.disconnect': 'Disconnect from {name}',
   'source.readOnly': 'read-only',
   'source.writable': 'writable',
-  'source.allowWriting': 'Allow writing',
+  'source.allowWriting': 'Enable writing',
   'source.cleaningUp': 'Stopping the lab’s clients…',
   'source.stale': 'refresh failed',
   'source.asOf': 'data as of {time}',
@@ -62,7 +62,7 @@ export const sourcesEn = {
   'connect.title': 'Connect to a remote cluster',
   'connect.hint': 'Connect with bootstrap.servers or client.properties',
   'connect.body':
-    'The connection is read-only until you allow writing. It creates no topics and commits no offsets.',
+    'The connection is read-only until you enable writing. It creates no topics and commits no offsets.',
   'connect.saved': 'Saved connections',
   'connect.new': 'New connection',
   'connect.remove': 'Delete',

@@ -64,7 +64,7 @@
   /** Formats a node's time relative to the run, or as a date for other sources and earlier events. */
   function formatTime({ atMs }: TraceNode): string {
     if (atMs === null) return '';
-    const formatted = formatRelativeTime(atMs, labWindow.runStartMs);
+    const formatted = formatRelativeTime(atMs, labWindow.timestampOriginMs);
     return formatted.replace(' ', '\n');
   }
 

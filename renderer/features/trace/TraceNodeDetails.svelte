@@ -34,7 +34,7 @@
   const causes = $derived((node?.causes ?? []).flatMap((cause) => trace.find(cause) ?? []));
 
   const formatTime = (ms: number | null) =>
-    ms === null ? null : formatRelativeTime(ms, labWindow.runStartMs);
+    ms === null ? null : formatRelativeTime(ms, labWindow.timestampOriginMs);
 
   function formatBytesLabel(item: TraceBytesRef): string {
     if (item.kind === 'frame') return text.t('traceView.bytes.frame', { frame: item.frame, side: item.side });

@@ -25,7 +25,7 @@
   );
 
   /** Records from before the run show a full date, which needs a wider column. */
-  const hasDates = $derived(rows.some(({ timestampMs }) => timestampMs < labWindow.runStartMs));
+  const hasDates = $derived(rows.some(({ timestampMs }) => timestampMs < labWindow.timestampOriginMs));
 
   function formatVersion({ version, value }: TransactionRecordView): string {
     if (value === null) return '';
@@ -46,7 +46,7 @@
     createNumberColumn(text.t('logs.col.offset'), (record) => record.offset, { width: '64px' }),
     createMonoColumn(
       text.t('inspector.time'),
-      (record) => formatRelativeTime(record.timestampMs, labWindow.runStartMs),
+      (record) => formatRelativeTime(record.timestampMs, labWindow.timestampOriginMs),
       { isDim: true, width: hasDates ? '188px' : '92px' },
     ),
     createMonoColumn(text.t('logs.col.key'), (record) => record.transactionalId),

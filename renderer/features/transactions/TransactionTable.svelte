@@ -18,7 +18,7 @@
 
   const { list }: Props = $props();
   const labWindow = useLabWindow();
-  const { labStore, logs, selection, source } = labWindow;
+  const { labStore, logs, selection, session, source } = labWindow;
   const text = useText();
 
   const rows = $derived([
@@ -65,7 +65,9 @@
       text.t('inspector.partitions'),
       (transaction) => transaction.partitions.join(', ') || '–',
     ),
-    ...(source.isLive ? [createMonoColumn(text.t('inspector.producer'), formatProducers)] : []),
+    ...(source.isLive && !session.isReadOnly
+      ? [createMonoColumn(text.t('inspector.producer'), formatProducers)]
+      : []),
     {
       title: text.t('transactions.col.note'),
       text: (transaction) =>

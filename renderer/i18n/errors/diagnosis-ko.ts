@@ -46,7 +46,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.lso.young':
     '열린 지 {age}밖에 되지 않아 정상 범위이며, 트랜잭션이 끝나면 read_committed 컨슈머가 이어서 읽습니다.',
   'diagnosis.lso.stored':
-    '마지막 기록 시점까지 {age} 동안 열려 있었으며, 커밋, 중단 또는 타임아웃으로 끝날 때까지 read_committed 컨슈머는 그 뒤를 읽지 못합니다.',
+    '기록된 데이터가 끝나는 시점까지 {age} 동안 열려 있었으며, 커밋, 중단 또는 타임아웃으로 끝날 때까지 read_committed 컨슈머는 그 뒤를 읽지 못합니다.',
   'diagnosis.hanging':
     '{producer}의 트랜잭션이 {partition}의 오프셋 {firstOffset}부터 열려 있지만, 코디네이터는 {state} 상태이고 이 파티션을 추적하지 않습니다.',
   'diagnosis.hanging.noOwner':

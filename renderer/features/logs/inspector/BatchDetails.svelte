@@ -43,8 +43,7 @@
   const markerOffset = $derived(batch?.marker ? batch.baseOffset : (batch?.markerOffset ?? null));
   const producerProcess = $derived(batch?.process == null ? null : labStore.findProcess(batch.process));
   /** Formats a time relative to the run, or as a date for other sources and earlier records. */
-  const formatTime = (ms: number) =>
-    formatRelativeTime(ms, labWindow.source.kind === 'remote' ? Infinity : labWindow.runStartMs);
+  const formatTime = (ms: number) => formatRelativeTime(ms, labWindow.timestampOriginMs);
   /** Maximum number of records listed around the selected one. */
   const LISTED_RECORDS_MAX = 60;
   const listedRecords = $derived.by(() => {

@@ -86,7 +86,10 @@
       onClose={() => snapshots.comparing.clearResult()}
     />
   {:else if view === null}
-    <EmptyState title={text.t('snapshots.compareNone')} text={text.t('snapshots.compareNone.body')} />
+    <EmptyState
+      title={text.t('snapshots.compareNone')}
+      text={text.t('snapshots.compareNone.body', { isRemote: String(session.isRemote) })}
+    />
   {:else}
     <p class="padded">
       {#if view.cluster === 'different'}

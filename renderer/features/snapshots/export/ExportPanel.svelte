@@ -20,10 +20,12 @@
   const plan = $derived(snapshots.plan.value);
   const run = $derived(scenarios.exportableRun);
   const exportedFile = $derived(snapshots.exportedFile);
+  /** A selected topic stays listed after it is deleted, so that it can be deselected. */
   const topics = $derived([
-    ...new Set(
-      logs.partitions.value.filter((partition) => !partition.isInternal).map((partition) => partition.topic),
-    ),
+    ...new Set([
+      ...logs.partitions.value.filter(({ isInternal }) => !isInternal).map(({ topic }) => topic),
+      ...snapshots.topics,
+    ]),
   ]);
   const ids = $derived(transactions.list.value.map(({ transactionalId }) => transactionalId));
 

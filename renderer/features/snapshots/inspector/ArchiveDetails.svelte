@@ -75,7 +75,7 @@
       rows={archive.partitions.map((partition) =>
         createMonoRow(
           partitionName(partition),
-          `LSO ${partition.lastStableOffset}  LEO ${partition.logEndOffset}`,
+          `LSO\u00a0${partition.lastStableOffset}  LEO\u00a0${partition.logEndOffset}`,
         ),
       )}
     />

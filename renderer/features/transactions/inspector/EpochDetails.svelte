@@ -59,7 +59,7 @@
           onOpen: () => selection.select({ kind: 'transaction', transactionalId: selected.transactionalId }),
         }),
         createProducerRow(entry.producerId, entry.epoch, text),
-        createTimeRow(entry.atMs, labWindow.runStartMs, text),
+        createTimeRow(entry.atMs, labWindow.timestampOriginMs, text),
         createMonoRow(
           text.t('inspector.epoch.heldBy'),
           entry.holders.map(toProcessLabel).join(', ') || text.t('word.none'),

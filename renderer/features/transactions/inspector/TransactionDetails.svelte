@@ -77,13 +77,13 @@
           text.t('inspector.started'),
           transaction.startedAtMs < 0
             ? text.t('word.none')
-            : formatRelativeTime(transaction.startedAtMs, labWindow.runStartMs),
+            : formatRelativeTime(transaction.startedAtMs, labWindow.timestampOriginMs),
         ),
         createMonoRow(
           text.t('inspector.transaction.updatedAt'),
           ifKnown(
             transaction.lastUpdateMs,
-            formatRelativeTime(transaction.lastUpdateMs, labWindow.runStartMs),
+            formatRelativeTime(transaction.lastUpdateMs, labWindow.timestampOriginMs),
           ),
         ),
         createMonoRow(
