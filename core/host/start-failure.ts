@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import path from 'node:path';
 import { describeDiskError, findDiskError } from '#core/base/disk-error.ts';
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
@@ -87,7 +88,8 @@ function findSocketOwner(socket: string): PortOwner | undefined {
       const hasSocket = readdirSync(`/proc/${pid}/fd`).some(
         (fd) => readlinkSync(`/proc/${pid}/fd/${fd}`) === socket,
       );
-      if (hasSocket) return { pid: Number(pid), name: readFileSync(`/proc/${pid}/comm`, 'utf8').trim() };
+      // /proc/PID/comm is the main thread's name, which is "MainThread" in Node 24.
+      if (hasSocket) return { pid: Number(pid), name: path.basename(readlinkSync(`/proc/${pid}/exe`)) };
     } catch {
       // The process belongs to another user or has just exited.
     }

@@ -1,4 +1,5 @@
 import { createServer } from 'node:net';
+import path from 'node:path';
 import { expect, it } from 'vitest';
 import { findPortOwner, formatStartFailure } from '#core/host/start-failure.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
@@ -8,7 +9,7 @@ it('identifies the process that listens on a port', async (context) => {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as { readonly port: number };
-  expect(findPortOwner(port)?.pid).toBe(process.pid);
+  expect(findPortOwner(port)).toEqual({ pid: process.pid, name: path.basename(process.execPath) });
   const taken = Object.assign(new Error('listen EADDRINUSE'), { code: 'EADDRINUSE' });
   expect(formatStartFailure(taken, { port })).toMatch(
     new RegExp(
