@@ -30,11 +30,11 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.offline-partition.advice':
     'Clients cannot use these partitions, so start the broker that was their last leader; electing a replica from outside the ISR can lose acknowledged records.',
   'diagnosis.below-min-isr':
-    '{topic} has partitions with fewer in-sync replicas than min.insync.replicas={minIsr} (partitions: {count}; brokers outside the ISR: {brokers}).',
+    '{topic} has partitions with fewer in-sync replicas than min.insync.replicas={minIsr} (partitions: {count}; broker IDs outside the ISR: {brokers}).',
   'diagnosis.below-min-isr.advice':
     'Writes with acks=all fail with NOT_ENOUGH_REPLICAS until enough replicas catch up, so start or repair these brokers.',
   'diagnosis.under-replicated':
-    '{topic} has out-of-sync replicas (partitions: {count}; brokers outside the ISR: {brokers}).',
+    '{topic} has out-of-sync replicas (partitions: {count}; broker IDs outside the ISR: {brokers}).',
   'diagnosis.under-replicated.advice':
     'New records have fewer copies than the replication factor, so check whether these brokers are down, slow or still catching up.',
 

@@ -31,11 +31,11 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.offline-partition.advice':
     '클라이언트가 읽거나 쓸 수 없으므로 마지막 리더였던 브로커를 시작하세요. ISR 밖의 레플리카를 리더로 선출하면 ACK를 받은 레코드도 유실될 수 있습니다.',
   'diagnosis.below-min-isr':
-    '{topic} 토픽의 파티션 {count}개에서 ISR 크기가 min.insync.replicas={minIsr}보다 작습니다(ISR에서 빠진 브로커: {brokers}).',
+    '{topic} 토픽의 파티션 {count}개에서 ISR 크기가 min.insync.replicas={minIsr}보다 작습니다(ISR에서 빠진 브로커 ID: {brokers}).',
   'diagnosis.below-min-isr.advice':
     '레플리카가 충분히 따라잡을 때까지 acks=all 쓰기가 NOT_ENOUGH_REPLICAS로 실패하므로 해당 브로커를 시작하거나 복구하세요.',
   'diagnosis.under-replicated':
-    '{topic} 토픽의 파티션 {count}개에 동기화되지 않은 레플리카가 있습니다(ISR에서 빠진 브로커: {brokers}).',
+    '{topic} 토픽의 파티션 {count}개에 동기화되지 않은 레플리카가 있습니다(ISR에서 빠진 브로커 ID: {brokers}).',
   'diagnosis.under-replicated.advice':
     '새 레코드의 사본 수가 복제 팩터보다 적습니다. 해당 브로커가 중지되었는지, 느린지, 아직 따라잡는 중인지 확인하세요.',
 
