@@ -269,6 +269,9 @@ export const sandboxEn = {
     'Broker {nodeId} {state, select, crashed {was killed} starting {is starting} stopping {is shutting down} paused {is paused} other {is stopped}}.',
   'status.brokerAbsent.detail':
     '{state, select, paused {The controller removes it from the ISR and elects new leaders when its session times out.} other {Other replicas in the ISR lead its partitions. It rejoins the ISR once it is running and has caught up.}}',
+  'status.brokersAbsent': 'Brokers {nodeIds} are {state, select, paused {paused} other {not running}}.',
+  'status.brokersAbsent.detail':
+    'Writes with acks=all fail once a partition’s ISR is smaller than min.insync.replicas. Start or resume the brokers in the Replicas tab.',
   'status.lostInFailover':
     '{subject} lost {count, plural, one {an acknowledged record} other {# acknowledged records}}.',
   'status.lostInFailover.detail':

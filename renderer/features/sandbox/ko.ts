@@ -269,6 +269,10 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '{nodeId}번 브로커가 {state, select, crashed {강제 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} paused {일시 정지되었습니다} other {중지되었습니다}}.',
   'status.brokerAbsent.detail':
     '{state, select, paused {세션이 만료되면 컨트롤러가 이 브로커를 ISR에서 빼고 새 리더를 선출합니다.} other {ISR의 다른 레플리카가 리더를 이어받습니다. 이 브로커는 다시 실행되어 리더를 따라잡으면 ISR에 복귀합니다.}}',
+  'status.brokersAbsent':
+    '{nodeIds}번 브로커가 {state, select, paused {일시 정지되었습니다} other {멈춰 있습니다}}.',
+  'status.brokersAbsent.detail':
+    '파티션의 ISR이 min.insync.replicas보다 작아지면 acks=all 쓰기가 실패합니다. 레플리카 탭에서 브로커를 시작하거나 재개하세요.',
   'status.lostInFailover': '{subject}의 레코드 {count, number}개가 ACK를 받고도 유실되었습니다.',
   'status.lostInFailover.detail':
     '{partition}의 리더가 오프셋 {offset}에 대한 ACK를 보낸 뒤, 새 리더가 복제하기 전에 멈췄습니다. 레플리카 탭에서 두 로그를 비교할 수 있습니다.',

@@ -28,18 +28,23 @@ export function describeBlockedWrites({ brokers, topic, rules }: ReplicationStat
       params: { partition: getName(below), count: partitions[below]?.isr.length ?? 0, minIsr },
     };
   // Writes wait for a paused broker until it leaves the ISR.
-  const paused = brokers.find(
+  const awaitsPaused = brokers.some(
     ({ nodeId, state }) => state === 'paused' && partitions.some(({ isr }) => isr.includes(nodeId)),
   );
-  if (paused) return { name: 'brokerAbsent', params: { nodeId: paused.nodeId, state: paused.state } };
+  if (awaitsPaused) return describeAbsentBrokers(brokers);
   const holds = rules.map(findBrokerHold);
   if (holds.includes('replication')) return { name: 'replicationHeld' };
   const hasHeldMarker = rules.some((fault) => findBrokerHold(fault) === 'marker' && fault.appliedCount > 0);
   return hasHeldMarker ? { name: 'markerHeld' } : undefined;
 }
 
-/** Describes the first broker that is paused or down. */
-export function describeAbsentBroker({ brokers }: ReplicationState): Status | undefined {
-  const absent = brokers.find(({ state }) => state !== 'running');
-  return absent && { name: 'brokerAbsent', params: { nodeId: absent.nodeId, state: absent.state } };
+/** Describes the brokers that are paused or down. */
+export function describeAbsentBrokers(brokers: readonly BrokerView[]): Status | undefined {
+  const absent = brokers.filter(({ state }) => state !== 'running');
+  const [first, second] = absent;
+  if (second === undefined)
+    return first && { name: 'brokerAbsent', params: { nodeId: first.nodeId, state: first.state } };
+  const nodeIds = absent.map(({ nodeId }) => nodeId).join(', ');
+  const state = absent.every((broker) => broker.state === 'paused') ? 'paused' : 'other';
+  return { name: 'brokersAbsent', params: { nodeIds, state } };
 }

@@ -5,7 +5,7 @@ import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
 import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import { classifyMember } from '../clients/member-status.ts';
 import {
-  describeAbsentBroker,
+  describeAbsentBrokers,
   describeBlockedWrites,
   type ReplicationState,
 } from './describe-replication.ts';
@@ -80,7 +80,7 @@ export function describeSandbox(state: SandboxState): Status {
 
 /** Adds a note about a paused or stopped broker to a client's status. Returns only the broker's status if no client has a result yet. */
 function addAbsentBroker(activity: Status, { replication }: SandboxState): Status {
-  const absent = describeAbsentBroker(replication);
+  const absent = describeAbsentBrokers(replication.brokers);
   return absent && IDLE_STATUSES.includes(activity.name) ? absent : { ...activity, note: absent };
 }
 

@@ -94,6 +94,17 @@ it.each(['stored', 'committed'] as const)('reports both a %s write and a broker 
   expect(status).toMatchObject({ ...lastWrite, note: { name: 'brokerAbsent', params: { nodeId: 3 } } });
 });
 
+it.each([
+  ['paused', [1, 2, 3], 'paused'],
+  ['crashed', [1, 3], 'other'],
+])('names a paused broker together with a %s one', (otherState, isr, state) => {
+  const absent = [{ nodeId: 2, state: otherState }, ...brokers] as BrokerView[];
+  expect(describeState({}, { replication: replicate(isr, { brokers: absent }) })).toMatchObject({
+    name: 'brokersAbsent',
+    params: { nodeIds: '2, 3', state },
+  });
+});
+
 it("does not report one broker's state for a cluster in which none is running", () => {
   const replication = replicate([], { brokers: [...brokers, ...brokers] });
   expect(describeState({}, { brokerState: 'paused', replication }).params).toMatchObject({
