@@ -170,6 +170,31 @@ test('identifies the lost append in a live sequence diagram, before and after it
   expect((await driver.view(producer)).truncations).toMatchObject([{ missingFromOffset: 1 }]);
 });
 
+test('shows no ACK for a timed-out request that a resumed leader appends', async () => {
+  const { driver, producer, sim, lab, control, leader, draw } = await startCluster({
+    config: { ...ACKS_1.config, 'request.timeout.ms': '3000' },
+  });
+  await driver.send(producer, 'A');
+  await sim.settle(control.pause(leader));
+  const timedOut = driver.waitForEvent('producer.requestFailed');
+  const sent = producer.command({ kind: 'send', count: 1, records: null });
+  await sim.settle(timedOut);
+  await sim.settle(control.resume(leader));
+  await sim.settle(sent);
+  // The simulated network discards the timed-out request, so the retry is moved to its connection.
+  const recorded = lab.recordedEvents(null);
+  const connection = recorded.events.find((event) => event.type === 'frame.received')?.data.connection;
+  const events = recorded.events.map((event) =>
+    event.type.startsWith('frame.') ? ({ ...event, data: { ...event.data, connection } } as AnyEvent) : event,
+  );
+  expect((await draw()).acknowledgedCount).toBe(2);
+  vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events });
+  expect(await draw()).toMatchObject({
+    acknowledgedCount: 1,
+    acks: [{ status: 'acknowledged' }, { status: 'noResponse' }],
+  });
+});
+
 test.each([
   ['true', 1],
   ['false', 1],
@@ -227,6 +252,12 @@ test.each([
       { kind: 'response', delivery: 'lost' },
     ]);
     expect(describeLastWrite(items)?.name).toBe('retried');
+    expect((await draw()).rejection).toBeNull();
+
+    // The late request is also recognised if it is the first Produce request on its connection.
+    const withoutFirst = recorded.events.filter((event) => event !== produces[0] && event !== produces[1]);
+    vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events: [...withoutFirst, ...late] });
+    expect((await driver.view(producer)).items.at(-3)).toMatchObject({ delivery: 'delayed' });
     expect((await draw()).rejection).toBeNull();
   },
 );

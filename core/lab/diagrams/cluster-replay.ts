@@ -25,8 +25,10 @@ export class ClusterReplay {
    * reads the request from the socket when it resumes, possibly after the retry has succeeded elsewhere.
    */
   readonly abandonedConnections = new Set<number>();
-  /** The connection of the latest Produce request, by node ID and client ID. */
-  readonly #produceConnections = new Map<string, number>();
+  /** By node ID and client ID. A client also has bootstrap and consumer connections, which carry no Produce requests. */
+  readonly #connections = new Map<string, Set<number>>();
+  /** The connections that a client had to a paused broker when a Produce request to it timed out. */
+  readonly #connectionsAtTimeout = new Set<number>();
   readonly #participants: Participants;
   /** The coordinator of each `__transaction_state` partition that the participants use. */
   readonly #transactionCoordinators = new Map<number, number>();
@@ -44,8 +46,7 @@ export class ClusterReplay {
     } else if (type === 'broker.fencingChanged' && data.isFenced) {
       for (const [clientId, coordinator] of this.#groupCoordinators)
         if (coordinator === data.nodeId) this.#groupCoordinators.delete(clientId);
-    } else if (type === 'frame.received' && data.api === 'Produce')
-      this.#produceConnections.set(`${nodeId} ${data.clientId}`, data.connection);
+    } else if (type === 'frame.received' || type === 'frame.exchanged') this.#onRequest(data, nodeId);
     else if (type === 'producer.requestFailed') this.#onRequestFailed(data);
     if (nodeId === undefined) return;
     if (type === 'broker.stateChanged') this.states.set(nodeId, data.state);
@@ -58,10 +59,20 @@ export class ClusterReplay {
       this.#groupCoordinators.set(client.clientId, nodeId);
   }
 
+  #onRequest(
+    { clientId, api, connection }: EventPayload<'frame.received' | 'frame.exchanged'>,
+    nodeId: number | undefined,
+  ): void {
+    const key = `${nodeId} ${clientId}`;
+    this.#connections.set(key, (this.#connections.get(key) ?? new Set()).add(connection));
+    if (api === 'Produce' && this.#connectionsAtTimeout.has(connection))
+      this.abandonedConnections.add(connection);
+  }
+
   #onRequestFailed({ clientId, nodeId, api, error }: EventPayload<'producer.requestFailed'>): void {
     if (api !== 'Produce' || error !== 'REQUEST_TIMED_OUT' || this.states.get(nodeId) !== 'paused') return;
-    const connection = this.#produceConnections.get(`${nodeId} ${clientId}`);
-    if (connection !== undefined) this.abandonedConnections.add(connection);
+    for (const connection of this.#connections.get(`${nodeId} ${clientId}`) ?? [])
+      this.#connectionsAtTimeout.add(connection);
   }
 
   /** Returns true if a `__transaction_state` partition stores a transactional ID of the participants. */

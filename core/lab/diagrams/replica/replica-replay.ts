@@ -205,12 +205,12 @@ export class ReplicaReplay {
     if (open === undefined) return;
     const { ack } = open;
     const errorCode = data.partitionErrors.find(this.#matchesPartition)?.errorCode ?? 0;
-    // A request that a resumed broker reads late is older than its retry.
-    if (!this.#abandoned.has(data.connection))
-      this.rejection = ack === undefined && errorCode !== 0 ? { frame, errorCode } : null;
+    // A request that a resumed broker reads late is older than its retry, and its producer no longer waits for it.
+    const isLate = this.#abandoned.has(data.connection);
+    if (!isLate) this.rejection = ack === undefined && errorCode !== 0 ? { frame, errorCode } : null;
     if (ack?.status !== 'waiting') return;
     ack.errorCode = errorCode;
-    if (responseSize < 0) ack.status = 'noResponse';
+    if (responseSize < 0 || isLate) ack.status = 'noResponse';
     else if (errorCode !== 0) ack.status = 'failed';
     else ack.status = ack.isDuplicate ? 'deduplicated' : 'acknowledged';
   }
