@@ -130,6 +130,20 @@ for (const [scenario, option, headline, drawn] of [
   });
 }
 
+test('keeps the lifeline headers apart next to the inspector', { tag: '@long' }, async ({ page, lab }) => {
+  const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
+  await ui.open(lab.url);
+  await lesson.start('zombie-after-failover');
+  await lesson.skipToResult();
+  await page.getByRole('tab', { name: 'Sequence' }).click();
+  await page.getByRole('button', { name: /90 PRODUCER_FENCED/ }).click();
+  await expect(ui.inspector).toContainText('EndTxn');
+  const [, producer, consumer] = await page
+    .locator('[data-lifelines] .head')
+    .evaluateAll((heads) => heads.map((head) => head.getBoundingClientRect()));
+  expect(consumer?.left).toBeGreaterThan(producer?.right ?? Infinity);
+});
+
 test('opens the requests and logs of a lesson that ran on a temporary cluster', { tag: '@long' }, async ({
   page,
   lab,

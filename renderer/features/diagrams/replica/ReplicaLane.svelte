@@ -35,7 +35,7 @@
     <span
       class="epoch"
       style:grid-column="{findColumn(view, offset)} / {next ? findColumn(view, next.offset) : -1}"
-      >{t('replica.epochStart', { leaderEpoch })}</span
+      ><span>{t('replica.epochStart', { leaderEpoch })}</span></span
     >
   {/each}
   {#each view.columns as { offset, isGap }, index (offset)}
@@ -85,14 +85,17 @@
     padding-block: 1px;
   }
   .epoch {
-    position: sticky;
-    left: var(--head-width);
+    display: flex;
     grid-row: epoch;
-    justify-self: start;
-    padding-left: 5px;
     white-space: nowrap;
     color: var(--text-2);
     font-size: var(--fs-micro);
+  }
+  /* A sticky grid item could leave its columns in Chromium and cover the next label. */
+  .epoch span {
+    position: sticky;
+    left: var(--head-width);
+    padding-left: 5px;
   }
   .gap,
   .unknown {

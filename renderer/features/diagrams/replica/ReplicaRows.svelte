@@ -19,7 +19,8 @@
 
   /** The combined width of the row headers and the loss notice. */
   const SIDES_WIDTH_PX = 580;
-  const COLUMN_WIDTH_PX = 88;
+  /** Without subgrid, the columns cannot shrink to their labels. */
+  const COLUMN_WIDTH_PX = CSS.supports('grid-template-columns', 'subgrid') ? 88 : 120;
 
   const { view, controls, onSelect }: Props = $props();
   const { t } = useText();

@@ -285,6 +285,10 @@
   .head.client {
     max-width: min(8rem, 100% - 4px);
   }
+  /* The last client also extends into the narrower column on its left. See getColumnWidth. */
+  .client + .client:not(:has(+ .client)) {
+    max-width: min(8rem, max(6rem, 100% * 0.4 / 1.1) - 4px);
+  }
   .head b {
     max-height: 2.6em;
     overflow: hidden;
