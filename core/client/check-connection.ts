@@ -72,6 +72,11 @@ async function fetchBrokers(
     });
     return body.brokers.map(({ nodeId, host, port }) => ({ id: nodeId, host, port }));
   } catch (error) {
+    if (error instanceof KafkaError && error.error === 'UNSUPPORTED_VERSION') {
+      // A KRaft controller responds to ApiVersions, but does not list Metadata.
+      const message = connectionMessage('connection.notABroker', { address: formatAddress(node) });
+      throw new ConnectionError('settings', message);
+    }
     if (error instanceof ConnectionError || security.sasl !== undefined) throw error;
     if (!(error instanceof KafkaError) || error.error !== 'NETWORK_EXCEPTION') throw error;
     // A SASL listener responds to ApiVersions, then disconnects at any other unauthenticated request.

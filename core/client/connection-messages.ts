@@ -59,6 +59,8 @@ export const connectionMessage = defineMessages({
     'TLS handshake with {address} failed: the broker requires a client certificate ({detail}). Configure a key store (ssl.keystore.location).',
   'connection.certificateRejected':
     'TLS handshake with {address} failed: the broker rejected the client certificate ({detail}). Use a valid certificate from a CA that the broker accepts.',
+  'connection.notABroker':
+    '{address} does not support Metadata requests; it is probably a controller listener. Set bootstrap.servers to a broker listener.',
   'connection.saslRequired':
     '{address} closed the connection at the first request; it probably requires SASL authentication. Set security.protocol to {protocol}, with sasl.mechanism and sasl.jaas.config.',
   'connection.saslNotEnabled': '{address} is not a SASL listener. Check the port and security.protocol.',

@@ -60,6 +60,8 @@ export const connectionMessagesKo: Translation<typeof connectionMessage> = {
     '{address} TLS 핸드셰이크에 실패했습니다. 브로커가 클라이언트 인증서를 요구합니다({detail}). 키스토어(ssl.keystore.location)를 지정하세요.',
   'connection.certificateRejected':
     '{address} TLS 핸드셰이크에 실패했습니다. 브로커가 클라이언트 인증서를 거부했습니다({detail}). 브로커가 신뢰하는 CA에서 발급한 유효한 인증서를 사용하세요.',
+  'connection.notABroker':
+    '{address}에서 Metadata 요청을 지원하지 않습니다. 컨트롤러 리스너로 보입니다. bootstrap.servers에 브로커 리스너를 지정하세요.',
   'connection.saslRequired':
     '{address}에서 첫 요청에 연결을 끊었습니다. SASL 인증이 필요한 것으로 보입니다. security.protocol={protocol}, sasl.mechanism, sasl.jaas.config를 지정하세요.',
   'connection.saslNotEnabled':

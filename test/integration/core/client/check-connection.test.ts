@@ -99,3 +99,10 @@ it('closes the socket when a stalled handshake is cancelled', async () => {
   await expect(check(await listen(server), TLS, abort.signal)).rejects.toThrow(TaskCancelledError);
   await once(server.close(), 'close');
 });
+
+it('recognises a controller listener', async () => {
+  const network = new ScriptedBroker({ maxVersions: { Metadata: -1 } });
+  await expect(checkConnection({ ...platform, network }, '127.0.0.1:9093')).rejects.toThrow(
+    '127.0.0.1:9093 does not support Metadata requests; it is probably a controller listener',
+  );
+});
