@@ -64,6 +64,7 @@ test('aborts an open transaction after a preview and confirmation', { tag: '@lon
   );
   await expectNoViolations(page, 'Abort');
   await ui.button('Abort transaction').click();
+  await expect(page.getByText('The transaction was aborted.')).toBeVisible();
   await expect(page.getByRole('article', { name: 'Fenced producer' })).toBeVisible();
   await expect(blocked).toBeHidden();
 });

@@ -47,6 +47,7 @@ test('the connection dialog cancels, reports errors and saves no secret in a bro
   await sources.choose('Connect to a remote cluster');
   const dialog = page.getByRole('dialog');
   const address = dialog.getByLabel('bootstrap.servers');
+  await expect(address).toBeFocused();
 
   const silent = net
     .createServer((socket) => socket.on('error', () => undefined).resume())

@@ -92,7 +92,7 @@ export const traceEn = {
   'traceView.column.consumer': 'Consumers',
   'traceView.phase.start': 'before writes',
   'traceView.phase.write': 'record writes',
-  'traceView.phase.end': 'transaction end',
+  'traceView.phase.end': 'after writes',
   'traceView.noTime': 'No timestamp was recorded for this event.',
   'traceView.times': '{count} times',
   'traceView.failed': 'The trace failed',

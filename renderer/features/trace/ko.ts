@@ -91,7 +91,7 @@ export const traceKo: Record<keyof typeof traceEn, string> = {
   'traceView.column.consumer': '컨슈머',
   'traceView.phase.start': '레코드 기록 전',
   'traceView.phase.write': '레코드 기록',
-  'traceView.phase.end': '트랜잭션 종료',
+  'traceView.phase.end': '레코드 기록 후',
   'traceView.noTime': '이 이벤트의 발생 시각은 기록되지 않았습니다.',
   'traceView.times': '{count}회',
   'traceView.failed': '트랜잭션을 추적하지 못했습니다',

@@ -15,16 +15,35 @@
     readonly onClose?: (() => void) | undefined;
     /** Width in CSS pixels. */
     readonly width?: number;
+    /** Selector of the element that gets the focus. The default is the first control. */
+    readonly initialFocus?: string | undefined;
   }
 
-  let { isOpen = $bindable(), title, description, children, actions, onClose, width = 520 }: Props = $props();
+  let {
+    isOpen = $bindable(),
+    title,
+    description,
+    children,
+    actions,
+    onClose,
+    width = 520,
+    initialFocus,
+  }: Props = $props();
   const text = useText();
+  let content: HTMLElement | null = $state(null);
+
+  function onOpenAutoFocus(event: Event): void {
+    const target = initialFocus && content?.querySelector<HTMLElement>(initialFocus);
+    if (!target) return;
+    event.preventDefault();
+    target.focus();
+  }
 </script>
 
 <Dialog.Root bind:open={isOpen} onOpenChange={(open) => open || onClose?.()}>
   <Dialog.Portal>
     <Dialog.Overlay class="scrim" />
-    <Dialog.Content>
+    <Dialog.Content bind:ref={content} {onOpenAutoFocus}>
       {#snippet child({ props })}
         <div {...props} class="dialog" style:width="{width}px">
           <div class="head">

@@ -34,7 +34,9 @@
     await job.run(() => session.call('doctor.abort', { ...target, method }));
     // Closing the dialog does not cancel the abort request, so show a later failure as a toast.
     if (isClosed && job.failure) toasts.addFailure(job.failure);
-    if (isClosed || job.failure) return;
+    if (job.failure) return;
+    toasts.add({ glyph: 'holds', title: '', titleKey: 'findings.abort.done' });
+    if (isClosed) return;
     onAborted();
     onClose();
   }

@@ -24,5 +24,6 @@ export const findingsEn = {
   'findings.abort.title': 'Abort the transaction in {partition}?',
   'findings.abort.loading': 'Reading the transaction’s current state',
   'findings.abort.readOnly': 'This connection is read-only. Enable writing to abort the transaction.',
+  'findings.abort.done': 'The transaction was aborted.',
   'findings.abort.confirm': 'Abort transaction',
 } as const;

@@ -26,5 +26,6 @@ export const findingsKo: Record<keyof typeof findingsEn, string> = {
   'findings.abort.title': '{partition}의 트랜잭션을 중단할까요?',
   'findings.abort.loading': '트랜잭션의 현재 상태를 읽는 중',
   'findings.abort.readOnly': '읽기 전용 연결입니다. 트랜잭션을 중단하려면 쓰기를 허용하세요.',
+  'findings.abort.done': '트랜잭션을 중단했습니다.',
   'findings.abort.confirm': '트랜잭션 중단',
 };

@@ -73,7 +73,14 @@
   }
 </script>
 
-<Dialog isOpen title={t('connect.title')} description={t('connect.body')} width={660} onClose={close}>
+<Dialog
+  isOpen
+  title={t('connect.title')}
+  description={t('connect.body')}
+  width={660}
+  initialFocus="input"
+  onClose={close}
+>
   <form {id} onsubmit={connect}>
     {#if saved.length > 0}
       <div class="saved">
