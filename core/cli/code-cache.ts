@@ -2,7 +2,7 @@
  * Loads the chunks of the bundled CLI through a V8 code cache.
  *
  * Node's own compile cache is created before a module runs, so it lacks the functions that V8 compiles on their first
- * call. This one is created at exit and includes them. It also works on Node 20.
+ * call. This one is created after the code has run and includes them. It also works on Node 20.
  */
 import { readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -41,6 +41,7 @@ export class CodeCache {
   /** Writes the missing cache files. It ignores I/O errors, so a read-only installation runs without a cache. */
   save(): void {
     for (const [cacheFile, script] of this.#misses) {
+      this.#misses.delete(cacheFile);
       // V8 does not verify a checksum, so a partly written file must never have the final name.
       const temporaryFile = `${cacheFile}.${process.pid}`;
       try {

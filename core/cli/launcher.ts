@@ -4,8 +4,12 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CodeCache } from './code-cache.ts';
 
+/** V8 discards the bytecode of functions that have not run recently, so a long command cannot wait for its exit. */
+const SAVE_AFTER_MS = 1000;
+
 const command = /^[a-z]+$/.exec(process.argv[2] ?? '')?.[0] ?? 'help';
 const cache = new CodeCache(path.dirname(fileURLToPath(import.meta.url)), command);
+setTimeout(() => cache.save(), SAVE_AFTER_MS).unref();
 // A run that fails may be a mistyped command, and has skipped most of the functions worth caching.
 process.on('exit', (status) => {
   if (status === 0) cache.save();

@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 
 let directory: string;
 
@@ -38,6 +38,13 @@ test('runs the new code after a chunk changes without changing its length', () =
   const file = path.join(directory, 'cli-main.cjs');
   fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace('one', 'two'));
   expect(launch()).toBe('two 한글');
+});
+
+test('writes the cache while a long command is still running', async () => {
+  write('cli-main.cjs', 'process.stdin.resume();');
+  const child = spawn(process.execPath, [path.join(directory, 'cli.cjs'), 'broker']);
+  onTestFinished(() => void child.kill());
+  await expect.poll(listCacheFiles, { timeout: 10_000 }).toHaveLength(1);
 });
 
 test('replaces a truncated cache', () => {
