@@ -117,12 +117,16 @@ test('reports errors in the page and recovers from a failure to render', { tag: 
   expect(await saveDiagnostics(page)).toContain('Error: cannot parse …\n');
   await alert.getByRole('button', { name: 'Close' }).click();
 
+  // The fault starts with the click, because an earlier update of the page would otherwise trigger it.
   await page.evaluate(() => {
     const { cloneNode } = Node.prototype;
-    Node.prototype.cloneNode = () => {
-      Node.prototype.cloneNode = cloneNode;
-      throw new Error('cannot render');
+    const failNextRender = () => {
+      Node.prototype.cloneNode = () => {
+        Node.prototype.cloneNode = cloneNode;
+        throw new Error('cannot render');
+      };
     };
+    document.addEventListener('click', failNextRender, { capture: true, once: true });
   });
   await ui.area('Settings').click();
   await expect(alert).toBeVisible();
