@@ -14,10 +14,7 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   // The lab's own broker serves as the remote cluster, and its demo as another application.
   await ui.step('Start producer A').click();
   await expect(ui.step('Pause A')).toBeEnabled();
-  const bootstrap = (await page.getByRole('banner').getByText(/:\d+$/).textContent()) ?? '';
-  await new SourceMenu(page).choose('Connect to a remote cluster');
-  await dialog.getByLabel('bootstrap.servers').fill(bootstrap);
-  await dialog.getByLabel('bootstrap.servers').press('Enter');
+  await new SourceMenu(page).connectToLabBroker();
   await expect(page.getByRole('switch', { name: 'Enable writing' })).toBeVisible();
   await ui.area('Lab').click();
   await ui.button('Enable writing…').click();

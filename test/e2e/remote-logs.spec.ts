@@ -1,26 +1,15 @@
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import kafkajs from 'kafkajs';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-/** Connects the window to the lab's own broker as a remote cluster, and returns its address. */
-async function connect(page: Page): Promise<string> {
-  const sources = new SourceMenu(page);
-  const bootstrap = (await page.getByRole('banner').getByText(/:\d+$/).textContent()) ?? '';
-  await sources.choose('Connect to a remote cluster');
-  await page.getByRole('dialog').getByLabel('bootstrap.servers').fill(bootstrap);
-  await page.keyboard.press('Enter');
-  await expect(sources.selected(bootstrap)).toBeVisible();
-  return bootstrap;
-}
-
 test('browses, traces and exports the logs of a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();
-  await connect(page);
+  await new SourceMenu(page).connectToLabBroker();
 
   await ui.area('Logs').click();
   const aborted = page.getByRole('row', { name: /aborted/ }).first();
@@ -43,7 +32,10 @@ test('browses, traces and exports the logs of a remote cluster', { tag: '@long' 
 test('follows what another application does on a remote cluster', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  const kafka = new kafkajs.Kafka({ brokers: [await connect(page)], logLevel: kafkajs.logLevel.NOTHING });
+  const kafka = new kafkajs.Kafka({
+    brokers: [await new SourceMenu(page).connectToLabBroker()],
+    logLevel: kafkajs.logLevel.NOTHING,
+  });
   const [admin, producer] = [kafka.admin(), kafka.producer({ transactionalId: 'checkout' })];
   const topic = 'com.example.checkout.inventory-reservations.dead-letters';
   await Promise.all([admin.connect(), producer.connect()]);

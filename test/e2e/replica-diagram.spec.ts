@@ -84,10 +84,9 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
 test.describe('on three brokers', () => {
   test.use({ brokerCount: 3, viewport: { width: 1366, height: 768 } });
 
-  test('keeps its labels whole beside the inspector, and reports a lost marker', { tag: '@long' }, async ({
-    page,
-    lab,
-  }) => {
+  test('does not truncate labels while the inspector is open, and reports a lost marker', {
+    tag: '@long',
+  }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     const diagram = page.getByRole('figure', { name: 'Replica diagram' });
     await ui.open(lab.url);
@@ -128,5 +127,29 @@ test.describe('on three brokers', () => {
     await markers.first().click();
     await expect(page.getByText(/^This marker cannot be opened/)).toBeVisible();
     await expect(ui.inspector).toBeHidden();
+  });
+
+  test('scrolls the label of an earlier leader epoch out of view', { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await expect(ui.button('3 of 3 brokers running')).toBeVisible();
+    await ui.openSandbox();
+    const producer = await ui.addProducer({ guarantee: 'Idempotent' });
+    await page.getByRole('tab', { name: 'Replicas' }).click();
+    const diagram = page.getByRole('figure', { name: 'Replica diagram' });
+    const leader = diagram.getByRole('listitem').filter({ has: page.getByText('Leader', { exact: true }) });
+    await page.getByLabel('Value', { exact: true }).fill('a long record value {n}');
+    for (let count = 1; count <= 6; count++) {
+      if (count === 2) await leader.getByRole('button', { name: 'Kill' }).click();
+      await producer.press('Send');
+      await expect(diagram).toContainText(new RegExp(`${count} records? acknowledged`));
+    }
+    const [earlier, current] = await leader
+      .getByText(/^leader epoch/)
+      .evaluateAll((labels) => labels.map((label) => label.getBoundingClientRect()));
+    expect(current?.left).toBeGreaterThan(earlier?.right ?? Infinity);
   });
 });

@@ -68,27 +68,3 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await banner.getByRole('button', { name: 'Start all brokers' }).click();
   await expect(ui.button('3 of 3 brokers running')).toBeVisible();
 });
-
-test('scrolls the label of an earlier leader epoch out of view', { tag: '@long' }, async ({ page, lab }) => {
-  const ui = new LabPage(page);
-  await ui.open(lab.url);
-  await ui.button('1 broker').click();
-  await page.getByRole('radio', { name: '3 brokers' }).click();
-  await ui.button('Restart').click();
-  await expect(ui.button('3 of 3 brokers running')).toBeVisible();
-  await ui.openSandbox();
-  const producer = await ui.addProducer({ guarantee: 'Idempotent' });
-  await page.getByRole('tab', { name: 'Replicas' }).click();
-  const diagram = page.getByRole('figure', { name: 'Replica diagram' });
-  const leader = diagram.getByRole('listitem').filter({ has: page.getByText('Leader', { exact: true }) });
-  await page.getByLabel('Value', { exact: true }).fill('a long record value {n}');
-  for (let count = 1; count <= 6; count++) {
-    if (count === 2) await leader.getByRole('button', { name: 'Kill' }).click();
-    await producer.press('Send');
-    await expect(diagram).toContainText(new RegExp(`${count} records? acknowledged`));
-  }
-  const [earlier, current] = await leader
-    .getByText(/^leader epoch/)
-    .evaluateAll((labels) => labels.map((label) => label.getBoundingClientRect()));
-  expect(current?.left).toBeGreaterThan(earlier?.right ?? Infinity);
-});

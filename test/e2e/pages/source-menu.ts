@@ -18,6 +18,17 @@ export class SourceMenu {
     await this.#page.getByRole('menuitem', { name }).click();
   }
 
+  /** Connects the window to the lab's own broker as a remote cluster, and returns its address. */
+  async connectToLabBroker(): Promise<string> {
+    const bootstrap = (await this.#page.getByRole('banner').getByText(/:\d+$/).textContent()) ?? '';
+    await this.choose('Connect to a remote cluster');
+    const address = this.#page.getByRole('dialog').getByLabel('bootstrap.servers');
+    await address.fill(bootstrap);
+    await address.press('Enter');
+    await expect(this.selected(bootstrap)).toBeVisible();
+    return bootstrap;
+  }
+
   /** Checks the names of the opened directories, files and snapshots. */
   async expectOpened(names: readonly string[]): Promise<void> {
     await this.#page.getByRole('button', { name: /^Source / }).click();
