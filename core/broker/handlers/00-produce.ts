@@ -274,7 +274,7 @@ function buildResponse(
     topicId,
     partitionResponses: partitionData.map(({ index }, p) => {
       const result = results[t]?.[p] ?? createAppendError('UNKNOWN_SERVER_ERROR');
-      const response = { index, ...toPartitionResponse(result) };
+      const response = toPartitionResponse(index, result);
       if (result.error !== 'NOT_LEADER_OR_FOLLOWER' || version < LEADER_HINTS_SINCE) return response;
       const topic = resolveTopic({ name, topicId }, context) ?? '';
       return { ...response, currentLeader: hints.add({ topic, partition: index }) };
@@ -283,14 +283,12 @@ function buildResponse(
   return hints.addEndpoints({ responses });
 }
 
-type PartitionResponse = Omit<
-  EncodableResponse<typeof Produce>['responses'][number]['partitionResponses'][number],
-  'index'
->;
+type PartitionResponse = EncodableResponse<typeof Produce>['responses'][number]['partitionResponses'][number];
 
-function toPartitionResponse(result: AppendResult): PartitionResponse {
+function toPartitionResponse(index: number, result: AppendResult): PartitionResponse {
   const { error, message, recordErrors, baseOffset, logAppendTimeMs, logStartOffset } = result;
   return {
+    index,
     errorCode: errorCode(error),
     baseOffset,
     logAppendTimeMs,

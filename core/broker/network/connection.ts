@@ -6,6 +6,7 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import { FrameError, FrameSplitter } from '#core/protocol/frame.ts';
 import type { BufferHolder, MemoryPool } from '../memory/memory-pool.ts';
 import { CONTENTION_INTERVAL_MS, type Reservation } from '../memory/reservations.ts';
+import { parseSocketAddress } from './socket-server.ts';
 
 /**
  * The action to take after handling a request: send a response, send nothing, close the connection (with a reason if
@@ -56,7 +57,8 @@ const QUEUED_REQUEST_OVERHEAD_BYTES = 128;
  */
 export class Connection implements BufferHolder {
   readonly id: number;
-  readonly remoteAddress: string;
+  /** The client's IP address as Kafka formats it, such as `/127.0.0.1`. */
+  readonly clientHost: string;
   readonly advertised: Endpoint;
   lastProgressMs: number;
   readonly #socket: NetworkSocket;
@@ -93,14 +95,15 @@ export class Connection implements BufferHolder {
     this.#bus = bus;
     this.id = options.id;
     this.#socket = options.socket;
-    this.remoteAddress = options.socket.remoteAddress;
+    const { remoteAddress } = options.socket;
+    this.clientHost = `/${parseSocketAddress(remoteAddress).host}`;
     this.advertised = options.advertised;
     this.#handle = options.handle;
     this.#splitter = new FrameSplitter(options.maxRequestBytes);
     this.#memory = options.memory;
     this.#lastActiveMs = clock.monotonicMs();
     this.lastProgressMs = this.#lastActiveMs;
-    bus.publish('connection.opened', { connection: this.id, remoteAddress: this.remoteAddress });
+    bus.publish('connection.opened', { connection: this.id, remoteAddress });
     this.#socket.onBytes((chunk) => this.#receive(chunk));
     this.#socket.onDrain(() => this.#handleDrain());
     this.#socket.onClose(() => this.#handleSocketClose());

@@ -24,7 +24,6 @@ import { ControllerUnreachableError } from '../metadata/controller-channel.ts';
 import { ProduceTrace } from '../replica/produce-trace.ts';
 import type { Connection, ResponseAction } from './connection.ts';
 import { ARRIVAL_APIS, toArrivalEvent, toExchangeEvent } from './exchange-event.ts';
-import { parseSocketAddress } from './socket-server.ts';
 
 type Message = { readonly [field: string]: unknown };
 type DispatchResult = Message | NoResponseAction;
@@ -355,7 +354,7 @@ function createRequestContext(
     version: header.apiVersion,
     clientId: header.clientId,
     connection: connection.id,
-    clientHost: `/${parseSocketAddress(connection.remoteAddress).host}`,
+    clientHost: connection.clientHost,
     advertised: connection.advertised,
     services,
     budget: new RequestBudget(services.memory),

@@ -33,23 +33,25 @@ export class MarkerWriter {
 
   /** Writes the markers and waits for their replication. Returns one error per partition. */
   write(markers: TransactionMarkers): MaybePromise<ErrorName[]> {
-    return awaitAll(markers.partitions.map((topicPartition) => this.#write(markers, topicPartition)));
+    const { producerId, producerEpoch, coordinatorEpoch, partitions } = markers;
+    const batch = buildMarkerBatch({
+      producerId,
+      producerEpoch,
+      type: markers.commit ? 'COMMIT' : 'ABORT',
+      coordinatorEpoch,
+      timestamp: this.#clock.nowMs(),
+    });
+    return awaitAll(partitions.map((topicPartition) => this.#write(markers, topicPartition, batch)));
   }
 
-  #write(marker: TransactionMarkers, topicPartition: TopicPartition): MaybePromise<ErrorName> {
+  #write(marker: TransactionMarkers, topicPartition: TopicPartition, batch: Buffer): MaybePromise<ErrorName> {
     const { metadata, log, timeoutMs } = this.#options;
     if (metadata.partition(topicPartition) === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION';
     if (topicPartition.topic === CONSUMER_OFFSETS)
       return this.#writeToGroupCoordinator(marker, topicPartition.partition);
-    const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
-    const batch = buildMarkerBatch({
-      producerId,
-      producerEpoch,
-      type: marker.commit ? 'COMMIT' : 'ABORT',
-      coordinatorEpoch,
-      timestamp: this.#clock.nowMs(),
-    });
-    const { error, lastOffset } = log.append(topicPartition, batch, { transactionVersion });
+    const { transactionVersion } = marker;
+    // Copied because the log writes its offset and leader epoch into the batch.
+    const { error, lastOffset } = log.append(topicPartition, Buffer.from(batch), { transactionVersion });
     return error === 'NONE' ? log.awaitHighWatermark(topicPartition, lastOffset + 1, timeoutMs) : error;
   }
 

@@ -131,8 +131,8 @@ export class TransactionVerification {
     const { transactionalId, producerId, producerEpoch, supportedOperation } = request;
     const started = request.partitions.map((target) => {
       const log = this.#replicas.leaderLog(target);
-      const verification = log === undefined ? NOT_LEADER : this.#start(request, target, log);
-      return { target, leaderEpoch: log?.leaderEpoch, ...verification };
+      const { error, guard } = log === undefined ? NOT_LEADER : this.#start(request, target, log);
+      return { target, leaderEpoch: log?.leaderEpoch, error, guard };
     });
     const results = new Map(started.map((entry) => [partitionName(entry.target), entry]));
     // No guard means a rejection, or that the transaction is already ongoing in the partition at this epoch.

@@ -48,12 +48,8 @@ export function encodeTransactionRecord(record: TransactionRecord): EncodedRecor
     transactionLastUpdateTimestampMs: metadata.lastUpdateMs,
     transactionStartTimestampMs: metadata.startedAtMs,
     clientTransactionVersion: metadata.clientTransactionVersion,
-    ...(version === 0
-      ? {}
-      : {
-          previousProducerId: metadata.previousProducerId,
-          nextProducerId: metadata.nextProducerId,
-        }),
+    previousProducerId: version === 0 ? undefined : metadata.previousProducerId,
+    nextProducerId: version === 0 ? undefined : metadata.nextProducerId,
   });
   return { key, value };
 }

@@ -14,7 +14,7 @@ import { BATCH_HEADER_SIZE, NONE, writeBatchHeader, writeBatchHeaderWithoutCrc }
 /** Kafka's safety margin on the estimated compression ratio. `Math.fround` reproduces its float arithmetic exactly. */
 const RATIO_ESTIMATION_FACTOR = Math.fround(1.05);
 /** Bounds of the initial buffer size in bytes, which otherwise follows the write limit. */
-const CAPACITY_MIN = 1024;
+const CAPACITY_MIN = 256;
 const CAPACITY_MAX = 16384;
 
 /** A record to append to a batch. */
@@ -248,15 +248,17 @@ export interface BatchInit extends Omit<BatchBuilderOptions, 'writeLimit' | 'com
 }
 
 /** Builds a batch from one or more records. The codec must have synchronous support, which zstd may lack. */
-export function buildBatch({ records, producerState, ...options }: BatchInit): Buffer {
-  const builder = new BatchBuilder(options);
-  for (const record of records) builder.append(record);
-  return builder.close(producerState);
+export function buildBatch(init: BatchInit): Buffer {
+  return createBuilder(init).close(init.producerState);
 }
 
 /** Like `buildBatch`, but supports every codec and batch size. */
-export function buildBatchAsync({ records, producerState, ...options }: BatchInit): Promise<Buffer> {
-  const builder = new BatchBuilder(options);
-  for (const record of records) builder.append(record);
-  return builder.closeAsync(producerState);
+export function buildBatchAsync(init: BatchInit): Promise<Buffer> {
+  return createBuilder(init).closeAsync(init.producerState);
+}
+
+function createBuilder(init: BatchInit): BatchBuilder {
+  const builder = new BatchBuilder(init);
+  for (const record of init.records) builder.append(record);
+  return builder;
 }
