@@ -2,13 +2,18 @@
 /** Entry point of dist/cli.cjs. Runs the bundled `main.ts` with one code cache per command. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { limitHeapGrowth, optimizeForMemory } from '#core/platform/node/v8-settings.ts';
 import { CodeCache } from './code-cache.ts';
 
 /** V8 discards the bytecode of functions that have not run recently, so a long command cannot wait for its exit. */
 const SAVE_AFTER_MS = 1000;
 
 const command = /^[a-z]+$/.exec(process.argv[2] ?? '')?.[0] ?? 'help';
-const cache = new CodeCache(path.dirname(fileURLToPath(import.meta.url)), command);
+// Three brokers teach replication on a laptop, where memory matters more than peak throughput.
+const isCluster = command === 'broker' && / --brokers[ =]3\b/.test(process.argv.join(' '));
+if (isCluster) optimizeForMemory();
+if (command === 'lab') limitHeapGrowth();
+const cache = new CodeCache(path.dirname(fileURLToPath(import.meta.url)), isCluster ? 'cluster' : command);
 setTimeout(() => cache.save(), SAVE_AFTER_MS).unref();
 // A run that fails may be a mistyped command, and has skipped most of the functions worth caching.
 process.on('exit', (status) => {

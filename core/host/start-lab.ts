@@ -1,6 +1,5 @@
 import { arch, cpus, homedir, platform, totalmem } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
 import { describeError } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
@@ -16,6 +15,7 @@ import {
   removeStaleTemporaryDirectories,
   removeTemporaryDirectory,
 } from '#core/platform/node/temporary-directory.ts';
+import { limitHeapGrowth } from '#core/platform/node/v8-settings.ts';
 import { describeInstallation } from './installation.ts';
 import { ProcessHost } from './process-host.ts';
 import { ProcessScanWorker } from './process-scan-worker.ts';
@@ -149,9 +149,7 @@ export function getChosenDataDirectory(option: string | undefined): string | und
  * @throws If a port or directory that the user chose cannot be used.
  */
 export async function startUserLab(options: StartLabOptions): Promise<RunningLab> {
-  // Limit heap growth. Evicted events and frames are old-generation garbage, and by default V8 lets the heap quadruple
-  // before collecting it.
-  setFlagsFromString('--heap-growing-percent=50');
+  limitHeapGrowth();
   if (options.data !== undefined) return startLab(options);
   const directory = getDefaultDataDirectory();
   try {

@@ -12,7 +12,7 @@ const getInodes = () => listCacheFiles().map((name) => fs.statSync(path.join(dir
 
 /** Runs the built launcher. Each run needs its own process, because V8 also caches scripts in memory. */
 function launch(command = 'broker'): string {
-  return execFileSync(process.execPath, [path.join(directory, 'cli.cjs'), command]).toString();
+  return execFileSync(process.execPath, [path.join(directory, 'cli.cjs'), ...command.split(' ')]).toString();
 }
 
 beforeEach(() => {
@@ -32,6 +32,21 @@ test('writes a cache per chunk and command, and accepts it in the next run', () 
   launch('inspect');
   expect(listCacheFiles()).toHaveLength(4);
 });
+
+test.each(['lab', 'broker --brokers 3', 'broker --brokers=3'])(
+  'sets the V8 flags of "%s" before loading it, and keeps its cache and that of one broker valid',
+  (command) => {
+    // The tag is a hash of the V8 version and flags.
+    write('cli-main.cjs', `process.stdout.write(String(require('node:v8').cachedDataVersionTag()));`);
+    const launchBoth = () => [launch(command), launch('broker --brokers 1')];
+    const [tag, defaultTag] = launchBoth();
+    expect(tag).not.toBe(defaultTag);
+    const inodes = getInodes();
+    expect(inodes).toHaveLength(2);
+    launchBoth();
+    expect(getInodes()).toEqual(inodes);
+  },
+);
 
 test('runs the new code after a chunk changes without changing its length', () => {
   launch();
