@@ -1,10 +1,14 @@
 import type { Cluster } from '../cluster/cluster.ts';
 import type { LogSource } from './log-source.ts';
 
-/** Combines a cluster's logs with the last known state of its coordinators. */
+/** Combines a cluster's logs with the last known state of its coordinators. Opening an offline partition fails at once. */
 export function toLogSource({ logs, metadata }: Pick<Cluster, 'logs' | 'metadata'>): LogSource {
   return {
     ...logs,
+    async openPartition(partition) {
+      logs.requireOnline?.(partition);
+      return logs.openPartition(partition);
+    },
     listTransactions: async () => (metadata.isIncomplete?.('transactions') ? null : metadata.transactions()),
     listGroups: async () => (metadata.isIncomplete?.('groups') ? null : metadata.groups()),
   };

@@ -60,6 +60,11 @@ export type StartSummary = (
 export interface ClusterLogs extends Omit<LogSource, 'listTransactions' | 'listGroups'> {
   /** Returns the last known state of one partition without reading its batches. */
   readonly describePartition: (partition: TopicPartition) => PartitionView;
+  /**
+   * Present on a remote cluster, where a read otherwise waits for a new leader.
+   * @throws {LabError} If the last poll could not reach the partition's leader.
+   */
+  readonly requireOnline?: (partition: TopicPartition) => void;
 }
 
 /** Adds what the lab observed but logs do not store: the process, the transactional ID and the cause of a marker. */

@@ -48,11 +48,12 @@ export const logsEn = {
   'search.open': 'Open record',
   'search.cancelled': 'The search was cancelled.',
   'search.count':
-    '{count, plural, =0 {No match was found for} one {# record contains} other {# records contain}} “{text}”.',
+    '{count, plural, =0 {No match was found for} one {# record contains} other {# records contain}} “{text}”{isPartial, select, true { in the data that could be read} other {}}.',
   'search.truncated':
     'Showing the first {count, number} records that contain “{text}”. Use a more specific search or choose a topic.',
   'search.incomplete':
-    '{count, plural, one {# partition was} other {# partitions were}} not searched completely. {partition}: {reason}',
+    '{count, plural, one {# partition was} other {# partitions were}} not searched completely',
+  'search.firstError': '{count, plural, =1 {} other {First error: }}{reason}',
   'logs.noMatch': 'No record matches the filter',
   'logs.clearFilter': 'Clear the filter',
   'logs.empty': 'This partition has no records',

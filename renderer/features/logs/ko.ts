@@ -46,10 +46,12 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'search.excerpt': '{field, select, key {키} value {값} other {헤더}}: {excerpt}',
   'search.open': '레코드 열기',
   'search.cancelled': '검색을 취소했습니다.',
-  'search.count': '“{text}” 검색 결과: 레코드 {count, number}개.',
+  'search.count':
+    '{isPartial, select, true {읽을 수 있는 데이터의 } other {}}“{text}” 검색 결과: 레코드 {count, number}개.',
   'search.truncated':
     '“{text}” 검색 결과 중 처음 {count, number}개입니다. 검색어를 좁히거나 토픽을 선택하세요.',
-  'search.incomplete': '파티션 {count, number}개는 끝까지 검색하지 못했습니다. {partition}: {reason}',
+  'search.incomplete': '파티션 {count, number}개는 끝까지 검색하지 못했습니다',
+  'search.firstError': '{count, plural, =1 {} other {첫 번째 오류: }}{reason}',
   'logs.noMatch': '필터와 일치하는 레코드가 없습니다',
   'logs.clearFilter': '필터 지우기',
   'logs.empty': '이 파티션에는 레코드가 없습니다',

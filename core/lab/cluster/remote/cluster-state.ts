@@ -1,6 +1,7 @@
 import type { Node, TopicInfo } from '#core/client/network/cluster.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
+import type { KafkaError } from '#core/protocol/kafka-error.ts';
 import type { ClusterTransaction } from '../cluster-transaction.ts';
 
 /** The placeholder for a number that the Kafka protocol does not report, such as the position of a batch in its segment. */
@@ -20,6 +21,8 @@ export interface RemoteState {
   readonly topics: ReadonlyMap<string, TopicInfo>;
   /** Keyed by partition name, such as `orders-0`. A partition is absent until its leader has reported its offsets. */
   readonly partitions: ReadonlyMap<string, PartitionView>;
+  /** The errors of the partitions that had no reachable leader, keyed by partition name. */
+  readonly offline: ReadonlyMap<string, KafkaError>;
   readonly transactions: CoordinatorListing<ClusterTransaction>;
   readonly groups: CoordinatorListing<GroupView>;
 }
@@ -30,6 +33,7 @@ export const INITIAL_STATE: RemoteState = {
   brokers: [],
   topics: new Map(),
   partitions: new Map(),
+  offline: new Map(),
   transactions: { byId: new Map(), isKnown: false },
   groups: { byId: new Map(), isKnown: false },
 };

@@ -16,6 +16,7 @@ import type { ClusterTransaction } from '../cluster-transaction.ts';
 import { type CoordinatorListing, type RemoteState, UNKNOWN } from './cluster-state.ts';
 import { pollGroups, readPendingOffsets } from './poll-groups.ts';
 import { pollPartitions } from './poll-partitions.ts';
+import { isOutage } from './remote-errors.ts';
 
 /**
  * Reads the state of a cluster, with a number of requests that depends on its brokers and not on its partitions. A part whose broker
@@ -37,12 +38,18 @@ export async function pollCluster(
     Promise.all(brokers.map((broker) => settle(pollGroups(driver, broker)))),
   ]);
   // Skip the partitions of brokers that have just failed to respond, so that the poll does not wait for them twice.
-  const unreachable = new Set(brokers.filter((_, index) => isUnreachable(groups[index])).map(({ id }) => id));
-  const reachable = [...topics.values()].flatMap((topic) =>
-    topic.partitions.filter(({ leader }) => !unreachable.has(leader)),
+  const unreachable = new Map(
+    brokers.flatMap(({ id }, index) => (isUnreachable(groups[index]) ? [[id, groups[index]]] : [])),
   );
+  const all = [...topics.values()].flatMap((topic) => topic.partitions);
+  const reachable = all.filter(({ leader }) => !unreachable.has(leader));
   const polled = await pollPartitions(driver, reachable, partitions);
   for (const [name, view] of polled) if (!(view instanceof KafkaError)) partitions.set(name, view);
+  const offline = new Map<string, KafkaError>();
+  for (const info of all) {
+    const result = unreachable.get(info.leader) ?? polled.get(partitionName(info));
+    if (result instanceof KafkaError && isOutage(result)) offline.set(partitionName(info), result);
+  }
   const pending = groupBy(
     await readPendingOffsets(driver, omitErrors([...polled.values()])),
     ({ group }) => group,
@@ -51,7 +58,7 @@ export async function pollCluster(
     partitions.get(partitionName(partition))?.highWatermark;
   const stateTopic = topics.get(TRANSACTION_STATE);
   // ListTransactions silently omits the IDs of an offline `__transaction_state` partition, so add the error here.
-  const offline = stateTopic?.partitions.some(({ leader }) => leader < 0)
+  const unlisted = stateTopic?.partitions.some(({ leader }) => leader < 0)
     ? [new KafkaError('COORDINATOR_NOT_AVAILABLE')]
     : [];
   return {
@@ -60,7 +67,8 @@ export async function pollCluster(
       brokers,
       topics,
       partitions,
-      transactions: merge(previous.transactions, [...transactions, ...offline], (each) => [
+      offline,
+      transactions: merge(previous.transactions, [...transactions, ...unlisted], (each) => [
         each.transactionalId,
         toClusterTransaction(each, stateTopic),
       ]),
@@ -126,7 +134,7 @@ function omitErrors<T>(results: readonly AdminResult<T>[]): T[] {
   return results.filter((result): result is T => !(result instanceof KafkaError));
 }
 
-function isUnreachable(result: unknown): boolean {
+function isUnreachable(result: unknown): result is KafkaError {
   return (
     result instanceof KafkaError &&
     (result.error === 'NETWORK_EXCEPTION' || result.error === 'REQUEST_TIMED_OUT')

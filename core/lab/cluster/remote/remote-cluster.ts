@@ -4,7 +4,6 @@ import { AdminDriver } from '#core/client/admin/admin-driver.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { checkConnection } from '#core/client/check-connection.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
-import { ConnectionError } from '#core/client/connection-error.ts';
 import { formatAddress } from '#core/client/network/cluster.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
@@ -20,6 +19,7 @@ import { INITIAL_STATE, type RemoteState } from './cluster-state.ts';
 import { createLogFetcher } from './fetch-batches.ts';
 import { pollCluster } from './poll-cluster.ts';
 import { createRemoteAdmin } from './remote-admin.ts';
+import { isOutage } from './remote-errors.ts';
 import { createRemoteLogs } from './remote-logs.ts';
 import { createRemoteMetadata } from './remote-metadata.ts';
 
@@ -114,7 +114,10 @@ export class RemoteCluster implements Cluster {
     this.fetcher = createLogFetcher(this.#reader);
     this.admin = createRemoteAdmin(this.#adminClient, this);
     this.logs = {
-      ...createRemoteLogs(this.#reader, getState, () => this.#getLongOutage()),
+      ...createRemoteLogs(this.#reader, getState, {
+        getCurrent: () => this.#outage?.error,
+        getLong: () => this.#getLongOutage(),
+      }),
       path: bootstrap,
       signal: this.#closing.signal,
     };
@@ -185,11 +188,12 @@ export class RemoteCluster implements Cluster {
   }
 
   #publishChanges(bus: EventBus, previous: RemoteState): void {
-    const { topics, partitions, transactions, groups } = this.#state;
+    const { topics, partitions, offline, transactions, groups } = this.#state;
     const serialised = JSON.stringify([
       this.#failure,
       [...topics.keys()].sort(),
       [...partitions.values()],
+      [...offline.keys()].sort(),
       [...transactions.byId.values()],
       [...groups.byId.values()],
     ]);
@@ -203,17 +207,4 @@ export class RemoteCluster implements Cluster {
         bus.publish('topic.created', { topic, topicId, partitions: created.length });
     if (isChanged) bus.publish('cluster.refreshed', {});
   }
-}
-
-/**
- * Returns true for a connection, leader or storage failure. Missing permissions and APIs affect only one feature, and the next
- * poll resolves a leader change.
- */
-function isOutage(error: KafkaError): boolean {
-  return (
-    error instanceof ConnectionError ||
-    ['NETWORK_EXCEPTION', 'REQUEST_TIMED_OUT', 'LEADER_NOT_AVAILABLE', 'KAFKA_STORAGE_ERROR'].includes(
-      error.error,
-    )
-  );
 }

@@ -1,4 +1,5 @@
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { ConnectionError } from '#core/client/connection-error.ts';
 import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
@@ -29,4 +30,17 @@ export function toReadError(error: unknown, partition: TopicPartition): unknown 
     reason: localizable.message,
   });
   return new LabError(createLabFailure({ code, exception, message, hint: localizable.hint }));
+}
+
+/**
+ * Returns true for a connection, leader or storage failure. Missing permissions and APIs affect only one feature, and the next
+ * poll resolves a leader change.
+ */
+export function isOutage(error: KafkaError): boolean {
+  return (
+    error instanceof ConnectionError ||
+    ['NETWORK_EXCEPTION', 'REQUEST_TIMED_OUT', 'LEADER_NOT_AVAILABLE', 'KAFKA_STORAGE_ERROR'].includes(
+      error.error,
+    )
+  );
 }

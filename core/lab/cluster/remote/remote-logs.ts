@@ -8,15 +8,18 @@ import { toPartitionView } from './poll-partitions.ts';
 import { createNoPartitionError, toReadError } from './remote-errors.ts';
 import { createRemoteReader } from './remote-partition-reader.ts';
 
-/**
- * Creates the log source of a remote cluster. Partitions are listed from its last known state, and read with `driver`.
- * @param getLongOutage Returns an error if the cluster has been down for longer than a read retries. Opening a partition then
- * fails at once, so that a search does not wait for each partition in turn.
- */
+/** Access to the error of a cluster in which no broker responds. */
+interface ClusterOutage {
+  getCurrent(): KafkaError | undefined;
+  /** Returns the error only if the outage has lasted longer than a read retries. Opening a partition then fails at once. */
+  getLong(): KafkaError | undefined;
+}
+
+/** Creates the log source of a remote cluster. Partitions are listed from its last known state, and read with `driver`. */
 export function createRemoteLogs(
   driver: AdminDriver,
   getState: () => RemoteState,
-  getLongOutage: () => KafkaError | undefined,
+  outage: ClusterOutage,
 ): Omit<ClusterLogs, 'path'> {
   const describePartition = (partition: TopicPartition): PartitionView => {
     const { topics, partitions } = getState();
@@ -26,11 +29,17 @@ export function createRemoteLogs(
     const view = partitions.get(partitionName(info)) ?? toPartitionView(info);
     return { ...view, leaderEpoch, replication: { leader, replicas, isr } };
   };
+  const findOfflineError = (partition: TopicPartition) =>
+    outage.getCurrent() ?? getState().offline.get(partitionName(partition));
   return {
     describePartition,
+    requireOnline(partition) {
+      const error = findOfflineError(partition);
+      if (error !== undefined) throw toReadError(error, partition);
+    },
     async openPartition(partition) {
-      const outage = getLongOutage();
-      if (outage !== undefined) throw toReadError(outage, partition);
+      const error = outage.getLong();
+      if (error !== undefined) throw toReadError(error, partition);
       return createRemoteReader(driver, describePartition(partition));
     },
     listPartitions: async () =>

@@ -79,14 +79,8 @@
       {text.t(result.isTruncated ? 'search.truncated' : 'search.count', {
         count: result.matches.length,
         text: result.text,
+        isPartial: String(failure !== undefined),
       })}
-      {#if failure}
-        {text.t('search.incomplete', {
-          count: result.failures.length,
-          partition: partitionName(failure),
-          reason: text.format(failure.reason),
-        })}
-      {/if}
     </p>
     {#if result.matches.length > 0}
       <div class="matches">
@@ -98,6 +92,19 @@
           isSelected={(match) => match === selected}
           onSelect={(match) => (selected = match)}
           onOpen={open}
+        />
+      </div>
+    {/if}
+    {#if failure}
+      <div class="failures">
+        <ErrorBlock
+          isBar
+          title={text.t('search.incomplete', { count: result.failures.length })}
+          errorDetail={result.failures.map(partitionName).join(', ')}
+          text={text.t('search.firstError', {
+            count: result.failures.length,
+            reason: text.format(failure.reason),
+          })}
         />
       </div>
     {/if}
@@ -119,6 +126,9 @@
   p {
     margin: 8px 0;
     overflow-wrap: anywhere;
+  }
+  .failures {
+    margin-top: 8px;
   }
   .matches {
     display: flex;

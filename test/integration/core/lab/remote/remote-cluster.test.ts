@@ -5,6 +5,7 @@ import { diagnose } from '#core/lab/doctor/diagnose.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { readTransactionRecords } from '#core/lab/views/transaction-records.ts';
 import { FINDING_CODES } from '#core/lab-api/views/diagnosis-views.ts';
+import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import type { ResponseData } from '#core/protocol/schema/api.ts';
 import { ReplayHarness } from '../../../../support/broker/replay-harness.ts';
@@ -118,6 +119,32 @@ test('rejects reads at once during a long outage, until the cluster responds', a
   await harness.restart();
   await harness.settle(remote.refresh());
   await expect(remote.logs.openPartition(T0)).resolves.toBeDefined();
+});
+
+test('rejects only the partitions without a leader at once, until they have one', async () => {
+  const { harness, remote, events } = await startWithOpenTransaction();
+  const source = toLogSource(remote);
+  let isOffline = true;
+  harness.broker.interceptor.onResponse(Metadata.key, (_, response) => {
+    const topics = (response as ResponseData<typeof Metadata>).topics.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map((each) =>
+        isOffline && topic.name === 't' && each.partitionIndex === 0
+          ? { ...each, leaderId: -1, leaderEpoch: each.leaderEpoch + 1 }
+          : { ...each, leaderEpoch: each.leaderEpoch + 2 },
+      ),
+    }));
+    return { kind: 'respond', response: { ...response, topics } };
+  });
+  await harness.settle(remote.refresh());
+  await expect(source.openPartition(T0)).rejects.toThrow(/Cannot read t-0: .*LEADER_NOT_AVAILABLE/);
+  await expect(source.openPartition({ topic: 't', partition: 1 })).resolves.toBeDefined();
+
+  isOffline = false;
+  events.length = 0;
+  await harness.settle(remote.refresh());
+  await expect(source.openPartition(T0)).resolves.toBeDefined();
+  expect(events).toEqual(['cluster.refreshed']);
 });
 
 test('rules out no problem on a cluster that is down', async () => {
