@@ -35,6 +35,8 @@ export const connectionMessage = defineMessages({
     'Cannot connect to {address}: {reason}. Check the address and that the broker is running.',
   'connection.advertisedUnreachable':
     'Cannot connect to the advertised broker address {address}: {reason}. Check that the broker is running and that its advertised.listeners can be reached from this computer.',
+  'connection.clusterUnreachable':
+    'Cannot connect to any broker of {bootstrap}. Check the network and that the brokers are running. Fencepost reconnects automatically.',
   'connection.refused': 'connection refused',
   'connection.unknownHost': 'host name not found',
   'connection.timedOut': 'timed out',

@@ -123,6 +123,8 @@ export type SourcePartitionView = PartitionView & {
   readonly isEndKnown: boolean;
   /** False until the open transactions are loaded. Until then, the last stable offset is unknown. */
   readonly isLsoKnown: boolean;
+  /** True while a remote cluster has no reachable leader for the partition. Its offsets are then the last known ones. */
+  readonly isOffline?: boolean;
   /** Whether the background check or an offset summary has read every batch. */
   readonly isChecked: boolean;
   /** Corruption found so far; complete once `isChecked`. Log corruption comes first, then the most severe. */

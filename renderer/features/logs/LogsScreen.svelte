@@ -27,6 +27,8 @@
   $effect(() => {
     const selected = selection.current;
     if (selected?.kind === 'batch') {
+      // Load the batch's bytes when its partition is back online.
+      void logs.isOffline;
       untrack(() => void labWindow.attempt(() => logs.follow(selected)));
     } else if (logs.open === null && logs.standaloneFile === null) {
       const first =
@@ -62,7 +64,7 @@
     {#if partition?.replication}
       <ReplicaBar {partition} replication={partition.replication} />
     {/if}
-    {#if partition && source.kind === 'remote' && !partition.isEndKnown}
+    {#if partition && source.kind === 'remote' && (logs.isOffline || !partition.isEndKnown)}
       <Panel title={text.t('logs.records')} isFilled>
         <EmptyState title={text.t('logs.remote.offline')} text={text.t('logs.remote.offline.body')} />
       </Panel>

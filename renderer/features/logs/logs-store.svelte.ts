@@ -87,6 +87,8 @@ export class LogsStore {
     return this.partitions.value.find((view) => isSamePartition(view, open)) ?? null;
   });
 
+  readonly isOffline = $derived(this.partition?.isOffline === true);
+
   readonly filter = $derived(parseRecordFilter(this.filterText));
 
   readonly isFiltering = $derived(this.#filterText.trim() !== '');
@@ -279,7 +281,7 @@ export class LogsStore {
   /** Loads a batch, byte position or file into the hex view. */
   async showBytes(hexTarget: HexViewTarget): Promise<void> {
     const { partition } = this;
-    if (partition === null) return;
+    if (partition === null || this.isOffline) return;
     this.hexTarget = hexTarget;
     if (hexTarget.kind === 'batch') this.lastBatchOffset = hexTarget.baseOffset;
     await this.#storeBytes(this.#readBytes(partition, hexTarget), {

@@ -4,6 +4,8 @@ import { AdminDriver } from '#core/client/admin/admin-driver.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { checkConnection } from '#core/client/check-connection.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
+import { ConnectionError } from '#core/client/connection-error.ts';
+import { connectionMessage } from '#core/client/connection-messages.ts';
 import { formatAddress } from '#core/client/network/cluster.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
@@ -172,7 +174,15 @@ export class RemoteCluster implements Cluster {
       this.#state = state;
       this.#outage = undefined;
       this.#failure = outage === undefined ? null : describeFailure(outage);
-    } catch (error) {
+    } catch (thrown) {
+      // Each poll tries the brokers in a different order, so the error of the last one would change on every poll.
+      const error =
+        thrown instanceof KafkaError && thrown.retriable && previous !== INITIAL_STATE
+          ? new ConnectionError(
+              'network',
+              connectionMessage('connection.clusterUnreachable', { bootstrap: this.bootstrap }),
+            )
+          : thrown;
       this.#failure = describeFailure(error);
       if (error instanceof KafkaError) this.#outage = { error, sinceMs: this.#outage?.sinceMs ?? startedMs };
     }

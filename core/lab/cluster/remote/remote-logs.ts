@@ -47,7 +47,15 @@ export function createRemoteLogs(
         .flatMap(({ partitions }) => partitions.map(describePartition))
         .map((view) => {
           const isEndKnown = view.highWatermark >= 0;
-          return { ...view, isEndKnown, isLsoKnown: isEndKnown, isChecked: false, corruptions: [] };
+          const isOffline = findOfflineError(view) !== undefined;
+          return {
+            ...view,
+            isEndKnown,
+            isLsoKnown: isEndKnown,
+            isOffline,
+            isChecked: false,
+            corruptions: [],
+          };
         })
         .sort(comparePartitions),
   };

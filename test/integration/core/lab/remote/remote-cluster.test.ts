@@ -147,6 +147,17 @@ test('rejects only the partitions without a leader at once, until they have one'
   expect(events).toEqual(['cluster.refreshed']);
 });
 
+test('reports one unchanging failure and offline partitions while the cluster is down', async () => {
+  const { harness, remote, events, task } = await startWithOpenTransaction();
+  await harness.stop();
+  await harness.advance(60_000);
+  expect(events).toEqual(['cluster.refreshed']);
+  expect(remote.failure?.message).toContain(`Cannot connect to any broker of ${harness.bootstrap}`);
+  expect(await remote.logs.listPartitions(task)).toContainEqual(
+    expect.objectContaining({ ...T0, highWatermark: 9, isOffline: true }),
+  );
+});
+
 test('rules out no problem on a cluster that is down', async () => {
   const { harness, remote } = await startWithOpenTransaction();
   await harness.stop();
