@@ -59,12 +59,21 @@ export type RemoteView = {
   readonly failure: LabFailure | null;
 };
 
+/** The lab's data that an unfinished cleanup left on a remote cluster, according to the cluster's last known state. */
+export type RemoteLeftoversView = {
+  readonly bootstrap: string;
+  readonly demoTopics: readonly string[];
+  /** The transactional IDs that have an open transaction. */
+  readonly transactionalIds: readonly string[];
+};
+
 /** The features of a cluster beyond the Kafka protocol. */
 export const CAPABILITIES = ['files', 'faults', 'brokerEvents', 'control'] as const;
 
 /** The state of the lab as a whole: its cluster, data directory and window settings. */
 export type LabView = {
   readonly remote: RemoteView | null;
+  readonly remoteLeftovers: RemoteLeftoversView | null;
   /** The prefix that makes the lab's topic names and IDs unique on a remote cluster. Empty on the embedded broker. */
   readonly namePrefix: string;
   readonly capabilities: readonly (typeof CAPABILITIES)[number][];

@@ -52,6 +52,7 @@ function toLabView(lab: Lab): LabView {
   lab.recentPaths.list();
   return {
     remote: lab.remote.view(),
+    remoteLeftovers: lab.remote.leftovers,
     namePrefix: lab.workspaces.namePrefix,
     capabilities: CAPABILITIES.filter((name) => lab.cluster[name] !== undefined),
     startedAtMs: lab.startedAtMs,

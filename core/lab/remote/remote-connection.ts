@@ -1,10 +1,10 @@
 import { SerialQueue } from '#core/base/serial-queue.ts';
-import { withEitherSignal } from '#core/base/task.ts';
+import { Task, withEitherSignal } from '#core/base/task.ts';
 import { type ConnectionSettings, getSecurityProtocol } from '#core/client/security/connection-settings.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { RemoteView } from '#core/lab-api/views/lab-views.ts';
+import type { RemoteLeftoversView, RemoteView } from '#core/lab-api/views/lab-views.ts';
 import { RemoteCluster } from '../cluster/remote/remote-cluster.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 
@@ -25,6 +25,7 @@ export class RemoteConnection<Lab extends ConnectedLab> {
   #current: { readonly lab: Lab; readonly cluster: RemoteCluster } | undefined;
   #isSelected = false;
   #isWritable = false;
+  #leftovers: RemoteLeftoversView | null = null;
   readonly #queue = new SerialQueue();
 
   constructor(local: Lab, createLab: (cluster: RemoteCluster, bus: EventBus) => Lab) {
@@ -35,6 +36,11 @@ export class RemoteConnection<Lab extends ConnectedLab> {
   /** The lab that handles the windows' calls. */
   get selected(): Lab {
     return this.#isSelected && this.#current !== undefined ? this.#current.lab : this.#local;
+  }
+
+  /** The data that the last cleanup could not remove, until the next connection or until writing is enabled again. */
+  get leftovers(): RemoteLeftoversView | null {
+    return this.#leftovers;
   }
 
   /** Returns the state of the connection, or null if there is none. */
@@ -67,6 +73,7 @@ export class RemoteConnection<Lab extends ConnectedLab> {
         throw labError('CANCELLED', labMessage('lab.cancelled'));
       }
       const lab = this.#createLab(cluster, bus);
+      this.#leftovers = null;
       await this.#replace({ lab, cluster });
       return lab;
     });
@@ -84,7 +91,8 @@ export class RemoteConnection<Lab extends ConnectedLab> {
   setWritable(isWritable: boolean): Promise<void> {
     return this.#queue.enqueue(async () => {
       const { cluster } = this.#requireCurrent();
-      if (!isWritable) await this.#stopWriting();
+      if (isWritable) this.#leftovers = null;
+      else await this.#stopWriting();
       this.#isWritable = isWritable;
       cluster.setWritable(isWritable);
       this.selected.bus.publish('remote.changed', {});
@@ -115,22 +123,53 @@ export class RemoteConnection<Lab extends ConnectedLab> {
 
   async #stopWriting(): Promise<void> {
     if (!this.#isWritable) return;
-    const { demo, processes, workspaces, platform } = this.#requireCurrent().lab;
+    const { lab, cluster } = this.#requireCurrent();
     // Reject new commands from now on. The cluster connection itself stays writable until the cleanup ends.
     this.#isWritable = false;
-    await Promise.all([processes.clear('sandbox'), processes.clear('demo')]);
-    await new Promise<void>((resolve) => {
-      const cancel = platform.clock.schedule(CLEANUP_TIMEOUT_MS, resolve);
-      void demo
-        .stop()
-        .then(() => workspaces.leave())
-        .then(resolve, resolve)
-        .finally(cancel);
-    });
+    await Promise.all([lab.processes.clear('sandbox'), lab.processes.clear('demo')]);
+    try {
+      await cleanUp(lab, cluster);
+    } catch {
+      this.#leftovers = findLeftovers(lab, cluster);
+    }
   }
 
   #requireCurrent() {
     if (this.#current === undefined) throw labError('NOT_CONNECTED', labMessage('lab.notConnected'));
     return this.#current;
   }
+}
+
+/** Removes the demo's data and aborts the lab's transactions. @throws If that fails or times out, or once the cluster is down. */
+async function cleanUp(
+  { platform: { clock }, bus, demo, workspaces }: ConnectedLab,
+  cluster: RemoteCluster,
+): Promise<void> {
+  const abort = new AbortController();
+  const task = new Task({ clock, signal: abort.signal });
+  const abortIfDown = (): void => {
+    if (cluster.isDown) abort.abort();
+  };
+  const cancelTimeout = clock.schedule(CLEANUP_TIMEOUT_MS, () => abort.abort());
+  const unsubscribe = bus.subscribe(abortIfDown);
+  abortIfDown();
+  try {
+    await task.race(demo.stop());
+    await task.race(workspaces.leave());
+  } finally {
+    cancelTimeout();
+    unsubscribe();
+  }
+}
+
+function findLeftovers(
+  { workspaces }: ConnectedLab,
+  { bootstrap, metadata }: RemoteCluster,
+): RemoteLeftoversView | null {
+  const owned = workspaces.describe();
+  const demoTopics = owned.topics.filter(({ workspace }) => workspace === 'demo').map(({ name }) => name);
+  const transactionalIds = owned.transactionalIds
+    .map(({ name }) => name)
+    .filter((id) => metadata.transaction(id)?.state === 'Ongoing');
+  return demoTopics.length + transactionalIds.length > 0 ? { bootstrap, demoTopics, transactionalIds } : null;
 }

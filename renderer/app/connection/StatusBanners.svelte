@@ -1,5 +1,8 @@
 <script lang="ts">
-  /** Status banners: a lost connection, a failed refresh, an uncaught error, an unwritable disk, a fallback at start-up or corrupt settings. */
+  /**
+   * Status banners: a lost connection, a failed refresh, an unfinished cleanup, an uncaught error, an unwritable disk, a fallback at
+   * start-up or corrupt settings.
+   */
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
@@ -14,6 +17,8 @@
   let isFallbackDismissed = $state(false);
   let isBrokerFallbackDismissed = $state(false);
   let isCorruptionDismissed = $state(false);
+  const hasLeftovers = $derived(Boolean(session.lab?.remoteLeftovers));
+  let areLeftoversShown = $derived(hasLeftovers);
 </script>
 
 {#if session.connectionState === 'lost' && session.lab !== null}
@@ -39,6 +44,20 @@
       {/snippet}
     </ErrorBlock>
   </div>
+{/if}
+{#if session.lab?.remoteLeftovers && areLeftoversShown}
+  {@const { bootstrap, demoTopics, transactionalIds } = session.lab.remoteLeftovers}
+  <ErrorBlock
+    isBar
+    title={text.t('remoteLab.leftovers', { bootstrap })}
+    text={text.t('remoteLab.leftovers.body', {
+      topicCount: demoTopics.length,
+      topics: demoTopics.join(', '),
+      idCount: transactionalIds.length,
+      ids: transactionalIds.join(', '),
+    })}
+    onClose={() => (areLeftoversShown = false)}
+  />
 {/if}
 {#if session.lab?.storageFailure}
   {@const { directory, reason } = session.lab.storageFailure}

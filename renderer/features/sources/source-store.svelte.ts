@@ -20,10 +20,7 @@ export class SourceStore {
   readonly time: LiveView<number | null>;
   /** Called when another source is selected. Switching between clusters reloads the page instead. */
   onChange: () => void = () => undefined;
-  /**
-   * True while the lab stops its processes and deletes the demo topic on the remote cluster. This is slow if the
-   * cluster is unreachable.
-   */
+  /** True while the lab stops its processes and deletes the demo topic on the remote cluster. */
   isCleaningUp = $state(false);
   #id: string | undefined = $state();
   /** The end of the run whose temporary cluster is selected, or null for any other source. */

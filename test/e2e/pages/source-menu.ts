@@ -21,12 +21,16 @@ export class SourceMenu {
   /** Connects the window to the lab's own broker as a remote cluster, and returns its address. */
   async connectToLabBroker(): Promise<string> {
     const bootstrap = (await this.#page.getByRole('banner').getByText(/:\d+$/).textContent()) ?? '';
+    await this.connect(bootstrap);
+    return bootstrap;
+  }
+
+  async connect(bootstrap: string): Promise<void> {
     await this.choose('Connect to a remote cluster');
     const address = this.#page.getByRole('dialog').getByLabel('bootstrap.servers');
     await address.fill(bootstrap);
     await address.press('Enter');
     await expect(this.selected(bootstrap)).toBeVisible();
-    return bootstrap;
   }
 
   /** Checks the names of the opened directories, files and snapshots. */

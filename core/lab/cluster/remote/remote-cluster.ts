@@ -130,6 +130,11 @@ export class RemoteCluster implements Cluster {
     return this.#failure;
   }
 
+  /** Whether no broker responded to the last poll. */
+  get isDown(): boolean {
+    return this.#outage !== undefined;
+  }
+
   get brokerAddresses(): readonly string[] {
     return this.#state.brokers.map(formatAddress);
   }

@@ -99,6 +99,29 @@ test('aborts its transactions on disconnecting, and still owns its topics after 
   expect(reconnected.remote.view()?.isWritable).toBe(false);
 });
 
+test('starts no cleanup on a cluster that is down, and deletes the remaining demo topic later', async () => {
+  const { server, lab, calls } = await startRemoteLab();
+  const { bootstrap } = server.lab.cluster;
+  await lab.remote.setWritable(true);
+  const { topic } = (await lab.demo.describe()).values;
+  await calls['topics.create']({ topic: 'mine', partitions: 1 });
+  await server.lab.cluster.control?.stop('crash');
+  await lab.cluster.refresh?.();
+  const leave = vi.spyOn(lab.workspaces, 'leave');
+
+  await lab.remote.disconnect();
+
+  expect(leave).not.toHaveBeenCalled();
+  expect(lab.remote.leftovers).toEqual({ bootstrap, demoTopics: [topic], transactionalIds: [] });
+
+  await server.lab.cluster.control?.start();
+  await lab.remote.connect({ bootstrap });
+  await lab.remote.setWritable(true);
+  await lab.remote.disconnect();
+  expect(lab.remote.leftovers).toBeNull();
+  expect(server.lab.topicNames()).toEqual(['mine', 'theirs']);
+});
+
 test('lets a consumer read a foreign topic, but not an internal one', async () => {
   const { lab, calls } = await startRemoteLab();
   await lab.remote.setWritable(true);
