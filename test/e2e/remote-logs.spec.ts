@@ -67,3 +67,28 @@ test('follows what another application does on a remote cluster', { tag: '@long'
   });
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 });
+
+test('updates the export contents when a topic is replaced by one with as many partitions', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  const kafka = new kafkajs.Kafka({
+    brokers: [await ui.readBootstrap()],
+    logLevel: kafkajs.logLevel.NOTHING,
+  });
+  const [admin, producer] = [kafka.admin(), kafka.producer()];
+  await Promise.all([admin.connect(), producer.connect()]);
+  await admin.createTopics({ topics: [{ topic: 'before', numPartitions: 1 }] });
+  await producer.send({ topic: 'before', messages: [{ value: Buffer.alloc(512 * 1024) }] });
+  await new SourceMenu(page).connectToLabBroker();
+  await ui.area('Snapshots').click();
+  const logFiles = page.getByRole('listitem').filter({ hasText: 'Kafka log files' });
+  await expect(logFiles).toContainText(/51\d(\.\d+)? KiB/);
+
+  await admin.deleteTopics({ topics: ['before'] });
+  await admin.createTopics({ topics: [{ topic: 'after', numPartitions: 1 }] });
+
+  await expect(logFiles).not.toContainText(/51\d(\.\d+)? KiB/);
+  await Promise.all([admin.disconnect(), producer.disconnect()]);
+});

@@ -2,7 +2,7 @@
   /** The Snapshots area: exports, opens and compares log snapshots. */
   import Download from '@lucide/svelte/icons/download';
   import Upload from '@lucide/svelte/icons/upload';
-  import { untrack } from 'svelte';
+  import { onMount } from 'svelte';
   import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
@@ -17,23 +17,14 @@
   import { isTimeRangeInvalid } from './export/time-range.ts';
 
   const labWindow = useLabWindow();
-  const { snapshots, opener, layout, logs, scenarios, session, source } = labWindow;
+  const { snapshots, opener, layout, scenarios } = labWindow;
   const text = useText();
   const isDiskFull = $derived(
     snapshots.plan.value?.checks.some(({ check }) => check === 'diskSpaceInsufficient') ?? false,
   );
-  const whyUnavailable = $derived.by(() => {
-    if (source.isLive) return session.lab?.broker.state === 'running' ? null : 'snapshots.brokerDown';
-    return source.view?.kind === 'file' || source.view?.partitionCount === 0 ? 'source.cannotExport' : null;
-  });
+  const { whyUnavailable } = $derived(snapshots);
 
-  const partitionCount = $derived(logs.partitions.value.length);
-
-  $effect(() => {
-    // Reading the count reloads the plan when a topic is created or deleted.
-    void partitionCount;
-    if (whyUnavailable === null) untrack(() => void snapshots.plan.reload());
-  });
+  onMount(() => void snapshots.plan.reload());
 </script>
 
 <ScreenHeader

@@ -6,6 +6,9 @@ import SnapshotsScreen from './SnapshotsScreen.svelte';
 /** Registers the Snapshots area. */
 export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => ({
   area: { id: 'snapshots', icon: Package, screen: { component: SnapshotsScreen } },
+  views: [
+    { view: labWindow.snapshots.plan, area: 'snapshots', followsSource: true, invalidatedBy: ['topic'] },
+  ],
   onSourceChanged: () => labWindow.snapshots.clear(),
   inspector: { archive: () => ({ component: ArchiveDetails }) },
   defaultInspector: () =>

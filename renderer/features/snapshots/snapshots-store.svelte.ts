@@ -85,6 +85,13 @@ export class SnapshotsStore {
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
   }
 
+  /** The message that explains why the source cannot be exported, or null if it can. */
+  get whyUnavailable() {
+    const { isLive, view } = this.#source;
+    if (isLive) return this.#session.lab?.broker.state === 'running' ? null : 'snapshots.brokerDown';
+    return view?.kind === 'file' || view?.partitionCount === 0 ? 'source.cannotExport' : null;
+  }
+
   /** Discards the export selection and result of the previous source. */
   clear(): void {
     this.topics = [];
@@ -93,7 +100,6 @@ export class SnapshotsStore {
     this.parts = SNAPSHOT_ARCHIVE_PARTS;
     this.exportedFile = null;
     this.exportJob.clearResult();
-    this.plan.clear();
   }
 
   chooseTopics(topics: readonly string[]): void {
@@ -236,7 +242,8 @@ export class SnapshotsStore {
     };
   }
 
-  #readPlan(): Promise<SnapshotPlanView> {
+  async #readPlan(): Promise<SnapshotPlanView | null> {
+    if (this.whyUnavailable !== null) return null;
     return this.#session.call('snapshots.plan', {
       ...this.#source.ref,
       ...this.#buildSelection(),
