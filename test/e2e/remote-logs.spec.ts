@@ -15,6 +15,7 @@ test('browses, traces and exports the logs of a remote cluster', { tag: '@long' 
   const aborted = page.getByRole('row', { name: /aborted/ }).first();
   await aborted.click();
   await expect(page.locator('[data-log-bytes]')).toContainText('orders-0');
+  await expect(page.locator('[data-log-bytes]').getByRole('tab')).toHaveText(/^\s*Offset \d+\s*$/);
   await expect(page.getByRole('radio', { name: 'Offset summary' })).toBeDisabled();
   await expect(ui.inspector).not.toContainText('.log');
   await expectNoViolations(page, 'remote logs');

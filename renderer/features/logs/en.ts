@@ -79,8 +79,8 @@ export const logsEn = {
   'logs.col.size': 'size',
   'logs.col.records': 'records',
   'logs.tab.position': '.log  byte {byte}',
-  'logs.tab.batch': '.log offset {offset}',
-  'logs.tab.marker': '.log offset {offset} ({type})',
+  'logs.tab.batch': '{isFile, select, true {.log offset} other {Offset}} {offset}',
+  'logs.tab.marker': '{isFile, select, true {.log offset} other {Offset}} {offset} ({type})',
   'logs.files': 'Files of the segment',
 
   'inspector.content': 'Record at offset {offset}',

@@ -77,8 +77,8 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.col.size': '크기',
   'logs.col.records': '레코드',
   'logs.tab.position': '.log 바이트 위치 {byte}',
-  'logs.tab.batch': '.log 오프셋 {offset}',
-  'logs.tab.marker': '.log 오프셋 {offset} ({type})',
+  'logs.tab.batch': '{isFile, select, true {.log } other {}}오프셋 {offset}',
+  'logs.tab.marker': '{isFile, select, true {.log } other {}}오프셋 {offset} ({type})',
   'logs.files': '세그먼트의 파일',
 
   'inspector.content': '오프셋 {offset}의 레코드',

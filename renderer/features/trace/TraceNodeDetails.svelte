@@ -38,7 +38,11 @@
 
   function formatBytesLabel(item: TraceBytesRef): string {
     if (item.kind === 'frame') return text.t('traceView.bytes.frame', { frame: item.frame, side: item.side });
-    if (item.position < 0) return text.t('logs.tab.batch', { offset: item.baseOffset ?? '–' });
+    if (item.position < 0)
+      return text.t('logs.tab.batch', {
+        isFile: String(labWindow.source.kind !== 'remote'),
+        offset: item.baseOffset ?? '–',
+      });
     return text.t('traceView.bytes.file', { file: `.${item.file}`, position: item.position });
   }
 </script>

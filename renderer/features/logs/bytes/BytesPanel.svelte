@@ -20,7 +20,7 @@
 
   const { partition }: Props = $props();
   const labWindow = useLabWindow();
-  const { logs, inspected, selection } = labWindow;
+  const { logs, inspected, selection, source } = labWindow;
   const text = useText();
   const bytes = $derived(logs.bytes);
 
@@ -36,6 +36,7 @@
     const base = target === null || target.kind === 'batch' ? shownBatch?.segment : target.segment;
     return partition.segments.find((candidate) => candidate.baseOffset === base) ?? partition.segments.at(-1);
   });
+  const isFile = $derived(String(source.kind !== 'remote'));
   const tabs = $derived([
     ...(logs.loadedHexTarget?.kind === 'position'
       ? [{ id: 'position', label: text.t('logs.tab.position', { byte: logs.loadedHexTarget.position }) }]
@@ -43,8 +44,8 @@
     {
       id: 'batch',
       label: shownBatch?.marker
-        ? text.t('logs.tab.marker', { offset: shownBatch.baseOffset, type: shownBatch.marker.type })
-        : text.t('logs.tab.batch', { offset: shownBatch?.baseOffset ?? '–' }),
+        ? text.t('logs.tab.marker', { isFile, offset: shownBatch.baseOffset, type: shownBatch.marker.type })
+        : text.t('logs.tab.batch', { isFile, offset: shownBatch?.baseOffset ?? '–' }),
     },
     ...(segment?.files ?? [])
       .filter((file) => hasTab(file))
