@@ -12,6 +12,8 @@ export const uiEn = {
   'ui.copied': 'Copied',
   'ui.notKnown': 'unknown',
   'ui.loading': 'Loading',
+  'ui.findName': 'Find by name',
+  'ui.noMatchingName': 'No name matches.',
   'ui.percent': '{n} %',
   'ui.follow': 'Show {count, plural, one {# new item} other {# new items}}',
 };

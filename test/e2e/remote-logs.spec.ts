@@ -93,3 +93,47 @@ test('updates the export contents when a topic is replaced by one with as many p
   await expect(logFiles).not.toContainText(/51\d(\.\d+)? KiB/);
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 });
+
+test('filters many topics by keyboard in the partition tree and the export picker', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  const brokers = [await ui.readBootstrap()];
+  const admin = new kafkajs.Kafka({ brokers, logLevel: kafkajs.logLevel.NOTHING }).admin();
+  await admin.connect();
+  await admin.createTopics({
+    topics: Array.from({ length: 30 }, (_, i) => ({ topic: `Events.${i}`, numPartitions: 1 })),
+  });
+  await admin.disconnect();
+  await new SourceMenu(page).connectToLabBroker();
+  const filter = page.getByRole('searchbox', { name: 'Find by name' });
+  const tree = page.getByRole('toolbar', { name: 'Partitions' });
+
+  await ui.area('Logs').click();
+  await filter.fill('events.27');
+  await expect(tree.getByRole('button')).toHaveCount(1);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('h1 + p')).toHaveText('Events.27-0');
+  await filter.fill('missing');
+  await expect(page.getByText('No name matches.')).toBeVisible();
+  await expectNoViolations(page, 'empty partition tree');
+  await page.keyboard.press('Escape');
+  await expect(tree.locator('[aria-current="true"]')).toBeInViewport();
+  await expect(filter).toBeInViewport();
+
+  await ui.area('Snapshots').click();
+  const picker = page.getByRole('button', { name: /^topics/i });
+  await picker.press('Enter');
+  await expect(filter).toBeFocused();
+  await page.keyboard.type('s.27');
+  await expect(page.getByRole('checkbox')).toHaveCount(2);
+  for (const key of ['Tab', 'Tab', 'Space']) await page.keyboard.press(key);
+  await expect(picker).toContainText('Events.27');
+  await filter.fill('missing');
+  await expect(page.getByText('No name matches.')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(picker).toContainText('Events.27');
+});

@@ -8,6 +8,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import NameFilter from '../../ui/controls/NameFilter.svelte';
   import Panel from '../../ui/Panel.svelte';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import FindingBadge from '../doctor/state/FindingBadge.svelte';
@@ -23,12 +24,7 @@
         !view.isInternal || view.logEndOffset > 0 || view.sizeBytes > 0 || view.corruptions.length > 0,
     ),
   );
-  const topics = $derived(
-    [...new Set(visiblePartitions.map((view) => view.topic))].map((topic) => ({
-      topic,
-      partitions: visiblePartitions.filter((view) => view.topic === topic),
-    })),
-  );
+  const topics = $derived([...new Set(visiblePartitions.map((view) => view.topic))]);
 
   /** A single opened `.log` file is listed as a partition, not as a file. */
   const files = $derived(
@@ -55,64 +51,71 @@
 
 <div class="tree">
   <Panel title={text.t('logs.partitions')} isFilled isLoading={!logs.partitions.isLoaded}>
-    <div
-      class="topics"
-      role="toolbar"
-      aria-orientation="vertical"
-      aria-label={text.t('logs.partitions')}
-      {@attach attachRovingTabindex}
-    >
-      {#each topics as { topic, partitions } (topic)}
-        <h3>
-          <Folder size={13} strokeWidth={1.5} aria-hidden="true" />
-          <span class="truncate" title={topic}>{topic}</span>
-        </h3>
-        {#each partitions as partition (partition.partition)}
-          {@const name = formatPartitionLabel(partition)}
-          <button
-            type="button"
-            class="tree-item mono"
-            aria-current={isOpen(partition) ? 'true' : undefined}
-            aria-label={toLabel(name, partition.corruptions.length > 0)}
-            aria-describedby="findings-{name}"
-            onclick={() => open(partition)}
-          >
-            <span class="truncate split" title={name}
-              >{#if name === topic}
-                {shortenFileName(name)}
-              {:else}
-                <span class="truncate">{partition.isInternal ? '' : topic}</span>-{partition.partition}
-              {/if}</span
-            >
-            <FindingBadge {partition} id="findings-{name}" />
-            {#if partition.corruptions.length > 0}
-              <Glyph name="fails" size={12} />
-            {:else if partition.isEndKnown}
-              <span class="faint">{partition.logEndOffset}</span>
-            {:else}
-              <span class="faint" title={text.t('opened.loadingEnd')}>…</span>
-            {/if}
-          </button>
-        {/each}
-      {/each}
-      {#if files.length > 0}
-        <h3><Folder size={13} strokeWidth={1.5} aria-hidden="true" />{text.t('opened.otherFiles')}</h3>
-      {/if}
-      {#each files as { name, corruption } (name)}
-        <button
-          type="button"
-          class="tree-item mono"
-          aria-current={logs.standaloneFile === name ? 'true' : undefined}
-          aria-label={toLabel(name, corruption !== null)}
-          onclick={() => openFile(name)}
+    <NameFilter names={[...topics, ...files.map(({ name }) => name)]}>
+      {#snippet children(matches)}
+        {@const matchingFiles = files.filter(({ name }) => matches.has(name))}
+        <div
+          class="topics"
+          role="toolbar"
+          aria-orientation="vertical"
+          aria-label={text.t('logs.partitions')}
+          {@attach attachRovingTabindex}
         >
-          <span class="truncate" title={name}>{shortenFileName(name)}</span>
-          {#if corruption !== null}
-            <Glyph name="fails" size={12} />
+          {#each topics.filter((topic) => matches.has(topic)) as topic (topic)}
+            <h3>
+              <Folder size={13} strokeWidth={1.5} aria-hidden="true" />
+              <span class="truncate" title={topic}>{topic}</span>
+            </h3>
+            {#each visiblePartitions.filter(
+              (view) => view.topic === topic,
+            ) as partition (partition.partition)}
+              {@const name = formatPartitionLabel(partition)}
+              <button
+                type="button"
+                class="tree-item mono"
+                aria-current={isOpen(partition) ? 'true' : undefined}
+                aria-label={toLabel(name, partition.corruptions.length > 0)}
+                aria-describedby="findings-{name}"
+                onclick={() => open(partition)}
+              >
+                <span class="truncate split" title={name}
+                  >{#if name === topic}
+                    {shortenFileName(name)}
+                  {:else}
+                    <span class="truncate">{partition.isInternal ? '' : topic}</span>-{partition.partition}
+                  {/if}</span
+                >
+                <FindingBadge {partition} id="findings-{name}" />
+                {#if partition.corruptions.length > 0}
+                  <Glyph name="fails" size={12} />
+                {:else if partition.isEndKnown}
+                  <span class="faint">{partition.logEndOffset}</span>
+                {:else}
+                  <span class="faint" title={text.t('opened.loadingEnd')}>…</span>
+                {/if}
+              </button>
+            {/each}
+          {/each}
+          {#if matchingFiles.length > 0}
+            <h3><Folder size={13} strokeWidth={1.5} aria-hidden="true" />{text.t('opened.otherFiles')}</h3>
           {/if}
-        </button>
-      {/each}
-    </div>
+          {#each matchingFiles as { name, corruption } (name)}
+            <button
+              type="button"
+              class="tree-item mono"
+              aria-current={logs.standaloneFile === name ? 'true' : undefined}
+              aria-label={toLabel(name, corruption !== null)}
+              onclick={() => openFile(name)}
+            >
+              <span class="truncate" title={name}>{shortenFileName(name)}</span>
+              {#if corruption !== null}
+                <Glyph name="fails" size={12} />
+              {/if}
+            </button>
+          {/each}
+        </div>
+      {/snippet}
+    </NameFilter>
   </Panel>
 </div>
 
@@ -122,8 +125,10 @@
     flex: none;
     flex-direction: column;
     width: 186px;
+    --name-filter-padding: 8px 8px 4px;
   }
   .topics {
+    overflow: auto;
     padding: 4px 0 8px;
   }
   h3 {

@@ -2,6 +2,7 @@
   /** A dropdown for selecting any number of names. */
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import Popover from '../overlays/Popover.svelte';
+  import NameFilter from './NameFilter.svelte';
 
   interface Props {
     readonly label: string;
@@ -34,18 +35,22 @@
         <ChevronDown size={14} strokeWidth={1.5} aria-hidden="true" />
       </button>
     {/snippet}
-    <div class="list">
-      <label>
-        <input type="checkbox" checked={selectedNames.length === 0} onchange={() => onChoose([])}>
-        {emptyLabel}
-      </label>
-      {#each names as name (name)}
-        <label class="mono">
-          <input type="checkbox" checked={selectedNames.includes(name)} onchange={() => toggle(name)}>
-          {name}
-        </label>
-      {/each}
-    </div>
+    <NameFilter {names}>
+      {#snippet children(matches)}
+        <div class="list">
+          <label>
+            <input type="checkbox" checked={selectedNames.length === 0} onchange={() => onChoose([])}>
+            {emptyLabel}
+          </label>
+          {#each matches as name (name)}
+            <label class="mono">
+              <input type="checkbox" checked={selectedNames.includes(name)} onchange={() => toggle(name)}>
+              {name}
+            </label>
+          {/each}
+        </div>
+      {/snippet}
+    </NameFilter>
   </Popover>
 </div>
 
