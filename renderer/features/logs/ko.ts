@@ -47,7 +47,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'search.open': '레코드 열기',
   'search.cancelled': '검색을 취소했습니다.',
   'search.count':
-    '{isPartial, select, true {읽을 수 있는 데이터의 } other {}}“{text}” 검색 결과: 레코드 {count, number}개.',
+    '“{text}” 검색 결과: 레코드 {count, number}개.{isPartial, select, true { 읽을 수 있는 데이터만 검색했습니다.} other {}}',
   'search.truncated':
     '“{text}” 검색 결과 중 처음 {count, number}개입니다. 검색어를 좁히거나 토픽을 선택하세요.',
   'search.incomplete': '파티션 {count, number}개는 끝까지 검색하지 못했습니다',
