@@ -32,6 +32,8 @@ export interface AdminOptions {
   /** Admin client properties as strings. `bootstrap.servers` is required. */
   readonly config: RawConfig;
   readonly observer?: ClientObserver | undefined;
+  /** Returns true for a partition whose failed requests must not be retried. */
+  readonly isOffline?: ((partition: TopicPartition) => boolean) | undefined;
 }
 
 /** A decoded Metadata response. */
@@ -58,13 +60,15 @@ export class AdminDriver {
   readonly config: AdminConfig;
   readonly #platform: ClientPlatform;
   readonly #core: ClientCore;
+  readonly #isOffline: (partition: TopicPartition) => boolean;
   readonly #topics = new Map<string, TopicInfo>();
   #brokers: readonly Node[] = [];
   /** The last broker that responded. It is reused because another broker's metadata may be older. */
   #preferred: Node | undefined;
 
   /** @throws {ConfigException} If the configuration is invalid. */
-  constructor({ platform, config, observer = {} }: AdminOptions) {
+  constructor({ platform, config, observer = {}, isOffline = () => false }: AdminOptions) {
+    this.#isOffline = isOffline;
     this.#platform = platform;
     this.config = readClientConfig(ADMIN_CONFIG, config);
     this.#core = createClientCore(platform, this.config, {
@@ -142,32 +146,31 @@ export class AdminDriver {
   ): Promise<AdminResult<T>[]> {
     const results = new Map<TopicPartition, AdminResult<T>>();
     let pending = partitions;
-    const failure = await settle(
-      this.withRetries(async () => {
-        const stale = pending.filter((each) => results.has(each) || !this.#topics.has(each.topic));
-        const names = [...new Set(stale.map(({ topic }) => topic))];
-        const described = names.length === 0 ? undefined : await this.describeCluster(names);
-        const responses = await this.#sendToLeaders(pending, send);
-        let retriable: KafkaError | undefined;
-        pending = pending.filter((partition) => {
-          const topic = described?.topics.get(partition.topic);
-          const result =
-            responses.get(partitionName(partition)) ??
-            (topic instanceof KafkaError ? topic : createKafkaError('UNKNOWN_TOPIC_OR_PARTITION'));
-          results.set(partition, result);
-          if (!(result instanceof KafkaError && result.retriable)) return false;
-          retriable = result;
-          return true;
-        });
-        if (retriable !== undefined) throw retriable;
-      }),
-    );
+    const attempt = async (): Promise<void> => {
+      const stale = pending.filter((each) => results.has(each) || !this.#topics.has(each.topic));
+      const names = [...new Set(stale.map(({ topic }) => topic))];
+      const described = names.length === 0 ? undefined : await this.describeCluster(names);
+      const responses = await this.#sendToLeaders(pending, send);
+      let retriable: KafkaError | undefined;
+      pending = pending.filter((partition) => {
+        const topic = described?.topics.get(partition.topic);
+        const result =
+          responses.get(partitionName(partition)) ??
+          (topic instanceof KafkaError ? topic : createKafkaError('UNKNOWN_TOPIC_OR_PARTITION'));
+        results.set(partition, result);
+        if (!(result instanceof KafkaError && result.retriable)) return false;
+        retriable = result;
+        return true;
+      });
+      if (retriable !== undefined) throw retriable;
+    };
+    const failure = await settle(this.withRetries(attempt, () => pending.every(this.#isOffline)));
     // A partition has no result only if every Metadata request failed.
     return partitions.map((partition) => results.get(partition) ?? (failure as KafkaError));
   }
 
-  /** Retries `attempt` on retriable errors until the API timeout expires. */
-  async withRetries<T>(attempt: () => Promise<T>): Promise<T> {
+  /** Retries `attempt` on retriable errors until the API timeout expires or `shouldStop` returns true. */
+  async withRetries<T>(attempt: () => Promise<T>, shouldStop = () => false): Promise<T> {
     const { clock } = this.#platform;
     const { client, backoff } = this.#core;
     const deadline = new Deadline(clock, this.config['default.api.timeout.ms']);
@@ -175,7 +178,8 @@ export class AdminDriver {
       const result = await settle(attempt());
       if (!(result instanceof KafkaError)) return result;
       const isMissing = result.error === 'UNKNOWN_TOPIC_OR_PARTITION' && failures >= UNKNOWN_TOPIC_RETRIES;
-      if (!result.retriable || isMissing || deadline.isExpired || client.isClosed) throw result;
+      if (!result.retriable || isMissing || deadline.isExpired || client.isClosed || shouldStop())
+        throw result;
       await client.changed.wait(
         clock,
         Math.min(backoff.delayMs(failures), deadline.remainingMs),

@@ -5,10 +5,7 @@ import type { LogSource } from './log-source.ts';
 export function toLogSource({ logs, metadata }: Pick<Cluster, 'logs' | 'metadata'>): LogSource {
   return {
     ...logs,
-    async openPartition(partition) {
-      logs.requireOnline?.(partition);
-      return logs.openPartition(partition);
-    },
+    openPartition: (partition) => logs.openPartition(partition, { failsIfOffline: true }),
     listTransactions: async () => (metadata.isIncomplete?.('transactions') ? null : metadata.transactions()),
     listGroups: async () => (metadata.isIncomplete?.('groups') ? null : metadata.groups()),
   };

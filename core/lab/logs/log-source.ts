@@ -60,11 +60,11 @@ export type StartSummary = (
 export interface ClusterLogs extends Omit<LogSource, 'listTransactions' | 'listGroups'> {
   /** Returns the last known state of one partition without reading its batches. */
   readonly describePartition: (partition: TopicPartition) => PartitionView;
-  /**
-   * Present on a remote cluster, where a read otherwise waits for a new leader.
-   * @throws {LabError} If the last poll could not reach the partition's leader.
-   */
-  readonly requireOnline?: (partition: TopicPartition) => void;
+  /** A read waits for a new leader, unless `failsIfOffline` is set and a poll of a remote cluster has found the partition offline. */
+  readonly openPartition: (
+    partition: TopicPartition,
+    options?: { readonly failsIfOffline: boolean },
+  ) => Promise<PartitionReader>;
 }
 
 /** Adds what the lab observed but logs do not store: the process, the transactional ID and the cause of a marker. */
@@ -80,8 +80,8 @@ export function withHistory(logs: ClusterLogs, history: ProducerHistory): Cluste
     ...logs,
     describePartition: (partition) => addProcesses(logs.describePartition(partition)),
     listPartitions: async (task) => (await logs.listPartitions(task)).map(addProcesses),
-    openPartition: async (partition) => ({
-      ...(await logs.openPartition(partition)),
+    openPartition: async (partition, options) => ({
+      ...(await logs.openPartition(partition, options)),
       annotate(batch) {
         batch.marker &&= {
           ...batch.marker,

@@ -1,5 +1,6 @@
 import type { Cancel } from '#core/base/clock.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { AdminDriver } from '#core/client/admin/admin-driver.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { checkConnection } from '#core/client/check-connection.ts';
@@ -56,6 +57,7 @@ export class RemoteCluster implements Cluster {
    */
   readonly #poller: AdminDriver;
   readonly #reader: AdminDriver;
+  readonly #onlineReader: AdminDriver;
   readonly #adminClient: KafkaAdmin;
   readonly #closing = new AbortController();
   #state = INITIAL_STATE;
@@ -110,15 +112,24 @@ export class RemoteCluster implements Cluster {
     });
     this.#poller = new AdminDriver(createOptions(0));
     this.#reader = new AdminDriver(createOptions(RETRY_TIMEOUT_MS));
+    const findOfflineError = (partition: TopicPartition) =>
+      this.#outage?.error ?? this.#state.offline.get(partitionName(partition));
+    this.#onlineReader = new AdminDriver({
+      ...createOptions(RETRY_TIMEOUT_MS),
+      isOffline: (partition) => findOfflineError(partition) !== undefined,
+    });
     this.#adminClient = new KafkaAdmin(createOptions(RETRY_TIMEOUT_MS));
     const getState = (): RemoteState => this.#state;
     this.metadata = createRemoteMetadata(this.#poller, getState);
     this.fetcher = createLogFetcher(this.#reader);
     this.admin = createRemoteAdmin(this.#adminClient, this);
     this.logs = {
-      ...createRemoteLogs(this.#reader, getState, {
-        getCurrent: () => this.#outage?.error,
-        getLong: () => this.#getLongOutage(),
+      ...createRemoteLogs({
+        reader: this.#reader,
+        onlineReader: this.#onlineReader,
+        getState,
+        findOfflineError,
+        getLongOutage: () => this.#getLongOutage(),
       }),
       path: bootstrap,
       signal: this.#closing.signal,
@@ -160,6 +171,7 @@ export class RemoteCluster implements Cluster {
     this.#cancelTimer();
     this.#poller.close();
     this.#reader.close();
+    this.#onlineReader.close();
     await this.#adminClient.close();
   }
 

@@ -8,19 +8,25 @@ import { toPartitionView } from './poll-partitions.ts';
 import { createNoPartitionError, toReadError } from './remote-errors.ts';
 import { createRemoteReader } from './remote-partition-reader.ts';
 
-/** Access to the error of a cluster in which no broker responds. */
-interface ClusterOutage {
-  getCurrent(): KafkaError | undefined;
-  /** Returns the error only if the outage has lasted longer than a read retries. Opening a partition then fails at once. */
-  getLong(): KafkaError | undefined;
+interface RemoteLogsOptions {
+  readonly reader: AdminDriver;
+  /** Like `reader`, but does not retry requests for an offline partition. */
+  readonly onlineReader: AdminDriver;
+  getState(): RemoteState;
+  /** Returns an error if the last poll could not reach the partition's leader. */
+  findOfflineError(partition: TopicPartition): KafkaError | undefined;
+  /** Returns an error if the cluster has been down for longer than a read retries. Opening any partition then fails at once. */
+  getLongOutage(): KafkaError | undefined;
 }
 
-/** Creates the log source of a remote cluster. Partitions are listed from its last known state, and read with `driver`. */
-export function createRemoteLogs(
-  driver: AdminDriver,
-  getState: () => RemoteState,
-  outage: ClusterOutage,
-): Omit<ClusterLogs, 'path'> {
+/** Creates the log source of a remote cluster. Partitions are listed from its last known state. */
+export function createRemoteLogs({
+  reader,
+  onlineReader,
+  getState,
+  findOfflineError,
+  getLongOutage,
+}: RemoteLogsOptions): Omit<ClusterLogs, 'path'> {
   const describePartition = (partition: TopicPartition): PartitionView => {
     const { topics, partitions } = getState();
     const info = topics.get(partition.topic)?.partitions[partition.partition];
@@ -29,18 +35,12 @@ export function createRemoteLogs(
     const view = partitions.get(partitionName(info)) ?? toPartitionView(info);
     return { ...view, leaderEpoch, replication: { leader, replicas, isr } };
   };
-  const findOfflineError = (partition: TopicPartition) =>
-    outage.getCurrent() ?? getState().offline.get(partitionName(partition));
   return {
     describePartition,
-    requireOnline(partition) {
-      const error = findOfflineError(partition);
+    async openPartition(partition, { failsIfOffline } = { failsIfOffline: false }) {
+      const error = failsIfOffline ? findOfflineError(partition) : getLongOutage();
       if (error !== undefined) throw toReadError(error, partition);
-    },
-    async openPartition(partition) {
-      const error = outage.getLong();
-      if (error !== undefined) throw toReadError(error, partition);
-      return createRemoteReader(driver, describePartition(partition));
+      return createRemoteReader(failsIfOffline ? onlineReader : reader, describePartition(partition));
     },
     listPartitions: async () =>
       [...getState().topics.values()]

@@ -158,6 +158,16 @@ test('reports one unchanging failure and offline partitions while the cluster is
   );
 });
 
+test('stops retrying a read once a poll finds its partition offline', async () => {
+  const { harness, remote, task } = await startWithOpenTransaction();
+  await harness.stop();
+  const reader = await toLogSource(remote).openPartition(T0);
+  let error: unknown;
+  readBatchPage(reader, PAGE, task).catch((thrown) => (error = thrown));
+  await harness.advance(10_000);
+  expect(String(error)).toContain('Cannot read t-0');
+});
+
 test('rules out no problem on a cluster that is down', async () => {
   const { harness, remote } = await startWithOpenTransaction();
   await harness.stop();
