@@ -141,7 +141,7 @@ async function saveSnapshot(lab: Lab, view: ScenarioRunView, folder: string): Pr
   // Choose an unused file name, so that log snapshots of earlier runs are not overwritten.
   let path = resolve(folder, `${name}.fence`);
   for (let n = 2; lab.platform.disk.exists(path); n++) path = resolve(folder, `${name}-${n}.fence`);
-  await lab.snapshots.export(selection, { path, scenario });
+  await lab.snapshots.export(selection, { path, scenario, source: selection.source });
 }
 
 /** Returns a claim's `--json` object. `elapsedMs` is real time, because the run may have advanced the lab's clock. */

@@ -252,7 +252,7 @@ export const labContract = {
   >(),
   /** Returns the `snapshots.export` input that saves a finished run as a log snapshot. */
   'scenarios.snapshotInput': query(object({ runId: integerBetween(1, OFFSET_MAX) })).returns<{
-    readonly selection: SnapshotSelection;
+    readonly selection: SnapshotSelection & { readonly source?: string };
     readonly scenario: SnapshotScenario;
   }>(),
   /** Cancels the current run and all queued runs. */

@@ -18,7 +18,14 @@ export type Area = (typeof AREAS)[number];
 export const WIDE_AREAS: readonly Area[] = ['groups', 'requests', 'doctor', 'settings'];
 
 /** The areas that keep reading a lesson's temporary cluster after the user leaves the lesson. */
-export const RUN_SOURCE_AREAS: readonly Area[] = ['logs', 'transactions', 'groups', 'requests', 'doctor'];
+export const RUN_SOURCE_AREAS: readonly Area[] = [
+  'logs',
+  'transactions',
+  'groups',
+  'requests',
+  'snapshots',
+  'doctor',
+];
 
 /** Returns the digit key that opens an area. The tenth area has 0, as on the keyboard. */
 export function getAreaKey(area: Area): string {

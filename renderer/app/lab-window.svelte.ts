@@ -96,9 +96,6 @@ export class LabWindow {
     if (!isBuiltIn) return;
     const readsRun = this.area === 'scenarios' || (kind === 'run' && RUN_SOURCE_AREAS.includes(this.area));
     const run = readsRun ? this.scenarios.shown : null;
-    // An export of the lab could be mistaken for one of the lesson's cluster.
-    if (kind === 'run' && this.area === 'snapshots')
-      untrack(() => this.toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.switchedToLab' }));
     untrack(() => this.source.selectRun(run));
   }
 

@@ -174,7 +174,11 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await expect(page.getByRole('main')).toContainText('Problems ruled out');
   await expect(source).toContainText('Temporary cluster');
   await ui.area('Snapshots').click();
-  await expect(page.getByText(/^Switched to this lab/)).toBeVisible();
+  await expect(page.getByRole('main')).toContainText('2 partitions');
+  await ui.button('Export snapshot').click();
+  await expect(page.getByRole('status').filter({ hasText: 'snapshot.fence' })).toBeVisible();
+  await expect(source).toContainText('Temporary cluster');
+  await ui.area('Settings').click();
   await expect(source).toContainText('This lab');
   await ui.area('Scenarios').click();
   await expect(diagram).toBeVisible();
@@ -182,7 +186,7 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await lesson.start('failover-retry');
   await lesson.skipToResult();
   await ui.button('Details').click();
-  await expect(ui.button('Export results without logs')).toBeVisible();
+  await Promise.all([page.waitForEvent('download'), ui.button('Export snapshot').click()]);
   await lesson.start('at-least-once');
   await expect(source).toContainText('This lab');
 });

@@ -127,7 +127,7 @@ describe('a run on a temporary cluster', () => {
       ?.read()
       .events.filter(({ type }) => type === 'log.appended');
     expect(appends).toMatchObject([{ nodeId: 3 }]);
-    expect(runner.getExport(runId).selection).toMatchObject({ topics: [], parts: ['scenario'] });
+    expect(runner.getExport(runId).selection).toMatchObject({ source: toRunSourceId(runId) });
     expect(sim.lab.journal.since(0).filter(({ nodeId }) => nodeId !== undefined)).toEqual([]);
   });
 

@@ -6,6 +6,7 @@ import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-vi
 import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Delivery, Isolation } from '../consumers/lab-consumer.ts';
+import type { RecordedEvents } from '../diagrams/recorded-events.ts';
 import type { ProducerHistory } from '../history/producer-history.ts';
 import type { SourceHistory } from '../history/source-history.ts';
 import type { PartitionedRecord } from '../lab-clients.ts';
@@ -52,6 +53,8 @@ export interface LabContext extends SourceHistory {
   requireWritable(): void;
   /** Writes records with a non-idempotent, non-transactional producer. */
   writeSeedRecords(topic: string, records: readonly PartitionedRecord[]): Promise<void>;
+  /** Returns the lab's latest events. */
+  recordedEvents(runId: null): RecordedEvents;
   /** Starts reading a topic with the lab's consumers. */
   watch(topic: string): void;
   delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined;

@@ -16,14 +16,14 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
-import { type SnapshotHistory, selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { hasPart, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import { requireCapability } from '../cluster/cluster.ts';
-import type { RecordedEvents } from '../diagrams/recorded-events.ts';
-import type { FrameStore } from '../frames/frame-store.ts';
+import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
 import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
+import type { LabContext } from '../runs/lab-context.ts';
 import { listClusterTopics } from './cluster-topics.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
 import type { ExportSource } from './export-source.ts';
@@ -46,9 +46,7 @@ export interface SnapshotPlatform {
 interface SnapshotServiceContext extends LogExportContext {
   readonly clock: Clock;
   readonly opened: LogSourceRegistry;
-  recordedEvents(runId: null): RecordedEvents;
-  readonly frames: FrameStore;
-  readonly processes: { findProcessId(clientId: string | null): string | null };
+  resolveSource(id: string | undefined): LabContext | DirectoryLogSource;
   /** The data directory. */
   readonly directory: string;
 }
@@ -226,8 +224,10 @@ export class SnapshotService {
   }
 
   async #getSource(id: string | undefined): Promise<ExportSource> {
-    const { cluster, platform, opened } = this.#lab;
-    if (id !== undefined) return createOpenedExport(platform, this.#host.codecs, opened.get(id));
+    const { platform } = this.#lab;
+    const source = this.#lab.resolveSource(id);
+    if (!('cluster' in source)) return createOpenedExport(platform, this.#host.codecs, source);
+    const { cluster, frames, processes } = source;
     const { fetcher } = cluster;
     if (fetcher)
       return createRemoteExport({
@@ -239,8 +239,15 @@ export class SnapshotService {
     const snapshot = (partitionFilter: PartitionFilter) =>
       requireCapability(cluster, 'files').snapshot(partitionFilter);
     return {
-      getHistory: () => this.#getHistory(),
-      checks: this.#checkHistory(),
+      getHistory: () => ({
+        events: source.recordedEvents(null).events,
+        findFrame: (frame) => frames.get(frame),
+        findProcessId: (clientId) => processes.findProcessId(clientId),
+        brokerPort: cluster.port,
+      }),
+      checks: source.journal.hasAllSince(0)
+        ? []
+        : [{ check: 'timelineForgotten', outcome: 'note', params: {} }],
       snapshot,
       async estimate(partitionFilter) {
         const { partitions, files, checks, release } = await snapshot(partitionFilter);
@@ -256,22 +263,6 @@ export class SnapshotService {
     for (const { path: directory } of opened.list())
       if (platform.disk.exists(directory) && isWithin(platform.disk, path, directory))
         throw new UnsafeOutputPathError(labMessage('lab.outputInSource', { directory }));
-  }
-
-  #getHistory(): SnapshotHistory {
-    const { frames, processes, cluster } = this.#lab;
-    return {
-      events: this.#lab.recordedEvents(null).events,
-      findFrame: (frame) => frames.get(frame),
-      findProcessId: (clientId) => processes.findProcessId(clientId),
-      brokerPort: cluster.port,
-    };
-  }
-
-  #checkHistory(): readonly SnapshotCheck[] {
-    return this.#lab.recordedEvents(null).isComplete
-      ? []
-      : [{ check: 'timelineForgotten', outcome: 'note', params: {} }];
   }
 
   #checkFreeSpace(path: string | null, neededBytes: number): SnapshotCheck {

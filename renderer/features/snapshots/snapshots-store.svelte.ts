@@ -132,7 +132,7 @@ export class SnapshotsStore {
    */
   async export(name: string, run: ScenarioRunView | null): Promise<void> {
     const runResults =
-      run === null || !this.#source.isLive
+      run === null || this.#source.openedId !== undefined
         ? null
         : await this.#session.call('scenarios.snapshotInput', { runId: run.runId });
     await this.#export(

@@ -31,6 +31,7 @@ export class EmbeddedCluster implements Cluster {
   readonly #cluster: BrokerCluster;
   readonly #router: BrokerRouter;
   readonly #createdTopicIds = new Set<string>();
+  #isClosed = false;
 
   /**
    * Starts the brokers.
@@ -55,6 +56,7 @@ export class EmbeddedCluster implements Cluster {
       directory,
       metadata,
       createdTopicIds: this.#createdTopicIds,
+      isClosed: () => this.#isClosed,
     });
     this.faults = cluster.interceptor;
     this.brokerEvents = cluster.interceptor;
@@ -137,8 +139,9 @@ export class EmbeddedCluster implements Cluster {
     },
   };
 
-  close(mode?: 'clean' | 'crash'): Promise<void> {
-    return this.#cluster.close(mode);
+  async close(mode?: 'clean' | 'crash'): Promise<void> {
+    await this.#cluster.close(mode);
+    this.#isClosed = true;
   }
 
   #requireCoordinator(topic: string, key: string): Broker {

@@ -15,12 +15,14 @@ interface EmbeddedFilesOptions extends Pick<BrokerOptions, 'platform' | 'directo
   readonly metadata: ClusterMetadata;
   /** The IDs of the topics that were created since the lab started. */
   readonly createdTopicIds: ReadonlySet<string>;
+  /** Returns true once the cluster has shut down for good, so that its files can no longer change. */
+  readonly isClosed: () => boolean;
 }
 
 /** Creates the `files` capability of the embedded brokers. It reads each partition from its leader. */
 export function createEmbeddedFiles(
   router: BrokerRouter,
-  { platform: { disk, clock }, directory, metadata, createdTopicIds }: EmbeddedFilesOptions,
+  { platform: { disk, clock }, directory, metadata, createdTopicIds, isClosed }: EmbeddedFilesOptions,
 ): ClusterFiles {
   const listPreparedTransactions = () =>
     findPreparedTransactions(
@@ -30,7 +32,7 @@ export function createEmbeddedFiles(
   return {
     capture: () => router.whenReadable().then(() => captureLiveLogs(toLeaderLogs(router, directory))),
     async snapshot(partitionFilter) {
-      router.requireRunning();
+      if (!isClosed()) router.requireRunning();
       const restartCount = countRestarts();
       const logs = toLeaderLogs(router, directory);
       const snapshot = await snapshotLiveLogs({
@@ -40,6 +42,7 @@ export function createEmbeddedFiles(
         partitionFilter,
         listPreparedTransactions,
       });
+      if (isClosed()) return { ...snapshot, point: 'closed' };
       // Fail the export after a broker restart, because recovery may rebuild or delete the captured files.
       const assertUnchanged = (): void => {
         router.requireRunning();

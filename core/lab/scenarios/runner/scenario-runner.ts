@@ -350,7 +350,7 @@ function resolveVariant(scenario: Scenario, requested: ScenarioVariant | undefin
 
 /** The topics, time range, definition and results of a scenario run, for inclusion in a log snapshot. */
 interface ScenarioExport {
-  readonly selection: SnapshotSelection;
+  readonly selection: SnapshotSelection & { readonly source?: string };
   readonly scenario: SnapshotScenario;
 }
 
@@ -369,8 +369,7 @@ function toScenarioExport(
       transactionalIds: [],
       fromMs: run.startedAtMs,
       toMs: run.endedAtMs,
-      // Only a running broker's logs can be exported, and a temporary cluster has stopped.
-      ...(run.usesTemporaryCluster && { topics: [], parts: ['scenario'] }),
+      ...(run.usesTemporaryCluster && { source: toRunSourceId(run.runId) }),
     },
     scenario: {
       id,

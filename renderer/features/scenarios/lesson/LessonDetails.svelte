@@ -27,7 +27,7 @@
       disabled={!run.hasData}
       onclick={() => void labWindow.attempt(() => snapshots.exportRun(run))}
     >
-      {text.t(run.usesTemporaryCluster ? 'scenarios.exportResults' : 'scenarios.exportSnapshot')}
+      {text.t('scenarios.exportSnapshot')}
     </Button>
   {/snippet}
   {#each run.outcomes as { claim } (claim)}

@@ -49,9 +49,9 @@
       : { detail: text.t('snapshots.part.timelineDetail', { count: plan.timelineEvents }) };
   }
 
-  const hasHistory = $derived(source.kind === 'lab' || (source.view?.archive?.timeline.events ?? 0) > 0);
+  const hasHistory = $derived(source.isBuiltIn || (source.view?.archive?.timeline.events ?? 0) > 0);
   const partIds = $derived.by((): readonly SnapshotArchivePart[] => {
-    if (source.kind === 'lab') return ['logs', 'frames', 'timeline', 'scenario'];
+    if (source.isBuiltIn) return ['logs', 'frames', 'timeline', 'scenario'];
     return hasHistory ? ['logs', 'frames', 'timeline'] : ['logs'];
   });
   const parts = $derived(plan === null ? [] : partIds.map((id) => ({ id, ...describePart(id, plan) })));
@@ -59,7 +59,7 @@
 
 <Panel
   title={text.t('snapshots.contents')}
-  subtitle={source.name ?? text.t('source.kind.lab')}
+  subtitle={source.name ?? text.t(`source.kind.${source.kind}`)}
   isFilled
   isLoading={!snapshots.plan.isLoaded}
 >
