@@ -351,3 +351,13 @@ test('does not mark the coordinator of a producer that writes only to another to
   await driver.send(other, 'B');
   expect((await draw()).brokers.flatMap(({ coordinatorRoles }) => coordinatorRoles)).toEqual([]);
 });
+
+test("draws the pause of a broker that is still paused at a client's first request", async () => {
+  const { driver, sim, control, successor } = await startCluster(ACKS_1);
+  for (const action of ['pause', 'resume', 'pause'] as const) await sim.settle(control[action](successor));
+  const producer = await driver.startProducer(ACKS_1);
+  await driver.send(producer, 'A');
+  await sim.settle(control.resume(successor));
+  const { items } = await driver.view(producer);
+  expect(items.flatMap((item) => (item.kind === 'broker' ? item.change : []))).toEqual(['paused', 'resumed']);
+});

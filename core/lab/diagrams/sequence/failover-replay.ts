@@ -27,12 +27,16 @@ export class FailoverReplay {
   /** @param truncation The offsets that this event removed from a partition. */
   apply(event: AnyEvent, truncation: Truncation | undefined): void {
     const { seq, atMs, nodeId, type, data } = event;
-    // A change before the participants' first message gets no note.
-    if (this.#items.length === 0) return;
-    if (type === 'partition.changed') this.#onPartitionChanged(event, truncation);
-    else if (type === 'broker.stateChanged' && nodeId !== undefined) {
-      const change = toChange(data, this.#cluster.states.get(nodeId));
-      if (change !== undefined) this.#items.push({ kind: 'broker', seq, atMs, nodeId, change });
+    // Before the participants' first message, only a pause that is still in effect gets a note.
+    const hasBegun = this.#items.some(({ kind }) => kind !== 'broker');
+    if (type === 'partition.changed' && hasBegun) this.#onPartitionChanged(event, truncation);
+    if (type !== 'broker.stateChanged' || nodeId === undefined) return;
+    const change = toChange(data, this.#cluster.states.get(nodeId));
+    if (change === undefined) return;
+    if (hasBegun || change === 'paused') this.#items.push({ kind: 'broker', seq, atMs, nodeId, change });
+    else {
+      const pause = this.#items.findIndex((item) => item.kind === 'broker' && item.nodeId === nodeId);
+      if (pause >= 0) this.#items.splice(pause, 1);
     }
   }
 
