@@ -1,11 +1,11 @@
 import { parsePartitionName, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import type { EventPayload } from '#core/events/events.ts';
 import type { BrokerState } from '#core/lab-api/views/lab-views.ts';
 import type { Leadership } from '#core/lab-api/views/replica-views.ts';
 import type { BrokerRole } from '#core/lab-api/views/sequence-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { AbandonedConnections } from '../history/abandoned-connections.ts';
 import { findBrokerRole, type Participants } from './sequence/participants.ts';
 
 /** The sources of the current state, for a diagram that follows the latest events. */
@@ -20,15 +20,7 @@ export class ClusterReplay {
   readonly states = new Map<number, BrokerState | null>();
   /** By partition name. */
   readonly partitions = new Map<string, Leadership>();
-  /**
-   * The connections that a producer closed after a Produce request to a paused broker timed out. The broker still
-   * reads the request from the socket when it resumes, possibly after the retry has succeeded elsewhere.
-   */
-  readonly abandonedConnections = new Set<number>();
-  /** By node ID and client ID. A client also has bootstrap and consumer connections, which carry no Produce requests. */
-  readonly #connections = new Map<string, Set<number>>();
-  /** The connections that a client had to a paused broker when a Produce request to it timed out. */
-  readonly #connectionsAtTimeout = new Set<number>();
+  readonly abandonedConnections = new AbandonedConnections();
   readonly #participants: Participants;
   /** The coordinator of each `__transaction_state` partition that the participants use. */
   readonly #transactionCoordinators = new Map<number, number>();
@@ -39,15 +31,16 @@ export class ClusterReplay {
     this.#participants = participants;
   }
 
-  apply({ type, data, nodeId }: AnyEvent): void {
+  apply(event: AnyEvent): void {
+    const { type, data, nodeId } = event;
+    this.abandonedConnections.apply(event);
     if (type === 'partition.changed') {
       this.partitions.set(partitionName(data), data);
       if (this.storesTransactions(data)) this.#transactionCoordinators.set(data.partition, data.leader);
     } else if (type === 'broker.fencingChanged' && data.isFenced) {
       for (const [clientId, coordinator] of this.#groupCoordinators)
         if (coordinator === data.nodeId) this.#groupCoordinators.delete(clientId);
-    } else if (type === 'frame.received' || type === 'frame.exchanged') this.#onRequest(data, nodeId);
-    else if (type === 'producer.requestFailed') this.#onRequestFailed(data);
+    }
     if (nodeId === undefined) return;
     if (type === 'broker.stateChanged') this.states.set(nodeId, data.state);
     else if (!this.states.has(nodeId)) this.states.set(nodeId, null);
@@ -57,22 +50,6 @@ export class ClusterReplay {
     const client = this.#participants.clients.find(({ clientId }) => clientId === data.clientId);
     if (client !== undefined && data.errorCode === 0 && data.partitionErrors.length === 0)
       this.#groupCoordinators.set(client.clientId, nodeId);
-  }
-
-  #onRequest(
-    { clientId, api, connection }: EventPayload<'frame.received' | 'frame.exchanged'>,
-    nodeId: number | undefined,
-  ): void {
-    const key = `${nodeId} ${clientId}`;
-    this.#connections.set(key, (this.#connections.get(key) ?? new Set()).add(connection));
-    if (api === 'Produce' && this.#connectionsAtTimeout.has(connection))
-      this.abandonedConnections.add(connection);
-  }
-
-  #onRequestFailed({ clientId, nodeId, api, error }: EventPayload<'producer.requestFailed'>): void {
-    if (api !== 'Produce' || error !== 'REQUEST_TIMED_OUT' || this.states.get(nodeId) !== 'paused') return;
-    for (const connection of this.#connections.get(`${nodeId} ${clientId}`) ?? [])
-      this.#connectionsAtTimeout.add(connection);
   }
 
   /** Returns true if a `__transaction_state` partition stores a transactional ID of the participants. */

@@ -4,6 +4,7 @@ import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { ResendConfidence } from '#core/lab-api/views/sequence-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { AbandonedConnections } from './abandoned-connections.ts';
 import { type Attempt, forgetAppends, recordAppend, recordAttempt } from './batch-attempts.ts';
 
 /** Pairs of partition and client whose recent batches are retained. */
@@ -21,6 +22,7 @@ export class DuplicateBatches {
   >();
   /** The partitions that may have had a leader change since their last append. */
   readonly #changed = new BoundedMap<string, true>(SENDERS_MAX);
+  readonly #abandoned = new AbandonedConnections();
   #duplicates: (TopicPartition & { readonly baseOffset: number; readonly evidence: ResendConfidence })[] = [];
 
   /** Returns the evidence for each duplicate in a partition, by base offset. */
@@ -33,7 +35,9 @@ export class DuplicateBatches {
   }
 
   /** Processes one event. */
-  record({ type, data, nodeId }: AnyEvent): void {
+  record(event: AnyEvent): void {
+    const { type, data, nodeId } = event;
+    this.#abandoned.apply(event);
     if (type === 'frame.received') this.#onReceived(data, nodeId);
     else if (type === 'log.appended') this.#onAppended(data);
     else if (type === 'frame.exchanged') this.#onExchanged(data);
@@ -85,6 +89,7 @@ export class DuplicateBatches {
     const request = this.#open.get(frame);
     this.#open.delete(frame);
     if (request === undefined || request.connection === null || responseSize < 0) return;
+    if (this.#abandoned.has(request.connection)) return;
     const failed = partitionErrors.map(partitionName);
     for (const attempt of request.attempts)
       attempt.isSettled ||= !failed.includes(partitionName(attempt.batch));

@@ -5,6 +5,7 @@ import type { RecordPreview } from '#core/events/sent-batch.ts';
 import type { AckView, ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
+import type { AbandonedConnections } from '../../history/abandoned-connections.ts';
 
 /** A batch that a leader appended. The replicas that have it share one object. */
 export interface ReplicatedBatch {
@@ -95,13 +96,10 @@ export class ReplicaReplay {
   readonly #batches = new Map<string, ReplicatedBatch>();
   /** By frame number. */
   readonly #open = new Map<number | undefined, OpenRequest>();
-  readonly #abandoned: ReadonlySet<number>;
+  readonly #abandoned: AbandonedConnections;
 
-  /**
-   * @param clientIds The clients whose responses are tracked. Empty selects all.
-   * @param abandoned See `ClusterReplay.abandonedConnections`.
-   */
-  constructor(partition: TopicPartition, clientIds: readonly string[], abandoned: ReadonlySet<number>) {
+  /** @param clientIds The clients whose responses are tracked. Empty selects all. */
+  constructor(partition: TopicPartition, clientIds: readonly string[], abandoned: AbandonedConnections) {
     this.#partition = partition;
     this.#clientIds = clientIds;
     this.#abandoned = abandoned;

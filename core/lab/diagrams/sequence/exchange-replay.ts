@@ -3,6 +3,7 @@ import { isSamePartition, partitionName, type TopicPartition } from '#core/base/
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+import type { AbandonedConnections } from '../../history/abandoned-connections.ts';
 import type { Attempt } from '../../history/batch-attempts.ts';
 import { findBrokerRole, type Participants } from './participants.ts';
 import { PartitionReplay } from './partition-replay.ts';
@@ -37,10 +38,12 @@ export class ExchangeReplay {
   readonly #items: SequenceItem[];
   readonly #participants: Participants;
   readonly #showsPolling: boolean;
-  readonly #abandoned: ReadonlySet<number>;
+  readonly #abandoned: AbandonedConnections;
   readonly #open = new Map<number, OpenExchange>();
   /** The batches of all clients' open requests, by frame. */
   readonly #attempts = new Map<number, readonly Attempt[]>();
+  /** The open requests of all clients whose connections have closed, by frame. */
+  readonly #undeliverable = new Set<number>();
   /** The request for which a client awaits a response, by connection. */
   readonly #awaited = new Map<number, OpenExchange>();
   /** The closed connections whose cause the producer has not reported yet, by client and API. */
@@ -48,15 +51,12 @@ export class ExchangeReplay {
   /** The batches of the request that completed last, to which `produce.rejected` events refer. */
   #completedAttempts: readonly Attempt[] = [];
 
-  /**
-   * @param items Receives the items.
-   * @param abandoned See `ClusterReplay.abandonedConnections`.
-   */
+  /** @param items Receives the items. */
   constructor(
     items: SequenceItem[],
     participants: Participants,
     showsPolling: boolean,
-    abandoned: ReadonlySet<number>,
+    abandoned: AbandonedConnections,
   ) {
     this.#items = items;
     this.#participants = participants;
@@ -155,8 +155,9 @@ export class ExchangeReplay {
     this.#completedAttempts = this.#attempts.get(frame) ?? [];
     this.#open.delete(frame);
     this.#attempts.delete(frame);
+    const isUndeliverable = this.#undeliverable.delete(frame) || this.#abandoned.has(data.connection);
     if (data.responseSize < 0) return;
-    for (const attempt of exchange?.isDisconnected ? [] : this.#completedAttempts) {
+    for (const attempt of isUndeliverable ? [] : this.#completedAttempts) {
       attempt.isSettled ||= !partitionErrors.some((error) => isSamePartition(error, attempt.batch));
     }
     if (exchange === undefined) return;
@@ -213,6 +214,8 @@ export class ExchangeReplay {
   }
 
   #onClosed({ seq, atMs, data }: LabEvent<'connection.closed'>): void {
+    for (const [frame, [attempt]] of this.#attempts)
+      if (attempt?.request.connection === data.connection) this.#undeliverable.add(frame);
     const exchange = this.#awaited.get(data.connection);
     if (exchange === undefined) return;
     this.#awaited.delete(data.connection);

@@ -66,6 +66,23 @@ describe('sequence view', () => {
     expect(await lab.outline(producer)).toBe('request:lost noResponse sendFailed');
   });
 
+  it("marks another client's duplicate after a response that was delayed beyond its timeout", async () => {
+    const lab = await SequenceLab.start();
+    const [other, producer] = [
+      await lab.startProducer({}),
+      await lab.startProducer({ config: NO_IDEMPOTENCE }),
+    ];
+    await lab.send(other, 'A');
+    await lab.addFault('Produce', { kind: 'delay', delayMs: 320, phase: 'response' });
+    await lab.send(producer, 'B');
+    for (const client of [producer, other])
+      expect((await lab.view(client)).logs[0]?.cells.map(({ duplicate }) => duplicate)).toEqual([
+        null,
+        null,
+        'certain',
+      ]);
+  });
+
   it('draws an injected error as a rejection although acks=0 gets no response', async () => {
     const lab = await SequenceLab.start();
     const producer = await lab.startProducer({ config: { ...NO_IDEMPOTENCE, acks: '0' } });
