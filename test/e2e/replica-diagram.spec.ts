@@ -129,10 +129,9 @@ test.describe('on three brokers', () => {
     await expect(ui.inspector).toBeHidden();
   });
 
-  test('scrolls the label of an earlier leader epoch out of view', { tag: '@long' }, async ({
-    page,
-    lab,
-  }) => {
+  test("scrolls the label of an earlier leader epoch out of view, and keeps a killed broker's LEO in view", {
+    tag: '@long',
+  }, async ({ page, lab }) => {
     const ui = new LabPage(page);
     await ui.open(lab.url);
     await expect(ui.button('3 of 3 brokers running')).toBeVisible();
@@ -151,5 +150,10 @@ test.describe('on three brokers', () => {
       .getByText(/^leader epoch/)
       .evaluateAll((labels) => labels.map((label) => label.getBoundingClientRect()));
     expect(current?.left).toBeGreaterThan(earlier?.right ?? Infinity);
+    const killed = diagram.getByRole('listitem').filter({ hasText: 'killed' });
+    const end = killed.getByText('Log ends earlier (LEO 1)');
+    await expect(end).toBeInViewport({ ratio: 1 });
+    // A trial click fails if the row's header covers the label.
+    await end.click({ trial: true, position: { x: 2, y: 2 } });
   });
 });

@@ -23,6 +23,13 @@
   const { t } = useText();
   const stored = $derived(broker.cells.filter(({ replication }) => replication !== 'truncated'));
   const epochStarts = $derived(stored.filter((cell, i) => cell.leaderEpoch !== stored[i - 1]?.leaderEpoch));
+  /** The first column after the replica's cells and log end offset. */
+  const emptyColumn = $derived(
+    findColumn(
+      view,
+      Math.max(broker.logEndOffset ?? Infinity, ...broker.cells.map(({ offset }) => offset + 1)),
+    ),
+  );
 
   /** Returns true for a truncated record whose offset has been written again. */
   const isReplaced = ({ replication, offset }: StoredCell) =>
@@ -69,6 +76,11 @@
     <div class="flag" style:grid-column={findColumn(view, offset)}></div>
     <b class="flag-label mono" style:grid-column={findColumn(view, offset)}>{label}</b>
   {/each}
+  {#if emptyColumn < view.columns.length}
+    <span class="end" style:grid-column="{emptyColumn} / -2"
+      ><span>← {t('replica.earlierEnd', { offset: String(broker.logEndOffset) })}</span></span
+    >
+  {/if}
   {#if broker.logEndOffset === null && view.leadership.replicas.includes(broker.nodeId)}
     <span class="unknown">{t('replica.unknownEnd')}</span>
   {/if}
@@ -92,10 +104,19 @@
     font-size: var(--fs-micro);
   }
   /* A sticky grid item could leave its columns in Chromium and cover the next label. */
-  .epoch span {
+  .epoch span,
+  .end span {
     position: sticky;
     left: var(--head-width);
     padding-left: 5px;
+  }
+  .end {
+    display: flex;
+    grid-row: cell;
+    align-items: center;
+    color: var(--text-2);
+    white-space: nowrap;
+    contain: inline-size;
   }
   .gap,
   .unknown {

@@ -22,6 +22,7 @@ export const replicaEn = {
   'replica.offset':
     '{status, select, open {{offsets} · open} committed {{offsets} · committed} aborted {{offsets} · aborted} other {offset {offsets}}}',
   'replica.gap': 'Offsets that are not drawn',
+  'replica.earlierEnd': 'Log ends earlier (LEO {offset})',
   'replica.unknownEnd': 'LEO unknown: no events were recorded for this replica’s log.',
   'replica.replication.replicated': 'replicated to the ISR',
   'replica.replication.unreplicated': 'not replicated to the ISR',

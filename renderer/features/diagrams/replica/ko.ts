@@ -25,6 +25,7 @@ export const replicaKo: Record<keyof typeof replicaEn, string> = {
   'replica.offset':
     '{status, select, open {{offsets} · 진행 중} committed {{offsets} · 커밋됨} aborted {{offsets} · 중단됨} other {오프셋 {offsets}}}',
   'replica.gap': '생략된 오프셋',
+  'replica.earlierEnd': '로그가 앞에서 끝남 (LEO {offset})',
   'replica.unknownEnd': 'LEO 알 수 없음: 이 레플리카의 로그에 대해 기록된 이벤트가 없습니다.',
   'replica.replication.replicated': 'ISR에 복제됨',
   'replica.replication.unreplicated': 'ISR에 복제되지 않음',
