@@ -65,7 +65,7 @@
       onclick={() => onSelect(cell)}
     >
       <b class="mono truncate">{formatCell(cell, t)}</b>
-      <span
+      <span class="truncate"
         >{cell.replication === 'truncated'
           ? t('replica.replication.truncated')
           : t('replica.offset', { offsets, status: cell.status })}</span
@@ -130,7 +130,7 @@
   button {
     display: grid;
     grid-row: cell;
-    grid-template-columns: max-content;
+    grid-template-columns: var(--label-width);
     align-content: center;
     scroll-margin-left: var(--head-width);
     margin-inline: 3px;

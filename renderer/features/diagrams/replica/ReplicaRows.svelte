@@ -135,6 +135,7 @@
   .scroller {
     --head-width: 15.5rem;
     --column-width: minmax(min-content, 7.5rem);
+    --label-width: max-content;
     --shared-columns: subgrid;
     display: flex;
     flex: 1;
@@ -244,6 +245,7 @@
   @supports not (grid-template-columns: subgrid) {
     .scroller {
       --column-width: 7.5rem;
+      --label-width: minmax(0, 1fr);
     }
     .row {
       --shared-columns: var(--columns);
