@@ -136,6 +136,7 @@ test('keeps the lifeline headers apart next to the inspector', { tag: '@long' },
   await lesson.start('zombie-after-failover');
   await lesson.skipToResult();
   await page.getByRole('tab', { name: 'Sequence' }).click();
+  await expect(page.getByRole('heading', { name: 'Requests and responses' })).toBeVisible();
   await page.getByRole('button', { name: /90 PRODUCER_FENCED/ }).click();
   await expect(ui.inspector).toContainText('EndTxn');
   const [, producer, consumer] = await page

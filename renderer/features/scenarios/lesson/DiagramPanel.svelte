@@ -13,7 +13,7 @@
   import SequenceDiagram from '../../diagrams/sequence/SequenceDiagram.svelte';
   import Lanes from '../../lab/Lanes.svelte';
   import { sumTotals } from './lesson-headline.ts';
-  import { getEventRange, type LessonPage } from './lesson-pages.ts';
+  import { getEventRange, getShownDiagram, type LessonPage } from './lesson-pages.ts';
   import SettingsList from './SettingsList.svelte';
 
   interface Props {
@@ -32,7 +32,7 @@
   const text = useText();
   const TABS = ['lanes', 'sequence'] as const;
   const firstTab = $derived(diagram === 'lanes' || diagram === 'replicas' ? diagram : undefined);
-  const shown = $derived(firstTab && tab === 'sequence' ? tab : diagram);
+  const shown = $derived(getShownDiagram(diagram, tab));
   const { untilSeq, afterSeq } = $derived(getEventRange(run, page, panel.id));
   const { clientIds, topics } = $derived(panel);
   const scope = $derived({ runId: run.runId, clientIds, topics, untilSeq });

@@ -10,7 +10,7 @@
   import BarChart from '../../experiments/BarChart.svelte';
   import DiagramPanel from './DiagramPanel.svelte';
   import { formatScript } from './lesson-headline.ts';
-  import { groupPanels, type LessonPage, listCharts, listPanels } from './lesson-pages.ts';
+  import { getShownDiagram, groupPanels, type LessonPage, listCharts, listPanels } from './lesson-pages.ts';
   import ObservedValues from './ObservedValues.svelte';
 
   interface Props {
@@ -57,7 +57,7 @@
   });
 
   function getTitle({ id }: LessonPanel): string {
-    return messages.panels?.[id]?.title ?? text.t(`lesson.view.${diagram}`);
+    return messages.panels?.[id]?.title ?? text.t(`lesson.view.${getShownDiagram(diagram, tab)}`);
   }
 
   function choose(panel: string | undefined): void {

@@ -1,5 +1,10 @@
 /** Divides a run into the pages of a lesson, and selects what each page draws. */
-import type { LessonChart, LessonPanel, LessonSettings } from '#core/lab-api/views/lesson-views.ts';
+import type {
+  LessonChart,
+  LessonDiagram,
+  LessonPanel,
+  LessonSettings,
+} from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, StepView } from '#core/lab-api/views/scenario-views.ts';
 
 /** One entry of a lesson's stepper. */
@@ -83,4 +88,9 @@ export function selectSharedSettings(
 export function listCharts({ charts, steps }: ScenarioRunView, { step }: LessonPage): readonly LessonChart[] {
   const indexOf = (id?: string): number => steps.findIndex((candidate) => candidate.id === id);
   return charts.filter((chart) => indexOf(chart.step) <= indexOf(step?.id));
+}
+
+/** Returns the diagram on screen. Lessons with lanes or replicas also have a Sequence tab. */
+export function getShownDiagram(diagram: LessonDiagram, tab: 'lanes' | 'sequence'): LessonDiagram {
+  return tab === 'sequence' && (diagram === 'lanes' || diagram === 'replicas') ? tab : diagram;
 }
