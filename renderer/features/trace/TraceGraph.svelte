@@ -135,8 +135,10 @@
       {#each layout.columns as { column, x } (column)}
         <path class="pole" d="M{x + 10.5} 0V{layout.height}" />
       {/each}
-      {#each layout.phases as { phase, y } (phase)}
-        <path class="phase" d="M0 {y}.5H{layout.width}" />
+      {#each layout.phases as { phase, y }, index (phase)}
+        {#if index > 0}
+          <path class="phase" d="M0 {y}.5H{layout.width}" />
+        {/if}
         <text x={layout.width - 6} y={y + 14} text-anchor="end">
           {text.t(`traceView.phase.${phase}`)}
         </text>
