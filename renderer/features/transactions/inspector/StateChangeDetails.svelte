@@ -45,7 +45,7 @@
         onOpen: () => void labWindow.openTransaction(state.transactionalId),
       }),
       createProducerRow(state.producerId, state.epoch, text),
-      createTimeRow(state.atMs, labWindow.runStartMs, text),
+      createTimeRow(state.atMs, labWindow.timestampOriginMs, text),
     ]}
   />
 </InspectorSection>
