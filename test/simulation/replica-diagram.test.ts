@@ -185,7 +185,9 @@ test('shows no ACK for a timed-out request that a resumed leader appends', async
   const recorded = lab.recordedEvents(null);
   const connection = recorded.events.find((event) => event.type === 'frame.received')?.data.connection;
   const events = recorded.events.map((event) =>
-    event.type.startsWith('frame.') ? ({ ...event, data: { ...event.data, connection } } as AnyEvent) : event,
+    event.type.startsWith('frame.') && 'api' in event.data && event.data.api === 'Produce'
+      ? ({ ...event, data: { ...event.data, connection } } as AnyEvent)
+      : event,
   );
   expect((await draw()).acknowledgedCount).toBe(2);
   vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events });

@@ -13,7 +13,7 @@ test('marks the duplicate of a request that a resumed broker appends in every di
   onTestFinished(stop);
   const calls = createLabHandlers(lab);
   const control = requireNonNull(lab.cluster.control, 'control');
-  await lab.workspaces.createTopic('sandbox', {
+  await lab.cluster.admin.createTopic({
     name: 'orders',
     partitions: 1,
     replicas: [[1]],

@@ -22,7 +22,7 @@ test.each(['acks-and-leader-failure', 'below-min-isr', 'prepared-commit-failover
     const readLog = async (source: string, topic: string) => {
       const query = { source, topic, partition: 0, fromOffset: 0, direction: 'up', recordsMax: 20 } as const;
       const { value } = await client.call('logs.batches', query);
-      return value.map(({ baseOffset, crc, verdict }) => ({ baseOffset, crc, verdict }));
+      return value.map(({ baseOffset, records, verdict }) => ({ baseOffset, records, verdict }));
     };
     expect(archive.partitions.map(({ topic }) => topic)).toEqual(expect.arrayContaining([...topics]));
     for (const topic of topics)
