@@ -24,6 +24,13 @@ export function allocateRecyclable(size: number): Buffer {
   return Buffer.from(memory, 0, size);
 }
 
+/** Returns a copy of `bytes` in a buffer from `allocateRecyclable`. */
+export function copyToRecyclable(bytes: Buffer): Buffer {
+  const copy = allocateRecyclable(bytes.length);
+  copy.set(bytes);
+  return copy;
+}
+
 /** Makes `recycle` ignore a buffer, so that the caller can keep using it. */
 export function preventRecycling({ buffer }: Uint8Array): void {
   inUse.delete(buffer);

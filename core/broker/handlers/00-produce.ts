@@ -142,7 +142,9 @@ function append(
   context: RequestContext,
   slots: readonly (readonly PartitionSlot[])[],
 ): AppendResult[][] | Promise<AppendResult[][]> {
-  const entries = slots.flat().filter((slot) => 'batch' in slot);
+  const entries: PendingAppend[] = [];
+  // `flat` takes longer than appending a small batch.
+  for (const row of slots) for (const slot of row) if ('batch' in slot) entries.push(slot);
   const hasValidAcks = VALID_ACKS.includes(request.acks);
   for (const { checks } of entries) checks?.record('acks', hasValidAcks, { acks: request.acks });
   if (!hasValidAcks) {

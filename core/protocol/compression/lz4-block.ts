@@ -12,11 +12,13 @@ const OUTPUT_BYTES_MAX = 1024 * 1024;
 const LENGTH_CONTINUES = 15;
 const MATCH_BYTES_MIN = 4;
 const WORD_BYTES = 4;
+/** The bytes that `copyWords` moves per iteration. Two words were faster than one, three or four. */
+const STRIDE_BYTES = 2 * WORD_BYTES;
 /** Longer runs are copied by a built-in method, whose call costs more than a short loop. */
 const LOOP_BYTES_MAX = 128;
 
-/** Has spare room at the end, because the last word of a copy may extend beyond the run. */
-const output = Buffer.allocUnsafeSlow(OUTPUT_BYTES_MAX + WORD_BYTES);
+/** Has spare room at the end, because the last stride of a copy may extend beyond the run. */
+const output = Buffer.allocUnsafeSlow(OUTPUT_BYTES_MAX + STRIDE_BYTES);
 const outputWords = new DataView(output.buffer);
 
 /**
@@ -24,28 +26,30 @@ const outputWords = new DataView(output.buffer);
  * to more than `maxSize` bytes or 1 MiB.
  */
 export function decodeLz4Block(block: Buffer, maxSize: number): Buffer | undefined {
-  const blockWords = new DataView(block.buffer, block.byteOffset, block.length);
+  const end = block.length;
+  const input = new DataView(block.buffer, block.byteOffset, end);
   const limit = Math.min(maxSize, OUTPUT_BYTES_MAX);
   let position = 0;
   let size = 0;
-  while (position < block.length) {
-    const token = block[position++] as number;
+  while (position < end) {
+    const token = input.getUint8(position++);
     let literalBytes = token >> 4;
-    for (let byte = literalBytes === LENGTH_CONTINUES ? 255 : 0; byte === 255; literalBytes += byte)
-      byte = block[position++] ?? 0;
+    if (literalBytes === LENGTH_CONTINUES)
+      for (let byte = 255; byte === 255; literalBytes += byte) byte = block[position++] ?? 0;
     const literalsEnd = position + literalBytes;
-    if (literalsEnd > block.length || size + literalBytes > limit) return undefined;
-    if (literalBytes > LOOP_BYTES_MAX || literalsEnd + WORD_BYTES > block.length)
+    if (literalsEnd > end || size + literalBytes > limit) return undefined;
+    if (literalBytes > LOOP_BYTES_MAX || literalsEnd + STRIDE_BYTES > end)
       output.set(block.subarray(position, literalsEnd), size);
-    else copyWords(blockWords, position, size, literalBytes);
+    else copyWords(input, position, size, literalBytes);
     size += literalBytes;
-    if (literalsEnd === block.length) return output.subarray(0, size);
+    if (literalsEnd === end) return output.subarray(0, size);
 
-    const distance = (block[literalsEnd] as number) | ((block[literalsEnd + 1] ?? 0) << 8);
     position = literalsEnd + 2;
+    if (position > end) return undefined;
+    const distance = input.getUint16(literalsEnd, true);
     let matchBytes = (token & 0x0f) + MATCH_BYTES_MIN;
-    for (let byte = (token & 0x0f) === LENGTH_CONTINUES ? 255 : 0; byte === 255; matchBytes += byte)
-      byte = block[position++] ?? 0;
+    if ((token & 0x0f) === LENGTH_CONTINUES)
+      for (let byte = 255; byte === 255; matchBytes += byte) byte = block[position++] ?? 0;
     if (distance === 0 || distance > size || size + matchBytes > limit) return undefined;
     copyMatch(size - distance, size, matchBytes);
     size += matchBytes;
@@ -61,6 +65,10 @@ function copyMatch(from: number, to: number, length: number): void {
 }
 
 function copyWords(source: DataView, from: number, to: number, length: number): void {
-  for (let i = 0; i < length; i += WORD_BYTES)
+  let i = 0;
+  do {
     outputWords.setInt32(to + i, source.getInt32(from + i, true), true);
+    outputWords.setInt32(to + i + WORD_BYTES, source.getInt32(from + i + WORD_BYTES, true), true);
+    i += STRIDE_BYTES;
+  } while (i < length);
 }

@@ -12,7 +12,7 @@
  * @see Kafka's `Lz4BlockInputStream`
  */
 
-import { allocateRecyclable } from '#core/base/recycled-buffers.ts';
+import { copyToRecyclable } from '#core/base/recycled-buffers.ts';
 import { loadNativeAddon } from '../records/native-addon.ts';
 import { corruptDataError, outputTooLargeError } from './compression-error.ts';
 import { decodeLz4Block } from './lz4-block.ts';
@@ -103,10 +103,7 @@ function decompressSingleBlock(bytes: Buffer, maxSize: number, options: Lz4Optio
   if (size > maxBlockSize || end + END_MARK.length > bytes.length || bytes.readUInt32LE(end) !== 0)
     return undefined;
   const decoded = decodeLz4Block(bytes.subarray(blocksStart + 4, end), Math.min(maxBlockSize, maxSize));
-  if (decoded === undefined) return undefined;
-  const output = allocateRecyclable(decoded.length);
-  output.set(decoded);
-  return output;
+  return decoded && copyToRecyclable(decoded);
 }
 
 /** Like `decompressLz4`, but runs in the thread pool. */

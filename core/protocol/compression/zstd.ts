@@ -4,9 +4,11 @@
  * @see Kafka's `ZstdCompression`
  */
 import type zlib from 'node:zlib';
+import { copyToRecyclable } from '#core/base/recycled-buffers.ts';
 import { loadNativeAddon, type NativeAddon } from '../records/native-addon.ts';
 import { corruptDataError, outputTooLargeError } from './compression-error.ts';
 import { checkOutputSize, getZlib, outputLimitOptions, runZlibAsync, toCompressionError } from './gzip.ts';
+import { decodeZstdFrame } from './zstd-context.ts';
 
 /** Kafka's default level. */
 const DEFAULT_LEVEL = 3;
@@ -27,22 +29,6 @@ function loadAddon(): ZstdAddon {
 
 function levelOptions(level: number): zlib.ZstdOptions {
   return { params: { [getZlib().constants.ZSTD_c_compressionLevel]: level } };
-}
-
-/** Limits the bytes allocated for a frame that declares a false content size. */
-const CHUNK_SIZE_MAX = 1048576;
-
-/**
- * Sizes the output chunk to hold a frame's declared content, which zstd then decodes in one pass without a window buffer. The
- * extra byte keeps node:zlib from allocating a second chunk.
- */
-function outputOptions({ declaredSize, maxOutputSize }: ZstdFrame, maxSize: number): zlib.ZstdOptions {
-  const size = Math.min(declaredSize, maxOutputSize, maxSize, CHUNK_SIZE_MAX);
-  const { Z_MIN_CHUNK, Z_DEFAULT_CHUNK } = getZlib().constants;
-  return {
-    chunkSize: size === 0 ? Z_DEFAULT_CHUNK : Math.max(size + 1, Z_MIN_CHUNK),
-    ...outputLimitOptions(maxSize),
-  };
 }
 
 /** Compresses with zstd. Requires `isZstdSync`. */
@@ -67,19 +53,24 @@ export function decompressZstd(bytes: Buffer, maxSize: number): Buffer {
   // Decompress one frame per call, because node:zlib silently stops after the first.
   for (const frame of splitZstdFrames(bytes)) {
     try {
-      parts.push(
-        checkOutputSize(
-          'zstd',
-          remaining,
-          getZlib().zstdDecompressSync(frame.bytes, outputOptions(frame, remaining)),
-        ),
-      );
+      parts.push(decompressFrame(frame, remaining));
     } catch (error) {
       throw toCompressionError('zstd', maxSize, error);
     }
     remaining -= parts.at(-1)?.length ?? 0;
   }
   return concatParts(parts);
+}
+
+function decompressFrame(frame: ZstdFrame, maxSize: number): Buffer {
+  const decoded = decodeZstdFrame(frame.bytes, maxSize);
+  if (decoded !== undefined) return copyToRecyclable(decoded);
+  // The public API handles large frames and reports errors.
+  return checkOutputSize(
+    'zstd',
+    maxSize,
+    getZlib().zstdDecompressSync(frame.bytes, outputLimitOptions(maxSize)),
+  );
 }
 
 /** Like `decompressZstd`, but runs in the thread pool, on any runtime. */
