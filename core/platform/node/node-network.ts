@@ -3,8 +3,13 @@ import { connect, createServer, type Server, Socket, type SocketConstructorOpts 
 import type { ConnectOptions, Listener, Network, NetworkSocket } from '#core/base/network.ts';
 
 const LOOPBACK = '127.0.0.1';
-/** Receives the reads of all plaintext sockets. The broker's memory budget assumes that a read is no larger than Node's own. */
-const READ_BUFFER = Buffer.allocUnsafeSlow(64 * 1024);
+/** Receives the reads of all plaintext sockets. Larger reads save system calls, for the responses too. */
+const READ_BUFFER = Buffer.allocUnsafeSlow(256 * 1024);
+/** A socket can keep two reads before the broker's memory budget stops it, so many sockets get Node's usual read size. */
+const SMALL_READ_BUFFER = READ_BUFFER.subarray(0, 64 * 1024);
+const LARGE_READ_SOCKETS_MAX = 32;
+
+let plaintextSocketCount = 0;
 
 /**
  * A TCP connection. The first write corks the socket until the next tick, so that writes in the same tick share one
@@ -99,6 +104,8 @@ class PlaintextSocket extends NodeSocket {
     const socket = reopenWithReadBuffer(original, (size) => this.#receive(READ_BUFFER.subarray(0, size)));
     super(socket);
     this.#socket = socket;
+    plaintextSocketCount++;
+    socket.once('close', () => plaintextSocketCount--);
   }
 
   override onBytes(listener: (chunk: Buffer) => void): void {
@@ -136,7 +143,8 @@ class PlaintextSocket extends NodeSocket {
  */
 function reopenWithReadBuffer(original: Socket, callback: (size: number) => boolean): Socket {
   const owner = original as Socket & { _handle: unknown };
-  const options = { handle: owner._handle, onread: { buffer: READ_BUFFER, callback } };
+  const buffer = () => (plaintextSocketCount < LARGE_READ_SOCKETS_MAX ? READ_BUFFER : SMALL_READ_BUFFER);
+  const options = { handle: owner._handle, onread: { buffer, callback } };
   owner._handle = null;
   original.destroy();
   return new Socket(options as SocketConstructorOpts);
