@@ -8,7 +8,7 @@ const MAX_SIZE = 100_000;
 const PREFIX_BYTES = 4;
 
 /** Repeated patterns, which produce long literals, and long, short and overlapping matches. */
-const input = fc
+const patterns = fc
   .array(fc.tuple(fc.uint8Array({ minLength: 1, maxLength: 300, size: 'max' }), fc.nat(8), fc.nat(600)), {
     minLength: 1,
   })
@@ -20,6 +20,25 @@ const input = fc
       ]),
     ),
   );
+
+/** Short words in random order, which produce short sequences. Their bytes often form a NaN when read as a double. */
+const words = fc
+  .tuple(
+    fc.array(
+      fc.array(fc.oneof(fc.nat(255), fc.constantFrom(0xff, 0x7f, 0xf1)), {
+        minLength: 1,
+        maxLength: 18,
+        size: 'max',
+      }),
+      { minLength: 20 },
+    ),
+    fc.array(fc.nat(), { minLength: 1, maxLength: 200, size: 'max' }),
+  )
+  .map(([dictionary, picks]) =>
+    Buffer.from(picks.flatMap((pick) => dictionary[pick % dictionary.length] ?? [])),
+  );
+
+const input = fc.oneof(patterns, words);
 
 function decodeWithLibrary(block: Buffer): Buffer | undefined {
   const prefix = Buffer.alloc(PREFIX_BYTES);

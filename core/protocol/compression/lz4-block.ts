@@ -12,13 +12,13 @@ const OUTPUT_BYTES_MAX = 1024 * 1024;
 const LENGTH_CONTINUES = 15;
 const MATCH_BYTES_MIN = 4;
 const WORD_BYTES = 4;
-/** The bytes that `copyWords` moves per iteration. Two words were faster than one, three or four. */
-const STRIDE_BYTES = 2 * WORD_BYTES;
+/** The bytes that `copyChunk` copies. */
+const CHUNK_BYTES = 16;
 /** Longer runs are copied by a built-in method, whose call costs more than a short loop. */
 const LOOP_BYTES_MAX = 128;
 
-/** Has spare room at the end, because the last stride of a copy may extend beyond the run. */
-const output = Buffer.allocUnsafeSlow(OUTPUT_BYTES_MAX + STRIDE_BYTES);
+/** Has spare room at the end, because a copy may extend beyond its run. */
+const output = Buffer.allocUnsafeSlow(OUTPUT_BYTES_MAX + CHUNK_BYTES);
 const outputWords = new DataView(output.buffer);
 
 /**
@@ -28,17 +28,39 @@ const outputWords = new DataView(output.buffer);
 export function decodeLz4Block(block: Buffer, maxSize: number): Buffer | undefined {
   const end = block.length;
   const input = new DataView(block.buffer, block.byteOffset, end);
+  const target = outputWords;
   const limit = Math.min(maxSize, OUTPUT_BYTES_MAX);
+  const shortPositionMax = end - CHUNK_BYTES;
+  const shortSizeMax = limit - 2 * CHUNK_BYTES;
   let position = 0;
   let size = 0;
   while (position < end) {
     const token = input.getUint8(position++);
     let literalBytes = token >> 4;
+    let matchBytes = (token & 0x0f) + MATCH_BYTES_MIN;
+    // Most sequences are short. Copying a fixed number of bytes for them avoids loops, whose ends the CPU mispredicts.
+    if (
+      literalBytes < LENGTH_CONTINUES &&
+      matchBytes <= CHUNK_BYTES &&
+      position <= shortPositionMax &&
+      size <= shortSizeMax
+    ) {
+      const distance = input.getUint16(position + literalBytes, true);
+      const matchStart = size + literalBytes;
+      if (distance >= CHUNK_BYTES && distance <= matchStart) {
+        copyChunk(input, position, target, size);
+        copyChunk(target, matchStart - distance, target, matchStart);
+        position += literalBytes + 2;
+        size = matchStart + matchBytes;
+        continue;
+      }
+    }
+
     if (literalBytes === LENGTH_CONTINUES)
       for (let byte = 255; byte === 255; literalBytes += byte) byte = block[position++] ?? 0;
     const literalsEnd = position + literalBytes;
     if (literalsEnd > end || size + literalBytes > limit) return undefined;
-    if (literalBytes > LOOP_BYTES_MAX || literalsEnd + STRIDE_BYTES > end)
+    if (literalBytes > LOOP_BYTES_MAX || literalsEnd + WORD_BYTES > end)
       output.set(block.subarray(position, literalsEnd), size);
     else copyWords(input, position, size, literalBytes);
     size += literalBytes;
@@ -47,7 +69,6 @@ export function decodeLz4Block(block: Buffer, maxSize: number): Buffer | undefin
     position = literalsEnd + 2;
     if (position > end) return undefined;
     const distance = input.getUint16(literalsEnd, true);
-    let matchBytes = (token & 0x0f) + MATCH_BYTES_MIN;
     if ((token & 0x0f) === LENGTH_CONTINUES)
       for (let byte = 255; byte === 255; matchBytes += byte) byte = block[position++] ?? 0;
     if (distance === 0 || distance > size || size + matchBytes > limit) return undefined;
@@ -65,10 +86,17 @@ function copyMatch(from: number, to: number, length: number): void {
 }
 
 function copyWords(source: DataView, from: number, to: number, length: number): void {
-  let i = 0;
-  do {
+  for (let i = 0; i < length; i += WORD_BYTES)
     outputWords.setInt32(to + i, source.getInt32(from + i, true), true);
-    outputWords.setInt32(to + i + WORD_BYTES, source.getInt32(from + i + WORD_BYTES, true), true);
-    i += STRIDE_BYTES;
-  } while (i < length);
+}
+
+/** Copies 16 bytes as two doubles, the widest values that need no allocation. Only a NaN may not keep its bits. */
+function copyChunk(source: DataView, from: number, target: DataView, to: number): void {
+  const low = source.getFloat64(from, true);
+  const high = source.getFloat64(from + 8, true);
+  if (Number.isNaN(low) || Number.isNaN(high)) copyWords(source, from, to, CHUNK_BYTES);
+  else {
+    target.setFloat64(to, low, true);
+    target.setFloat64(to + 8, high, true);
+  }
 }
