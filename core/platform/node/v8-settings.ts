@@ -32,11 +32,12 @@ export function limitHeapGrowth(): void {
 
 /**
  * Trades peak speed for resident memory: the young generation does not grow, garbage is collected sooner, and Maglev
- * replaces TurboFan where it is available. See docs/performance.md.
+ * without inlining replaces TurboFan where it is available. See docs/performance.md.
  */
 export function optimizeForMemory(): void {
   setFlags('--semi-space-growth-factor=1 --optimize-for-size');
-  if (Number.parseInt(process.versions.v8, 10) >= MAGLEV_SINCE_V8) setFlags('--no-turbofan');
+  if (Number.parseInt(process.versions.v8, 10) >= MAGLEV_SINCE_V8)
+    setFlags('--no-turbofan --no-maglev-inlining');
 }
 
 function setFlags(flags: string): void {
