@@ -133,7 +133,10 @@ function assertSameOffsets(
   ] as const) {
     const declared = entry[field];
     const read = (offsets: Offsets): number => (field === 'highWatermark' ? highWatermark : offsets[field]);
-    if (!accepted.map(read).includes(declared))
+    // A broker ignores the records and markers above its high watermark, so its LSO can be lower than that of its files.
+    const mayBeLower =
+      field === 'lastStableOffset' && highWatermark < entry.logEndOffset && declared <= highWatermark;
+    if (!accepted.map(read).some((found) => found === declared || (mayBeLower && found > declared)))
       throw new InvalidSnapshotError(snapshotMessage(key, { name, declared, found: read(accepted[0]) }));
   }
 }

@@ -2,14 +2,20 @@ import { vi } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
-import type { ProcessView, ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type {
+  BrokerCount,
+  ProcessView,
+  ProducerSettings,
+  TransactionVersion,
+} from '#core/lab-api/views/lab-views.ts';
 import { createTransportPair } from './transport-pair.ts';
 
 /** Starts a lab with real processes in a temporary directory and connects a `LabClient` to it. */
 export async function startLabWithClient(
   transactionVersion: TransactionVersion = 2,
+  brokerCount: BrokerCount = 1,
 ): Promise<{ readonly running: RunningLab; readonly client: LabClient }> {
-  const running = await startLab({ port: 0, transactionVersion });
+  const running = await startLab({ port: 0, transactionVersion, brokerCount });
   const [windowEnd, labEnd] = createTransportPair();
   running.serveWindow(labEnd);
   return { running, client: new LabClient(windowEnd) };
