@@ -34,6 +34,8 @@ export interface AdminOptions {
   readonly observer?: ClientObserver | undefined;
   /** Returns true for a partition whose failed requests must not be retried. */
   readonly isOffline?: ((partition: TopicPartition) => boolean) | undefined;
+  /** Returns brokers that another client has discovered. They are tried in addition to this client's own. */
+  readonly getKnownBrokers?: (() => readonly Node[]) | undefined;
 }
 
 /** A decoded Metadata response. */
@@ -61,13 +63,21 @@ export class AdminDriver {
   readonly #platform: ClientPlatform;
   readonly #core: ClientCore;
   readonly #isOffline: (partition: TopicPartition) => boolean;
+  readonly #getKnownBrokers: () => readonly Node[];
   readonly #topics = new Map<string, TopicInfo>();
   #brokers: readonly Node[] = [];
   /** The last broker that responded. It is reused because another broker's metadata may be older. */
   #preferred: Node | undefined;
 
   /** @throws {ConfigException} If the configuration is invalid. */
-  constructor({ platform, config, observer = {}, isOffline = () => false }: AdminOptions) {
+  constructor({
+    platform,
+    config,
+    observer = {},
+    isOffline = () => false,
+    getKnownBrokers = () => [],
+  }: AdminOptions) {
+    this.#getKnownBrokers = getKnownBrokers;
     this.#isOffline = isOffline;
     this.#platform = platform;
     this.config = readClientConfig(ADMIN_CONFIG, config);
@@ -93,7 +103,7 @@ export class AdminDriver {
   /** Sends a request that every broker can serve, moving on to another broker if one does not respond. */
   async requestAny<A>(request: ClientRequest<A>): Promise<ResponseData<A>> {
     const { client, metadata } = this.#core;
-    let untried = [...this.#brokers, ...metadata.nodes];
+    let untried = [...this.#brokers, ...this.#getKnownBrokers(), ...metadata.nodes];
     for (let attemptsLeft = metadata.nodes.length + FAILOVER_NODES; ; ) {
       const node = this.#preferred ?? client.leastLoadedNode(untried) ?? (untried[0] as Node);
       const result = await settle(this.request(node, request));

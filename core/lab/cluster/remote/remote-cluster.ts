@@ -103,6 +103,8 @@ export class RemoteCluster implements Cluster {
     this.#bus = bus;
     const createOptions = (retryTimeoutMs: number) => ({
       platform: this.clientPlatform,
+      // A client may send its first request after the bootstrap broker has failed.
+      getKnownBrokers: () => this.#state.brokers,
       config: {
         'bootstrap.servers': bootstrap,
         'client.id': ADMIN_CLIENT_ID,

@@ -2,7 +2,9 @@ import fs from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { verbatim } from '#core/base/message.ts';
+import { Task } from '#core/base/task.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { EmbeddedCluster } from '#core/lab/cluster/embedded/embedded-cluster.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
@@ -228,4 +230,19 @@ describe('a lab with three brokers', () => {
       expect(await list()).toEqual(['offline-partition single', 'below-min-isr orders']);
     },
   );
+
+  test('reads and describes a remote cluster after its only bootstrap broker has failed', async () => {
+    const { lab, settle, send, kill } = await start();
+    await send();
+    const settings = { bootstrap: lab.cluster.bootstrap.split(',')[0] ?? '' };
+    const remote = await settle(RemoteCluster.connect({ platform: lab.platform, settings }));
+    onTestFinished(() => remote.close());
+    await kill(1);
+    const page = { fromOffset: 0, direction: 'up', recordsMax: 10 } as const;
+    const reader = await remote.logs.openPartition(ORDERS);
+    expect(await settle(readBatchPage(reader, page, new Task({ clock: lab.clock })))).toHaveLength(1);
+    remote.setWritable(true);
+    await settle(remote.admin.deleteTopics(['orders']));
+    expect(remote.metadata.topic('orders')).toBeUndefined();
+  });
 });
