@@ -101,6 +101,29 @@ test('names the partitions that a search skipped, and shows their records once t
   });
 });
 
+test('discards the diagnosis when an outage begins or ends', { tag: '@long' }, async ({
+  page,
+  lab,
+  cluster,
+}) => {
+  const ui = new LabPage(page);
+  const ruledOut = page.locator('dt:has-text("Problems ruled out") + dd', { hasText: 'Offline partition' });
+  const banner = page.getByRole('status').filter({ hasText: 'Some values may be out of date' });
+  await ui.open(lab.url);
+  await new SourceMenu(page).connect(cluster.bootstrap);
+  await ui.area('Doctor').click();
+  await expect(ruledOut).toBeVisible();
+
+  await cluster.control('kill 1', 'kill 2', 'kill 3');
+  await expect(banner).toBeVisible();
+  // Count without retrying, because the periodic refresh eventually replaces a stale result too.
+  expect(await ruledOut.count()).toBe(0);
+
+  await cluster.control('start 1', 'start 2', 'start 3');
+  await expect(banner).toBeHidden();
+  expect(await page.getByText('Cannot connect to any broker').count()).toBe(0);
+});
+
 test('names the demo topic that remains on a cluster that is down', { tag: '@long' }, async ({
   page,
   lab,

@@ -27,16 +27,28 @@ export class DiagnosisStore {
   /** The latest job, or undefined once stopped. Results of other jobs are discarded. */
   #active: BackgroundJob | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** Identifies the kind of outage of the selected remote cluster. Undefined if there is none. */
+  readonly #outage = $derived.by(() => {
+    const { session, source } = this.#window;
+    return source.kind === 'remote' ? session.lab?.remote?.failure?.localizable.message.key : undefined;
+  });
 
+  /** Must be called while a component initialises. */
   constructor(labWindow: Pick<LabWindow, 'session' | 'source'>) {
     this.#window = labWindow;
+    // Discard the result when an outage begins or ends, even if it is not on screen. This runs before `watch` restarts.
+    $effect.pre(() => {
+      void this.#outage;
+      untrack(() => this.clear());
+    });
   }
 
   /** Keeps the result up to date while the calling component is mounted. */
   watch(): void {
     $effect(() => {
-      // Reading the ID restarts the updates when the source changes.
+      // Reading these restarts the updates when the source or its outage changes.
       void this.#window.source.id;
+      void this.#outage;
       if (this.#window.session.connectionState !== 'connected') return;
       untrack(() => void this.run({ isAutoRefresh: this.result !== null }));
       return () => this.#stop();
@@ -71,7 +83,7 @@ export class DiagnosisStore {
     this.#timer = setTimeout(update, Math.max(intervalMs, (performance.now() - startMs) * IDLE_FACTOR));
   }
 
-  /** Discards the diagnosis of the previous source. */
+  /** Discards the diagnosis and stops updating it. */
   clear(): void {
     this.#stop();
     this.result = null;
