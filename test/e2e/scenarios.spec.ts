@@ -50,6 +50,7 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   await page.getByRole('button', { name: 'Export snapshot' }).click();
   const archive = await download;
   expect(archive.suggestedFilename()).toBe('begin-is-local.fence');
+  await expect(page.getByRole('status').filter({ hasText: 'Saved begin-is-local.fence' })).toBeVisible();
 
   // Open the request that the check refers to, then return to the list, which shows the claim's result.
   await checks.getByRole('button', { name: /^Open: Requests for the first record/ }).click();

@@ -4,13 +4,12 @@
   import { partitionName } from '#core/base/topic-partition.ts';
   import { segmentFileName } from '#core/format/file-names.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
-  import type { ExportedFileView, ExportScope } from '#core/lab-api/views/snapshot-views.ts';
+  import type { ExportScope } from '#core/lab-api/views/snapshot-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatSnapshotCheck } from '../../i18n/format-errors.ts';
-  import { formatBytes } from '../../i18n/format-units.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import IconButton from '../../ui/controls/IconButton.svelte';
   import Popover from '../../ui/overlays/Popover.svelte';
+  import { showSaveResult } from '../snapshots/show-save-result.ts';
 
   interface Props {
     readonly partition: PartitionView;
@@ -73,26 +72,9 @@
     const { topic, partition: number } = partition;
     const name = getFileName(part);
     await labWindow.attempt(async () => {
-      showResult(await snapshots.save({ topic, partition: number, part, name }), name);
+      const written = await snapshots.save({ topic, partition: number, part, name });
+      showSaveResult({ job: snapshots.saving, written, name }, toasts, text);
     });
-  }
-
-  function showResult(written: ExportedFileView | null, name: string): void {
-    const { failure, wasCancelled } = snapshots.saving;
-    if (written !== null) {
-      const size = formatBytes(written.sizeBytes);
-      const failedCheck = written.checks.find(({ outcome }) => outcome === 'bad');
-      toasts.add({
-        glyph: failedCheck === undefined ? 'holds' : 'depends',
-        title: text.t('save.done', { name: written.name, size }),
-        text:
-          failedCheck === undefined
-            ? (written.path ?? text.t('snapshots.downloaded'))
-            : formatSnapshotCheck(failedCheck, text),
-      });
-    } else if (failure !== null) toasts.addFailure(failure);
-    else if (wasCancelled) toasts.add({ glyph: 'notRun', title: text.t('save.cancelled', { name }) });
-    snapshots.saving.clearResult();
   }
 </script>
 

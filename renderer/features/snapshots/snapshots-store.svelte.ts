@@ -17,6 +17,7 @@ import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { downloadFile, uploadFile } from './file-transfer.ts';
+import type { SaveResult } from './show-save-result.ts';
 
 const PLAN_INTERVAL_MS = 1000;
 
@@ -143,24 +144,29 @@ export class SnapshotsStore {
   }
 
   /** Exports a finished run's topics and time range, with its expected and actual results. */
-  async exportRun({ runId, scenario: name }: ScenarioRunView): Promise<void> {
+  async exportRun({ runId, scenario: id }: ScenarioRunView): Promise<SaveResult> {
+    const name = `${id}.fence`;
+    this.exportJob.clearResult();
     const { selection, scenario } = await this.#session.call('scenarios.snapshotInput', { runId });
-    await this.#export(`${name}.fence`, selection, scenario);
+    const file = await this.#export(name, selection, scenario);
+    // The browser saves a download under the suggested name.
+    return { job: this.exportJob, written: file?.path === null ? { ...file, name } : file, name };
   }
 
   async #export(
     name: string,
     selection: SnapshotSelection & { readonly source?: string | undefined },
     scenario: SnapshotScenario | null,
-  ): Promise<void> {
+  ): Promise<ExportedFileView | null> {
     const path = await this.#chooseTarget(name);
-    if (path === undefined) return;
+    if (path === undefined) return null;
     this.exportedFile = null;
     this.exportedFile = await this.#write(
       this.exportJob,
       (control) => this.#session.call('snapshots.export', { ...selection, path, scenario }, control),
       name,
     );
+    return this.exportedFile;
   }
 
   /** Saves a partition, a segment or records. Returns null if cancelled or failed; see `saving.failure`. */

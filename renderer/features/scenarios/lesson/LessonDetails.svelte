@@ -7,12 +7,17 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import Panel from '../../../ui/Panel.svelte';
+  import { showSaveResult } from '../../snapshots/show-save-result.ts';
   import ChecksTable from './ChecksTable.svelte';
 
   const { run, messages }: { readonly run: ScenarioRunView; readonly messages: ScenarioText } = $props();
   const labWindow = useLabWindow();
-  const { scenarios, snapshots } = labWindow;
+  const { scenarios, snapshots, toasts } = labWindow;
   const text = useText();
+
+  async function exportSnapshot(): Promise<void> {
+    showSaveResult(await snapshots.exportRun(run), toasts, text);
+  }
 </script>
 
 <Panel title={text.t(run.edits === null ? 'scenarios.checks' : 'lesson.view.none')} isFilled>
@@ -25,7 +30,7 @@
       icon={Package}
       isBusy={snapshots.exportJob.isRunning}
       disabled={!run.hasData}
-      onclick={() => void labWindow.attempt(() => snapshots.exportRun(run))}
+      onclick={() => void labWindow.attempt(exportSnapshot)}
     >
       {text.t('scenarios.exportSnapshot')}
     </Button>
