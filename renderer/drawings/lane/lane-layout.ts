@@ -197,7 +197,7 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
   return marks;
 }
 
-/** Draws the baseline, ticks for future offsets, and the shading above the last stable offset. */
+/** Draws the baseline, ticks for future offsets, and the shading from the last stable offset to the high watermark. */
 function drawBackground(context: LaneContext): Mark[] {
   const { columns, geometry, lane, trackWidth, cellWidth } = context;
   const end = geometry.blockY + geometry.blockHeight;
@@ -215,12 +215,12 @@ function drawBackground(context: LaneContext): Mark[] {
       drawText(String(offset), [x + 5, geometry.offsetY], { size: 10.5, fill: 'text-off' }),
     );
   }
-  if (lane.lastStableOffset < lane.logEndOffset) {
+  if (lane.lastStableOffset < lane.highWatermark) {
     const x = columns.getX(lane.lastStableOffset);
     marks.push(
       drawRect(
         [x - 3, geometry.railY - 3],
-        [columns.getX(lane.logEndOffset) - x + 1, end - geometry.railY + 3],
+        [columns.getX(lane.highWatermark) - x + 1, end - geometry.railY + 3],
         { fill: 'status-open-tint', opacity: 0.75 },
       ),
     );

@@ -59,6 +59,15 @@ it('draws keys of equal length alike in every cell of a batch', () => {
   }
 });
 
+it('shades only the offsets between the LSO and the high watermark', () => {
+  const listWidths = (lastStableOffset: number, highWatermark: number) =>
+    collectMarks(
+      layoutLane(lane([batch(0), batch(1), batch(2)], { lastStableOffset, highWatermark }), OPTIONS),
+    ).flatMap((mark) => (mark.kind === 'rect' && mark.fill === 'status-open-tint' ? [mark.w] : []));
+  expect(listWidths(1, 1)).toEqual([]);
+  expect(listWidths(1, 2)[0]).toBeLessThan(listWidths(1, 3)[0] ?? 0);
+});
+
 describe('a sandbox lane', () => {
   const batches = [batch(0, { records: [{ ...record(0, null), value: 'paid' }], process: '@pay' })];
   const member = {
