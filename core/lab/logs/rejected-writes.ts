@@ -2,7 +2,7 @@ import { BoundedMap } from '#core/base/bounded-map.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus, LabEvent } from '#core/events/event-bus.ts';
 import type { RejectedWriteDetails, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
+import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { EpochHistory } from '../history/epoch-history.ts';
 
 const WRITES_PER_PARTITION_MAX = 50;
@@ -16,6 +16,8 @@ export class RejectedWrites {
   readonly #epochHistory: EpochHistory;
   /** Ordered by the time of the partition's latest rejection. */
   readonly #byPartition = new BoundedMap<string, readonly RejectedWriteDetails[]>(PARTITIONS_MAX);
+  /** The event sequence number of the latest append to each partition that has rejected writes. */
+  readonly #lastAppendSeqs = new BoundedMap<string, number>(PARTITIONS_MAX);
 
   /** @param findProcess Returns the lab process that uses a client ID, or null. */
   constructor(
@@ -26,14 +28,25 @@ export class RejectedWrites {
     this.#epochHistory = epochHistory;
     this.close = bus.subscribe((event) => {
       if (event.type === 'produce.rejected') this.#add(event, findProcess(event.data.clientId));
+      if (event.type === 'log.appended' && this.#byPartition.size > 0) {
+        const key = partitionName(event.data);
+        if (this.#byPartition.has(key)) this.#lastAppendSeqs.set(key, event.seq);
+      }
       if (event.type === 'topic.deleted' || event.type === 'topic.created')
         this.#clearTopic(event.data.topic);
     });
   }
 
-  /** Returns the rejected writes of a partition, oldest first. */
+  /**
+   * Returns the rejected writes of a partition, oldest first. Omits retriable errors, such as NOT_LEADER_OR_FOLLOWER,
+   * once the partition has accepted a later write.
+   */
   list(topic: string, partition: number): readonly RejectedWriteView[] {
-    return (this.#byPartition.get(partitionName({ topic, partition })) ?? []).map(toSummary);
+    const key = partitionName({ topic, partition });
+    const lastAppendSeq = this.#lastAppendSeqs.get(key) ?? -1;
+    return (this.#byPartition.get(key) ?? [])
+      .filter(({ id, errorCode }) => id > lastAppendSeq || !ERRORS[errorName(errorCode)].retriable)
+      .map(toSummary);
   }
 
   /** Returns the latest rejected write of every partition, including partitions that do not exist, oldest first. */
@@ -49,6 +62,7 @@ export class RejectedWrites {
   /** Discards all rejected writes. */
   clear(): void {
     this.#byPartition.clear();
+    this.#lastAppendSeqs.clear();
   }
 
   #add({ seq, atMs, data }: LabEvent<'produce.rejected'>, process: string | null): void {

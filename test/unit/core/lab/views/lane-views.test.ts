@@ -21,3 +21,18 @@ it('shows a transaction as open if it commits while the lane is being read', asy
     { lastStableOffset: 2, batches: [{ verdict: 'committed' }, { verdict: 'marker-commit' }] },
   ]);
 });
+
+it.each([
+  ['NOT_LEADER_OR_FOLLOWER', 0],
+  ['INVALID_RECORD', 1],
+] as const)('after a later append, lists a write rejected with %s %i times', async (error, count) => {
+  const lab = await SequenceLab.start();
+  const producer = await lab.startProducer({ config: { 'enable.idempotence': 'false', retries: '0' } });
+  const listRejected = () => lab.sim.lab.rejectedWrites.list('payments', 0);
+  await lab.send(producer, 'A');
+  await lab.addFault('Produce', { kind: 'error', error });
+  await lab.send(producer, 'B').catch(() => undefined);
+  expect(listRejected()).toHaveLength(1);
+  await lab.send(producer, 'C');
+  expect(listRejected()).toHaveLength(count);
+});
