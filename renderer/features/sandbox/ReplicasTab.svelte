@@ -19,13 +19,15 @@
   let selected = $state<string>();
   const options = $derived(
     (topic.replication?.partitions ?? [])
-      .map(({ isr, replicas }, partition) => {
+      .map(({ leader, isr, replicas }, partition) => {
         const name = partitionName({ topic: topic.name, partition });
-        const isUnderReplicated = isr.length < replicas.length;
-        const label = isUnderReplicated ? t('replicas.underReplicated', { name }) : name;
-        return { value: name, label, partition, isUnderReplicated };
+        const isDegraded = leader < 0 || isr.length < replicas.length;
+        const label = isDegraded
+          ? t(leader < 0 ? 'replicas.offline' : 'replicas.underReplicated', { name })
+          : name;
+        return { value: name, label, partition, isDegraded };
       })
-      .sort((a, b) => Number(b.isUnderReplicated) - Number(a.isUnderReplicated)),
+      .sort((a, b) => Number(b.isDegraded) - Number(a.isDegraded)),
   );
   const hasRecords = (name: string): boolean =>
     labStore.lanes.value.some((lane) => partitionName(lane) === name && lane.logEndOffset > 0);

@@ -112,6 +112,7 @@ export const sandboxEn = {
   'sandbox.tab.batches': 'Batches',
   'sandbox.tab.replicas': 'Replicas',
   'replicas.partition': 'Partition',
+  'replicas.offline': '{name} (offline)',
   'replicas.underReplicated': '{name} (under-replicated)',
   'replicas.start': 'Start',
   'replicas.remote': 'No replica diagram on a remote cluster',

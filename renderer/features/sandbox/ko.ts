@@ -113,6 +113,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'sandbox.tab.batches': '배치',
   'sandbox.tab.replicas': '레플리카',
   'replicas.partition': '파티션',
+  'replicas.offline': '{name} (오프라인)',
   'replicas.underReplicated': '{name} (복제 부족)',
   'replicas.start': '시작',
   'replicas.remote': '원격 클러스터에서는 레플리카 다이어그램을 볼 수 없습니다',
