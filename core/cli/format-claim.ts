@@ -57,6 +57,12 @@ export function formatCheckValues(checks: readonly CheckValues[], field: 'expect
     .join('; ');
 }
 
+/** Formats the line above a scenario's results. A snapshot from another version can name a scenario that has no title here. */
+export function formatScenarioHeading(id: string, language: ScenarioLanguage): string {
+  const title = COURSE_TEXT[language].scenarios[id]?.title;
+  return `scenario ${id}${title === undefined ? '' : `: ${title}`}`;
+}
+
 /** Formats a claim's result and statement, followed by one labelled line per check. */
 export function formatClaim(
   outcome: ClaimOutcome,

@@ -13,7 +13,6 @@ import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { identifyAuxiliaryFile } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { NotALogError } from '#core/inspect/read/partition-files.ts';
-import { COURSE_TEXT } from '#core/lab/scenarios/catalogue.ts';
 import { parseStoredOutcomes, parseStoredVariant } from '#core/lab-api/stored-run.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
@@ -35,7 +34,7 @@ import {
   runInterruptibly,
   UsageError,
 } from './command.ts';
-import { formatClaim } from './format-claim.ts';
+import { formatClaim, formatScenarioHeading } from './format-claim.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 
 const { disk, clock } = createNodePlatform();
@@ -161,9 +160,8 @@ function formatText(
 /** Formats the snapshot's scenario results as `scenario run` does. */
 function formatScenario(scenario: SnapshotScenario, language: ScenarioLanguage): readonly string[] {
   const variant = parseStoredVariant(scenario);
-  const title = COURSE_TEXT[language].scenarios[scenario.id]?.title;
   return [
-    `scenario ${scenario.id}${title === undefined ? '' : `: ${title}`}`,
+    formatScenarioHeading(scenario.id, language),
     ...parseStoredOutcomes(scenario).flatMap(({ checks, ...outcome }) =>
       formatClaim(outcome, { scenario: scenario.id, variant, checks, language }),
     ),

@@ -28,7 +28,7 @@ import {
   resolvePath,
   UsageError,
 } from './command.ts';
-import { formatCheckValues, formatClaim, formatJsonVerdict } from './format-claim.ts';
+import { formatCheckValues, formatClaim, formatJsonVerdict, formatScenarioHeading } from './format-claim.ts';
 import { ProgressLine } from './progress-line.ts';
 import { withTemporaryLab } from './temporary-lab.ts';
 
@@ -121,6 +121,7 @@ async function runAllVariants(lab: Lab, selected: readonly Scenario[], args: Run
     const elapsedMs = Math.round(performance.now() - startedMs);
     if (view.failure !== null) printError('scenario run', `${id}: ${view.failure}`);
     if (args.snapshots !== undefined) await saveSnapshot(lab, view, args.snapshots);
+    if (!args.json && variant === scenario.variants[0]) printLine(formatScenarioHeading(id, args.language));
     for (const outcome of view.outcomes) {
       outcomes.push(outcome);
       printClaim(view, outcome, elapsedMs, args);

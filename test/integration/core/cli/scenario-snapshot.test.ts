@@ -24,10 +24,11 @@ describe('the log snapshot of a scenario run', { timeout: 60_000 }, () => {
     const run = await fencepost('scenario', 'run', 'next-sequence-only', '--snapshots', folder);
     expect(run.status).toBe(0);
     expect(run.out).toContain('Response to sequence 3 (error, offset): NONE 3 (expected NONE 3)');
+    expect(run.out).toMatch(/^scenario next-sequence-only: .+\nPASSED C21 /);
     const archive = join(folder, 'next-sequence-only-4.x-tv2.fence');
     const opened = await fencepost('open', archive);
     // The claim and the expected and observed values are reproduced verbatim.
-    for (const line of run.out.split('\n').slice(0, 3)) expect(opened.out).toContain(line);
+    for (const line of run.out.split('\n').slice(0, 4)) expect(opened.out).toContain(line);
     expect(opened.out).toContain('scenario next-sequence-only: ');
     expect(opened.out).not.toContain('{"');
     expect((await fencepost('open', archive, '--language', 'ko')).out).toMatch(
