@@ -88,8 +88,12 @@ function readSegment(
   const maxBytes = options.minOneBatch ? Math.max(options.maxBytes, first.size) : options.maxBytes;
   if (available <= 0 || maxBytes < first.size) return NO_RECORDS;
   if (available <= maxBytes) return segment.read(first.position, available);
-  const bytes = segment.read(first.position, maxBytes);
-  return options.allowsPartialBatch === true ? bytes : bytes.subarray(0, countCompleteBytes(bytes));
+  const { readAhead } = state.environment;
+  const bytes = readAhead.read(segment, first.position, maxBytes);
+  const completeBytes = countCompleteBytes(bytes);
+  if (options.readsAhead === true && available - completeBytes > maxBytes)
+    readAhead.schedule(segment, first.position + completeBytes, maxBytes);
+  return options.allowsPartialBatch === true ? bytes : bytes.subarray(0, completeBytes);
 }
 
 /** Returns the position of the segment's first batch at or above `bound`, or the segment size if there is none. */

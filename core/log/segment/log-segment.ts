@@ -65,6 +65,7 @@ export class LogSegment {
   #hasTornTail = false;
   /** True if the file was modified since the last fsync. */
   #isDirty = false;
+  #generation = 0;
 
   constructor(
     environment: SegmentEnvironment,
@@ -85,6 +86,11 @@ export class LogSegment {
     return this.#size;
   }
 
+  /** Increases when the file is truncated or closed, after which bytes that were read earlier may be outdated. */
+  get generation(): number {
+    return this.#generation;
+  }
+
   get indexes(): SegmentIndexes {
     this.#environment.openFiles.touch(this);
     return this.#indexes;
@@ -97,6 +103,7 @@ export class LogSegment {
   createFiles(): void {
     const { disk } = this.#environment;
     const { offsets, times, transactions } = this.#indexes;
+    this.#generation++;
     disk.remove(transactions.path);
     for (const path of [offsets.path, times.path, this.#path]) createEmptyFile(disk, path);
     this.#size = 0;
@@ -195,6 +202,7 @@ export class LogSegment {
 
   /** Truncates the `.log` file to `size` bytes. */
   truncate(size: number): void {
+    this.#generation++;
     this.#open().truncate(size);
     this.#size = size;
     this.#isDirty = true;
@@ -262,6 +270,7 @@ export class LogSegment {
 
   /** Closes the file and unloads the indexes. They are reopened on demand. */
   release(): void {
+    this.#generation++;
     this.#file?.close();
     this.#file = undefined;
     this.#indexes.release();
