@@ -2,12 +2,14 @@
  * Loads the chunks of the bundled CLI through a V8 code cache.
  *
  * Node's own compile cache is created before a module runs, so it lacks the functions that V8 compiles on their first
- * call. This one is created after the code has run and includes them. It also works on Node 20.
+ * call. This one is created after the code has run and includes them. It also works on Node 20. The second run extends
+ * the cache, because the first usually creates its data and later runs load it.
  */
 import { readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
+import { removeFile } from '#core/platform/node/remove.ts';
 
 /** Loads CommonJS files from one directory and caches their bytecode next to them. */
 export class CodeCache {
@@ -15,7 +17,7 @@ export class CodeCache {
   readonly #key: string;
   readonly #requireExternal: (specifier: string) => unknown;
   readonly #modules = new Map<string, { exports: unknown }>();
-  /** The scripts that were compiled from source, by cache file. */
+  /** The scripts whose cache is missing or incomplete, by the file to write. */
   readonly #misses = new Map<string, Script>();
 
   /** @param key Part of the cache file names. Runs that call different functions should use different keys. */
@@ -47,6 +49,7 @@ export class CodeCache {
       try {
         writeFileSync(temporaryFile, script.createCachedData(), { flush: true });
         renameSync(temporaryFile, cacheFile);
+        removeFile(toFirstRunFile(cacheFile));
       } catch {
         // The next build removes a leftover temporary file.
         return;
@@ -58,12 +61,18 @@ export class CodeCache {
     // V8 compares only the length of the source, so the modification time identifies its version.
     const version = Math.trunc(statSync(file).mtimeMs);
     const cacheFile = `${file}.${this.#key}-${version}-${process.versions.v8}-${process.arch}.cache`;
-    const cachedData = readIfPossible(cacheFile);
+    const completeData = readIfPossible(cacheFile);
+    const cachedData = completeData ?? readIfPossible(toFirstRunFile(cacheFile));
     const source = `(function (exports, require, module, __filename, __dirname) {${readFileSync(file)}\n})`;
     const script = new Script(source, { filename: file, ...(cachedData && { cachedData }) });
-    if (script.cachedDataRejected !== false) this.#misses.set(cacheFile, script);
+    if (cachedData === undefined) this.#misses.set(toFirstRunFile(cacheFile), script);
+    else if (completeData === undefined || script.cachedDataRejected) this.#misses.set(cacheFile, script);
     return script;
   }
+}
+
+function toFirstRunFile(cacheFile: string): string {
+  return cacheFile.replace(/\.cache$/, '.first.cache');
 }
 
 function readIfPossible(file: string): Buffer | undefined {

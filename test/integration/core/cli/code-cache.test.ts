@@ -23,7 +23,8 @@ beforeEach(() => {
 });
 afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
 
-test('writes a cache per chunk and command, and accepts it in the next run', () => {
+test('writes a cache per chunk and command, and accepts it from the third run', () => {
+  expect(launch()).toBe('one 한글');
   expect(launch()).toBe('one 한글');
   const inodes = getInodes();
   expect(inodes).toHaveLength(2);
@@ -41,12 +42,23 @@ test.each(['lab', 'broker --brokers 3', 'broker --brokers=3'])(
     const launchBoth = () => [launch(command), launch('broker --brokers 1')];
     const [tag, defaultTag] = launchBoth();
     expect(tag).not.toBe(defaultTag);
+    launchBoth();
     const inodes = getInodes();
     expect(inodes).toHaveLength(2);
     launchBoth();
     expect(getInodes()).toEqual(inodes);
   },
 );
+
+test('adds the functions that only the second run calls', () => {
+  const padding = 'process.cwd();'.repeat(100);
+  write('cli-main.cjs', `function load() { ${padding} } if (process.argv[3] === 'again') load();`);
+  const getSizes = () => listCacheFiles().map((name) => fs.statSync(path.join(directory, name)).size);
+  launch();
+  const [firstSize = Number.NaN] = getSizes();
+  launch('broker again');
+  expect(getSizes().map((size) => size > firstSize + 500)).toEqual([true]);
+});
 
 test('runs the new code after a chunk changes without changing its length', () => {
   launch();
