@@ -5,7 +5,8 @@
 import type zlib from 'node:zlib';
 import { getZlib } from './gzip.ts';
 
-const OUTPUT_BYTES_MAX = 1024 * 1024;
+/** The largest output of `decodeZstdFrame`. */
+export const CONTEXT_OUTPUT_BYTES_MAX = 1024 * 1024;
 
 /** A stream with the undocumented members that node:zlib's synchronous functions use. They have no public equivalent. */
 type ZstdStream = zlib.ZstdDecompress & {
@@ -17,7 +18,7 @@ type ZstdStream = zlib.ZstdDecompress & {
 };
 
 /** Has one spare byte, because a full buffer does not show whether the frame has ended. */
-const output = Buffer.allocUnsafeSlow(OUTPUT_BYTES_MAX + 1);
+const output = Buffer.allocUnsafeSlow(CONTEXT_OUTPUT_BYTES_MAX + 1);
 let stream: ZstdStream | undefined;
 
 /**
@@ -32,7 +33,7 @@ export function decodeZstdFrame(frame: Buffer, maxSize: number): Buffer | undefi
   stream ??= createZstdDecompress().on('error', () => undefined);
   const { _handle: handle, _writeState: state } = stream;
   if (handle?.writeSync === undefined || state === undefined) return undefined;
-  const capacity = Math.min(maxSize, OUTPUT_BYTES_MAX) + 1;
+  const capacity = Math.min(maxSize, CONTEXT_OUTPUT_BYTES_MAX) + 1;
   handle.writeSync(constants.ZSTD_e_continue, frame, 0, frame.length, output, 0, capacity);
   const [unusedBytes = 0, unreadBytes] = state;
   if (!stream.destroyed && unusedBytes > 0 && unreadBytes === 0)

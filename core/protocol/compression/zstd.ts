@@ -8,7 +8,7 @@ import { copyToRecyclable } from '#core/base/recycled-buffers.ts';
 import { loadNativeAddon, type NativeAddon } from '../records/native-addon.ts';
 import { corruptDataError, outputTooLargeError } from './compression-error.ts';
 import { checkOutputSize, getZlib, outputLimitOptions, runZlibAsync, toCompressionError } from './gzip.ts';
-import { decodeZstdFrame } from './zstd-context.ts';
+import { CONTEXT_OUTPUT_BYTES_MAX, decodeZstdFrame } from './zstd-context.ts';
 
 /** Kafka's default level. */
 const DEFAULT_LEVEL = 3;
@@ -63,7 +63,8 @@ export function decompressZstd(bytes: Buffer, maxSize: number): Buffer {
 }
 
 function decompressFrame(frame: ZstdFrame, maxSize: number): Buffer {
-  const decoded = decodeZstdFrame(frame.bytes, maxSize);
+  const decoded =
+    frame.declaredSize > CONTEXT_OUTPUT_BYTES_MAX ? undefined : decodeZstdFrame(frame.bytes, maxSize);
   if (decoded !== undefined) return copyToRecyclable(decoded);
   // The public API handles large frames and reports errors.
   return checkOutputSize(
