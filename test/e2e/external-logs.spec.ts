@@ -18,8 +18,14 @@ async function dropFile(page: Page, name: string): Promise<void> {
     transfer.items.add(new File(['x'], fileName));
     return transfer;
   }, name);
+  const hint = page.getByText('Drop to open read-only. Files are not modified.');
   await page.dispatchEvent('main', 'dragenter', { dataTransfer: data });
-  await expect(page.getByText('Drop to open read-only. Files are not modified.')).toBeVisible();
+  await page.dispatchEvent('main', 'dragenter', { dataTransfer: data });
+  await expect(hint).toBeVisible();
+  // The first element may have been removed, so only the drag's exit from the window is reported.
+  await page.dispatchEvent('main', 'dragleave', { dataTransfer: data });
+  await expect(hint).toBeHidden();
+  await page.dispatchEvent('main', 'dragenter', { dataTransfer: data });
   await page.dispatchEvent('main', 'drop', { dataTransfer: data });
 }
 

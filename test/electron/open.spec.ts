@@ -142,6 +142,25 @@ test('opens dropped files and directories in place', { tag: '@long' }, async ({ 
   });
 });
 
+test('opens a dropped file while the element under the pointer is replaced', { tag: '@long' }, async ({
+  desktop,
+}) => {
+  const window = await desktop.start();
+  // A live view replaces its elements, and events at a removed element do not reach the window.
+  await window.page.evaluate(`{
+    const replace = () => {
+      document.getElementById('live')?.remove();
+      const view = Object.assign(document.createElement('div'), { id: 'live' });
+      Object.assign(view.style, { position: 'fixed', inset: 0 });
+      document.querySelector('main').append(view);
+    };
+    replace();
+    for (const type of ['dragenter', 'dragover']) addEventListener(type, replace);
+  }`);
+  await window.drop(CORRUPT_SEGMENT);
+  await expect(window.sources.selected(path.basename(CORRUPT_SEGMENT))).toBeVisible();
+});
+
 test('searches an opened directory and connects to a cluster', { tag: '@long' }, async ({ desktop }) => {
   const window = await desktop.start();
   const { page, sources } = window;

@@ -5,39 +5,33 @@
 
   const { opener } = useLabWindow();
   const text = useText();
-  /** dragenter and dragleave fire for each element crossed. The drag has left the window when they balance. */
-  let depth = $state(0);
+  let isDragging = $state(false);
 
   const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
 
-  function onEnter(event: DragEvent): void {
-    if (hasFiles(event)) depth++;
-    // Accept the drag on dragenter too. Otherwise the browser discards a drop that comes before the first dragover on
-    // this element.
-    onOver(event);
-  }
-
-  function onLeave(event: DragEvent): void {
-    if (hasFiles(event)) depth = Math.max(0, depth - 1);
-  }
-
+  /** Also handles dragenter. Otherwise the browser discards a drop that comes before an element's first dragover. */
   function onOver(event: DragEvent): void {
     if (!hasFiles(event)) return;
+    isDragging = true;
     event.preventDefault();
     if (event.dataTransfer) event.dataTransfer.dropEffect = 'copy';
   }
 
+  function onLeave({ relatedTarget }: DragEvent): void {
+    if (relatedTarget === null) isDragging = false;
+  }
+
   function onDrop(event: DragEvent): void {
-    depth = 0;
+    isDragging = false;
     if (!hasFiles(event)) return;
     event.preventDefault();
     void opener.openDroppedFiles([...(event.dataTransfer?.files ?? [])]);
   }
 </script>
 
-<svelte:window ondragenter={onEnter} ondragleave={onLeave} ondragover={onOver} ondrop={onDrop} />
+<svelte:window ondragenter={onOver} ondragleave={onLeave} ondragover={onOver} ondrop={onDrop} />
 
-{#if depth > 0}
+{#if isDragging}
   <div class="target" role="status"><p>{text.t('open.drop')}</p></div>
 {/if}
 
@@ -51,7 +45,12 @@
     border: 2px dashed var(--accent);
     border-radius: var(--r-3);
     background: var(--accent-tint);
-    pointer-events: none;
+  }
+  /* Receives the drag in the whole window. A drop on an element that a live view has just replaced would be lost. */
+  .target::before {
+    content: "";
+    position: fixed;
+    inset: 0;
   }
   p {
     padding: 10px 16px;
