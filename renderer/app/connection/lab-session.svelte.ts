@@ -8,36 +8,7 @@ import { nextFrame } from '../../ui/next-frame.ts';
 import { reloadPage, saveView } from '../saved-view.ts';
 import { createConnector } from './connect.ts';
 import { trackRefresh } from './refresh-failures.ts';
-
-const TICK_MS = 100;
-const CLOCK_TOLERANCE_MS = 1000;
-
-/** A reactive copy of the lab's wall clock, updated ten times per second while the window is visible. */
-export class Ticker {
-  nowMs = $state(Date.now());
-  /** The lab's clock minus the local clock. */
-  #offsetMs = 0;
-  /** Called when the system clock has been set back, which invalidates the start times of countdowns. */
-  onSetBack = (): void => undefined;
-
-  /** Starts the updates. Returns a function that stops them. */
-  start(): () => void {
-    let originMs = Date.now() - performance.now();
-    const timer = setInterval(() => {
-      const previousMs = originMs;
-      originMs = Date.now() - performance.now();
-      if (originMs < previousMs - CLOCK_TOLERANCE_MS) this.onSetBack();
-      if (document.visibilityState === 'visible') this.nowMs = Date.now() + this.#offsetMs;
-    }, TICK_MS);
-    return () => clearInterval(timer);
-  }
-
-  /** Aligns this clock with the lab's current time. */
-  synchronise(labNowMs: number): void {
-    this.#offsetMs = labNowMs - Date.now();
-    this.nowMs = labNowMs;
-  }
-}
+import type { Ticker } from './ticker.svelte.ts';
 
 /** A batch of events, as the lab sends it. */
 export type LabEventBatch = Parameters<EventBatchListener>[0];

@@ -1,8 +1,9 @@
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
-import type { LabEventBatch, LabSession, Ticker } from '../../app/connection/lab-session.svelte.ts';
+import type { LabEventBatch, LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { Ticker } from '../../app/connection/ticker.svelte.ts';
 import { assignDisplayNames } from './source-names.ts';
 
 /** A `directory` can also be one partition directory or a single file. `run` is a scenario's stopped temporary cluster. */

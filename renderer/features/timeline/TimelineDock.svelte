@@ -90,9 +90,7 @@
   );
   const endMs = $derived.by(() => {
     if (!source.isLive) return timeline.items.at(-1)?.atMs ?? startedAtMs;
-    return hasRunningDuration
-      ? ticker.nowMs
-      : throttleIdleClock(ticker.nowMs, items.at(-1)?.atMs ?? startedAtMs);
+    return hasRunningDuration ? ticker.nowMs : throttleIdleClock(ticker, items.at(-1)?.atMs ?? startedAtMs);
   });
   const viewedAtMs = $derived(checkpointMs ?? endMs);
   const drawnEndMs = $derived(

@@ -171,9 +171,9 @@ describe('the time axis', () => {
 
   it('follows the clock after an event, then advances in steps while idle', () => {
     const times = [1100, 5900, 6000, 6100, 10_900, 11_000];
-    expect(times.map((nowMs) => throttleIdleClock(nowMs, 1000))).toEqual([
-      1100, 5900, 6000, 6000, 6000, 11_000,
-    ]);
+    expect(
+      times.map((nowMs) => throttleIdleClock({ nowMs, coarseNowMs: nowMs - (nowMs % 1000) }, 1000)),
+    ).toEqual([1100, 5900, 6000, 6000, 6000, 11_000]);
   });
 
   it('keeps the anchor time fixed when zooming', () => {

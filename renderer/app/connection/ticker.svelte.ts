@@ -1,0 +1,48 @@
+import { createSubscriber } from 'svelte/reactivity';
+
+const FAST_TICK_MS = 100;
+const SLOW_TICK_MS = 1000;
+const CLOCK_TOLERANCE_MS = 1000;
+
+/** The lab's wall clock as reactive state. It does not update a hidden window. */
+export class Ticker {
+  /** Called when the system clock has been set back, which invalidates the start times of countdowns. */
+  onSetBack = (): void => undefined;
+  /** The time in ms since the epoch, updated once per second. */
+  coarseNowMs = $state(Date.now());
+  /** The lab's clock minus the local clock. */
+  #offsetMs = $state(0);
+  /** The fast timer runs only while it has a subscriber, because it would double the CPU use of an idle window. */
+  readonly #subscribe = createSubscriber((update) => {
+    const timer = setInterval(() => isVisible() && update(), FAST_TICK_MS);
+    return () => clearInterval(timer);
+  });
+
+  /** The time in ms since the epoch. An effect that reads it reruns ten times per second. */
+  get nowMs(): number {
+    this.#subscribe();
+    return Date.now() + this.#offsetMs;
+  }
+
+  /** Starts updating `coarseNowMs` and checking the system clock. Returns a function that stops both. */
+  start(): () => void {
+    let originMs = Date.now() - performance.now();
+    const timer = setInterval(() => {
+      const previousMs = originMs;
+      originMs = Date.now() - performance.now();
+      if (originMs < previousMs - CLOCK_TOLERANCE_MS) this.onSetBack();
+      if (isVisible()) this.coarseNowMs = this.nowMs;
+    }, SLOW_TICK_MS);
+    return () => clearInterval(timer);
+  }
+
+  /** Aligns this clock with the lab's current time. */
+  synchronise(labNowMs: number): void {
+    this.#offsetMs = labNowMs - Date.now();
+    this.coarseNowMs = labNowMs;
+  }
+}
+
+function isVisible(): boolean {
+  return document.visibilityState === 'visible';
+}
