@@ -155,5 +155,11 @@ test.describe('on three brokers', () => {
     await expect(end).toBeInViewport({ ratio: 1 });
     // A trial click fails if the row's header covers the label.
     await end.click({ trial: true, position: { x: 2, y: 2 } });
+
+    for (const count of [2, 3]) {
+      await leader.getByRole('button', { name: 'Kill' }).click();
+      await expect(killed).toHaveCount(count);
+    }
+    await expect(page.getByRole('tabpanel').getByRole('combobox').first()).toContainText('(offline)');
   });
 });
