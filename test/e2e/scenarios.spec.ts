@@ -67,6 +67,13 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   await page.locator('input[type="file"]').setInputFiles(file);
   await expect(ui.inspector).toContainText('(4.3.1 TV1)');
   await expect(ui.inspector).toContainText('AddPartitionsToTxn Produce');
+
+  // So does an export of that snapshot.
+  await expect(page.getByRole('switch', { name: /^Scenario/ })).toBeChecked();
+  const [copy] = await Promise.all([page.waitForEvent('download'), ui.button('Export snapshot').click()]);
+  await copy.saveAs(path.join(folder, 'copy.fence'));
+  await page.locator('input[type="file"]').setInputFiles(path.join(folder, 'copy.fence'));
+  await expect(ui.inspector).toContainText(/copy\.fence.*AddPartitionsToTxn Produce/s);
   fs.rmSync(folder, { recursive: true, force: true });
 });
 

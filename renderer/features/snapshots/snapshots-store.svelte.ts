@@ -128,8 +128,8 @@ export class SnapshotsStore {
   }
 
   /**
-   * Exports the selection to a path chosen by the user, or as a browser download. Includes the results of `run`, if
-   * any.
+   * Exports the selection to a path chosen by the user, or as a browser download. Includes the scenario results of an
+   * opened snapshot, or else those of `run`, if any.
    */
   async export(name: string, run: ScenarioRunView | null): Promise<void> {
     const runResults =
@@ -139,7 +139,7 @@ export class SnapshotsStore {
     await this.#export(
       name,
       { ...this.#source.ref, ...this.#buildSelection() },
-      runResults?.scenario ?? null,
+      runResults?.scenario ?? this.#source.view?.archive?.scenario ?? null,
     );
   }
 

@@ -18,7 +18,9 @@
   const text = useText();
   const id = $props.id();
   const plan = $derived(snapshots.plan.value);
-  const run = $derived(scenarios.exportableRun);
+  const scenarioId = $derived(
+    source.isBuiltIn ? scenarios.exportableRun?.scenario : source.view?.archive?.scenario?.id,
+  );
   const exportedFile = $derived(snapshots.exportedFile);
   /** A selected topic stays listed after it is deleted, so that it can be deselected. */
   const topics = $derived([
@@ -40,8 +42,8 @@
       return { detail: text.t('snapshots.part.logsDetail', counts), bytes: plan.logBytes };
     }
     if (part === 'scenario') {
-      if (run === null) return { detail: text.t('snapshots.part.scenarioNone') };
-      return { detail: scenarios.findScenarioText(text.language, run.scenario)?.title ?? run.scenario };
+      if (scenarioId === undefined) return { detail: text.t('snapshots.part.scenarioNone') };
+      return { detail: scenarios.findScenarioText(text.language, scenarioId)?.title ?? scenarioId };
     }
     if (isRangeInvalid) return { detail: text.t('snapshots.span.invalidRange') };
     return part === 'frames'
@@ -51,8 +53,9 @@
 
   const hasHistory = $derived(source.isBuiltIn || (source.view?.archive?.timeline.events ?? 0) > 0);
   const partIds = $derived.by((): readonly SnapshotArchivePart[] => {
-    if (source.isBuiltIn) return ['logs', 'frames', 'timeline', 'scenario'];
-    return hasHistory ? ['logs', 'frames', 'timeline'] : ['logs'];
+    const hasScenario = source.isBuiltIn || scenarioId !== undefined;
+    const isAvailable = { logs: true, frames: hasHistory, timeline: hasHistory, scenario: hasScenario };
+    return (['logs', 'frames', 'timeline', 'scenario'] as const).filter((part) => isAvailable[part]);
   });
   const parts = $derived(plan === null ? [] : partIds.map((id) => ({ id, ...describePart(id, plan) })));
 </script>
