@@ -214,8 +214,8 @@ export class NetworkClient {
 
   /**
    * Returns the ready node with the fewest in-flight requests. The fallbacks, in order, are a connecting node, a
-   * disconnected node that is not backing off, and a node that failed authentication. Returns `undefined` if there is
-   * none.
+   * disconnected node that is not backing off, a node that is connecting after a failed attempt, and a node that failed
+   * authentication. Returns `undefined` if there is none.
    */
   leastLoadedNode(nodes: readonly Node[]): Node | undefined {
     let best: Node | undefined;
@@ -235,6 +235,8 @@ export class NetworkClient {
   #scoreLoad(node: Node): number {
     const nodeConnection = this.#getNodeConnection(node);
     if (this.isReady(node)) return nodeConnection.connection?.inFlightCount ?? 0;
+    // A producer keeps reconnecting to an unresponsive leader, which would otherwise receive every Metadata request.
+    if (nodeConnection.state === 'connecting' && nodeConnection.hasFailedToConnect) return 2.5e6;
     if (nodeConnection.state === 'connecting' || nodeConnection.needsReauthentication) return 1e6;
     if (nodeConnection.authenticationFailure !== undefined) return 3e6;
     return nodeConnection.state === 'disconnected' && nodeConnection.delayMs === 0

@@ -54,6 +54,7 @@ export class NodeConnection {
   #retryAtMs = 0;
   #renewSessionAtMs = Number.POSITIVE_INFINITY;
   #lastFailure: ConnectionError | undefined;
+  #hasFailedToConnect = false;
   #opening: AbortController | undefined;
   #isClosed = false;
   readonly #attemptEnded = new Signal();
@@ -78,6 +79,10 @@ export class NodeConnection {
   get delayMs(): number {
     if (this.#state !== 'disconnected') return 0;
     return Math.max(0, this.#retryAtMs - this.#context.platform.clock.monotonicMs());
+  }
+  /** True if an attempt to connect has failed since the node was last ready. A disconnect alone does not count. */
+  get hasFailedToConnect(): boolean {
+    return this.#hasFailedToConnect;
   }
   /** The reason why the last attempt failed, until the next one starts. */
   get lastFailure(): ConnectionError | undefined {
@@ -109,6 +114,7 @@ export class NodeConnection {
     this.#lastFailure = undefined;
     void this.#handshake().catch((error: unknown) => {
       const { tls } = this.#context.platform.security ?? {};
+      this.#hasFailedToConnect = true;
       this.#lastFailure = toConnectionError(error, { node: this.#node, tls, connection: this.#connection });
       this.#connection?.close('NETWORK_EXCEPTION');
       this.#handleDisconnect();
@@ -141,6 +147,7 @@ export class NodeConnection {
     if (connection.isClosed) throw new KafkaError('NETWORK_EXCEPTION');
     this.#state = 'ready';
     this.#failures = 0;
+    this.#hasFailedToConnect = false;
     this.#attemptEnded.notify();
     this.#context.onChange();
   }

@@ -33,6 +33,19 @@ describe('NetworkClient', () => {
     expect(client.features.level('transaction.version')).toBe(2);
   });
 
+  test('prefers an untried node to one that is connecting again after a failed attempt', async () => {
+    const harness = new ClientHarness();
+    harness.broker.connect = () => new Promise(() => undefined);
+    const client = createClient(harness);
+    const other = { ...NODE, id: 2 };
+    client.ready(NODE);
+    expect(client.leastLoadedNode([NODE, other])).toBe(NODE);
+    await harness.advance(11_000);
+    client.ready(NODE);
+    expect(client.leastLoadedNode([NODE, other])).toBe(other);
+    expect(client.leastLoadedNode([NODE])).toBe(NODE);
+  });
+
   test('retries ApiVersions with the version that the broker supports', async () => {
     const harness = new ClientHarness();
     harness.broker.next('ApiVersions', () => ({
