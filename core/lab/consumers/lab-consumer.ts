@@ -75,7 +75,11 @@ export class LabConsumer {
       )
         return;
       const progress = this.#partitions.get(partitionName(data));
-      if (progress?.hasFailed === false) this.#enqueue(progress);
+      if (progress === undefined) return;
+      // A request to a paused leader would block the partition until request.timeout.ms.
+      const mustReconnect = type === 'partition.changed' && this.#listPausedPorts().length > 0;
+      if (mustReconnect) void this.#disconnect();
+      if (mustReconnect || !progress.hasFailed) this.#enqueue(progress);
     });
   }
 
@@ -175,7 +179,7 @@ export class LabConsumer {
       this.#publish(progress);
       return true;
     } catch {
-      // A poll that was interrupted by a topic deletion or close() is not a failure of this partition.
+      // A poll that was interrupted by a topic deletion, a failover or close() is not a failure of this partition.
       return this.#client?.consumer !== consumer;
     }
   }
@@ -214,11 +218,21 @@ export class LabConsumer {
     return consumer;
   }
 
+  #listPausedPorts(): number[] {
+    const brokers = this.#options.cluster.control?.brokers() ?? [];
+    return brokers.filter(({ state }) => state === 'paused').map(({ port }) => port);
+  }
+
   #createConsumer(): KafkaConsumer {
+    const addresses = getClientBootstrap(this.#options.cluster).split(',');
+    const pausedPorts = this.#listPausedPorts();
+    const responsive = addresses.filter(
+      (address) => !pausedPorts.some((port) => address.endsWith(`:${port}`)),
+    );
     return new KafkaConsumer({
       platform: this.#options.platform,
       config: {
-        'bootstrap.servers': getClientBootstrap(this.#options.cluster),
+        'bootstrap.servers': (responsive.length > 0 ? responsive : addresses).join(','),
         'client.id': getLabConsumerClientId(this.isolation),
         'isolation.level': this.isolation,
         'enable.auto.commit': 'false',

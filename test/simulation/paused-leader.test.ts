@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { SequenceLab } from '../support/lab/sequence-lab.ts';
+
+const PARTITION = { topic: 'payments', partition: 0 };
+
+test('the lanes receive records as soon as the successor of a paused leader has them', async () => {
+  const driver = await SequenceLab.start(2, 1, 3);
+  const { sim, calls } = driver;
+  const { cluster, platform } = sim.lab;
+  const waitForCount = (count: number) =>
+    sim.waitFor(async () => {
+      const { value } = await calls['lanes.list']({ topics: [PARTITION.topic], recordsMax: 1 });
+      expect(value[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([count, count]);
+    });
+  const producer = await driver.startProducer({
+    transactionalId: null,
+    config: { 'request.timeout.ms': '2000' },
+  });
+  const control = requireNonNull(cluster.control, 'control');
+  await driver.send(producer, 'first');
+  await waitForCount(1);
+  for (let count = 2; count < 8; count++) {
+    const diagram = await calls['diagrams.replicas']({
+      runId: null,
+      clientIds: [],
+      topics: [PARTITION.topic],
+      untilSeq: null,
+      partition: 0,
+    });
+    const { leader } = requireNonNull(diagram, 'diagram').leadership;
+    await sim.settle(control.pause(leader));
+    await driver.send(producer, 'next');
+    const sentAtMs = platform.clock.monotonicMs();
+    await waitForCount(count);
+    expect(platform.clock.monotonicMs() - sentAtMs).toBeLessThan(2000);
+    await sim.settle(control.resume(leader));
+    await sim.waitFor(() => expect(control.findLogEndOffset(leader, PARTITION)).toBe(count));
+  }
+});
