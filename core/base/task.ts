@@ -68,6 +68,8 @@ export function awaitCancellable<T>(task: YieldingTask, operation: Promise<T>): 
 /** Cancellation, progress reporting and cooperative yielding for a long operation that shares the event loop. */
 export class Task {
   readonly #options: TaskOptions;
+  /** The pending races. They share one abort listener, because Node warns about more than ten. */
+  readonly #races = new Set<(error: Error) => void>();
   #phase: TaskProgress['phase'] = 'read';
   #doneBytes = 0;
   #totalBytes = -1;
@@ -118,10 +120,19 @@ export class Task {
    */
   race<T>(operation: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      const removeListener = onAbort(this.#options.signal, () => reject(new TaskCancelledError()));
-      void operation.then(resolve, reject).finally(removeListener);
+      this.#races.add(reject);
+      // Adding the same listener again has no effect.
+      const removeListener = onAbort(this.#options.signal, this.#cancelRaces);
+      void operation.then(resolve, reject).finally(() => {
+        this.#races.delete(reject);
+        if (this.#races.size === 0) removeListener();
+      });
     });
   }
+
+  readonly #cancelRaces = (): void => {
+    for (const reject of this.#races) reject(new TaskCancelledError());
+  };
 
   /**
    * Counts processed bytes and yields to the event loop if the time slice has expired.

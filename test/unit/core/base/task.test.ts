@@ -63,3 +63,15 @@ it.each([0, 1] as const)('withEitherSignal follows signal %i and removes its lis
   });
   expect(controllers.flatMap(({ signal }) => getEventListeners(signal, 'abort'))).toEqual([]);
 });
+
+it('cancels concurrent operations through one listener, which it then removes', async () => {
+  const abort = new AbortController();
+  const task = new Task({ clock: new SimClock(), signal: abort.signal });
+  await task.race(Promise.resolve());
+  await expect.poll(() => getEventListeners(abort.signal, 'abort')).toHaveLength(0);
+  const races = Array.from({ length: 20 }, () => task.race(new Promise(() => undefined)));
+  expect(getEventListeners(abort.signal, 'abort')).toHaveLength(1);
+  abort.abort();
+  races.push(task.race(new Promise(() => undefined)));
+  await Promise.all(races.map((race) => expect(race).rejects.toThrow(TaskCancelledError)));
+});
