@@ -21,6 +21,8 @@ export async function createOpenedExport(
 ): Promise<ExportSource> {
   const { partitionFiles, path: directory, signal } = source;
   const history = await source.readHistory();
+  const { archive } = source.view();
+  const origin = archive?.point === 'turn' || archive?.point === 'fetched' ? archive : undefined;
   const note: SnapshotCheck = {
     check: history ? 'timelineForgotten' : 'onlyLogs',
     outcome: 'note',
@@ -52,6 +54,6 @@ export async function createOpenedExport(
       };
     },
     snapshot: (partitionFilter, task) =>
-      snapshotDirectory({ disk, codecs, directory, partitionFilter, nowMs: clock.nowMs(), task }),
+      snapshotDirectory({ disk, codecs, directory, partitionFilter, nowMs: clock.nowMs(), task, origin }),
   };
 }

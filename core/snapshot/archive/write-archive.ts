@@ -99,7 +99,7 @@ class ArchiveWriter {
     const manifest: SnapshotManifest = {
       ...MANIFEST_HEADER,
       writtenBy: contents.writtenBy,
-      createdAtMs: this.#nowMs,
+      createdAtMs: contents.snapshot.capturedAtMs ?? this.#nowMs,
       point: contents.snapshot.point,
       clusterId: contents.snapshot.clusterId,
       selection: contents.selection,

@@ -38,6 +38,8 @@ export interface LogSnapshot {
    * or a remote cluster (`fetched`).
    */
   readonly point: 'turn' | 'closed' | 'crashed' | 'fetched';
+  /** The time at which the logs were captured, if they are copied from an earlier snapshot. */
+  readonly capturedAtMs?: number | undefined;
   readonly clusterId: string;
   readonly partitions: readonly SnapshotPartitionView[];
   readonly files: readonly SnapshotFile[];

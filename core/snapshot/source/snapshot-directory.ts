@@ -73,6 +73,7 @@ import {
   readPreparedTransactions,
   type ScannedLog,
 } from './prepared-transactions.ts';
+import { copyOriginChecks, copyOriginOffsets, type SnapshotOrigin } from './snapshot-origin.ts';
 
 export interface DirectorySnapshotOptions {
   readonly disk: Disk;
@@ -81,6 +82,8 @@ export interface DirectorySnapshotOptions {
   readonly partitionFilter: PartitionFilter;
   readonly nowMs: number;
   readonly task: Task;
+  /** The snapshot of a running cluster from which the directory was extracted. Its files only resemble a clean shutdown. */
+  readonly origin?: SnapshotOrigin | undefined;
 }
 
 /**
@@ -100,7 +103,7 @@ export async function snapshotDirectory(source: DirectorySnapshotOptions): Promi
 }
 
 async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnapshot> {
-  const { disk, directory, partitionFilter, task } = source;
+  const { disk, directory, partitionFilter, task, origin } = source;
   assertNotLocked(disk, directory);
   const isClean = disk.exists(`${directory}/${CLEAN_SHUTDOWN_FILE}`);
   const ranges: ExportRange[] = [];
@@ -118,12 +121,14 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     if (!isCoordinatorTopic(files.topic) || range.logEndOffset > 0) ranges.push(range);
   }
   const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), task);
+  const partitions = ranges.map((range) => toManifestPartition(range, origin));
+  const shutdownCheck: SnapshotCheck = {
+    check: isClean ? 'closedInOrder' : 'notClosedInOrder',
+    outcome: isClean ? 'good' : 'note',
+    params: { partitions: ranges.length },
+  };
   const checks: SnapshotCheck[] = [
-    {
-      check: isClean ? 'closedInOrder' : 'notClosedInOrder',
-      outcome: isClean ? 'good' : 'note',
-      params: { partitions: ranges.length },
-    },
+    ...(origin === undefined ? [shutdownCheck] : copyOriginChecks(origin, partitions)),
     ...checkTopicIds(disk, ranges),
     ...checkIncompleteTransactions(
       ranges.flatMap(({ summary }) => summary.openProducers),
@@ -143,9 +148,10 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     ]),
   ];
   return {
-    point: isClean ? 'closed' : 'crashed',
+    point: origin?.point ?? (isClean ? 'closed' : 'crashed'),
+    capturedAtMs: origin?.createdAtMs,
     clusterId: readClusterId(disk, directory),
-    partitions: ranges.map(toManifestPartition),
+    partitions,
     files,
     checks,
     decided,
@@ -182,7 +188,10 @@ function toValidPrefix({ files, summary }: ExportRange): ScannedLog {
   return { ...files, segments, openProducers: summary.openProducers };
 }
 
-function toManifestPartition({ files, summary, ...planned }: ExportRange): SnapshotPartitionView {
+function toManifestPartition(
+  { files, summary, ...planned }: ExportRange,
+  origin: SnapshotOrigin | undefined,
+): SnapshotPartitionView {
   return {
     topic: files.topic,
     partition: files.partition,
@@ -192,6 +201,7 @@ function toManifestPartition({ files, summary, ...planned }: ExportRange): Snaps
     highWatermark: planned.logEndOffset,
     logEndOffset: planned.logEndOffset,
     sizeBytes: planned.keptBytes.reduce((sum, bytes) => sum + bytes, 0),
+    ...(origin && copyOriginOffsets(origin, files)),
   };
 }
 
@@ -223,12 +233,12 @@ async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<re
 
 /** Creates the checkpoints. After a crash, only recovery points and log start offsets are kept; see `ExportRange`. */
 function createCheckpoints(
-  { disk, directory, nowMs }: DirectorySnapshotOptions,
+  { disk, directory, nowMs, origin }: DirectorySnapshotOptions,
   ranges: readonly ExportRange[],
   isClean: boolean,
 ): readonly SnapshotFile[] {
   const partitions = ranges.map((range) => ({
-    ...toManifestPartition(range),
+    ...toManifestPartition(range, origin),
     firstSegmentOffset: range.files.segments[0]?.baseOffset ?? 0,
     recoveryPoint: range.recoveryPoint,
   }));

@@ -7,7 +7,7 @@ import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 
-test('opens a log snapshot with records above the high watermark', async () => {
+test('opens a log snapshot with records above the high watermark, and keeps its origin in a copy', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'fencepost-snapshot-'));
   const { running, client } = await startLabWithClient(2, 3);
   onTestFinished(() => running.stop().finally(() => rmSync(folder, { recursive: true, force: true })));
@@ -25,11 +25,12 @@ test('opens a log snapshot with records above the high watermark', async () => {
   const path = join(folder, 'orders.fence');
   const selection = { topics: ['orders'], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
   await client.call('snapshots.export', { ...selection, path });
-  const { partitions, archiveId } = await client.call('snapshots.open', { path, upload: null });
+  const original = await client.call('snapshots.open', { path, upload: null });
+  const { partitions, archiveId, point, createdAtMs, checks } = original;
   expect(partitions).toMatchObject([{ ...ORDERS, lastStableOffset: 1, highWatermark: 1, logEndOffset: 2 }]);
 
   const copy = join(folder, 'copy.fence');
   await client.call('snapshots.export', { ...selection, source: archiveId, path: copy });
   const reopened = await client.call('snapshots.open', { path: copy, upload: null });
-  expect(reopened.partitions).toMatchObject([{ ...ORDERS, logEndOffset: 2 }]);
+  expect(reopened).toMatchObject({ partitions, point, createdAtMs, checks });
 });
