@@ -14,6 +14,8 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     'batches are copied unchanged and indexes are rebuilt; no transaction ended while the end offsets were read',
   fetchIncomplete: ({ partition, offset, highWatermark }) =>
     `${partition} ends at offset ${offset}, below its high watermark ${highWatermark}: the rest is compacted, corrupt or unavailable`,
+  partitionsOffline: ({ count, first }) =>
+    `${pluralize(count, 'partition has', 'partitions have')} no reachable leader, starting with ${first}`,
   topicUnreadable: ({ topic }) =>
     `${topic} is omitted: you lack Read permission on the topic, or a partition is offline`,
   topicTooLarge: ({ topic }) =>

@@ -7,6 +7,7 @@ export const labMessage = defineMessages({
   'lab.invalidHex': 'The key {key} is not valid hexadecimal.',
   'lab.noRecord': '{partition} has no record at offset {offset}.',
   'lab.noBatch': 'No batch starts at offset {offset}.',
+  'lab.partitionOffline': 'Cannot export {partition}, because it has no reachable leader.',
   'lab.topicRecreated': 'Topic {topic} was deleted and created again during the export.',
   'lab.traceLimit': 'The transaction spans more of {partition} than a trace downloads from a remote cluster.',
   'lab.stateLogLimit':
@@ -119,6 +120,7 @@ export const labMessage = defineMessages({
   'hint.freeBrokerPort': 'Close any program that uses its port or data folder, then start it again.',
   'hint.selectPart': 'Select at least one part to include.',
   'hint.finishDownloads': 'Save or discard them first.',
+  'hint.exportWithoutOffline': 'Start a broker that has this partition, or export without its topic.',
   'hint.exportAgain': 'Export it again.',
   'hint.waitForUploads': 'Wait for them to finish.',
   'hint.freeSpace': 'Free up disk space, or run Fencepost on the machine that has the file.',

@@ -39,6 +39,8 @@ export type SnapshotCheckName =
   | 'fetchedAtomically'
   /** `partition`, `offset`, `highWatermark`: the broker returned no valid batch from this offset on. */
   | 'fetchIncomplete'
+  /** `count`, `first`: selected partitions of a remote cluster have no reachable leader, so an export would fail. */
+  | 'partitionsOffline'
   /** `topic`: a remote cluster's internal topic is omitted because it is forbidden or offline. */
   | 'topicUnreadable'
   /** `topic`: a remote cluster's internal topic is omitted because of its size. */
@@ -78,7 +80,7 @@ export type SnapshotCheckName =
   | 'framesForgotten'
   /** The event journal no longer covers the start of the selected time range. */
   | 'timelineForgotten'
-  /** There are no frames and no timeline: the logs come from a directory. */
+  /** There are no frames and no timeline: the source has only logs. */
   | 'onlyLogs'
   /** `freeBytes`, `neededBytes` (uncompressed logs and frames): there is enough disk space. */
   | 'diskSpaceSufficient'

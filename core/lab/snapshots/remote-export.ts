@@ -1,8 +1,9 @@
 import { groupBy } from '#core/base/group-by.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Task } from '#core/base/task.ts';
-import type { PartitionView } from '#core/inspect/views/log-views.ts';
-import { labError } from '#core/lab-api/lab-error.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';
@@ -48,12 +49,21 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource {
         ),
         fileCount: -1,
         logBytes: sumSizesIfAllKnown(views),
-        checks: [{ check: 'fetched', outcome: 'note', params: {} }, ...checks],
+        checks: [{ check: 'fetched', outcome: 'note', params: {} }, ...checks, ...checkOffline(views)],
       };
     },
     async snapshot(partitionFilter, task) {
       const { views, checks } = await selectPartitions(context, partitionFilter, task);
-      const snapshot = await downloadPartitions(context, views, task);
+      // The download retries while a leader is elected, so an offline partition is an error only afterwards.
+      const snapshot = await downloadPartitions(context, views, task).catch(async (error: unknown) => {
+        task.throwIfCancelled();
+        const names = new Set(views.map(partitionName));
+        const current = await cluster.logs.listPartitions(task);
+        const offline = current.find((view) => view.isOffline && names.has(partitionName(view)));
+        if (offline === undefined || !(error instanceof LabError)) throw error;
+        const message = labMessage('lab.partitionOffline', { partition: partitionName(offline) });
+        throw labError('CANNOT_READ', message, 'hint.exportWithoutOffline');
+      });
       return { ...snapshot, checks: [...snapshot.checks, ...checks] };
     },
   };
@@ -112,7 +122,7 @@ async function selectPartitions(
   const omitted = new Set<string>();
   for (const [topic, views] of optional) {
     const isReadable =
-      views.every(({ isEndKnown }) => isEndKnown) &&
+      views.every(({ isEndKnown, isOffline }) => isEndKnown && !isOffline) &&
       (await task.race(fetcher.isReadable(views[0] as PartitionView)));
     if (isReadable && !isTooLarge(views)) continue;
     omitted.add(topic);
@@ -123,6 +133,14 @@ async function selectPartitions(
     });
   }
   return { views: selected.filter(({ topic }) => !omitted.has(topic)), checks };
+}
+
+function checkOffline(views: readonly SourcePartitionView[]): SnapshotCheck[] {
+  const offline = views.filter(({ isOffline }) => isOffline).map(partitionName);
+  const [first] = offline;
+  return first === undefined
+    ? []
+    : [{ check: 'partitionsOffline', outcome: 'bad', params: { count: offline.length, first } }];
 }
 
 function isTooLarge(views: readonly PartitionView[]): boolean {

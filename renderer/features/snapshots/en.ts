@@ -34,11 +34,13 @@ export const snapshotsEn = {
     'Batches are copied unchanged and indexes are rebuilt. Transaction status is consistent across partitions, because no transaction ended while the end offsets were read.',
   'snapshots.check.fetchIncomplete':
     '{partition} could be fetched only up to offset {offset}, below its high watermark {highWatermark}. The remaining records are compacted, corrupt or unavailable.',
+  'snapshots.check.partitionsOffline':
+    '{count, plural, one {{first} has} other {# partitions, including {first}, have}} no reachable leader. Start the brokers, or choose other topics.',
   'snapshots.check.topicUnreadable':
     '{topic} is omitted: you lack Read permission on the topic, or a partition is offline.',
   'snapshots.check.topicTooLarge':
     '{topic} is omitted because of its size. Export it separately with “fencepost export --topic”.',
-  'snapshots.check.onlyLogs': 'A snapshot of a log directory has no timeline or requests.',
+  'snapshots.check.onlyLogs': 'The source has only logs, so the snapshot has no timeline or requests.',
   'snapshots.check.diskSpaceSufficient':
     'Enough disk space: logs and requests take {neededBytes} before compression; {freeBytes} is free.',
   'snapshots.check.diskSpaceInsufficient':

@@ -33,10 +33,12 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '배치는 그대로 복사하고 인덱스는 다시 만들었습니다. 끝 오프셋을 조회하는 동안 끝난 트랜잭션이 없으므로 트랜잭션 상태는 모든 파티션에서 일치합니다.',
   'snapshots.check.fetchIncomplete':
     '{partition} 로그를 하이 워터마크({highWatermark})까지 가져오지 못하고 오프셋 {offset}에서 멈췄습니다. 나머지 레코드는 컴팩션되었거나 손상되었거나 읽을 수 없는 상태입니다.',
+  'snapshots.check.partitionsOffline':
+    '{count, plural, =1 {{first} 파티션} other {{first} 등 파티션 #개}}의 리더에 연결할 수 없습니다. 브로커를 시작하거나 다른 토픽을 선택하세요.',
   'snapshots.check.topicUnreadable': '읽기 권한이 없거나 오프라인 파티션이 있어 {topic} 토픽은 제외합니다.',
   'snapshots.check.topicTooLarge':
     '{topic} 토픽은 너무 커서 제외합니다. “fencepost export --topic”으로 따로 내보내세요.',
-  'snapshots.check.onlyLogs': '로그 디렉터리로 만든 스냅샷에는 타임라인과 요청이 없습니다.',
+  'snapshots.check.onlyLogs': '원본에 로그만 있어 스냅샷에는 타임라인과 요청이 없습니다.',
   'snapshots.check.diskSpaceSufficient':
     '디스크 공간이 충분합니다. 로그와 요청의 압축 전 크기는 {neededBytes}, 여유 공간은 {freeBytes}입니다.',
   'snapshots.check.diskSpaceInsufficient':

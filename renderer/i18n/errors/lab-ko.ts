@@ -8,6 +8,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.invalidHex': '키가 올바른 16진수가 아닙니다: {key}',
   'lab.noRecord': '{partition}의 오프셋 {offset}에 레코드가 없습니다.',
   'lab.noBatch': '오프셋 {offset}에서 시작하는 배치가 없습니다.',
+  'lab.partitionOffline': '{partition} 파티션의 리더에 연결할 수 없어 내보낼 수 없습니다.',
   'lab.topicRecreated': '내보내는 도중에 {topic} 토픽이 삭제되고 다시 생성되었습니다.',
   'lab.traceLimit': '{partition} 파티션에서 이 트랜잭션의 범위가 원격 추적의 다운로드 한도를 넘습니다.',
   'lab.stateLogLimit':
@@ -118,6 +119,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.freeBrokerPort': '같은 포트나 데이터 폴더를 쓰는 프로그램을 종료한 뒤 다시 시작하세요.',
   'hint.selectPart': '포함할 항목을 하나 이상 선택하세요.',
   'hint.finishDownloads': '먼저 저장하거나 취소하세요.',
+  'hint.exportWithoutOffline': '이 파티션이 있는 브로커를 시작하거나, 해당 토픽을 빼고 내보내세요.',
   'hint.exportAgain': '다시 내보내세요.',
   'hint.waitForUploads': '업로드가 끝날 때까지 기다리세요.',
   'hint.freeSpace': '디스크 공간을 확보하거나 파일이 있는 컴퓨터에서 Fencepost를 실행하세요.',

@@ -30,15 +30,15 @@ async function start() {
   const { remote, task } = await connectRemote(harness);
   const root = normalizeSeparators(createTemporaryDirectory('pack'));
   onTestFinished(() => removeTemporaryDirectory(root));
-  const download = (overrides: Partial<LogFetcher> = {}, downloadTask = task) => {
-    const source = createRemoteExport({
+  const createSource = (overrides: Partial<LogFetcher> = {}) =>
+    createRemoteExport({
       platform: { ...harness.platform, disk },
       cluster: remote,
       fetcher: { ...remote.fetcher, ...overrides },
       createTempDirectory: () => `${root}/download`,
     });
-    return harness.settle(source.snapshot(() => true, downloadTask));
-  };
+  const download = (overrides: Partial<LogFetcher> = {}, downloadTask = task) =>
+    harness.settle(createSource(overrides).snapshot(() => true, downloadTask));
   const exportAndOpen = async () => {
     const snapshot = await download();
     const archive = {
@@ -58,8 +58,23 @@ async function start() {
     });
     return openArchive(archive, `${root}/opened`);
   };
-  return { harness, remote, root, download, exportAndOpen };
+  return { harness, remote, root, createSource, download, exportAndOpen };
 }
+
+test('names the offline partitions before and after a failed export', async () => {
+  const { harness, createSource, download } = await start();
+  await harness.stop();
+  await harness.advance(10_000);
+  const { checks } = await harness.settle(createSource().estimate(({ topic }) => topic === 't'));
+  expect(checks).toContainEqual({
+    check: 'partitionsOffline',
+    outcome: 'bad',
+    params: { count: 2, first: 't-0' },
+  });
+  await expect(download()).rejects.toMatchObject({
+    failure: { message: expect.stringContaining('t-0'), hint: expect.stringContaining('without its topic') },
+  });
+});
 
 test('copies batches unchanged and rebuilds the transaction index', async () => {
   const { harness, root, exportAndOpen } = await start();
