@@ -44,7 +44,6 @@
   const hatchId = $props.id();
   const animator = new LaneAnimator();
   const OVERSCAN_PX = 120;
-  const SCROLLBAR_HEIGHT = 10;
 
   let width = $state(0);
   let scrollLeft = $state(0);
@@ -133,7 +132,7 @@
   }
 </script>
 
-<div class="lane" bind:clientWidth={width} style:height="{scene.height + (scrolls ? SCROLLBAR_HEIGHT : 0)}px">
+<div class="lane" bind:clientWidth={width} style:min-height="{scene.height}px">
   {#if width > 0}
     <span class="sr-only" id="{hatchId}-description">
       {text.t('lane.name', {

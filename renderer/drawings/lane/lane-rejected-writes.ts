@@ -1,5 +1,5 @@
 /** Draws rejected writes to the right of the log end, separated from the log by a barrier. */
-import { getErrorName } from '../error-labels.ts';
+import { getErrorName, getErrorTone } from '../error-labels.ts';
 import { drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel } from '../marks/text-width.ts';
 import { drawCell } from './lane-blocks.ts';
@@ -34,12 +34,15 @@ export function getRejectedWriteBounds(context: LaneContext): RejectedWriteBound
   return { x, width: countShownCells(context) * (context.cellWidth - 1) };
 }
 
-/** Draws the barrier between the log end and a rejected write. */
+/** Draws the barrier between the log end and a rejected write: a fence for epoch fencing, and otherwise a bar. */
 export function drawBarrier(context: LaneContext): Mark[] {
-  if (context.lane.rejectedWrites.length === 0) return [];
+  const newest = context.lane.rejectedWrites.at(-1);
+  if (newest === undefined) return [];
   const { railY, blockY, blockHeight } = context.geometry;
   const x = getBarrierX(context);
   const end = blockY + blockHeight;
+  if (getErrorTone(newest.errorCode) !== 'rejected')
+    return [{ kind: 'path', d: `M${x + 11} ${blockY}V${end}`, stroke: 'status-rejected', width: 3 }];
   const rails = `M${x - 3} ${blockY + 5}h28M${x - 3} ${end - 11}h28`;
   return [
     ...[0, 8, 16].map(

@@ -432,6 +432,11 @@ describe('a rejected write', () => {
     ]);
   });
 
+  it('has a plain barrier unless it was fenced', () => {
+    const rejectedWrites = [{ ...rejectedWrite(), errorCode: 6, currentEpoch: null }];
+    expect(layoutLane(demoLane({ rejectedWrites }), OPTIONS).barrier).toHaveLength(1);
+  });
+
   it('wraps the error name in a narrow lane', () => {
     const scene = layoutLane(demoLane({ rejectedWrites: [rejectedWrite()] }), { ...OPTIONS, width: 620 });
     expect(collectTexts(scene.rejections.flatMap((group) => group.marks)).join('|')).toMatch(
