@@ -25,6 +25,11 @@ async function dropFile(page: Page, name: string): Promise<void> {
   // The first element may have been removed, so only the drag's exit from the window is reported.
   await page.dispatchEvent('main', 'dragleave', { dataTransfer: data });
   await expect(hint).toBeHidden();
+  // A drag can also end without any drag event.
+  await page.dispatchEvent('main', 'dragenter', { dataTransfer: data });
+  await expect(hint).toBeVisible();
+  await page.dispatchEvent('main', 'pointermove');
+  await expect(hint).toBeHidden();
   await page.dispatchEvent('main', 'dragenter', { dataTransfer: data });
   await page.dispatchEvent('main', 'drop', { dataTransfer: data });
 }
@@ -225,4 +230,17 @@ test('opens a path that was pasted with quotes', { tag: '@long' }, async ({ page
   await new LabPage(page).open(lab.url);
   await openPath(page, `"${LOG_DIRECTORY}"`);
   await expect(new SourceMenu(page).selected('data')).toBeVisible();
+});
+
+test('shows the dialog for a dropped file above a dialog that is already open', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await dropFile(page, 'notes.json');
+  // A trial click fails if another element covers the field.
+  await page.getByRole('textbox', { name: 'path on this machine' }).click({ trial: true });
 });

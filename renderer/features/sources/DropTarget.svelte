@@ -29,7 +29,14 @@
   }
 </script>
 
-<svelte:window ondragenter={onOver} ondragleave={onLeave} ondragover={onOver} ondrop={onDrop} />
+<!-- A drag suppresses pointer events, so one shows that the drag has ended. -->
+<svelte:window
+  onpointermove={() => (isDragging = false)}
+  ondragenter={onOver}
+  ondragleave={onLeave}
+  ondragover={onOver}
+  ondrop={onDrop}
+/>
 
 {#if isDragging}
   <div class="target" role="status"><p>{text.t('open.drop')}</p></div>
@@ -39,7 +46,7 @@
   .target {
     position: absolute;
     inset: 6px;
-    z-index: var(--z-popover);
+    z-index: var(--z-toast);
     display: grid;
     place-items: center;
     border: 2px dashed var(--accent);

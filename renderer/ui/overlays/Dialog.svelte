@@ -41,36 +41,39 @@
 </script>
 
 <Dialog.Root bind:open={isOpen} onOpenChange={(open) => open || onClose?.()}>
-  <Dialog.Portal>
-    <Dialog.Overlay class="scrim" />
-    <Dialog.Content bind:ref={content} {onOpenAutoFocus}>
-      {#snippet child({ props })}
-        <div {...props} class="dialog" style:width="{width}px">
-          <div class="head">
-            <Dialog.Title level={2}>
-              {#snippet child({ props: heading })}
-                <h2 {...heading}>{title}</h2>
+  <!-- The portal takes its position in the document when it mounts, and the dialog opened last must be on top. -->
+  {#if isOpen}
+    <Dialog.Portal>
+      <Dialog.Overlay class="scrim" />
+      <Dialog.Content bind:ref={content} {onOpenAutoFocus}>
+        {#snippet child({ props })}
+          <div {...props} class="dialog" style:width="{width}px">
+            <div class="head">
+              <Dialog.Title level={2}>
+                {#snippet child({ props: heading })}
+                  <h2 {...heading}>{title}</h2>
+                {/snippet}
+              </Dialog.Title>
+            </div>
+            {#if description}
+              <div class="description"><Dialog.Description>{description}</Dialog.Description></div>
+            {/if}
+            <div class="body">{@render children()}</div>
+            {#if actions}
+              <footer>{@render actions()}</footer>
+            {/if}
+            <Dialog.Close>
+              {#snippet child({ props: close })}
+                <button type="button" {...close} class="close" aria-label={text.t('ui.close')}>
+                  <X size={16} strokeWidth={1.5} aria-hidden="true" />
+                </button>
               {/snippet}
-            </Dialog.Title>
+            </Dialog.Close>
           </div>
-          {#if description}
-            <div class="description"><Dialog.Description>{description}</Dialog.Description></div>
-          {/if}
-          <div class="body">{@render children()}</div>
-          {#if actions}
-            <footer>{@render actions()}</footer>
-          {/if}
-          <Dialog.Close>
-            {#snippet child({ props: close })}
-              <button type="button" {...close} class="close" aria-label={text.t('ui.close')}>
-                <X size={16} strokeWidth={1.5} aria-hidden="true" />
-              </button>
-            {/snippet}
-          </Dialog.Close>
-        </div>
-      {/snippet}
-    </Dialog.Content>
-  </Dialog.Portal>
+        {/snippet}
+      </Dialog.Content>
+    </Dialog.Portal>
+  {/if}
 </Dialog.Root>
 
 <style>
