@@ -2,7 +2,6 @@ import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
 import { formatFencing } from '../../drawings/fencing-label.ts';
-import { toWholeSeconds } from '../../i18n/format-units.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 
 /** Returns whether a transaction has started and is not yet complete. */
@@ -12,7 +11,7 @@ export function isOpen({ startedAtMs, state }: TransactionView): boolean {
 
 /** Returns the whole seconds for which a transaction has been open, or an ellipsis while the source's time is unknown. */
 export function formatOpenSeconds({ startedAtMs }: TransactionView, nowMs: number | null): number | string {
-  return nowMs === null ? '…' : toWholeSeconds(nowMs - startedAtMs);
+  return nowMs === null ? '…' : Math.max(0, Math.floor((nowMs - startedAtMs) / 1000));
 }
 
 /** Returns the first partition whose last stable offset the transaction holds back, or null. */
