@@ -26,7 +26,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.namedProducer': '{transactionalId} (PID {producerId}, epoch {epoch})',
 
   'diagnosis.offline-partition':
-    '{topic} has partitions without a leader (partitions: {count}; brokers with a replica: {brokers}).',
+    '{topic} has partitions without a leader (partitions: {count}; broker IDs of their replicas: {brokers}).',
   'diagnosis.offline-partition.advice':
     'Clients cannot use these partitions, so start the broker that was their last leader; electing a replica from outside the ISR can lose acknowledged records.',
   'diagnosis.below-min-isr':

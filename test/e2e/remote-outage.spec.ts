@@ -118,6 +118,7 @@ test('discards the diagnosis when an outage begins or ends', { tag: '@long' }, a
   await expect(banner).toBeVisible();
   // Count without retrying, because the periodic refresh eventually replaces a stale result too.
   expect(await ruledOut.count()).toBe(0);
+  await expect(page.getByText('No check could be completed')).toBeVisible({ timeout: 60_000 });
 
   await cluster.control('start 1', 'start 2', 'start 3');
   await expect(banner).toBeHidden();

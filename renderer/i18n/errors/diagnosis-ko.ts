@@ -27,7 +27,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.namedProducer': '{transactionalId} (PID {producerId}, 에포크 {epoch})',
 
   'diagnosis.offline-partition':
-    '{topic} 토픽의 파티션 {count}개에 리더가 없습니다(레플리카가 있는 브로커: {brokers}).',
+    '{topic} 토픽의 파티션 {count}개에 리더가 없습니다(레플리카가 있는 브로커 ID: {brokers}).',
   'diagnosis.offline-partition.advice':
     '클라이언트가 읽거나 쓸 수 없으므로 마지막 리더였던 브로커를 시작하세요. ISR 밖의 레플리카를 리더로 선출하면 ACK를 받은 레코드도 유실될 수 있습니다.',
   'diagnosis.below-min-isr':

@@ -61,7 +61,13 @@
       <FindingCard {finding} onAbort={() => (abortTarget = finding.openTransaction)} />
     {:else}
       <EmptyState
-        title={text.t(isPartial ? 'findings.none.partial' : 'findings.none')}
+        title={text.t(
+          passed.length === 0
+            ? 'findings.none.unchecked'
+            : isPartial
+              ? 'findings.none.partial'
+              : 'findings.none',
+        )}
         text={text.t('findings.none.body')}
       />
     {/each}

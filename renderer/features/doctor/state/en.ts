@@ -12,6 +12,7 @@ export const findingsEn = {
   'findings.none': 'No problems found',
   'findings.none.body': 'The list below shows what was checked.',
   'findings.passed': 'Problems ruled out',
+  'findings.none.unchecked': 'No check could be completed',
   'findings.none.partial': 'No findings, but some checks are incomplete',
   'findings.skipped': 'Not fully checked',
   'findings.severity.error': 'Error',

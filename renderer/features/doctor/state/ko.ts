@@ -13,6 +13,7 @@ export const findingsKo: Record<keyof typeof findingsEn, string> = {
   'findings.cancelled': '진단을 취소했습니다',
   'findings.none': '발견된 문제가 없습니다',
   'findings.none.body': '검사한 항목은 아래에서 확인할 수 있습니다.',
+  'findings.none.unchecked': '완료한 검사가 없습니다',
   'findings.none.partial': '발견된 문제는 없지만 일부 검사를 완료하지 못했습니다',
   'findings.passed': '이상 없음',
   'findings.skipped': '검사 미완료',
