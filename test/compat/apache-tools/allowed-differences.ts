@@ -28,6 +28,11 @@ const ALLOWED: readonly AllowedDifference[] = [
     reason: 'no Streams groups',
   },
   {
+    step: /^configs --describe .* --all$/,
+    line: /queued\.max\.request\.bytes=/,
+    reason: 'memory for clients is limited by default',
+  },
+  {
     step: /^configs --alter --broker 0 --add-config no\.such=/,
     reason: 'unknown configs may be handled differently',
   },
