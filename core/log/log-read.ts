@@ -104,12 +104,12 @@ function findMaxPosition(state: LogState, segment: LogSegment, bound: number): n
   return segment.translateOffset(bound)?.position ?? segment.size;
 }
 
-/** Returns the total size of the complete batches at the start of the buffer. */
+/** Returns the total size of the complete batches at the start of the buffer, up to any with a corrupt length. */
 function countCompleteBytes(bytes: Buffer): number {
   let end = 0;
   while (end + 12 <= bytes.length) {
     const next = end + 12 + bytes.readInt32BE(end + 8);
-    if (next > bytes.length) break;
+    if (next > bytes.length || next <= end) break;
     end = next;
   }
   return end;

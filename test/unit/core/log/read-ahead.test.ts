@@ -1,3 +1,5 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -55,6 +57,15 @@ test('returns the new batches after a truncation replaces those that were read a
   await advanceUntilSettled(harness.clock, manager.truncateTo(log, 2), 1);
   appendBatches(log, START_MS + 1);
   expect(read(log, 2)).not.toEqual(outdated);
+});
+
+test.each([-12, -1000])('returns the stored bytes if a later batch has the corrupt length %i', (length) => {
+  const log = appendBatches(createOrders(manager));
+  const path = join(log.directory, '00000000000000000000.log');
+  const bytes = readFileSync(path);
+  bytes.writeInt32BE(length, buildTestBatch().length + 8);
+  writeFileSync(path, bytes);
+  expect(read(log, 0)).toEqual(bytes.subarray(0, MAX_BYTES));
 });
 
 test('does not reopen a segment that was closed before the scheduled read', async () => {
