@@ -29,6 +29,10 @@
   const isPartial = $derived(
     result?.skipped.some(({ codes }) => !result.isLive || !codes.includes('corrupt-file')),
   );
+  const emptyTitle = $derived.by(() => {
+    if (passed.length === 0) return 'findings.none.unchecked';
+    return isPartial ? 'findings.none.partial' : 'findings.none';
+  });
   const subtitle = $derived(
     result?.observedAtMs == null
       ? undefined
@@ -60,16 +64,7 @@
     {#each result.findings as finding, i (i)}
       <FindingCard {finding} onAbort={() => (abortTarget = finding.openTransaction)} />
     {:else}
-      <EmptyState
-        title={text.t(
-          passed.length === 0
-            ? 'findings.none.unchecked'
-            : isPartial
-              ? 'findings.none.partial'
-              : 'findings.none',
-        )}
-        text={text.t('findings.none.body')}
-      />
+      <EmptyState title={text.t(emptyTitle)} text={text.t('findings.none.body')} />
     {/each}
     <dl>
       {#if passed.length > 0}
