@@ -111,7 +111,8 @@ const RECORDS: readonly Step[] = [
     input: 'packed\n',
   }),
   step('console-producer --topic b@d', { input: 'never\n' }),
-  step('console-consumer --topic words --from-beginning --timeout-ms 3000'),
+  // The first consumer also waits for Kafka to create __consumer_offsets.
+  step('console-consumer --topic words --from-beginning --timeout-ms 15000'),
   step('console-consumer --topic words --from-beginning --max-messages 2'),
   step('console-consumer --topic words --partition 0 --offset 3 --max-messages 2'),
   step(
