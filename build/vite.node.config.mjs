@@ -72,9 +72,9 @@ export function nodeConfig(name) {
           // V8 stores a source with any Korean text in two bytes per character, and decodes it more slowly.
           minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
           entryFileNames: `${name}.cjs`,
-          codeSplitting: name === 'cli-main' && CLI_CHUNKS,
+          codeSplitting: name === 'cli-main' ? CLI_CHUNKS : name === 'main',
           // The chunks stay in dist/, as core/host/entries.ts expects.
-          chunkFileNames: 'cli-[name].cjs',
+          chunkFileNames: `${name === 'main' ? 'main' : 'cli'}-[name].cjs`,
         },
       },
     },

@@ -49,15 +49,17 @@ export class LabHost {
     return this.#running.lab;
   }
 
-  /** Connects a page to the lab through a new MessagePort on every load. */
+  /** Connects a loaded page to the lab through a MessagePort, and again after every reload. */
   connect(contents: WebContents): void {
     let disconnect: () => void = () => undefined;
-    contents.on('did-finish-load', () => {
+    const sendPort = (): void => {
       disconnect();
       const { port1, port2 } = new MessageChannelMain();
       disconnect = this.#running.serveWindow(createPortTransport(port1));
       contents.postMessage('fencepost:port', null, [port2]);
-    });
+    };
+    sendPort();
+    contents.on('dom-ready', sendPort);
     contents.once('destroyed', () => disconnect());
   }
 }

@@ -1,38 +1,44 @@
 /** Entry point of the desktop application. The main process runs the lab and its broker, and opens one window. */
+import { setTimeout as delay } from 'node:timers/promises';
 import { app, type BrowserWindow, Menu } from 'electron';
 import { parseCommandLine } from './command-line.ts';
 import { findDesktopStateCorruption } from './desktop-state.ts';
 import { reportUncaughtErrors, saveDiagnostics, serveDiagnostics, showNotice } from './error-dialogs.ts';
 import { choosePath, registerDialogHandlers } from './file-dialogs.ts';
-import { LabHost } from './lab-host.ts';
+import type { LabHost } from './lab-host.ts';
 import { followPageLanguage, getCurrentLabels } from './language.ts';
 import { buildApplicationMenu, type MenuActions } from './menu.ts';
 import { keepChromiumOffline } from './offline.ts';
 import { offerPageRecovery } from './page-recovery.ts';
 import { registerSecretHandlers } from './secrets.ts';
 import { exitAfterDialog, reportStarted, showStartFailure, waitForPageLoad } from './startup.ts';
-import { loadPage, OpenRequests, openWindow, registerScheme, secureSession } from './window.ts';
+import { createWindow, loadPage, OpenRequests, registerScheme, secureSession, showWindow } from './window.ts';
 
 const EXIT_USAGE = 2;
+/** The longest time that the lab's start waits for the page's script to be served. */
+const PAGE_HEAD_START_MAX_MS = 1_000;
 
 const commandLine = parseCommandLine(process.argv.slice(1), app.isPackaged ? undefined : app.getAppPath());
 const openRequests = new OpenRequests(commandLine.paths);
+/** Undefined until the window is shown. */
 let mainWindow: BrowserWindow | undefined;
+/** Undefined until the lab has started. */
+let recentPaths: LabHost['lab']['recentPaths'] | undefined;
 
-/** Installs the menu and keeps its language and recent paths up to date. */
-function installMenu(window: BrowserWindow, { recentPaths }: LabHost['lab']): void {
+/** Installs the menu and keeps its language up to date. Returns a function that rebuilds it. */
+function installMenu(window: BrowserWindow): () => void {
   const actions: MenuActions = {
     open: (path) => openRequests.open([path]),
     choose: (kind) => void choosePath(window, kind).then((path) => path !== null && actions.open(path)),
-    clearRecent: () => recentPaths.clear(),
+    clearRecent: () => recentPaths?.clear(),
     showAbout: () => window.webContents.send('fencepost:about'),
     saveDiagnostics: () => void saveDiagnostics(null),
   };
   const showMenu = (): void =>
-    Menu.setApplicationMenu(buildApplicationMenu(getCurrentLabels(), recentPaths.list(), actions));
+    Menu.setApplicationMenu(buildApplicationMenu(getCurrentLabels(), recentPaths?.list() ?? [], actions));
   showMenu();
-  recentPaths.onChange = showMenu;
   followPageLanguage(window, showMenu);
+  return showMenu;
 }
 
 function reportCorruptState(): void {
@@ -49,19 +55,30 @@ async function start(): Promise<void> {
     exitAfterDialog(EXIT_USAGE);
     return;
   }
+  secureSession();
+  const window = createWindow();
+  const refreshMenu = installMenu(window);
+  registerDialogHandlers(window);
+  registerSecretHandlers(window);
+  openRequests.serve(window);
+  window.webContents.once('dom-ready', () => offerPageRecovery(window.webContents));
+  const page = loadPage(window);
+
+  // Loading the lab blocks this process, which also serves the page. Do it while the renderer process runs its script.
+  await Promise.race([page.delivered, delay(PAGE_HEAD_START_MAX_MS)]);
+  const { LabHost } = await import('./lab-host.ts');
   const host = await LabHost.start(commandLine);
   if (host === undefined) return;
-  secureSession();
-  mainWindow = openWindow();
-  installMenu(mainWindow, host.lab);
-  registerDialogHandlers(mainWindow);
-  serveDiagnostics(mainWindow, (error) => host.lab.remote.selected.createDiagnostics(error));
-  registerSecretHandlers(mainWindow);
-  openRequests.serve(mainWindow);
-  host.connect(mainWindow.webContents);
-  await waitForPageLoad(loadPage(mainWindow));
+  recentPaths = host.lab.recentPaths;
+  recentPaths.onChange = refreshMenu;
+  refreshMenu();
+  serveDiagnostics(window, (error) => host.lab.remote.selected.createDiagnostics(error));
+
+  await waitForPageLoad(page.ready);
+  host.connect(window.webContents);
+  showWindow(window);
+  mainWindow = window;
   reportStarted();
-  offerPageRecovery(mainWindow.webContents);
   reportCorruptState();
 }
 

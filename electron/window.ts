@@ -73,8 +73,8 @@ function servePage({ protocol: schemes }: Session): void {
   });
 }
 
-/** Creates the window where it was last closed. It stays hidden until its first paint or until the page has loaded. */
-export function openWindow(): BrowserWindow {
+/** Creates a hidden window where it was last closed. */
+export function createWindow(): BrowserWindow {
   const saved = readDesktopState('window');
   const workAreas = screen.getAllDisplays().map(({ workArea }) => workArea);
   const bounds = fitWindowBounds(saved?.bounds, screen.getPrimaryDisplay().workArea, workAreas);
@@ -96,17 +96,9 @@ export function openWindow(): BrowserWindow {
   // Set the bounds again: on Windows, the constructor scales them wrongly on a display whose scale factor differs from
   // the primary display's.
   window.setBounds(bounds);
-  const show = (): void => {
-    // Maximise only when the window is ready to be shown, because `maximize` also shows it.
-    if (saved?.isMaximized) window.maximize();
-    window.show();
-  };
   window.on('close', () =>
     writeDesktopState('window', { bounds: window.getNormalBounds(), isMaximized: window.isMaximized() }),
   );
-  window.once('ready-to-show', show);
-  // Without a working GPU, `ready-to-show` may never fire.
-  window.webContents.once('did-finish-load', show);
   const { webContents } = window;
   webContents.setWindowOpenHandler(() => ({ action: 'deny' }));
   webContents.on('will-navigate', (event, url) => {
@@ -117,9 +109,32 @@ export function openWindow(): BrowserWindow {
   return window;
 }
 
-/** Loads the page. Register any `did-finish-load` listeners first. */
-export function loadPage(window: BrowserWindow): Promise<void> {
-  return window.loadURL(`${ORIGIN}/index.html?host=electron`);
+/** Shows the window for the first time, maximised if it was closed that way. */
+export function showWindow(window: BrowserWindow): void {
+  // Not done in `createWindow`, because `maximize` also shows the window.
+  if (readDesktopState('window')?.isMaximized) window.maximize();
+  window.show();
+}
+
+/**
+ * Starts to load the page.
+ *
+ * @returns `delivered` resolves once the page's script has been sent to the renderer process, and `ready` once it has run. Both
+ * reject if the page cannot be loaded.
+ */
+export function loadPage(window: BrowserWindow): { delivered: Promise<void>; ready: Promise<void> } {
+  const { webContents } = window;
+  const { webRequest } = webContents.session;
+  const scriptSent = new Promise<void>((resolve) =>
+    webRequest.onCompleted(({ resourceType }) => {
+      if (resourceType === 'script') resolve();
+    }),
+  );
+  const ready = new Promise<void>((resolve, reject) => {
+    webContents.once('dom-ready', () => resolve());
+    window.loadURL(`${ORIGIN}/index.html?host=electron`).catch(reject);
+  });
+  return { delivered: Promise.race([scriptSent, ready]), ready };
 }
 
 /** Queues paths from the command line, a second instance, the OS or the menu until the renderer collects them. */

@@ -33,7 +33,7 @@ export async function runBenchStart({ rounds, json }: BenchStartOptions): Promis
   const watchdog = new Watchdog();
   const brokers = new BrokerHost(watchdog);
   try {
-    await watchdog.ready;
+    await watchdog.ensureStarted();
     for (let i = 0; i < rounds; i++) results.push(await measureRound(brokers.createDirectory()));
   } finally {
     await brokers.close();

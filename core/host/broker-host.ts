@@ -55,7 +55,7 @@ class TemporaryBrokerDirectory implements BrokerDirectory {
   }
 
   async start(options: StartOptions): Promise<LaunchedBroker> {
-    await this.#watchdog.ready;
+    await this.#watchdog.ensureStarted();
     const child = this.#spawn(options);
     if (options.onEvent !== undefined) readEvents(child, options.onEvent);
     const running = new BrokerProcess(child);

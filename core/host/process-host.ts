@@ -50,7 +50,7 @@ export class ProcessHost implements ProcessLauncher {
 
   async launch(listener: ProcessListener): Promise<LaunchedProcess> {
     // Wait for the watchdog first, so that the child cannot be orphaned.
-    await this.#watchdog.ready;
+    await this.#watchdog.ensureStarted();
     if (this.#isClosed) throw Object.assign(new Error('The lab is closing.'), { code: 'ECANCELED' });
     const child = fork(this.#program.path, [], {
       execArgv: [...this.#program.execArgv],

@@ -10,16 +10,13 @@ export class Watchdog {
   readonly #program = resolveChildProgram('watchdog');
   readonly #pids = new Set<number>();
   #process: ChildProcess | undefined;
-  #ready: Promise<void> = Promise.resolve();
+  #ready: Promise<void> | undefined;
   #isClosed = false;
 
-  constructor() {
-    this.#start();
-  }
-
-  /** Resolves when the watchdog is ready, has failed to start or has timed out. */
-  get ready(): Promise<void> {
-    return this.#ready;
+  /** Starts the watchdog on the first call. Resolves when it is ready, has failed to start or has timed out. */
+  async ensureStarted(): Promise<void> {
+    if (this.#ready === undefined && !this.#isClosed) this.#start();
+    await this.#ready;
   }
 
   watch(pid: number): void {

@@ -1,5 +1,4 @@
-import childProcess, { spawnSync } from 'node:child_process';
-import { EventEmitter } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -17,7 +16,6 @@ import { NodeNetwork } from '#core/platform/node/node-network.ts';
 import { removeRecursively } from '#core/platform/node/remove.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { getBroker } from '../../../support/lab/embedded-broker.ts';
-import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
 import { stubPlatform } from '../../../support/system/stub-platform.ts';
 import { createUserEnvironment } from '../../../support/system/user-environment.ts';
 
@@ -25,10 +23,6 @@ let home: string;
 const labs: RunningLab[] = [];
 
 beforeEach(() => {
-  // These labs start no producers, so they need no watchdog process.
-  stubBuiltin(childProcess, 'spawn').mockImplementation(() =>
-    Object.assign(new EventEmitter(), { unref: vi.fn() }),
-  );
   home = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-사용자-'));
   const environment = { ...createUserEnvironment(home), TMPDIR: home, TEMP: home };
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
