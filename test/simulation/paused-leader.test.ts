@@ -38,3 +38,16 @@ test('the lanes receive records as soon as the successor of a paused leader has 
     await sim.waitFor(() => expect(control.findLogEndOffset(leader, PARTITION)).toBe(count));
   }
 });
+
+test.each([1, 2, 3])('creates topics without waiting for paused broker %i', async (nodeId) => {
+  const { sim, calls } = await SequenceLab.start(2, 1, 3);
+  const { cluster, platform } = sim.lab;
+  const control = requireNonNull(cluster.control, 'control');
+  await sim.settle(control.pause(nodeId));
+  await sim.waitFor(() => expect(cluster.metadata.partition(PARTITION)?.isr).not.toContain(nodeId));
+  const startedAtMs = platform.clock.monotonicMs();
+  const replication = { replicationFactor: 1, minIsr: 1 };
+  for (const topic of ['a', 'b', 'c', 'd'])
+    await sim.settle(Promise.resolve(calls['topics.create']({ topic, partitions: 1, replication })));
+  expect(platform.clock.monotonicMs() - startedAtMs).toBeLessThan(2000);
+});

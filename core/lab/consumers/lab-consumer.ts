@@ -9,7 +9,12 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import { type Cluster, type ClusterPartition, getClientBootstrap } from '../cluster/cluster.ts';
+import {
+  areAllBrokersRunning,
+  type Cluster,
+  type ClusterPartition,
+  getClientBootstrap,
+} from '../cluster/cluster.ts';
 import { getLabConsumerClientId } from './consumer-client-id.ts';
 
 /** A value of `isolation.level`. */
@@ -77,7 +82,11 @@ export class LabConsumer {
       const progress = this.#partitions.get(partitionName(data));
       if (progress === undefined) return;
       // A request to a paused leader would block the partition until request.timeout.ms.
-      const mustReconnect = type === 'partition.changed' && this.#listPausedPorts().length > 0;
+      const mustReconnect =
+        type === 'partition.changed' &&
+        data.cause !== 'isrShrunk' &&
+        data.cause !== 'isrExpanded' &&
+        !areAllBrokersRunning(options.cluster);
       if (mustReconnect) void this.#disconnect();
       if (mustReconnect || !progress.hasFailed) this.#enqueue(progress);
     });
@@ -218,21 +227,11 @@ export class LabConsumer {
     return consumer;
   }
 
-  #listPausedPorts(): number[] {
-    const brokers = this.#options.cluster.control?.brokers() ?? [];
-    return brokers.filter(({ state }) => state === 'paused').map(({ port }) => port);
-  }
-
   #createConsumer(): KafkaConsumer {
-    const addresses = getClientBootstrap(this.#options.cluster).split(',');
-    const pausedPorts = this.#listPausedPorts();
-    const responsive = addresses.filter(
-      (address) => !pausedPorts.some((port) => address.endsWith(`:${port}`)),
-    );
     return new KafkaConsumer({
       platform: this.#options.platform,
       config: {
-        'bootstrap.servers': (responsive.length > 0 ? responsive : addresses).join(','),
+        'bootstrap.servers': getClientBootstrap(this.#options.cluster),
         'client.id': getLabConsumerClientId(this.isolation),
         'isolation.level': this.isolation,
         'enable.auto.commit': 'false',
