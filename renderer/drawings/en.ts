@@ -40,6 +40,7 @@ export const drawingsEn = {
   'lane.lag': 'lag {lag}',
   'lane.fromProducer': 'from {writer}',
   'lane.bytesOnDisk': '{size} on disk',
+  'lane.offline': 'offline: no leader',
   'lane.from': 'from offset {offset}',
   'lane.waitsAt': 'waits at LSO {offset}',
   'lane.folded': '{count, plural, one {# offset} other {# offsets}}',

@@ -42,6 +42,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'lane.lag': '랙 {lag}',
   'lane.fromProducer': '{writer}에서 보냄',
   'lane.bytesOnDisk': '{size} 저장됨',
+  'lane.offline': '오프라인: 리더 없음',
   'lane.from': '오프셋 {offset}부터',
   'lane.waitsAt': 'LSO {offset}에서 대기',
   'lane.folded': '오프셋 {count, number}개',

@@ -366,6 +366,14 @@ describe('consumer rows', () => {
     }),
   ];
 
+  it('are under an offline label while the partition has no leader', () => {
+    const label = (leader: number) =>
+      layoutLane({ ...demoLane({ consumers }), replication: { leader, replicas: [1], isr: [1] } }, OPTIONS)
+        .label;
+    expect(collectTexts(label(-1))).toContain('offline: no leader');
+    expect(collectTexts(label(1))).not.toContain('offline: no leader');
+  });
+
   it('show the number of received records in the label column', () => {
     const scene = layoutLane(demoLane({ consumers }), OPTIONS);
     expect(collectTexts(scene.label)).toEqual([
