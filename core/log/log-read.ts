@@ -90,10 +90,12 @@ function readSegment(
   if (available <= maxBytes) return segment.read(first.position, available);
   const { readAhead } = state.environment;
   const bytes = readAhead.read(segment, first.position, maxBytes);
-  const completeBytes = countCompleteBytes(bytes);
-  if (options.readsAhead === true && available - completeBytes > maxBytes)
-    readAhead.schedule(segment, first.position + completeBytes, maxBytes);
-  return options.allowsPartialBatch === true ? bytes : bytes.subarray(0, completeBytes);
+  if (options.readsAhead === true) {
+    const completeBytes = countCompleteBytes(bytes);
+    if (available - completeBytes > maxBytes)
+      readAhead.schedule(segment, first.position + completeBytes, maxBytes);
+  }
+  return options.allowsPartialBatch === true ? bytes : bytes.subarray(0, countCompleteBytes(bytes));
 }
 
 /** Returns the position of the segment's first batch at or above `bound`, or the segment size if there is none. */
