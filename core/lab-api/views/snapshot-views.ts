@@ -293,3 +293,8 @@ export type ComparisonView = {
     readonly segmentsRemoved: number;
   };
 };
+
+/** Returns whether a snapshot was taken from a running cluster rather than from a directory. */
+export function isFromRunningCluster({ point }: Pick<SnapshotArchiveView, 'point'>): boolean {
+  return point === 'turn' || point === 'fetched';
+}

@@ -23,6 +23,7 @@ import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-v
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
+import { isFromRunningCluster } from '#core/lab-api/views/snapshot-views.ts';
 import { readStoredGroups } from '../groups/stored-groups.ts';
 import type { LoadedDirectory, LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
 import type { OpenedArchive } from '../snapshots/opened-archive.ts';
@@ -230,7 +231,7 @@ export class DirectoryLogSource implements LogSource {
    */
   readonly readTimeMs = this.#cachePerRevision(async (task) => {
     const archive = this.#options.archive?.view;
-    if (archive && archive.point !== 'closed' && archive.point !== 'crashed') return archive.createdAtMs;
+    if (archive && isFromRunningCluster(archive)) return archive.createdAtMs;
     let timeMs = -1;
     for (const listed of this.#listing.partitions) {
       const { logEndOffset } = await this.#getOrLoad(listed).endView;

@@ -1,7 +1,7 @@
 import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Task } from '#core/base/task.ts';
-import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { isFromRunningCluster, type SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
 import { isMetadataTopic, snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
@@ -22,7 +22,7 @@ export async function createOpenedExport(
   const { partitionFiles, path: directory, signal } = source;
   const history = await source.readHistory();
   const { archive } = source.view();
-  const origin = archive?.point === 'turn' || archive?.point === 'fetched' ? archive : undefined;
+  const origin = archive && isFromRunningCluster(archive) ? archive : undefined;
   const note: SnapshotCheck = {
     check: history ? 'timelineForgotten' : 'onlyLogs',
     outcome: 'note',

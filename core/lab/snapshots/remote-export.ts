@@ -57,10 +57,11 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource {
       // The download retries while a leader is elected, so an offline partition is an error only afterwards.
       const snapshot = await downloadPartitions(context, views, task).catch(async (error: unknown) => {
         task.throwIfCancelled();
+        if (!(error instanceof LabError) || error.failure.code !== 'CANNOT_READ') throw error;
         const names = new Set(views.map(partitionName));
         const current = await cluster.logs.listPartitions(task);
         const offline = current.find((view) => view.isOffline && names.has(partitionName(view)));
-        if (offline === undefined || !(error instanceof LabError)) throw error;
+        if (offline === undefined) throw error;
         const message = labMessage('lab.partitionOffline', { partition: partitionName(offline) });
         throw labError('CANNOT_READ', message, 'hint.exportWithoutOffline');
       });

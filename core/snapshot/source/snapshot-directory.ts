@@ -121,7 +121,8 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     if (!isCoordinatorTopic(files.topic) || range.logEndOffset > 0) ranges.push(range);
   }
   const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), task);
-  const partitions = ranges.map((range) => toManifestPartition(range, origin));
+  const scanned = ranges.map(toManifestPartition);
+  const partitions = origin === undefined ? scanned : copyOriginOffsets(origin, scanned);
   const shutdownCheck: SnapshotCheck = {
     check: isClean ? 'closedInOrder' : 'notClosedInOrder',
     outcome: isClean ? 'good' : 'note',
@@ -141,7 +142,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   ];
   const files = [
     ...(await collectClusterFiles(source)),
-    ...createCheckpoints(source, ranges, isClean),
+    ...createCheckpoints(source, ranges, partitions, isClean),
     ...ranges.flatMap((range) => [
       ...(isClean ? collectFilesAfterCleanShutdown(disk, range) : collectFilesAfterCrash(disk, range)),
       ...createTopicIdFiles(source, range.files),
@@ -188,10 +189,7 @@ function toValidPrefix({ files, summary }: ExportRange): ScannedLog {
   return { ...files, segments, openProducers: summary.openProducers };
 }
 
-function toManifestPartition(
-  { files, summary, ...planned }: ExportRange,
-  origin: SnapshotOrigin | undefined,
-): SnapshotPartitionView {
+function toManifestPartition({ files, summary, ...planned }: ExportRange): SnapshotPartitionView {
   return {
     topic: files.topic,
     partition: files.partition,
@@ -201,7 +199,6 @@ function toManifestPartition(
     highWatermark: planned.logEndOffset,
     logEndOffset: planned.logEndOffset,
     sizeBytes: planned.keptBytes.reduce((sum, bytes) => sum + bytes, 0),
-    ...(origin && copyOriginOffsets(origin, files)),
   };
 }
 
@@ -233,14 +230,15 @@ async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<re
 
 /** Creates the checkpoints. After a crash, only recovery points and log start offsets are kept; see `ExportRange`. */
 function createCheckpoints(
-  { disk, directory, nowMs, origin }: DirectorySnapshotOptions,
+  { disk, directory, nowMs }: DirectorySnapshotOptions,
   ranges: readonly ExportRange[],
+  views: readonly SnapshotPartitionView[],
   isClean: boolean,
 ): readonly SnapshotFile[] {
-  const partitions = ranges.map((range) => ({
-    ...toManifestPartition(range, origin),
-    firstSegmentOffset: range.files.segments[0]?.baseOffset ?? 0,
-    recoveryPoint: range.recoveryPoint,
+  const partitions = views.map((view, i) => ({
+    ...view,
+    firstSegmentOffset: ranges[i]?.files.segments[0]?.baseOffset ?? 0,
+    recoveryPoint: ranges[i]?.recoveryPoint ?? 0,
   }));
   if (isClean)
     return createCheckpointFiles(disk, directory, partitions, nowMs).filter(

@@ -1,5 +1,5 @@
 /** Carries over to a copy what a snapshot of a running cluster recorded and its files do not show. */
-import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import type {
   SnapshotArchiveView,
   SnapshotCheck,
@@ -33,8 +33,14 @@ export function copyOriginChecks(
   });
 }
 
-/** Returns a partition's recorded offsets, which are below those of its files if records were not yet replicated. */
-export function copyOriginOffsets({ partitions }: SnapshotOrigin, partition: TopicPartition) {
-  const recorded = partitions.find((each) => isSamePartition(each, partition));
-  return recorded && { highWatermark: recorded.highWatermark, lastStableOffset: recorded.lastStableOffset };
+/** Applies the recorded high watermarks and LSOs, which are below those of the files if records were not yet replicated. */
+export function copyOriginOffsets(
+  origin: SnapshotOrigin,
+  partitions: readonly SnapshotPartitionView[],
+): SnapshotPartitionView[] {
+  const recorded = new Map(origin.partitions.map((partition) => [partitionName(partition), partition]));
+  return partitions.map((partition) => {
+    const { highWatermark, lastStableOffset } = recorded.get(partitionName(partition)) ?? partition;
+    return { ...partition, highWatermark, lastStableOffset };
+  });
 }
