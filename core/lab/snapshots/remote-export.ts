@@ -57,7 +57,8 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource {
       // The download retries while a leader is elected, so an offline partition is an error only afterwards.
       const snapshot = await downloadPartitions(context, views, task).catch(async (error: unknown) => {
         task.throwIfCancelled();
-        if (!(error instanceof LabError) || error.failure.code !== 'CANNOT_READ') throw error;
+        if (!(error instanceof LabError) || error.failure.localizable.message.key !== 'lab.readFailed')
+          throw error;
         const names = new Set(views.map(partitionName));
         const current = await cluster.logs.listPartitions(task);
         const offline = current.find((view) => view.isOffline && names.has(partitionName(view)));
