@@ -74,8 +74,6 @@ export function createPackageConfig(electron) {
     },
     deb: {
       packageCategory: 'devel',
-      // Paths instead of the default %U, for which a file manager may pass URLs.
-      executableArgs: ['%F'],
       // The default list omits ALSA and GBM, without which Electron does not start.
       depends: [
         'libgtk-3-0',

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { parsePort } from '#core/host/parse-port.ts';
 import type { StartLabOptions } from '#core/host/start-lab.ts';
@@ -37,7 +38,7 @@ export function parseCommandLine(args: readonly string[], appPath: string | unde
   });
   const data = typeof values.data === 'string' && !values.data.startsWith('--') ? values.data : undefined;
   const port = values.port === undefined ? undefined : parsePort(String(values.port));
-  const paths = positionals.filter((argument) => argument !== '').map((argument) => path.resolve(argument));
+  const paths = positionals.filter((argument) => argument !== '').map(toAbsolutePath);
   const options = {
     data,
     port,
@@ -50,4 +51,13 @@ export function parseCommandLine(args: readonly string[], appPath: string | unde
   if (values.brokers !== undefined && options.brokerCount === undefined)
     return { ...options, invalidOption: 'brokers' };
   return { ...options, invalidOption: Number.isNaN(port) ? 'port' : undefined };
+}
+
+/** Resolves a path or a file URL, which Linux file managers pass. */
+function toAbsolutePath(argument: string): string {
+  try {
+    return fileURLToPath(argument);
+  } catch {
+    return path.resolve(argument);
+  }
 }

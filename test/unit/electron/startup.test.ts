@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { parseCommandLine } from '../../../electron/command-line.ts';
 import { fitWindowBounds } from '../../../electron/window-bounds.ts';
@@ -15,6 +16,14 @@ describe('parseCommandLine', () => {
       port: 19092,
       paths: [path.resolve('a.fence')],
     });
+  });
+
+  it('accepts the file URLs that a Linux file manager passes', () => {
+    const file = path.resolve('로그 1.fence');
+    expect(parseCommandLine([pathToFileURL(file).href, 'file:///a%2Fb'], undefined).paths).toEqual([
+      file,
+      path.resolve('file:///a%2Fb'),
+    ]);
   });
 
   it.each([
