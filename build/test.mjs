@@ -55,8 +55,10 @@ await Promise.all([drainQueue(), drainQueue()]);
 if (results.some(({ name, status }) => name === 'build' && status === 'passed')) {
   results.push(...(await runVitest(suites)));
   results.push(...(await runPlaywright('test/e2e', suites)));
-  results.push(...(await runPlaywright('test/electron', suites)));
-  if (suites.includes('long')) results.push(...(await runPlaywright('test/screens', ['long'])));
+  // These two have one worker each, so they run together.
+  const electron = runPlaywright('test/electron', suites);
+  const guide = suites.includes('long') ? runPlaywright('test/screens', ['long']) : [];
+  results.push(...(await electron), ...(await guide));
 }
 
 console.log(`\n${formatSummary(results)}`);

@@ -4,7 +4,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { ROOT } from './install.mjs';
 
-const REPORT = path.join(ROOT, 'test-results', 'report.json');
 const PLAYWRIGHT_FILTERS = { quick: '--grep-invert=@long', long: '--grep=@long' };
 const PLAYWRIGHT_STATUSES = { expected: 'passed', skipped: 'skipped' };
 
@@ -33,7 +32,8 @@ export function runVitest(suites) {
   return runWithReport({
     name: 'Vitest',
     args: [resolveTool('vitest'), 'run', ...reporters, ...suites.map((suite) => `--project=${suite}`)],
-    env: { TEST_REPORT: REPORT, FENCEPOST_BUNDLES: path.join(ROOT, 'dist') },
+    reportVariable: 'TEST_REPORT',
+    env: { FENCEPOST_BUNDLES: path.join(ROOT, 'dist') },
     toResults: (report) => report,
   });
 }
@@ -51,7 +51,7 @@ export function runPlaywright(folder, suites) {
       '--reporter=list,json',
       ...filter,
     ],
-    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: REPORT },
+    reportVariable: 'PLAYWRIGHT_JSON_OUTPUT_NAME',
     toResults: (report) => collectPlaywrightResults(report, folder),
   });
 }
@@ -69,12 +69,13 @@ function collectPlaywrightResults({ specs = [], suites = [] }, prefix) {
   ];
 }
 
-async function runWithReport({ name, args, env, toResults }) {
+async function runWithReport({ name, args, env, reportVariable, toResults }) {
   console.log(`\n${name}`);
-  fs.mkdirSync(path.dirname(REPORT), { recursive: true });
-  fs.writeFileSync(REPORT, '');
-  const { code } = await runNode(args, 'inherit', env);
-  const report = fs.readFileSync(REPORT, 'utf8');
+  const file = path.join(ROOT, 'test-results', `${path.basename(name)}.json`);
+  fs.mkdirSync(path.dirname(file), { recursive: true });
+  fs.writeFileSync(file, '');
+  const { code } = await runNode(args, 'inherit', { ...env, [reportVariable]: file });
+  const report = fs.readFileSync(file, 'utf8');
   const results = report === '' ? [] : toResults(JSON.parse(report));
   const isConsistent = code === 0 ? results.length > 0 : results.some(({ status }) => status === 'failed');
   if (isConsistent) return results;
