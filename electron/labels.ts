@@ -47,7 +47,7 @@ const en = {
     data: '--data needs a directory, as in --data my-lab.',
     port: '--port needs a number from 0 (any free port) to 65535.',
   },
-  pageLoadTimeout:
+  pageLoadFailed:
     'The window did not load. Restart Fencepost; if that does not help, reinstall or rebuild it.',
   slowStart: 'The lab has not started yet',
   slowStartDetail: 'Log recovery after an unclean shutdown can take a while for a large data directory.',
@@ -115,7 +115,7 @@ const ko: DesktopLabels = {
     data: '--data 뒤에 디렉터리를 지정하세요. 예: --data my-lab',
     port: '--port 뒤에 0(임의의 빈 포트)부터 65535 사이의 숫자를 지정하세요.',
   },
-  pageLoadTimeout:
+  pageLoadFailed:
     '창의 화면을 불러오지 못했습니다. Fencepost를 다시 시작하고, 그래도 안 되면 다시 설치하거나 빌드하세요.',
   slowStart: '실습 환경이 아직 시작되지 않았습니다',
   slowStartDetail: '비정상 종료 후에는 로그를 복구하므로 데이터가 많으면 시간이 걸립니다.',

@@ -61,7 +61,6 @@ async function start(): Promise<void> {
   registerDialogHandlers(window);
   registerSecretHandlers(window);
   openRequests.serve(window);
-  window.webContents.once('dom-ready', () => offerPageRecovery(window.webContents));
   const page = loadPage(window);
 
   // Loading the lab blocks this process, which also serves the page. Do it while the renderer process runs its script.
@@ -74,11 +73,12 @@ async function start(): Promise<void> {
   refreshMenu();
   serveDiagnostics(window, (error) => host.lab.remote.selected.createDiagnostics(error));
 
-  await waitForPageLoad(page.ready);
+  await waitForPageLoad(window.webContents, page.ready);
   host.connect(window.webContents);
   showWindow(window);
   mainWindow = window;
   reportStarted();
+  offerPageRecovery(window.webContents);
   reportCorruptState();
 }
 

@@ -1,5 +1,5 @@
 /** Reports a slow or failed start to the user, and the outcome to `npm start`, which can fall back to the browser. */
-import { app, dialog } from 'electron';
+import { app, dialog, type WebContents } from 'electron';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import type { LogRecoveryEvent, StartLabOptions } from '#core/host/start-lab.ts';
 import { showErrorDialog } from './error-dialogs.ts';
@@ -7,14 +7,17 @@ import { getCurrentLabels, getCurrentLanguage } from './language.ts';
 
 const STARTUP_TIMEOUT_MS = 30_000;
 
-/** Waits for the page to load. Rejects with a localised error on timeout. */
-export async function waitForPageLoad(loaded: Promise<void>): Promise<void> {
+/** Waits for the page to load. Rejects with a localised error if loading fails or times out, or the page has crashed. */
+export async function waitForPageLoad(contents: WebContents, loaded: Promise<void>): Promise<void> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const timeout = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(new Error(getCurrentLabels().pageLoadTimeout)), STARTUP_TIMEOUT_MS);
+    timer = setTimeout(() => reject(new Error('Loading the page timed out')), STARTUP_TIMEOUT_MS);
   });
   try {
     await Promise.race([loaded, timeout]);
+    if (contents.isCrashed()) throw new Error('The renderer process is gone');
+  } catch (cause) {
+    throw new Error(getCurrentLabels().pageLoadFailed, { cause });
   } finally {
     clearTimeout(timer);
   }

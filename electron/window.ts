@@ -96,9 +96,6 @@ export function createWindow(): BrowserWindow {
   // Set the bounds again: on Windows, the constructor scales them wrongly on a display whose scale factor differs from
   // the primary display's.
   window.setBounds(bounds);
-  window.on('close', () =>
-    writeDesktopState('window', { bounds: window.getNormalBounds(), isMaximized: window.isMaximized() }),
-  );
   const { webContents } = window;
   webContents.setWindowOpenHandler(() => ({ action: 'deny' }));
   webContents.on('will-navigate', (event, url) => {
@@ -109,18 +106,21 @@ export function createWindow(): BrowserWindow {
   return window;
 }
 
-/** Shows the window for the first time, maximised if it was closed that way. */
+/** Shows the window for the first time, maximised if it was closed that way, and saves its state when it closes. */
 export function showWindow(window: BrowserWindow): void {
   // Not done in `createWindow`, because `maximize` also shows the window.
   if (readDesktopState('window')?.isMaximized) window.maximize();
   window.show();
+  window.on('close', () =>
+    writeDesktopState('window', { bounds: window.getNormalBounds(), isMaximized: window.isMaximized() }),
+  );
 }
 
 /**
  * Starts to load the page.
  *
- * @returns `delivered` resolves once the page's script has been sent to the renderer process, and `ready` once it has run. Both
- * reject if the page cannot be loaded.
+ * @returns `delivered` resolves once the page's script has been sent to the renderer process, and `ready` once it has run. If
+ * the page cannot be loaded, `delivered` resolves and `ready` rejects.
  */
 export function loadPage(window: BrowserWindow): { delivered: Promise<void>; ready: Promise<void> } {
   const { webContents } = window;
@@ -134,7 +134,7 @@ export function loadPage(window: BrowserWindow): { delivered: Promise<void>; rea
     webContents.once('dom-ready', () => resolve());
     window.loadURL(`${ORIGIN}/index.html?host=electron`).catch(reject);
   });
-  return { delivered: Promise.race([scriptSent, ready]), ready };
+  return { delivered: Promise.race([scriptSent, ready.catch(() => undefined)]), ready };
 }
 
 /** Queues paths from the command line, a second instance, the OS or the menu until the renderer collects them. */

@@ -4,7 +4,5 @@
  */
 const { Server } = require('node:net');
 
-Server.prototype.listen = function listen() {
-  return this;
-};
+Server.prototype._listen2 = () => undefined;
 require('./zero-startup-timeout.cjs');

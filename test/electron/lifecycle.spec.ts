@@ -7,6 +7,7 @@ import { createLargeDataDirectory } from './large-lab.ts';
 
 const LATE_PAGE = fileURLToPath(new URL('late-page.cjs', import.meta.url));
 const LATE_LAB = fileURLToPath(new URL('late-lab.cjs', import.meta.url));
+const INTERRUPT = fileURLToPath(new URL('interrupt-start.cjs', import.meta.url));
 const DIALOGS = fileURLToPath(new URL('log-dialogs.cjs', import.meta.url));
 
 test('closing the window shuts the broker down cleanly and kills all producers, including paused ones', {
@@ -84,6 +85,28 @@ test('shows a dialog and exits when the page or the lab times out during start-u
   const lab = await desktop.run({ before: ['-r', DIALOGS, '-r', LATE_LAB], data: desktop.path('data-2') });
   expect(lab.output).toContain('dialog The lab has not started yet: Wait | Quit Fencepost');
   expect(lab.status).toBe(1);
+});
+
+test('shows one dialog if the page crashes while the lab starts', { tag: '@long' }, async ({ desktop }) => {
+  const { output } = await desktop.run({
+    before: ['-r', DIALOGS, '-r', INTERRUPT],
+    args: ['--test-interrupt=crash'],
+  });
+  expect(output).toMatch(/^dialog Fencepost could not start: The window did not load\./m);
+  expect(output).not.toContain('The window has crashed');
+  expect(fs.readdirSync(desktop.path('data'))).toContain('.kafka_cleanshutdown');
+});
+
+test('keeps the saved window state after quitting while the lab starts', { tag: '@long' }, async ({
+  desktop,
+}) => {
+  await (await desktop.start()).app.close();
+  const file = desktop.path('user', 'fencepost-desktop.json');
+  const maximized = fs.readFileSync(file, 'utf8').replace(/(?<="isMaximized": ?)false/, 'true');
+  expect(maximized).toContain('true');
+  fs.writeFileSync(file, maximized);
+  await desktop.run({ before: ['-r', INTERRUPT], args: ['--test-interrupt=quit'] });
+  expect(fs.readFileSync(file, 'utf8')).toBe(maximized);
 });
 
 /** Runs an action that quits the application and waits until all of its processes have exited. */
