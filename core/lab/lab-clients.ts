@@ -3,6 +3,7 @@
 import { KafkaAdmin, type NewTopic } from '#core/client/admin/kafka-admin.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { type Cluster, getClientBootstrap, requireRunningBroker } from './cluster/cluster.ts';
+import type { ProcessConnection } from './producers/producer-messages.ts';
 
 /** The client ID of `writeSeedRecords`. */
 export const SEED_CLIENT_ID = 'fencepost-seed';
@@ -83,4 +84,15 @@ export async function writeSeedRecords(
   } finally {
     await producer.close();
   }
+}
+
+/** Returns the connection settings of the lab's processes. `bootstrap` is computed at each launch, to omit paused brokers. */
+export function createProcessConnection(cluster: Cluster): ProcessConnection {
+  return {
+    get bootstrap() {
+      return getClientBootstrap(cluster);
+    },
+    security: cluster.clientPlatform.security,
+    reportsResponses: !cluster.brokerEvents,
+  };
 }

@@ -13,12 +13,7 @@ import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { BrokerLauncher } from './brokers/broker-launcher.ts';
-import {
-  areAllBrokersRunning,
-  type Cluster,
-  createTopicResolver,
-  getClientBootstrap,
-} from './cluster/cluster.ts';
+import { areAllBrokersRunning, type Cluster, createTopicResolver } from './cluster/cluster.ts';
 import { claimClusterDirectory, readBrokerCount } from './cluster/embedded/cluster-directories.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
@@ -34,7 +29,12 @@ import { ExternalClients } from './history/external-clients.ts';
 import { ProducerHistory } from './history/producer-history.ts';
 import type { SourceHistory } from './history/source-history.ts';
 import type { Installation } from './installation.ts';
-import { createTopic, type PartitionedRecord, writeSeedRecords } from './lab-clients.ts';
+import {
+  createProcessConnection,
+  createTopic,
+  type PartitionedRecord,
+  writeSeedRecords,
+} from './lab-clients.ts';
 import { toLogSource } from './logs/cluster-source.ts';
 import { type ClusterLogs, type LogSource, withHistory } from './logs/log-source.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
@@ -199,7 +199,6 @@ export class Lab implements LabContext {
     const { platform, launcher, brokers, machine, installation, directory, snapshotPlatform } = options;
     const { clock, disk } = platform;
     const { clientPlatform } = cluster;
-    const bootstrap = getClientBootstrap(cluster);
     const findProcessId = (clientId: string | null): string | null => this.findProcessId(clientId);
     this.platform = platform;
     this.clock = clock;
@@ -239,7 +238,7 @@ export class Lab implements LabContext {
       clock,
       bus,
       launcher,
-      connection: { bootstrap, security: clientPlatform.security, reportsResponses: !cluster.brokerEvents },
+      connection: createProcessConnection(cluster),
       findFrame: (clientId, api, errorCode) => this.history.findLastFrame(clientId, api, errorCode),
       admit: (workspace, settings) => {
         this.requireWritable();

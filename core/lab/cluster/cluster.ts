@@ -207,13 +207,14 @@ export function requireCapability<Name extends keyof ClusterCapabilities>(
 
 /**
  * Returns `bootstrap.servers` for a new client, which must be able to start after the bootstrap broker has failed. Paused brokers
- * are omitted unless all are paused, because they accept connections but do not respond.
+ * are omitted while another one is running, because they accept connections but do not respond.
  */
-export function getClientBootstrap({ bootstrap, brokerAddresses = [], control }: Cluster): string {
+export function getClientBootstrap(cluster: Cluster): string {
+  const { bootstrap, brokerAddresses = [], control } = cluster;
   const addresses = [...new Set([...bootstrap.split(/\s*,\s*/), ...brokerAddresses])];
   const paused = control?.brokers().filter(({ state }) => state === 'paused') ?? [];
-  const responsive = addresses.filter((address) => !paused.some(({ port }) => address.endsWith(`:${port}`)));
-  return (responsive.length > 0 ? responsive : addresses).join(',');
+  const omitted = isBrokerRunning(cluster) ? paused : [];
+  return addresses.filter((address) => !omitted.some(({ port }) => address.endsWith(`:${port}`))).join(',');
 }
 
 /** Returns false while any embedded broker is paused or down. */
