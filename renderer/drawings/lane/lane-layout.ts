@@ -161,7 +161,7 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
   const { geometry, lane, t } = context;
   const unitWidth = measureCountUnit(lane, t);
   const fontSize = left - measureLongCounts(lane) - unitWidth < LABEL_WIDTH ? 10 : 10.5;
-  const isOffline = lane.replication?.leader === -1;
+  const isOffline = lane.replication !== undefined && lane.replication.leader < 0;
   const subtitle =
     lane.fromOffset > lane.logStartOffset || lane.sizeBytes < 0
       ? t('lane.from', { offset: lane.fromOffset })
@@ -178,7 +178,7 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
     ),
     drawText(isOffline ? t('lane.offline') : subtitle, [0, geometry.blockY + 22], {
       size: 10.5,
-      fill: isOffline ? 'status-rejected' : 'text-3',
+      ...(isOffline ? { weight: 600, fill: 'text-1' } : { fill: 'text-3' }),
     }),
     drawText(t('lane.offset'), [0, geometry.offsetY], CAPTION_STYLE),
   ];
