@@ -73,7 +73,7 @@ import {
   readPreparedTransactions,
   type ScannedLog,
 } from './prepared-transactions.ts';
-import { copyOriginChecks, copyOriginOffsets, type SnapshotOrigin } from './snapshot-origin.ts';
+import { copyOriginChecks, createOriginOffsetCopier, type SnapshotOrigin } from './snapshot-origin.ts';
 
 export interface DirectorySnapshotOptions {
   readonly disk: Disk;
@@ -121,8 +121,9 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     if (!isCoordinatorTopic(files.topic) || range.logEndOffset > 0) ranges.push(range);
   }
   const decided = await readPreparedTransactions(disk, ranges.map(toValidPrefix), task);
-  const scanned = ranges.map(toManifestPartition);
-  const partitions = origin === undefined ? scanned : copyOriginOffsets(origin, scanned);
+  const applyOrigin = createOriginOffsetCopier(origin);
+  const exported = ranges.map((range) => ({ range, view: applyOrigin(toManifestPartition(range)) }));
+  const partitions = exported.map(({ view }) => view);
   const shutdownCheck: SnapshotCheck = {
     check: isClean ? 'closedInOrder' : 'notClosedInOrder',
     outcome: isClean ? 'good' : 'note',
@@ -142,7 +143,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   ];
   const files = [
     ...(await collectClusterFiles(source)),
-    ...createCheckpoints(source, ranges, partitions, isClean),
+    ...createCheckpoints(source, exported, isClean),
     ...ranges.flatMap((range) => [
       ...(isClean ? collectFilesAfterCleanShutdown(disk, range) : collectFilesAfterCrash(disk, range)),
       ...createTopicIdFiles(source, range.files),
@@ -231,14 +232,13 @@ async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<re
 /** Creates the checkpoints. After a crash, only recovery points and log start offsets are kept; see `ExportRange`. */
 function createCheckpoints(
   { disk, directory, nowMs }: DirectorySnapshotOptions,
-  ranges: readonly ExportRange[],
-  views: readonly SnapshotPartitionView[],
+  exported: readonly { readonly range: ExportRange; readonly view: SnapshotPartitionView }[],
   isClean: boolean,
 ): readonly SnapshotFile[] {
-  const partitions = views.map((view, i) => ({
+  const partitions = exported.map(({ range, view }) => ({
     ...view,
-    firstSegmentOffset: ranges[i]?.files.segments[0]?.baseOffset ?? 0,
-    recoveryPoint: ranges[i]?.recoveryPoint ?? 0,
+    firstSegmentOffset: range.files.segments[0]?.baseOffset ?? 0,
+    recoveryPoint: range.recoveryPoint,
   }));
   if (isClean)
     return createCheckpointFiles(disk, directory, partitions, nowMs).filter(

@@ -33,14 +33,14 @@ export function copyOriginChecks(
   });
 }
 
-/** Applies the recorded high watermarks and LSOs, which are below those of the files if records were not yet replicated. */
-export function copyOriginOffsets(
-  origin: SnapshotOrigin,
-  partitions: readonly SnapshotPartitionView[],
-): SnapshotPartitionView[] {
-  const recorded = new Map(origin.partitions.map((partition) => [partitionName(partition), partition]));
-  return partitions.map((partition) => {
+/**
+ * Returns a function that applies a partition's recorded high watermark and LSO, which are below those of its files if records were
+ * not yet replicated.
+ */
+export function createOriginOffsetCopier(origin: SnapshotOrigin | undefined) {
+  const recorded = new Map(origin?.partitions.map((partition) => [partitionName(partition), partition]));
+  return (partition: SnapshotPartitionView): SnapshotPartitionView => {
     const { highWatermark, lastStableOffset } = recorded.get(partitionName(partition)) ?? partition;
     return { ...partition, highWatermark, lastStableOffset };
-  });
+  };
 }
