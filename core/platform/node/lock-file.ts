@@ -16,6 +16,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { isProcessAlive, readProcessStartTime } from './process-info.ts';
 import { removeFile } from './remove.ts';
 
@@ -80,8 +81,9 @@ function createLockHandle(path: string): { release(): void } {
         // Kafka also deletes it. Without the file, the next start need not read /proc/locks, which blocks for about 10 ms.
         removeFile(path);
       } catch {
-        // A read-only folder prevents the deletion. An empty file also has no holder.
-        truncateSync(path);
+        // A read-only folder prevents the deletion. An empty file also has no holder. If that fails too, other processes
+        // can take the lock only after this one exits.
+        ignoreDiskError(() => truncateSync(path));
       } finally {
         if (fd !== undefined) closeSync(fd);
       }

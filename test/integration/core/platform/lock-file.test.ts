@@ -95,6 +95,16 @@ test('the lock is taken if its holder releases it during the check', (context) =
   lock.release();
 });
 
+test('a lock is released even if its file cannot be changed', () => {
+  const lock = acquireLock(file);
+  for (const name of ['unlinkSync', 'truncateSync'] as const)
+    stubBuiltin(fs, name).mockImplementation(() => {
+      throw Object.assign(new Error('permission denied'), { code: 'EACCES', syscall: name });
+    });
+  lock.release();
+  expect(findLockHolder(file)).toBeUndefined();
+});
+
 test('a lock file that cannot be deleted is emptied on release', () => {
   const lock = acquireLock(file);
   stubBuiltin(fs, 'unlinkSync').mockImplementation(() => {
