@@ -2,6 +2,9 @@
 
 import { KafkaAdmin, type NewTopic } from '#core/client/admin/kafka-admin.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { type Cluster, getClientBootstrap, requireRunningBroker } from './cluster/cluster.ts';
 import type { ProcessConnection } from './producers/producer-messages.ts';
 
@@ -43,13 +46,15 @@ export function growTopic(options: LabClientOptions, name: string, partitions: n
   return withAdmin(options, (admin) => admin.createPartitions(name, partitions));
 }
 
-/** Runs requests on a temporary admin client. @throws {LabError} BROKER_DOWN */
+/** Runs requests on a temporary admin client. @throws {LabError} BROKER_DOWN, DISK_FAILED */
 export async function withAdmin<T>(
   { cluster }: LabClientOptions,
   run: (admin: KafkaAdmin) => Promise<T>,
 ): Promise<T> {
   requireRunningBroker(cluster);
+  const findStorageFailure = () => cluster.control?.storageFailure() ?? null;
   const admin = new KafkaAdmin({
+    shouldStopRetrying: () => findStorageFailure() !== null,
     platform: cluster.clientPlatform,
     config: { 'bootstrap.servers': getClientBootstrap(cluster), 'client.id': ADMIN_CLIENT_ID },
   });
@@ -57,6 +62,10 @@ export async function withAdmin<T>(
     const result = await run(admin);
     await cluster.refresh?.();
     return result;
+  } catch (error) {
+    const failure = error instanceof KafkaError && error.retriable ? findStorageFailure() : null;
+    if (failure === null) throw error;
+    throw labError('DISK_FAILED', labMessage('lab.diskFailed', { reason: failure.reason }));
   } finally {
     await admin.close();
   }

@@ -343,7 +343,11 @@ export class Lab implements LabContext {
     await this.cluster.control?.start();
     await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
     this.faults.clear();
-    await this.workspaces.clearAll();
+    await this.workspaces.clearAll().catch(async (error: unknown) => {
+      // The demo's processes have already been removed.
+      await this.demo.stop();
+      throw error;
+    });
     for (const store of [
       this.journal,
       this.#idleJournal,

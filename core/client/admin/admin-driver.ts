@@ -34,6 +34,8 @@ export interface AdminOptions {
   readonly observer?: ClientObserver | undefined;
   /** Returns true for a partition whose failed requests must not be retried. */
   readonly isOffline?: ((partition: TopicPartition) => boolean) | undefined;
+  /** Returns true while failed requests must not be retried. */
+  readonly shouldStopRetrying?: (() => boolean) | undefined;
   /** Returns brokers that another client has discovered. They are tried in addition to this client's own. */
   readonly getKnownBrokers?: (() => readonly Node[]) | undefined;
 }
@@ -63,6 +65,7 @@ export class AdminDriver {
   readonly #platform: ClientPlatform;
   readonly #core: ClientCore;
   readonly #isOffline: (partition: TopicPartition) => boolean;
+  readonly #shouldStopRetrying: () => boolean;
   readonly #getKnownBrokers: () => readonly Node[];
   readonly #topics = new Map<string, TopicInfo>();
   #brokers: readonly Node[] = [];
@@ -75,10 +78,12 @@ export class AdminDriver {
     config,
     observer = {},
     isOffline = () => false,
+    shouldStopRetrying = () => false,
     getKnownBrokers = () => [],
   }: AdminOptions) {
     this.#getKnownBrokers = getKnownBrokers;
     this.#isOffline = isOffline;
+    this.#shouldStopRetrying = shouldStopRetrying;
     this.#platform = platform;
     this.config = readClientConfig(ADMIN_CONFIG, config);
     this.#core = createClientCore(platform, this.config, {
@@ -188,8 +193,8 @@ export class AdminDriver {
       const result = await settle(attempt());
       if (!(result instanceof KafkaError)) return result;
       const isMissing = result.error === 'UNKNOWN_TOPIC_OR_PARTITION' && failures >= UNKNOWN_TOPIC_RETRIES;
-      if (!result.retriable || isMissing || deadline.isExpired || client.isClosed || shouldStop())
-        throw result;
+      const isStopped = client.isClosed || shouldStop() || this.#shouldStopRetrying();
+      if (!result.retriable || isMissing || deadline.isExpired || isStopped) throw result;
       await client.changed.wait(
         clock,
         Math.min(backoff.delayMs(failures), deadline.remainingMs),
