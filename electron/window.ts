@@ -97,6 +97,8 @@ export function createWindow(): BrowserWindow {
   // the primary display's.
   window.setBounds(bounds);
   const { webContents } = window;
+  // WebRTC bypasses `webRequest` and the Content Security Policy. Its TCP connections fail in `keepChromiumOffline`'s resolver.
+  webContents.setWebRTCIPHandlingPolicy('disable_non_proxied_udp');
   webContents.setWindowOpenHandler(() => ({ action: 'deny' }));
   webContents.on('will-navigate', (event, url) => {
     // Block all navigation except a reload, which the page performs after the lab is reset.

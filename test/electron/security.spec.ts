@@ -1,3 +1,6 @@
+import dgram from 'node:dgram';
+import { once } from 'node:events';
+import net from 'node:net';
 import path from 'node:path';
 import { expect } from '@playwright/test';
 // Types for the API that the preload script adds to `window`.
@@ -198,6 +201,30 @@ test('the main process ignores IPC from other windows and reveals only paths tha
     ]);
     expect(paths).toEqual(['', '']);
   });
+});
+
+test('the page cannot send packets through WebRTC', { tag: '@long' }, async ({ desktop }) => {
+  const { page } = await desktop.start();
+  const udp = dgram.createSocket('udp4').bind(0, '127.0.0.1');
+  const tcp = net.createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  await Promise.all([once(udp, 'listening'), once(tcp, 'listening')]);
+  const urls = [
+    `turn:127.0.0.1:${udp.address().port}`,
+    `turn:127.0.0.1:${(tcp.address() as net.AddressInfo).port}?transport=tcp`,
+  ];
+  const gathered = page.evaluate(async (urls) => {
+    const connection = new RTCPeerConnection({ iceServers: [{ urls, username: 'a', credential: 'b' }] });
+    connection.createDataChannel('data');
+    await connection.setLocalDescription();
+    while (connection.iceGatheringState !== 'complete')
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    return 'nothing sent';
+  }, urls);
+  const received = [once(udp, 'message').then(() => 'UDP'), once(tcp, 'connection').then(() => 'TCP')];
+  const outcome = await Promise.race([gathered, ...received]);
+  udp.close();
+  tcp.close();
+  expect(outcome).toBe('nothing sent');
 });
 
 test('the broker listens on loopback only, and the desktop window needs no port of its own', async ({
