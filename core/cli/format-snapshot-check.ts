@@ -43,10 +43,6 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   framesForgotten: ({ count }) => `the bytes of ${pluralize(count, 'request')} are no longer retained`,
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
-  diskSpaceSufficient: ({ neededBytes, freeBytes }) =>
-    `logs and requests need ${neededBytes} bytes before compression, ${freeBytes} are free`,
-  diskSpaceInsufficient: ({ neededBytes, freeBytes }) =>
-    `logs and requests need ${neededBytes} bytes before compression, only ${freeBytes} are free`,
   checksumsAgree: ({ files }) => `${pluralize(files, 'file checksum')} verified`,
 };
 

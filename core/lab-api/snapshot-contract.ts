@@ -58,7 +58,7 @@ const json = unknown() as unknown as GenericSchema<unknown, Json>;
 /** The `snapshots.*` and `trace.*` calls of `labContract`. */
 export const snapshotContract = {
   /** Returns the contents, sizes and checks of a planned snapshot without writing it. */
-  'snapshots.plan': query(object({ ...selection, ...target })).returns<SnapshotPlanView>(),
+  'snapshots.plan': query(object(selection)).returns<SnapshotPlanView>(),
   /** Writes and verifies a snapshot of a source, and responds when done. */
   'snapshots.export': command(
     object({

@@ -5,7 +5,6 @@ import { isStartUpEffect } from '#core/inspect/views/startup-messages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { findErrorName, kafkaMessage } from '#core/protocol/errors.ts';
-import { formatBytes } from './format-units.ts';
 import type { Translator } from './use-text.svelte.ts';
 
 /** Returns a failure's localised message as `title` and its hint as `text`. */
@@ -58,8 +57,6 @@ export function formatSnapshotCheck(
 ): string {
   const params = { ...english };
   for (const [name, message] of Object.entries(messages)) params[name] = text.format(message);
-  if (check === 'diskSpaceSufficient' || check === 'diskSpaceInsufficient')
-    for (const [name, bytes] of Object.entries(english)) params[name] = formatBytes(Number(bytes));
   return text.t(`snapshots.check.${check}`, check === 'damage' ? localiseCorruption(params, text) : params);
 }
 

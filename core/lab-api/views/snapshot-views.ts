@@ -82,10 +82,6 @@ export type SnapshotCheckName =
   | 'timelineForgotten'
   /** There are no frames and no timeline: the source has only logs. */
   | 'onlyLogs'
-  /** `freeBytes`, `neededBytes` (uncompressed logs and frames): there is enough disk space. */
-  | 'diskSpaceSufficient'
-  /** `freeBytes`, `neededBytes`: there is not enough disk space, so nothing is written. */
-  | 'diskSpaceInsufficient'
   /** `files`: all checksums in the archive were verified. */
   | 'checksumsAgree';
 

@@ -6,7 +6,7 @@ import type { NamespaceHandlers } from './handler-support.ts';
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
-    'snapshots.plan': ({ path, source, ...selection }) => getService().plan(selection, path, source),
+    'snapshots.plan': ({ source, ...selection }) => getService().plan(selection, source),
     'snapshots.export': ({ path, scenario, source, ...selection }, control) =>
       getService().export(selection, { path, control, scenario, source }),
     'snapshots.save': ({ path, ...part }, control) => getService().save(part, { path, control }),

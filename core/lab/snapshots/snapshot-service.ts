@@ -19,7 +19,7 @@ import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
-import { hasPart, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
 import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
@@ -76,12 +76,8 @@ export class SnapshotService {
     this.transfers.close();
   }
 
-  /** Returns the contents and size of an export without writing it. A null `path` means a temporary directory. */
-  async plan(
-    selection: SnapshotSelection,
-    path: string | null,
-    sourceId?: string,
-  ): Promise<SnapshotPlanView> {
+  /** Returns the contents and size of an export without writing it. */
+  async plan(selection: SnapshotSelection, sourceId?: string): Promise<SnapshotPlanView> {
     const source = await this.#getSource(sourceId);
     const selected = await resolveSelection(selection, source);
     const logs = await source.estimate(selected.partitionFilter);
@@ -90,8 +86,6 @@ export class SnapshotService {
       (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
       0,
     );
-    const written =
-      (hasPart(selection, 'logs') ? logs.logBytes : 0) + (hasPart(selection, 'frames') ? frameBytes : 0);
     return {
       selection: selected.selection,
       atMs: this.#lab.clock.nowMs(),
@@ -99,12 +93,7 @@ export class SnapshotService {
       timelineEvents: events.length,
       frameCount: frames.length,
       frameBytes,
-      checks: [
-        ...selected.checks,
-        ...logs.checks,
-        ...source.checks,
-        ...(logs.logBytes < 0 ? [] : [this.#checkFreeSpace(path, written)]),
-      ],
+      checks: [...selected.checks, ...logs.checks, ...source.checks],
     };
   }
 
@@ -263,18 +252,6 @@ export class SnapshotService {
     for (const { path: directory } of opened.list())
       if (platform.disk.exists(directory) && isWithin(platform.disk, path, directory))
         throw new UnsafeOutputPathError(labMessage('lab.outputInSource', { directory }));
-  }
-
-  #checkFreeSpace(path: string | null, neededBytes: number): SnapshotCheck {
-    const { disk } = this.#lab.platform;
-    const folder = path === null ? this.#lab.directory : path.slice(0, path.lastIndexOf('/')) || '/';
-    const freeBytes = disk.exists(folder) ? disk.statVolume(folder).usableBytes : 0;
-    const isEnough = freeBytes >= neededBytes;
-    return {
-      check: isEnough ? 'diskSpaceSufficient' : 'diskSpaceInsufficient',
-      outcome: isEnough ? 'good' : 'bad',
-      params: { freeBytes, neededBytes },
-    };
   }
 }
 

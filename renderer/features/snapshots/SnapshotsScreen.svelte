@@ -19,9 +19,6 @@
   const labWindow = useLabWindow();
   const { snapshots, opener, layout, scenarios } = labWindow;
   const text = useText();
-  const isDiskFull = $derived(
-    snapshots.plan.value?.checks.some(({ check }) => check === 'diskSpaceInsufficient') ?? false,
-  );
   const { whyUnavailable } = $derived(snapshots);
 
   onMount(() => void snapshots.plan.reload());
@@ -38,10 +35,7 @@
     kind="primary"
     icon={Download}
     isBusy={snapshots.exportJob.isRunning}
-    disabled={whyUnavailable !== null ||
-      isDiskFull ||
-      snapshots.parts.length === 0 ||
-      isTimeRangeInvalid(snapshots)}
+    disabled={whyUnavailable !== null || snapshots.parts.length === 0 || isTimeRangeInvalid(snapshots)}
     onclick={() => void labWindow.attempt(() => snapshots.export('snapshot.fence', scenarios.exportableRun))}
   >
     {text.t('snapshots.export')}

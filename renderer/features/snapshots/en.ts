@@ -41,10 +41,6 @@ export const snapshotsEn = {
   'snapshots.check.topicTooLarge':
     '{topic} is omitted because of its size. Export it separately with “fencepost export --topic”.',
   'snapshots.check.onlyLogs': 'The source has only logs, so the snapshot has no timeline or requests.',
-  'snapshots.check.diskSpaceSufficient':
-    'Enough disk space: logs and requests take {neededBytes} before compression; {freeBytes} is free.',
-  'snapshots.check.diskSpaceInsufficient':
-    'Low disk space: logs and requests take {neededBytes} before compression; {freeBytes} is free.',
   'snapshots.check.checksumsAgree':
     'Archive verified: the checksums of {files, plural, one {# file} other {# files}} match.',
   'snapshots.subtitle': 'Export logs as one file for Kafka’s tools or a Kafka broker',

@@ -39,10 +39,6 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.topicTooLarge':
     '{topic} 토픽은 너무 커서 제외합니다. “fencepost export --topic”으로 따로 내보내세요.',
   'snapshots.check.onlyLogs': '원본에 로그만 있어 스냅샷에는 타임라인과 요청이 없습니다.',
-  'snapshots.check.diskSpaceSufficient':
-    '디스크 공간이 충분합니다. 로그와 요청의 압축 전 크기는 {neededBytes}, 여유 공간은 {freeBytes}입니다.',
-  'snapshots.check.diskSpaceInsufficient':
-    '디스크 공간이 부족합니다. 로그와 요청의 압축 전 크기는 {neededBytes}, 여유 공간은 {freeBytes}입니다.',
   'snapshots.check.checksumsAgree': '아카이브 검증 완료: 파일 {files, number}개의 체크섬이 일치합니다.',
   'snapshots.subtitle': 'Kafka 도구와 Apache Kafka 브로커에서 읽을 수 있도록 로그를 파일 하나로 내보냅니다',
   'snapshots.openSnapshot': '스냅샷 열기',

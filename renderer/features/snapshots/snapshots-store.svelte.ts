@@ -253,7 +253,6 @@ export class SnapshotsStore {
     return this.#session.call('snapshots.plan', {
       ...this.#source.ref,
       ...this.#buildSelection(),
-      path: null,
     });
   }
 }

@@ -21,13 +21,6 @@ const english = createTranslator(() => 'en');
 const korean = createTranslator(() => 'ko');
 
 describe('localised error messages', () => {
-  it('formats disk space with units', () => {
-    const params = { neededBytes: 512, freeBytes: 3 * 1024 ** 3 };
-    expect(formatSnapshotCheck({ check: 'diskSpaceSufficient', params }, english)).toBe(
-      'Enough disk space: logs and requests take 512 B before compression; 3.00 GiB is free.',
-    );
-  });
-
   it('translates a failure and its nested reason', () => {
     const reason = snapshotMessage('snapshot.entryMissing', { name: '{a}: b.' });
     const { failure } = labError(

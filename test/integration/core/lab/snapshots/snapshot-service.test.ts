@@ -96,16 +96,16 @@ describe('the snapshot service', () => {
   });
 
   it('lists the contents of a planned export', async () => {
-    const plan = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['orders'], path: null });
+    const plan = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['orders'] });
     expect(plan.partitions.filter(({ isInternal }) => !isInternal)).toEqual([
       expect.objectContaining({ topic: 'orders', partition: 0, logEndOffset: 3 }),
     ]);
     expect(plan.frameCount).toBeGreaterThan(0);
-    expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn', 'diskSpaceSufficient']);
+    expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn']);
   });
 
   it('reports an unknown topic and writes no archive', async () => {
-    const plan = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['nowhere'], path: null });
+    const plan = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['nowhere'] });
     expect(plan.checks[0]).toEqual({ check: 'unknownTopic', outcome: 'bad', params: { topic: 'nowhere' } });
     const path = join(folder, 'nowhere.fence');
     await expect(exportTo(path, ['nowhere'])).rejects.toMatchObject({
