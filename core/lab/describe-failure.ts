@@ -1,6 +1,6 @@
 import { AssertionError } from '#core/base/assert.ts';
 import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
-import { describeError, verbatim } from '#core/base/message.ts';
+import { describeError, type Message, verbatim } from '#core/base/message.ts';
 import { ClientError } from '#core/client/client-error.ts';
 import { ConnectionError } from '#core/client/connection-error.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
@@ -25,12 +25,15 @@ export function describeFailure(error: unknown): LabFailure {
   return failure.exception === null ? failure : { ...failure, exceptionMessage: describeError(error).text };
 }
 
+/** Creates the error for a failed file operation. `reason` gives the cause and the remedy. */
+export function createDiskFailedError(reason: Message): LabError {
+  return labError('DISK_FAILED', labMessage('lab.diskFailed', { reason }));
+}
+
 function classifyError(error: unknown): LabFailure {
   if (error instanceof KafkaError) return describeKafkaError(error);
   const cause = findStorageError(error);
-  if (cause !== undefined)
-    return labError('DISK_FAILED', labMessage('lab.diskFailed', { reason: describeDiskError(cause) }))
-      .failure;
+  if (cause !== undefined) return createDiskFailedError(describeDiskError(cause)).failure;
   const message = describeError(error);
   if (error instanceof ConfigException)
     return createLabFailure({ code: 'CONFIG', exception: 'ConfigException', message, hint: null });

@@ -2,10 +2,9 @@
 
 import { KafkaAdmin, type NewTopic } from '#core/client/admin/kafka-admin.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { type Cluster, getClientBootstrap, requireRunningBroker } from './cluster/cluster.ts';
+import { createDiskFailedError } from './describe-failure.ts';
 import type { ProcessConnection } from './producers/producer-messages.ts';
 
 /** The client ID of `writeSeedRecords`. */
@@ -65,7 +64,7 @@ export async function withAdmin<T>(
   } catch (error) {
     const failure = error instanceof KafkaError && error.retriable ? findStorageFailure() : null;
     if (failure === null) throw error;
-    throw labError('DISK_FAILED', labMessage('lab.diskFailed', { reason: failure.reason }));
+    throw createDiskFailedError(failure.reason);
   } finally {
     await admin.close();
   }
