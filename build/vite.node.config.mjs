@@ -9,6 +9,7 @@ const EXTERNAL = ['electron', 'bufferutil', 'utf-8-validate'];
 export const NODE_ENTRIES = {
   cli: 'core/cli/launcher.ts',
   'cli-main': 'core/cli/main.ts',
+  'cli-re2js': 'node_modules/re2js/build/index.js',
   main: 'electron/main.ts',
   preload: 'electron/preload.ts',
   producer: 'core/host/producer-process.ts',
@@ -27,21 +28,34 @@ const CLI_CHUNKS = {
   ],
 };
 
-const DEFERRED_ID = '\0deferred-child-process';
+/**
+ * Modules that the CLI evaluates when one of these exports is first used, because a broker starts without them.
+ * Commander imports node:child_process for executable subcommands, which the CLI does not have.
+ */
+const DEFERRED_EXPORTS = new Map([
+  ['node:child_process', ['execFileSync', 'fork', 'spawn', 'spawnSync']],
+  ['node:module', ['createRequire']],
+  ['re2js', ['RE2JS', 'RE2JSSyntaxException']],
+]);
+const DEFERRED_PREFIX = '\0deferred:';
 
-/** Loads node:child_process on first use. Commander imports it for executable subcommands, which the CLI does not have. */
-const deferChildProcess = {
-  name: 'defer-child-process',
+/** Replaces each module of `DEFERRED_EXPORTS` with getters that require it. A package needs an entry point. */
+const deferImports = {
+  name: 'defer-imports',
   enforce: 'pre',
-  resolveId: (id, importer) => (id === 'node:child_process' && importer !== DEFERRED_ID ? DEFERRED_ID : null),
-  load: (id) =>
-    id === DEFERRED_ID
-      ? ['execFileSync', 'fork', 'spawn', 'spawnSync']
-          .map(
-            (name) => `export const ${name} = (...args) => require('node:child_process').${name}(...args);`,
-          )
-          .join('\n')
-      : null,
+  resolveId(id, importer) {
+    if (importer?.startsWith(DEFERRED_PREFIX)) return { id, external: true };
+    return DEFERRED_EXPORTS.has(id) ? DEFERRED_PREFIX + id : null;
+  },
+  load(id) {
+    if (!id.startsWith(DEFERRED_PREFIX)) return null;
+    const specifier = id.slice(DEFERRED_PREFIX.length);
+    const target = `cli-${specifier}` in NODE_ENTRIES ? `./cli-${specifier}.cjs` : specifier;
+    const getters = DEFERRED_EXPORTS.get(specifier).map(
+      (name) => `get ${name}() { return require('${target}').${name}; }`,
+    );
+    return `module.exports = { ${getters.join(', ')} };`;
+  },
 };
 
 /**
@@ -54,7 +68,7 @@ export function nodeConfig(name) {
     configFile: false,
     root: ROOT,
     logLevel: 'warn',
-    plugins: name === 'cli-main' ? [deferChildProcess] : [],
+    plugins: name.startsWith('cli') ? [deferImports] : [],
     build: {
       ssr: path.join(ROOT, NODE_ENTRIES[name]),
       outDir: path.join(ROOT, 'dist'),

@@ -6,7 +6,6 @@
  * the cache, because the first usually creates its data and later runs load it.
  */
 import { readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import path from 'node:path';
 import { Script } from 'node:vm';
 import { removeFile } from '#core/platform/node/remove.ts';
@@ -20,11 +19,14 @@ export class CodeCache {
   /** The scripts whose cache is missing or incomplete, by the file to write. */
   readonly #misses = new Map<string, Script>();
 
-  /** @param key Part of the cache file names. Runs that call different functions should use different keys. */
-  constructor(directory: string, key: string) {
+  /**
+   * @param key Part of the cache file names. Runs that call different functions should use different keys.
+   * @param requireExternal Loads built-in modules and packages.
+   */
+  constructor(directory: string, key: string, requireExternal: (specifier: string) => unknown) {
     this.#directory = directory;
     this.#key = key;
-    this.#requireExternal = createRequire(path.join(directory, path.sep));
+    this.#requireExternal = requireExternal;
   }
 
   /** Returns a module's exports, like `require`. Specifiers that do not start with `./` are left to Node. */

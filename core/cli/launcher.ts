@@ -1,7 +1,5 @@
 #!/usr/bin/env node
-/** Entry point of dist/cli.cjs. Runs the bundled `main.ts` with one code cache per command. */
-import path from 'node:path';
-import { fileURLToPath } from 'node:url';
+/** Entry point of dist/cli.cjs, a CommonJS file. Runs the bundled `main.ts` with one code cache per command. */
 import { limitHeapGrowth, optimizeForMemory } from '#core/platform/node/v8-settings.ts';
 import { CodeCache } from './code-cache.ts';
 
@@ -13,7 +11,7 @@ const command = /^[a-z]+$/.exec(process.argv[2] ?? '')?.[0] ?? 'help';
 const isCluster = command === 'broker' && / --brokers[ =]3\b/.test(process.argv.join(' '));
 if (isCluster) optimizeForMemory();
 if (command === 'lab') limitHeapGrowth();
-const cache = new CodeCache(path.dirname(fileURLToPath(import.meta.url)), isCluster ? 'cluster' : command);
+const cache = new CodeCache(__dirname, isCluster ? 'cluster' : command, require);
 setTimeout(() => cache.save(), SAVE_AFTER_MS).unref();
 // A run that fails may be a mistyped command, and has skipped most of the functions worth caching.
 process.on('exit', (status) => {

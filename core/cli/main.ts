@@ -37,7 +37,22 @@ function createTransactionVersionOption(choices: readonly string[]): Option {
   return new Option('--transaction-version <version>', 'transaction.version feature level').choices(choices);
 }
 
-function createProgram(): Command {
+const COMMANDS = new Map<string | undefined, (fencepost: Command) => void>([
+  ['broker', addBroker],
+  ['lab', addLab],
+  ['demo', addDemo],
+  ['inspect', addInspect],
+  ['dump', addDump],
+  ['doctor', addDoctor],
+  ['export', addExport],
+  ['open', addOpen],
+  ['scenario', addScenario],
+  ['bench', addBench],
+  ['transactions', (fencepost) => addTransactions(fencepost, () => flushAndExit(EXIT_OK))],
+]);
+
+/** Creates the parser for the command in the first argument, or for all commands if it names none. */
+function createProgram(firstArgument: string | undefined): Command {
   const fencepost = new Command('fencepost')
     .description("A lab for Kafka's delivery guarantees, with a real broker and real producer processes.")
     .version(packageJson.version)
@@ -53,20 +68,8 @@ function createProgram(): Command {
             .replaceAll('\n', ' ')}\n`,
         ),
     });
-  for (const addCommand of [
-    addBroker,
-    addLab,
-    addDemo,
-    addInspect,
-    addDump,
-    addDoctor,
-    addExport,
-    addOpen,
-    addScenario,
-    addBench,
-  ])
-    addCommand(fencepost);
-  addTransactions(fencepost, () => flushAndExit(EXIT_OK));
+  const selected = COMMANDS.get(firstArgument);
+  for (const addCommand of selected === undefined ? COMMANDS.values() : [selected]) addCommand(fencepost);
   addExamples(fencepost);
   return fencepost;
 }
@@ -437,7 +440,7 @@ async function reportError(error: unknown): Promise<number> {
 }
 
 restoreWorkingDirectory();
-const fencepost = createProgram();
+const fencepost = createProgram(process.argv[2]);
 /** The running command, such as `scenario run`. */
 let commandName = fencepost.name();
 fencepost.hook('preAction', (_, command) => {

@@ -5,7 +5,7 @@
 import { createRequire } from 'node:module';
 
 /** Loads built-in modules on first use, because node:v8 adds to the start-up time. */
-const requireBuiltin = createRequire(import.meta.url);
+const requireBuiltin = (specifier: string): unknown => createRequire(import.meta.url)(specifier);
 /** The V8 of Node 24, which enables the Maglev compiler by default. */
 const MAGLEV_SINCE_V8 = 13;
 

@@ -1,9 +1,5 @@
 import { createRequire } from 'node:module';
 
-// Addons are loaded with `require`. A failed static import would stop start-up, and older Electron cannot resolve
-// `import()` in an asar archive.
-const requireAddon = createRequire(import.meta.url);
-
 /** A native addon that is loaded when one of these members is first used. */
 export interface NativeAddon<Exports> {
   readonly isAvailable: boolean;
@@ -29,7 +25,8 @@ export function loadNativeAddon<Exports>(specifier: string): NativeAddon<Exports
 
 function tryRequire<Exports>(specifier: string): NativeAddon<Exports> {
   try {
-    const addon = requireAddon(specifier) as Exports;
+    // A failed static import would stop start-up, and older Electron cannot resolve `import()` in an asar archive.
+    const addon = createRequire(import.meta.url)(specifier) as Exports;
     return { isAvailable: true, get: () => addon };
   } catch (cause) {
     const remedy = 'Reinstall Fencepost or, on Windows, install the Microsoft Visual C++ Redistributable.';

@@ -8,7 +8,9 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { sendRawRequest } from '#core/lab/scenarios/raw-request.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { errorName } from '#core/protocol/errors.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
+import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
 import { CLI_ARGS } from '../../../support/system/cli.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
@@ -75,6 +77,17 @@ describe('fencepost broker', () => {
     expect(await listBrokers(port)).toMatchObject([{ host: '127.0.0.1', port }]);
     const exposedPort = Number(warning.exec(output.err)?.[1]);
     expect(await listBrokers(exposedPort)).toMatchObject([{ host: 'localhost', port: exposedPort }]);
+  });
+
+  test('loads the regular expression engine on first use', { timeout: TIMEOUT_MS }, async () => {
+    const port = await start('--port', '0', '--data', directory).ready;
+    const listTransactions = async (transactionalIdPattern: string) => {
+      const body = { stateFilters: [], producerIdFilters: [], transactionalIdPattern };
+      const request = { api: ListTransactions, version: 2, body, port, clientId: 'test' };
+      return errorName((await sendRawRequest(createNodePlatform(), request)).errorCode);
+    };
+    expect(await listTransactions('(')).toBe('INVALID_REGULAR_EXPRESSION');
+    expect(await listTransactions('orders-.*')).toBe('NONE');
   });
 
   test.for(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)(
