@@ -32,10 +32,8 @@ export interface AdminOptions {
   /** Admin client properties as strings. `bootstrap.servers` is required. */
   readonly config: RawConfig;
   readonly observer?: ClientObserver | undefined;
-  /** Returns true for a partition whose failed requests must not be retried. */
-  readonly isOffline?: ((partition: TopicPartition) => boolean) | undefined;
-  /** Returns true while failed requests must not be retried. */
-  readonly shouldStopRetrying?: (() => boolean) | undefined;
+  /** Returns true if a failed request must not be retried. `partitions` is empty unless the request is for partition leaders. */
+  readonly shouldStopRetrying?: ((partitions: readonly TopicPartition[]) => boolean) | undefined;
   /** Returns brokers that another client has discovered. They are tried in addition to this client's own. */
   readonly getKnownBrokers?: (() => readonly Node[]) | undefined;
 }
@@ -64,8 +62,7 @@ export class AdminDriver {
   readonly config: AdminConfig;
   readonly #platform: ClientPlatform;
   readonly #core: ClientCore;
-  readonly #isOffline: (partition: TopicPartition) => boolean;
-  readonly #shouldStopRetrying: () => boolean;
+  readonly #shouldStopRetrying: (partitions: readonly TopicPartition[]) => boolean;
   readonly #getKnownBrokers: () => readonly Node[];
   readonly #topics = new Map<string, TopicInfo>();
   #brokers: readonly Node[] = [];
@@ -77,12 +74,10 @@ export class AdminDriver {
     platform,
     config,
     observer = {},
-    isOffline = () => false,
     shouldStopRetrying = () => false,
     getKnownBrokers = () => [],
   }: AdminOptions) {
     this.#getKnownBrokers = getKnownBrokers;
-    this.#isOffline = isOffline;
     this.#shouldStopRetrying = shouldStopRetrying;
     this.#platform = platform;
     this.config = readClientConfig(ADMIN_CONFIG, config);
@@ -179,13 +174,19 @@ export class AdminDriver {
       });
       if (retriable !== undefined) throw retriable;
     };
-    const failure = await settle(this.withRetries(attempt, () => pending.every(this.#isOffline)));
+    const failure = await settle(this.withRetries(attempt, () => pending));
     // A partition has no result only if every Metadata request failed.
     return partitions.map((partition) => results.get(partition) ?? (failure as KafkaError));
   }
 
-  /** Retries `attempt` on retriable errors until the API timeout expires or `shouldStop` returns true. */
-  async withRetries<T>(attempt: () => Promise<T>, shouldStop = () => false): Promise<T> {
+  /**
+   * Retries `attempt` on retriable errors until the API timeout expires or `shouldStopRetrying` returns true.
+   * @param getFailedPartitions Returns the partitions that the next attempt would request.
+   */
+  async withRetries<T>(
+    attempt: () => Promise<T>,
+    getFailedPartitions = (): readonly TopicPartition[] => [],
+  ): Promise<T> {
     const { clock } = this.#platform;
     const { client, backoff } = this.#core;
     const deadline = new Deadline(clock, this.config['default.api.timeout.ms']);
@@ -193,7 +194,7 @@ export class AdminDriver {
       const result = await settle(attempt());
       if (!(result instanceof KafkaError)) return result;
       const isMissing = result.error === 'UNKNOWN_TOPIC_OR_PARTITION' && failures >= UNKNOWN_TOPIC_RETRIES;
-      const isStopped = client.isClosed || shouldStop() || this.#shouldStopRetrying();
+      const isStopped = client.isClosed || this.#shouldStopRetrying(getFailedPartitions());
       if (!result.retriable || isMissing || deadline.isExpired || isStopped) throw result;
       await client.changed.wait(
         clock,

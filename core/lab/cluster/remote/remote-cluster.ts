@@ -118,7 +118,7 @@ export class RemoteCluster implements Cluster {
       this.#outage?.error ?? this.#state.offline.get(partitionName(partition));
     this.#onlineReader = new AdminDriver({
       ...createOptions(RETRY_TIMEOUT_MS),
-      isOffline: (partition) => findOfflineError(partition) !== undefined,
+      shouldStopRetrying: (partitions) => partitions.every((each) => findOfflineError(each) !== undefined),
     });
     this.#adminClient = new KafkaAdmin(createOptions(RETRY_TIMEOUT_MS));
     const getState = (): RemoteState => this.#state;
