@@ -136,7 +136,8 @@ export function loadPage(window: BrowserWindow): { delivered: Promise<void>; rea
     webContents.once('dom-ready', () => resolve());
     window.loadURL(`${ORIGIN}/index.html?host=electron`).catch(reject);
   });
-  return { delivered: Promise.race([scriptSent, ready.catch(() => undefined)]), ready };
+  const delivered = Promise.race([scriptSent, ready.catch(() => undefined)]);
+  return { delivered: delivered.then(() => webRequest.onCompleted(null)), ready };
 }
 
 /** Queues paths from the command line, a second instance, the OS or the menu until the renderer collects them. */
