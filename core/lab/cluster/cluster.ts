@@ -210,11 +210,15 @@ export function requireCapability<Name extends keyof ClusterCapabilities>(
  * are omitted while another one is running, because they accept connections but do not respond.
  */
 export function getClientBootstrap(cluster: Cluster): string {
-  const { bootstrap, brokerAddresses = [], control } = cluster;
+  const { bootstrap, brokerAddresses = [] } = cluster;
   const addresses = [...new Set([...bootstrap.split(/\s*,\s*/), ...brokerAddresses])];
-  const paused = control?.brokers().filter(({ state }) => state === 'paused') ?? [];
-  const omitted = isBrokerRunning(cluster) ? paused : [];
+  const omitted = isBrokerRunning(cluster) ? listPausedBrokers(cluster) : [];
   return addresses.filter((address) => !omitted.some(({ port }) => address.endsWith(`:${port}`))).join(',');
+}
+
+/** Returns the embedded brokers that are paused. */
+export function listPausedBrokers({ control }: Cluster): readonly BrokerView[] {
+  return control?.brokers().filter(({ state }) => state === 'paused') ?? [];
 }
 
 /** Returns false while any embedded broker is paused or down. */

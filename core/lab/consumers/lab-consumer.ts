@@ -10,10 +10,10 @@ import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import {
-  areAllBrokersRunning,
   type Cluster,
   type ClusterPartition,
   getClientBootstrap,
+  listPausedBrokers,
 } from '../cluster/cluster.ts';
 import { getLabConsumerClientId } from './consumer-client-id.ts';
 
@@ -72,6 +72,11 @@ export class LabConsumer {
       if (type === 'topic.deleted') this.#forget(data.topic);
       if (type === 'cluster.refreshed')
         for (const watched of this.#partitions.values()) if (!watched.hasFailed) this.#enqueue(watched);
+      if (type === 'broker.fencingChanged' && listPausedBrokers(options.cluster).length > 0) {
+        // Leadership has moved, and a request to the paused broker would block until request.timeout.ms.
+        void this.#disconnect();
+        for (const watched of this.#partitions.values()) this.#enqueue(watched);
+      }
       if (
         type !== 'log.appended' &&
         type !== 'log.startRaised' &&
@@ -80,15 +85,7 @@ export class LabConsumer {
       )
         return;
       const progress = this.#partitions.get(partitionName(data));
-      if (progress === undefined) return;
-      // A request to a paused leader would block the partition until request.timeout.ms.
-      const mustReconnect =
-        type === 'partition.changed' &&
-        data.cause !== 'isrShrunk' &&
-        data.cause !== 'isrExpanded' &&
-        !areAllBrokersRunning(options.cluster);
-      if (mustReconnect) void this.#disconnect();
-      if (mustReconnect || !progress.hasFailed) this.#enqueue(progress);
+      if (progress?.hasFailed === false) this.#enqueue(progress);
     });
   }
 
