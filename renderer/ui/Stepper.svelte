@@ -14,9 +14,11 @@
     readonly onStep: (step: number) => void;
     /** Highest enabled step. */
     readonly reachable: number;
+    /** Returns true for a step, numbered from 1, that gets no check mark because it failed or did not finish. */
+    readonly isIncomplete?: (step: number) => boolean;
   }
 
-  const { name, steps, current, onStep, reachable }: Props = $props();
+  const { name, steps, current, onStep, reachable, isIncomplete }: Props = $props();
   const text = useText();
   const id = $props.id();
   let width = $state(0);
@@ -35,7 +37,7 @@
     {#each steps as label, index (index)}
       {@const step = index + 1}
       {@const isCurrent = step === current}
-      {@const isDone = step < current}
+      {@const isDone = step < current && !isIncomplete?.(step)}
       {@const transform = step > 9 && !isDone ? 'scale(1.5 1)' : undefined}
       <li>
         <button

@@ -79,7 +79,19 @@ describe('a run with edited settings', () => {
   test("waits for the coordinator's check after a short transaction timeout", async () => {
     const sim = await SimLab.start();
     const view = await sim.run('transaction-times-out', KAFKA_4_TV2, { 'transaction.timeout.ms': '1234' });
-    expect(view).toMatchObject({ state: 'done', totals: [{ abortMarkers: 1 }] });
+    expect(view).toMatchObject({ state: 'done', totals: [{ abortMarkers: 1, openRecords: 0 }] });
+  });
+
+  test('does not count a record that a failover truncated as stored', async () => {
+    const sim = await SimLab.start();
+    const view = await sim.run('acks-and-leader-failure', KAFKA_4_TV2, { acks: '0' });
+    expect(view.totals[0]).toMatchObject({ records: 4, batches: 4, truncatedRecords: 1 });
+  });
+
+  test('counts the records of a transaction that is still open', async () => {
+    const sim = await SimLab.start();
+    const view = await sim.run('transaction-times-out', KAFKA_4_TV2, { 'transaction.timeout.ms': '60000' });
+    expect(view).toMatchObject({ state: 'failed', totals: [{ records: 2, openRecords: 2 }] });
   });
 
   test('is labelled as emulated even if it ends before its first check', async () => {

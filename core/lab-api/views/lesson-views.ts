@@ -1,6 +1,9 @@
 /** View types for lessons. A lesson replays the recording of a finished scenario run step by step. */
 import type { ProducerSettings } from './lab-views.ts';
 
+/** The longest linger.ms or timeout for which a run with edited settings waits. */
+export const AWAITED_DELAY_MAX_MS = 15_000;
+
 /** Values of producer configs or lesson parameters, by name. */
 export type LessonSettings = { readonly [config: string]: string };
 
@@ -71,6 +74,10 @@ export type TopicTotals = {
   /** Stored records and batches, without markers. */
   readonly records: number;
   readonly batches: number;
+  /** Stored records whose transaction has no marker yet. */
+  readonly openRecords: number;
+  /** Records that a leader appended and a failover or crash removed. */
+  readonly truncatedRecords: number;
   readonly abortMarkers: number;
   /** Retried batches that the leader did not store again. */
   readonly deduplicated: number;

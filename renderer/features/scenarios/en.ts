@@ -106,10 +106,12 @@ export const scenariosEn = {
     'This run uses your settings, so its results are not checked or saved as lesson progress.',
   'lesson.customRun.stopped':
     'The scenario could not continue with your settings, so it ended early. The diagram shows the run up to that point.',
+  'lesson.customRun.delayTooLong':
+    'The run ended early: {name} is above {maxMs, number} ms, the longest that a lesson waits. Use a lower value, or open the sandbox.',
   'lesson.customRun.result':
-    'The broker stored {records, plural, =0 {no records} one {# record} other {a total of # records in {batches, plural, one {# batch} other {# batches}}}}.{deduplicated, plural, =0 {} one { # retry was deduplicated.} other { # retries were deduplicated.}}{abortMarkers, plural, =0 {} one { It wrote # ABORT marker.} other { It wrote # ABORT markers.}}{failed, plural, =0 {} one { # batch ended with an error.} other { # batches ended with an error.}}',
+    'The broker stored {records, plural, =0 {no records} one {# record} other {a total of # records in {batches, plural, one {# batch} other {# batches}}}}.{openRecords, plural, =0 {} one { # record is in an open transaction.} other { # records are in an open transaction.}}{truncatedRecords, plural, =0 {} one { # more record was truncated.} other { # more records were truncated.}}{deduplicated, plural, =0 {} one { # retry was deduplicated.} other { # retries were deduplicated.}}{abortMarkers, plural, =0 {} one { It wrote # ABORT marker.} other { It wrote # ABORT markers.}}{failed, plural, =0 {} one { # batch ended with an error.} other { # batches ended with an error.}}',
   'lesson.customRun.panel':
-    'stored {records, plural, one {# record} other {# records}} in {batches, plural, one {# batch} other {# batches}}',
+    'stored {records, plural, one {# record} other {# records}} in {batches, plural, one {# batch} other {# batches}}{truncatedRecords, plural, =0 {} other {, # truncated}}',
   'scenarios.search': 'Search scenarios',
   'keys.lesson': 'next and previous step of a lesson',
   'keys.predict': 'choose a prediction in a lesson',

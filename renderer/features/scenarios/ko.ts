@@ -104,9 +104,12 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.customRun.note': '내 설정으로 실행한 기록입니다. 결과를 검사하거나 진도에 저장하지 않습니다.',
   'lesson.customRun.stopped':
     '이 설정으로는 시나리오를 계속할 수 없어 중간에 끝냈습니다. 다이어그램은 그때까지의 기록입니다.',
+  'lesson.customRun.delayTooLong':
+    '{name} 값이 레슨의 최대 대기 시간({maxMs, number} ms)보다 커서 중간에 끝냈습니다. 값을 줄이거나 자유 실습에서 실행하세요.',
   'lesson.customRun.result':
-    '{records, plural, =0 {브로커에 저장된 레코드가 없습니다} other {레코드 총 #개가 배치 {batches, number}개로 저장되었습니다}}.{deduplicated, plural, =0 {} other { 재전송 #건은 중복으로 걸러졌습니다.}}{abortMarkers, plural, =0 {} other { ABORT 마커 #개가 기록되었습니다.}}{failed, plural, =0 {} other { 배치 #개는 오류로 끝났습니다.}}',
-  'lesson.customRun.panel': '레코드 {records, number}개, 배치 {batches, number}개 저장',
+    '{records, plural, =0 {브로커에 저장된 레코드가 없습니다} other {레코드 총 #개가 배치 {batches, number}개로 저장되었습니다}}.{openRecords, plural, =0 {} other { 레코드 #개는 트랜잭션이 아직 열려 있습니다.}}{truncatedRecords, plural, =0 {} other { 그 밖의 레코드 #개는 로그에서 잘려 나갔습니다.}}{deduplicated, plural, =0 {} other { 재전송 #건은 중복으로 걸러졌습니다.}}{abortMarkers, plural, =0 {} other { ABORT 마커 #개가 기록되었습니다.}}{failed, plural, =0 {} other { 배치 #개는 오류로 끝났습니다.}}',
+  'lesson.customRun.panel':
+    '레코드 {records, number}개, 배치 {batches, number}개 저장{truncatedRecords, plural, =0 {} other {, 레코드 #개 잘려 나감}}',
   'scenarios.search': '학습 내용 검색',
   'keys.lesson': '레슨의 다음 단계와 이전 단계',
   'keys.predict': '레슨에서 예상 결과 선택',

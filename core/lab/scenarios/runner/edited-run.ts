@@ -3,16 +3,23 @@
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, EventBus } from '#core/events/event-bus.ts';
-import type { LessonOutline, LessonSettings, TopicTotals } from '#core/lab-api/views/lesson-views.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import {
+  AWAITED_DELAY_MAX_MS,
+  type LessonOutline,
+  type LessonSettings,
+  type TopicTotals,
+} from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import { LogTruncations } from '../../diagrams/log-truncations.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
 import { ScenarioFailure } from './scenario-run.ts';
 
+type Append = EventPayload<'log.appended'>;
+
 const POLL_MS = 250;
 const STALL_TIMEOUT_MS = 5000;
-/** The longest linger.ms or timeout that is added to the stall limit. An edited run does not wait for a longer one. */
-const AWAITED_DELAY_MAX_MS = 15_000;
 /** The interval at which the coordinator checks for timed-out transactions. */
 const TIMEOUT_CHECK_INTERVAL_MS = 10_000;
 
@@ -79,16 +86,39 @@ export async function rejectOnStall(
 
 /** Counts the outcomes of the writes to a topic. */
 export function countWrites(events: readonly AnyEvent[], topic: string): TopicTotals {
-  const totals = { topic, records: 0, batches: 0, abortMarkers: 0, deduplicated: 0, failed: 0 };
-  for (const { type, data } of events) {
+  const totals = { topic, truncatedRecords: 0, deduplicated: 0, failed: 0 };
+  const truncations = new LogTruncations();
+  let stored: Append[] = [];
+  for (const event of events) {
+    const { type, data } = event;
     if (!('topic' in data) || data.topic !== topic) continue;
-    if (type === 'log.appended' && data.marker === 'ABORT') totals.abortMarkers++;
+    truncations.apply(event);
+    const truncation = truncations.findLatest(event);
+    if (truncation !== undefined) {
+      const isLost = ({ partition, baseOffset }: Append) =>
+        partition === truncation.partition && baseOffset >= truncation.missingFromOffset;
+      totals.truncatedRecords += countRecords(stored.filter(isLost));
+      stored = stored.filter((append) => !isLost(append));
+    }
+    if (type === 'log.appended') stored.push(data);
     if (type === 'log.duplicate') totals.deduplicated++;
     if (type === 'producer.batchCompleted' && data.error !== 'NONE') totals.failed++;
-    if (type === 'log.appended' && data.marker === '') {
-      totals.batches++;
-      totals.records += data.recordCount;
-    }
   }
-  return totals;
+  const markers = stored.filter(({ marker }) => marker !== '');
+  const isOpen = ({ isTransactional, partition, producerId, baseOffset }: Append) =>
+    isTransactional &&
+    !markers.some(
+      (end) => end.partition === partition && end.producerId === producerId && end.baseOffset > baseOffset,
+    );
+  return {
+    ...totals,
+    records: countRecords(stored),
+    batches: stored.length - markers.length,
+    openRecords: countRecords(stored.filter(isOpen)),
+    abortMarkers: markers.filter(({ marker }) => marker === 'ABORT').length,
+  };
+}
+
+function countRecords(appends: readonly Append[]): number {
+  return appends.reduce((count, { marker, recordCount }) => count + (marker === '' ? recordCount : 0), 0);
 }

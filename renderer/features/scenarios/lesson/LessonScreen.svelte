@@ -18,7 +18,7 @@
   import LessonSetup from './LessonSetup.svelte';
   import LessonViews from './LessonViews.svelte';
   import { formatHeadline, formatPageLabel } from './lesson-headline.ts';
-  import type { LessonPage } from './lesson-pages.ts';
+  import { isIncompleteStep, type LessonPage } from './lesson-pages.ts';
   import ObservedValues from './ObservedValues.svelte';
   import SettingsLine from './SettingsLine.svelte';
 
@@ -101,6 +101,7 @@
     steps={lesson.pages.map((entry) => formatPageLabel(source, entry))}
     current={lesson.index + 1}
     reachable={lesson.reachableIndex + 1}
+    isIncomplete={(step) => isIncompleteStep(lesson.pages[step - 1])}
     onStep={(step) => lesson.goTo(step - 1)}
   />
 </div>

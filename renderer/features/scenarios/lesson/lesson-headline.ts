@@ -1,5 +1,5 @@
 /** The headline above a lesson's diagram. A scenario's prewritten text is shown only if the run's checks confirm it. */
-import type { TopicTotals } from '#core/lab-api/views/lesson-views.ts';
+import { AWAITED_DELAY_MAX_MS, type TopicTotals } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import { formatMessage } from '../../../i18n/format.ts';
@@ -32,7 +32,7 @@ export function formatHeadline(source: LessonSource, page: LessonPage): Headline
   if (run.edits !== null)
     return {
       title: text.t('lesson.customRun.step', { label: title }),
-      detail: text.t('lesson.customRun.note'),
+      detail: step?.state === 'inconclusive' ? formatEarlyEnd(source) : text.t('lesson.customRun.note'),
     };
   if (kind === 'predict') return { title: formatScript(run, messages.question?.prompt) };
   if (step === undefined)
@@ -68,15 +68,26 @@ function formatResult({ run, messages, text }: LessonSource): Headline {
   };
 }
 
-function formatObservation({ run, messages, text }: LessonSource): Headline {
+function formatObservation(source: LessonSource): Headline {
+  const { run, messages, text } = source;
   const topics = listPanels(run).flatMap((panel) => (panel.topics.length > 0 ? panel.topics : run.topics));
   return {
     title:
       run.state === 'done' && messages.observation !== undefined
         ? formatScript(run, messages.observation)
         : text.t('lesson.customRun.result', sumTotals(run, topics)),
-    detail: text.t(run.state === 'done' ? 'lesson.customRun.note' : 'lesson.customRun.stopped'),
+    detail: run.state === 'done' ? text.t('lesson.customRun.note') : formatEarlyEnd(source),
   };
+}
+
+function formatEarlyEnd({ run, text }: LessonSource): string {
+  const [name] =
+    Object.entries(run.edits ?? {}).find(
+      ([key, value]) => key.endsWith('.ms') && Number(value) > AWAITED_DELAY_MAX_MS,
+    ) ?? [];
+  return name === undefined
+    ? text.t('lesson.customRun.stopped')
+    : text.t('lesson.customRun.delayTooLong', { name, maxMs: AWAITED_DELAY_MAX_MS });
 }
 
 /** Adds up the run's writes to some topics. */
@@ -86,6 +97,8 @@ export function sumTotals(run: ScenarioRunView, topics: readonly string[]): Omit
   return {
     records: sum('records'),
     batches: sum('batches'),
+    openRecords: sum('openRecords'),
+    truncatedRecords: sum('truncatedRecords'),
     deduplicated: sum('deduplicated'),
     abortMarkers: sum('abortMarkers'),
     failed: sum('failed'),

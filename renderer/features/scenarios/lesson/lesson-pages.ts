@@ -26,6 +26,11 @@ export function listPages(run: ScenarioRunView): readonly LessonPage[] {
   return [{ kind: 'setup', step: undefined }, ...pages, { kind: 'result', step: resultStep }];
 }
 
+/** Returns true for the page of a step that failed or did not finish. */
+export function isIncompleteStep(page: LessonPage | undefined): boolean {
+  return page?.kind === 'step' && page.step?.state !== 'done';
+}
+
 function findPosition(run: ScenarioRunView, step: string | undefined, panel?: string): number | undefined {
   const positions = run.positions.filter((position) => position.step === step);
   const find = (id?: string | null) => positions.findLast((position) => position.panel === id)?.untilSeq;

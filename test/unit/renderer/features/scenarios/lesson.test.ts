@@ -45,7 +45,16 @@ async function createRun(
     { step: 'lostAck', panel: null, untilSeq: 20 },
   );
   run.end({ state: 'done' }, [
-    { topic: 't', records: 1, batches: 1, abortMarkers: 0, deduplicated: 1, failed: 0 },
+    {
+      topic: 't',
+      records: 1,
+      batches: 1,
+      abortMarkers: 0,
+      deduplicated: 1,
+      failed: 0,
+      openRecords: 0,
+      truncatedRecords: 0,
+    },
   ]);
   return run.view();
 }
@@ -107,6 +116,15 @@ describe('lesson headlines', () => {
     const headlines = listHeadlines(await createRun(result, edits));
     expect(headlines).not.toContain(messages.steps['lostAck']);
     expect(headlines.at(-1)).toMatch(expected);
+  });
+
+  test.each([
+    [{ 'transaction.timeout.ms': '60000' }, /transaction\.timeout\.ms is above 15,000 ms/],
+    [{ 'linger.ms': '15000', 'batch.size': '60000' }, /^The scenario could not continue/],
+  ])('explain why a run with the edits %j ended early', async (edits, expected) => {
+    const run = { ...(await createRun('passed', edits)), state: 'failed' } as const;
+    const source = { run, messages, text: createTranslator(() => 'en') };
+    expect(formatHeadline(source, { kind: 'result', step: undefined }).detail).toMatch(expected);
   });
 });
 
