@@ -30,9 +30,8 @@
 
 <div class="accumulator">
   <div class="queues" bind:clientHeight={height} style:--limit="{(batchSize / scaleBytes) * 100}%">
-    <div class="limit">
-      <code>batch.size<br>{text.t('batches.bytes', { bytes: batchSize })}</code>
-    </div>
+    <div class="limit"></div>
+    <code>batch.size<br>{text.t('batches.bytes', { bytes: batchSize })}</code>
     {#each layout.columns as { partition, batch, waitingCount, x, clockX } (partition)}
       <div
         class="column"
@@ -117,10 +116,12 @@
     inset: auto 8px var(--limit) -6px;
     border-top: 1px dashed var(--line-control);
   }
-  .limit code {
+  code {
     position: absolute;
-    top: -1rem;
-    left: -5rem;
+    /* A limit near zero must not cover the row's label. */
+    bottom: max(var(--limit), 3rem);
+    left: calc(-5rem - 6px);
+    translate: 0 50%;
     color: var(--text-3);
     font-size: var(--fs-micro);
   }
