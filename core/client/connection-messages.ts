@@ -37,6 +37,8 @@ export const connectionMessage = defineMessages({
     'Cannot connect to the advertised broker address {address}: {reason}. Check that the broker is running and that its advertised.listeners can be reached from this computer.',
   'connection.clusterUnreachable':
     'Cannot connect to any broker of {bootstrap}. Check the network and that the brokers are running. Fencepost reconnects automatically.',
+  'connection.refreshOverdue':
+    'A refresh from {bootstrap} has not completed in time. A broker may be unresponsive or the network down. Fencepost keeps trying.',
   'connection.refused': 'connection refused',
   'connection.unknownHost': 'host name not found',
   'connection.timedOut': 'timed out',

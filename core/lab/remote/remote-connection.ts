@@ -8,7 +8,7 @@ import type { RemoteLeftoversView, RemoteView } from '#core/lab-api/views/lab-vi
 import { RemoteCluster } from '../cluster/remote/remote-cluster.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 
-/** The longest time that cleanup may delay disconnecting. The next run of the demo deletes any remaining data. */
+/** The longest time that cleanup may delay disconnecting, as stated in `source.cleanup.body`. The next run of the demo deletes any remaining data. */
 const CLEANUP_TIMEOUT_MS = 15_000;
 
 /** The parts of `Lab` that `RemoteConnection` uses. */

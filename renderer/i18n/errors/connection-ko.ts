@@ -37,6 +37,8 @@ export const connectionMessagesKo: Translation<typeof connectionMessage> = {
     '클러스터가 반환한 브로커 주소 {address}에 연결할 수 없습니다: {reason}. 브로커가 실행 중인지, 이 컴퓨터에서 advertised.listeners 주소에 접근할 수 있는지 확인하세요.',
   'connection.clusterUnreachable':
     '{bootstrap} 클러스터의 어떤 브로커에도 연결할 수 없습니다. 네트워크와 브로커 상태를 확인하세요. 복구되면 자동으로 다시 연결합니다.',
+  'connection.refreshOverdue':
+    '{bootstrap} 클러스터의 응답이 늦어지고 있습니다. 브로커가 멈췄거나 네트워크가 끊겼을 수 있습니다. 계속 다시 시도합니다.',
   'connection.refused': '연결 거부',
   'connection.unknownHost': '호스트 이름을 찾을 수 없음',
   'connection.timedOut': '시간 초과',

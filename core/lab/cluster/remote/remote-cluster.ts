@@ -22,12 +22,14 @@ import { INITIAL_STATE, type RemoteState } from './cluster-state.ts';
 import { createLogFetcher } from './fetch-batches.ts';
 import { pollCluster } from './poll-cluster.ts';
 import { createRemoteAdmin } from './remote-admin.ts';
-import { isOutage } from './remote-errors.ts';
+import { describeOutage, isOutage } from './remote-errors.ts';
 import { createRemoteLogs } from './remote-logs.ts';
 import { createRemoteMetadata } from './remote-metadata.ts';
 
 /** The pause between polls. Above its minimum it is a multiple of the last poll's duration, so large clusters are polled less. */
 const POLL_PAUSE = { readOnlyMs: 5_000, writableMs: 1_000, maxMs: 60_000, durationFactor: 10 };
+/** A poll is reported as overdue this long after twice the duration of the last successful one. */
+const POLL_GRACE_MS = 5_000;
 const REQUEST_TIMEOUT_MS = 10_000;
 /** Long enough for the controller to replace a killed leader, which takes `broker.session.timeout.ms` (9 s). */
 const RETRY_TIMEOUT_MS = 25_000;
@@ -69,6 +71,7 @@ export class RemoteCluster implements Cluster {
   #isWritable = false;
   #lastPoll: Promise<void> = Promise.resolve();
   #isPollQueued = false;
+  #successfulPollMs = 0;
   #cancelTimer: Cancel = () => undefined;
 
   /**
@@ -118,7 +121,8 @@ export class RemoteCluster implements Cluster {
       this.#outage?.error ?? this.#state.offline.get(partitionName(partition));
     this.#onlineReader = new AdminDriver({
       ...createOptions(RETRY_TIMEOUT_MS),
-      shouldStopRetrying: (partitions) => partitions.every((each) => findOfflineError(each) !== undefined),
+      shouldStopRetrying: (partitions) =>
+        partitions.length > 0 && partitions.every((each) => findOfflineError(each) !== undefined),
     });
     this.#adminClient = new KafkaAdmin(createOptions(RETRY_TIMEOUT_MS));
     const getState = (): RemoteState => this.#state;
@@ -138,7 +142,7 @@ export class RemoteCluster implements Cluster {
     };
   }
 
-  /** The reason why the last poll left some or all of the state out of date, or null. */
+  /** The reason why some or all of the state is out of date, or null. */
   get failure(): LabFailure | null {
     return this.#failure;
   }
@@ -187,12 +191,16 @@ export class RemoteCluster implements Cluster {
     const startedMs = clock.monotonicMs();
     const previous = this.#state;
     this.#cancelTimer();
+    // If no broker responds, the poll fails only after a request timeout for each one.
+    this.#cancelTimer = clock.schedule(2 * this.#successfulPollMs + POLL_GRACE_MS, () =>
+      this.#reportOverduePoll(),
+    );
     try {
       const { state, errors } = await pollCluster(this.#poller, previous);
       const outage = errors.find(isOutage);
       this.#state = state;
       this.#outage = undefined;
-      this.#failure = outage === undefined ? null : describeFailure(outage);
+      this.#failure = outage === undefined ? null : describeOutage(outage, [...state.offline.keys()]);
     } catch (thrown) {
       // Each poll tries the brokers in a different order, so the error of the last one would change on every poll.
       const error =
@@ -205,15 +213,24 @@ export class RemoteCluster implements Cluster {
       this.#failure = describeFailure(error);
       if (error instanceof KafkaError) this.#outage = { error, sinceMs: this.#outage?.sinceMs ?? startedMs };
     }
+    this.#cancelTimer();
     if (this.#bus === undefined || this.#closing.signal.aborted) return;
+    if (this.#failure === null) this.#successfulPollMs = clock.monotonicMs() - startedMs;
     const { readOnlyMs, writableMs, maxMs, durationFactor } = POLL_PAUSE;
     // Do not scale the pause after a failed poll: its duration reflects timeouts, not the cluster's size.
-    const scaledMs = this.#failure ? 0 : Math.min(maxMs, durationFactor * (clock.monotonicMs() - startedMs));
+    const scaledMs = this.#failure ? 0 : Math.min(maxMs, durationFactor * this.#successfulPollMs);
     this.#cancelTimer = clock.schedule(
       Math.max(this.#isWritable ? writableMs : readOnlyMs, scaledMs),
       () => void this.refresh(),
     );
     this.#publishChanges(this.#bus, previous);
+  }
+
+  #reportOverduePoll(): void {
+    if (this.#bus === undefined || this.#failure !== null || this.#state === INITIAL_STATE) return;
+    const message = connectionMessage('connection.refreshOverdue', { bootstrap: this.bootstrap });
+    this.#failure = describeFailure(new ConnectionError('network', message));
+    this.#publishChanges(this.#bus, this.#state);
   }
 
   #publishChanges(bus: EventBus, previous: RemoteState): void {

@@ -2,8 +2,11 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import { ConnectionError } from '#core/client/connection-error.ts';
 import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { describeFailure } from '../../describe-failure.ts';
+
+const NAMED_PARTITIONS_MAX = 5;
 
 /** Creates the error for a partition that the cluster does not have. */
 export function createNoPartitionError(partition: TopicPartition): LabError {
@@ -30,6 +33,16 @@ export function toReadError(error: unknown, partition: TopicPartition): unknown 
     reason: localizable.message,
   });
   return new LabError(createLabFailure({ code, exception, message, hint: localizable.hint }));
+}
+
+/** Describes a partial outage. LEADER_NOT_AVAILABLE names no broker, so its message names the offline partitions instead. */
+export function describeOutage(error: KafkaError, offlinePartitions: readonly string[]): LabFailure {
+  const failure = describeFailure(error);
+  if (error.error !== 'LEADER_NOT_AVAILABLE' || offlinePartitions.length === 0) return failure;
+  const named = offlinePartitions.toSorted().slice(0, NAMED_PARTITIONS_MAX).join(', ');
+  const partitions = offlinePartitions.length > NAMED_PARTITIONS_MAX ? `${named}, …` : named;
+  const message = labMessage('lab.partitionsOffline', { partitions });
+  return createLabFailure({ ...failure, message, hint: failure.localizable.hint });
 }
 
 /**

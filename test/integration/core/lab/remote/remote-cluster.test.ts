@@ -139,6 +139,7 @@ test('rejects only the partitions without a leader at once, until they have one'
   await harness.settle(remote.refresh());
   await expect(source.openPartition(T0)).rejects.toThrow(/Cannot read t-0: .*LEADER_NOT_AVAILABLE/);
   await expect(source.openPartition({ topic: 't', partition: 1 })).resolves.toBeDefined();
+  expect(remote.failure?.message).toBe('Partitions without a reachable leader: t-0');
 
   isOffline = false;
   events.length = 0;
@@ -156,6 +157,24 @@ test('reports one unchanging failure and offline partitions while the cluster is
   expect(await remote.logs.listPartitions(task)).toContainEqual(
     expect.objectContaining({ ...T0, highWatermark: 9, isOffline: true }),
   );
+});
+
+test('reports an overdue poll before its requests time out, until it completes', async () => {
+  const { harness, remote, events } = await startWithOpenTransaction();
+  let resume = (): void => undefined;
+  const resumed = new Promise<void>((resolve) => (resume = resolve));
+  harness.broker.interceptor.onResponse(Metadata.key, async (_, response) => {
+    await resumed;
+    return { kind: 'respond', response };
+  });
+  const refreshed = remote.refresh();
+  await harness.advance(6_000);
+  expect(remote.failure?.message).toContain('has not completed');
+  expect(events).toEqual(['cluster.refreshed']);
+  resume();
+  await harness.settle(refreshed);
+  expect(remote.failure).toBeNull();
+  expect(events).toHaveLength(2);
 });
 
 test('stops retrying a read once a poll finds its partition offline', async () => {
