@@ -125,11 +125,9 @@ test('discards the diagnosis when an outage begins or ends', { tag: '@long' }, a
   expect(await page.getByText('Cannot connect to any broker').count()).toBe(0);
 });
 
-test('names the demo topic that remains on a cluster that is down', { tag: '@long' }, async ({
-  page,
-  lab,
-  cluster,
-}) => {
+test('shows progress while a cluster does not respond, and names the demo topic that remains', {
+  tag: '@long',
+}, async ({ page, lab, cluster }) => {
   const ui = new LabPage(page);
   const sources = new SourceMenu(page);
   await ui.open(lab.url);
@@ -139,10 +137,17 @@ test('names the demo topic that remains on a cluster that is down', { tag: '@lon
   await ui.button('Enable writing').click();
   await ui.step('Start producer A').click();
   await expect(ui.step('Pause A')).toBeEnabled();
-  await cluster.control('kill 1', 'kill 2', 'kill 3');
+  await cluster.control('pause 1', 'pause 2', 'pause 3');
+  await ui.area('Doctor').click();
+  await expect(page.getByRole('status').filter({ hasText: 'State diagnosis' })).toBeVisible();
+  await ui.area('Lab').click();
 
   await sources.choose(/^Disconnect/);
 
+  await expect(page.getByRole('main')).toContainText('Cleaning up the remote cluster');
+  await expect(ui.step('Pause A')).toBeHidden();
+  expect(await page.getByText('is read-only').count()).toBe(0);
+  await cluster.control('kill 1', 'kill 2', 'kill 3');
   await expect(sources.selected('This lab')).toBeVisible();
   const notice = page.getByRole('alert').filter({ hasText: cluster.bootstrap });
   await expect(notice).toContainText(/demo-orders.*demo-order-service/);

@@ -22,16 +22,17 @@
       ? null
       : Math.min(1, progress.doneBytes / progress.totalBytes),
   );
-  const phase = $derived.by(() => {
-    const key = `snapshots.phase.${progress?.phase ?? 'begun'}`;
-    return hasMessage(key) ? text.t(key) : label;
+  const status = $derived.by(() => {
+    const key = `snapshots.phase.${progress?.phase}`;
+    if (!hasMessage(key)) return label;
+    return isLabelled ? `${label}: ${text.t(key)}` : text.t(key);
   });
 </script>
 
 {#if progress}
   <div class="job">
     <p role="status">
-      {isLabelled ? `${label}: ${phase}` : phase}
+      {status}
       {#if progress.totalBytes !== null}
         <span class="mono">
           {text.t('snapshots.progress', {

@@ -81,7 +81,6 @@ export const snapshotsEn = {
   'snapshots.downloaded': 'see your browser’s downloads',
   'snapshots.notWritten': 'The snapshot was not saved',
   'snapshots.cancelled': 'Cancelled. No file was saved.',
-  'snapshots.phase.begun': 'Preparing the export',
   'snapshots.phase.logs': 'Saving the logs',
   'snapshots.phase.timeline': 'Saving the timeline',
   'snapshots.phase.frames': 'Saving the requests',

@@ -78,7 +78,6 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.downloaded': '브라우저의 다운로드 폴더를 확인하세요',
   'snapshots.notWritten': '스냅샷을 저장하지 못했습니다',
   'snapshots.cancelled': '취소했습니다. 파일은 저장되지 않았습니다.',
-  'snapshots.phase.begun': '내보내기 준비 중',
   'snapshots.phase.logs': '로그를 파일에 저장 중',
   'snapshots.phase.timeline': '타임라인을 파일에 저장 중',
   'snapshots.phase.frames': '요청을 파일에 저장 중',

@@ -35,7 +35,10 @@ export const sourcesEn = {
   'source.readOnly': 'read-only',
   'source.writable': 'writable',
   'source.allowWriting': 'Enable writing',
-  'source.cleaningUp': 'Stopping the lab’s clients…',
+  'source.cleaningUp': 'Cleaning up…',
+  'source.cleanup.title': 'Cleaning up the remote cluster',
+  'source.cleanup.body':
+    'Fencepost stops its clients, aborts their open transactions and deletes the demo topic. If a broker does not respond, it gives up after 15 seconds and lists what remains.',
   'source.stale': 'refresh failed',
   'source.asOf': 'data as of {time}',
   'source.asOf.hint':

@@ -135,7 +135,7 @@ export class SourceStore {
   }
 
   #cleanUp(call: () => Promise<null>): Promise<void> {
-    this.isCleaningUp = true;
+    this.isCleaningUp = this.#session.lab?.remote?.isWritable === true;
     return this.#session.switchCluster(call).finally(() => (this.isCleaningUp = false));
   }
 

@@ -64,7 +64,10 @@
     {#each result.findings as finding, i (i)}
       <FindingCard {finding} onAbort={() => (abortTarget = finding.openTransaction)} />
     {:else}
-      <EmptyState title={text.t(emptyTitle)} text={text.t('findings.none.body')} />
+      <EmptyState
+        title={text.t(emptyTitle)}
+        text={passed.length > 0 ? text.t('findings.none.body') : undefined}
+      />
     {/each}
     <dl>
       {#if passed.length > 0}
