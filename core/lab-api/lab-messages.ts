@@ -8,7 +8,7 @@ export const labMessage = defineMessages({
   'lab.noRecord': '{partition} has no record at offset {offset}.',
   'lab.noBatch': 'No batch starts at offset {offset}.',
   'lab.partitionOffline': 'Cannot export {partition}, because it has no reachable leader.',
-  'lab.partitionsOffline': 'Partitions without a reachable leader: {partitions}',
+  'lab.partitionsOffline': 'Partitions without a reachable leader ({count}): {partitions}',
   'lab.topicRecreated': 'Topic {topic} was deleted and created again during the export.',
   'lab.traceLimit': 'The transaction spans more of {partition} than a trace downloads from a remote cluster.',
   'lab.stateLogLimit':

@@ -9,7 +9,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.noRecord': '{partition}의 오프셋 {offset}에 레코드가 없습니다.',
   'lab.noBatch': '오프셋 {offset}에서 시작하는 배치가 없습니다.',
   'lab.partitionOffline': '{partition} 파티션의 리더에 연결할 수 없어 내보낼 수 없습니다.',
-  'lab.partitionsOffline': '리더에 연결할 수 없는 파티션: {partitions}',
+  'lab.partitionsOffline': '리더에 연결할 수 없는 파티션 {count}개: {partitions}',
   'lab.topicRecreated': '내보내는 도중에 {topic} 토픽이 삭제되고 다시 생성되었습니다.',
   'lab.traceLimit': '{partition} 파티션에서 이 트랜잭션의 범위가 원격 추적의 다운로드 한도를 넘습니다.',
   'lab.stateLogLimit':

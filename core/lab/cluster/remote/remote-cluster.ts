@@ -26,9 +26,9 @@ import { describeOutage, isOutage } from './remote-errors.ts';
 import { createRemoteLogs } from './remote-logs.ts';
 import { createRemoteMetadata } from './remote-metadata.ts';
 
-/** The pause between polls. Above its minimum it is a multiple of the last poll's duration, so large clusters are polled less. */
+/** The pause between polls. Above its minimum it is a multiple of the usual poll duration, so large clusters are polled less. */
 const POLL_PAUSE = { readOnlyMs: 5_000, writableMs: 1_000, maxMs: 60_000, durationFactor: 10 };
-/** A poll is reported as overdue this long after twice the duration of the last successful one. */
+/** A poll is reported as overdue this long after twice the usual duration. */
 const POLL_GRACE_MS = 5_000;
 const REQUEST_TIMEOUT_MS = 10_000;
 /** Long enough for the controller to replace a killed leader, which takes `broker.session.timeout.ms` (9 s). */
@@ -71,7 +71,8 @@ export class RemoteCluster implements Cluster {
   #isWritable = false;
   #lastPoll: Promise<void> = Promise.resolve();
   #isPollQueued = false;
-  #successfulPollMs = 0;
+  /** The durations of the last two successful polls. */
+  #pollDurationsMs: readonly number[] = [];
   #cancelTimer: Cancel = () => undefined;
 
   /**
@@ -181,6 +182,11 @@ export class RemoteCluster implements Cluster {
     await this.#adminClient.close();
   }
 
+  /** The shorter of the recent durations, so that one stall is not mistaken for a large cluster. */
+  get #usualPollMs(): number {
+    return this.#pollDurationsMs.length === 0 ? 0 : Math.min(...this.#pollDurationsMs);
+  }
+
   #getLongOutage(): KafkaError | undefined {
     const nowMs = this.clientPlatform.clock.monotonicMs();
     return this.#outage && nowMs - this.#outage.sinceMs >= RETRY_TIMEOUT_MS ? this.#outage.error : undefined;
@@ -192,7 +198,7 @@ export class RemoteCluster implements Cluster {
     const previous = this.#state;
     this.#cancelTimer();
     // If no broker responds, the poll fails only after a request timeout for each one.
-    this.#cancelTimer = clock.schedule(2 * this.#successfulPollMs + POLL_GRACE_MS, () =>
+    this.#cancelTimer = clock.schedule(2 * this.#usualPollMs + POLL_GRACE_MS, () =>
       this.#reportOverduePoll(),
     );
     try {
@@ -215,10 +221,11 @@ export class RemoteCluster implements Cluster {
     }
     this.#cancelTimer();
     if (this.#bus === undefined || this.#closing.signal.aborted) return;
-    if (this.#failure === null) this.#successfulPollMs = clock.monotonicMs() - startedMs;
+    if (this.#failure === null)
+      this.#pollDurationsMs = [...this.#pollDurationsMs.slice(-1), clock.monotonicMs() - startedMs];
     const { readOnlyMs, writableMs, maxMs, durationFactor } = POLL_PAUSE;
     // Do not scale the pause after a failed poll: its duration reflects timeouts, not the cluster's size.
-    const scaledMs = this.#failure ? 0 : Math.min(maxMs, durationFactor * this.#successfulPollMs);
+    const scaledMs = this.#failure ? 0 : Math.min(maxMs, durationFactor * this.#usualPollMs);
     this.#cancelTimer = clock.schedule(
       Math.max(this.#isWritable ? writableMs : readOnlyMs, scaledMs),
       () => void this.refresh(),

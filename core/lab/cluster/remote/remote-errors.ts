@@ -1,8 +1,14 @@
-import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import {
+  comparePartitions,
+  parsePartitionName,
+  partitionName,
+  type TopicPartition,
+} from '#core/base/topic-partition.ts';
 import { ConnectionError } from '#core/client/connection-error.ts';
 import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { describeFailure } from '../../describe-failure.ts';
 
@@ -39,9 +45,10 @@ export function toReadError(error: unknown, partition: TopicPartition): unknown 
 export function describeOutage(error: KafkaError, offlinePartitions: readonly string[]): LabFailure {
   const failure = describeFailure(error);
   if (error.error !== 'LEADER_NOT_AVAILABLE' || offlinePartitions.length === 0) return failure;
-  const named = offlinePartitions.toSorted().slice(0, NAMED_PARTITIONS_MAX).join(', ');
-  const partitions = offlinePartitions.length > NAMED_PARTITIONS_MAX ? `${named}, …` : named;
-  const message = labMessage('lab.partitionsOffline', { partitions });
+  const sorted = offlinePartitions.flatMap((name) => parsePartitionName(name) ?? []).sort(comparePartitions);
+  const named = sortUserTopicsFirst(sorted).slice(0, NAMED_PARTITIONS_MAX).map(partitionName).join(', ');
+  const partitions = sorted.length > NAMED_PARTITIONS_MAX ? `${named}, …` : named;
+  const message = labMessage('lab.partitionsOffline', { count: sorted.length, partitions });
   return createLabFailure({ ...failure, message, hint: failure.localizable.hint });
 }
 

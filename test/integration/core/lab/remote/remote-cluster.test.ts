@@ -139,7 +139,7 @@ test('rejects only the partitions without a leader at once, until they have one'
   await harness.settle(remote.refresh());
   await expect(source.openPartition(T0)).rejects.toThrow(/Cannot read t-0: .*LEADER_NOT_AVAILABLE/);
   await expect(source.openPartition({ topic: 't', partition: 1 })).resolves.toBeDefined();
-  expect(remote.failure?.message).toBe('Partitions without a reachable leader: t-0');
+  expect(remote.failure?.message).toBe('Partitions without a reachable leader (1): t-0');
 
   isOffline = false;
   events.length = 0;
@@ -159,7 +159,7 @@ test('reports one unchanging failure and offline partitions while the cluster is
   );
 });
 
-test('reports an overdue poll before its requests time out, until it completes', async () => {
+test('reports an overdue poll before its requests time out, and then polls at the usual rate', async () => {
   const { harness, remote, events } = await startWithOpenTransaction();
   let resume = (): void => undefined;
   const resumed = new Promise<void>((resolve) => (resume = resolve));
@@ -175,6 +175,9 @@ test('reports an overdue poll before its requests time out, until it completes',
   await harness.settle(refreshed);
   expect(remote.failure).toBeNull();
   expect(events).toHaveLength(2);
+  await harness.stop();
+  await harness.advance(10_000);
+  expect(remote.failure?.message).toContain('Cannot connect');
 });
 
 test('stops retrying a read once a poll finds its partition offline', async () => {
