@@ -203,9 +203,11 @@ export class ScenarioRunner {
       );
     });
     const events = this.#recorded?.recording.read().events ?? [];
+    // A topic on a scenario's separate broker is known only through its panel.
+    const topics = new Set([...scenarioRun.topics, ...scenarioRun.panels.flatMap((panel) => panel.topics)]);
     scenarioRun.end(
       result,
-      scenarioRun.topics.map((topic) => countWrites(events, topic)),
+      [...topics].map((topic) => countWrites(events, topic)),
     );
     const view = scenarioRun.view();
     try {

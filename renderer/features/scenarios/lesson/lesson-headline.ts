@@ -80,12 +80,13 @@ function formatObservation(source: LessonSource): Headline {
   };
 }
 
+/** Explains an early end. A run that has an `error` did not wait for anything, and shows that error separately. */
 function formatEarlyEnd({ run, text }: LessonSource): string {
   const [name] =
     Object.entries(run.edits ?? {}).find(
       ([key, value]) => key.endsWith('.ms') && Number(value) > AWAITED_DELAY_MAX_MS,
     ) ?? [];
-  return name === undefined
+  return name === undefined || run.error !== null
     ? text.t('lesson.customRun.stopped')
     : text.t('lesson.customRun.delayTooLong', { name, maxMs: AWAITED_DELAY_MAX_MS });
 }

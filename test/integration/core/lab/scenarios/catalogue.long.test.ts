@@ -33,7 +33,8 @@ test("records a separate broker's events without attributing them to the lab's b
   timeout: 300_000,
 }, async () => {
   const { lab } = running;
-  const { runId } = await lab.scenarios.start({ scenario: 'coordinator-survives' }).ended;
+  const { runId, totals } = await lab.scenarios.start({ scenario: 'coordinator-survives' }).ended;
+  expect(totals).toMatchObject([{ records: 4, openRecords: 0, truncatedRecords: 0 }]);
   const { events } = lab.recordedEvents(runId);
   const changes = events.flatMap(({ type, data }) => {
     if (type === 'broker.stopped') return ['killed'];

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
+import { describeFailure } from '#core/lab/describe-failure.ts';
 import { CATALOGUE, COURSE_TEXT } from '#core/lab/scenarios/catalogue.ts';
 import { atLeastOnce as scenario } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
 import { KAFKA_4_TV2 as variant } from '#core/lab/scenarios/runner/scenario.ts';
 import { ScenarioRun } from '#core/lab/scenarios/runner/scenario-run.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioResult, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { rateMatch } from '../../../../../renderer/features/scenarios/course-search.ts';
 import { formatHeadline } from '../../../../../renderer/features/scenarios/lesson/lesson-headline.ts';
 import {
@@ -119,10 +121,16 @@ describe('lesson headlines', () => {
   });
 
   test.each([
-    [{ 'transaction.timeout.ms': '60000' }, /transaction\.timeout\.ms is above 15,000 ms/],
-    [{ 'linger.ms': '15000', 'batch.size': '60000' }, /^The scenario could not continue/],
-  ])('explain why a run with the edits %j ended early', async (edits, expected) => {
-    const run = { ...(await createRun('passed', edits)), state: 'failed' } as const;
+    [{ 'transaction.timeout.ms': '60000' }, null, /transaction\.timeout\.ms is above 15,000 ms/],
+    [
+      { 'transaction.timeout.ms': '1000000' },
+      'INVALID_TRANSACTION_TIMEOUT',
+      /^The scenario could not continue/,
+    ],
+    [{ 'linger.ms': '15000', 'batch.size': '60000' }, null, /^The scenario could not continue/],
+  ] as const)('explain why a run with the edits %j ended early', async (edits, code, expected) => {
+    const error = code && describeFailure(new KafkaError(code));
+    const run = { ...(await createRun('passed', edits)), state: 'failed', error } as const;
     const source = { run, messages, text: createTranslator(() => 'en') };
     expect(formatHeadline(source, { kind: 'result', step: undefined }).detail).toMatch(expected);
   });
