@@ -434,8 +434,8 @@ export const ERRORS = {
     retriable: false,
     refreshesMetadata: false,
     exception: 'InvalidTxnTimeoutException',
-    description: 'The transaction timeout is longer than the broker allows.',
-    hint: 'Keep transaction.timeout.ms at or below transaction.max.timeout.ms of the broker.',
+    description: 'The transaction timeout is outside the range that the broker allows.',
+    hint: 'Set transaction.timeout.ms between 1 and transaction.max.timeout.ms of the broker.',
   },
   CONCURRENT_TRANSACTIONS: {
     code: 51,

@@ -22,6 +22,10 @@ test('the config doctor reports disabled idempotence, misspelled keys and an inv
   await expect(
     page.getByText(/ConfigException: Must set acks to all in order to use the idempotent producer/),
   ).toBeVisible();
+
+  await properties.fill('spring.kafka.producer.acks=all\n');
+  await expect(page.getByRole('row', { name: /^bootstrap\.servers/ })).toContainText('Spring default');
+  await expect(page.getByRole('row', { name: /^acks/ })).toContainText('set in your config');
 });
 
 test('the config doctor checks a consumer config and keeps both inputs when switching client type', async ({

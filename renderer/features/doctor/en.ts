@@ -34,6 +34,7 @@ export const doctorEn = {
   'doctor.value': 'value',
   'doctor.source': 'value source',
   'doctor.source.default': 'client default',
+  'doctor.source.spring': 'Spring default',
   'doctor.source.given': 'set in your config',
   'doctor.source.changed': 'adjusted by the client',
   'doctor.source.changedFrom': 'client overrides your value {given}',

@@ -101,6 +101,7 @@ export const doctorKo: Record<keyof typeof doctorEn, string> = {
   'doctor.value': '값',
   'doctor.source': '값의 출처',
   'doctor.source.default': '기본값',
+  'doctor.source.spring': 'Spring 기본값',
   'doctor.source.given': '직접 지정한 값',
   'doctor.source.changed': '클라이언트가 변경',
   'doctor.source.changedFrom': '클라이언트가 변경(입력값: {given})',

@@ -167,8 +167,8 @@ const ERRORS_KO: { readonly [Name in ErrorName]: readonly [description: string, 
     '이 프로듀서를 닫으세요. transactional.id가 만료되었거나 더 새로운 프로듀서 ID가 있습니다.',
   ],
   INVALID_TRANSACTION_TIMEOUT: [
-    '트랜잭션 타임아웃이 브로커가 허용하는 것보다 깁니다.',
-    'transaction.timeout.ms를 브로커의 transaction.max.timeout.ms 이하로 설정하세요.',
+    '트랜잭션 타임아웃이 브로커가 허용하는 범위를 벗어났습니다.',
+    'transaction.timeout.ms를 1 이상, 브로커의 transaction.max.timeout.ms 이하로 설정하세요.',
   ],
   CONCURRENT_TRANSACTIONS: [
     '이 transactional.id의 앞선 트랜잭션을 아직 마무리하는 중입니다.',

@@ -140,7 +140,7 @@
         <h3>{text.t('snapshots.verified')}</h3>
         <CheckList checks={exportedFile.checks} />
       {/if}
-    {:else if plan}
+    {:else if plan && plan.checks.length > 0}
       <h3>{text.t('snapshots.checks')}</h3>
       <CheckList checks={plan.checks} />
     {/if}
