@@ -25,7 +25,6 @@
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
   import { setText } from './i18n/use-text.svelte.ts';
-  import EmptyState from './ui/EmptyState.svelte';
   import Toast from './ui/overlays/Toast.svelte';
 
   const { diagnostics }: { readonly diagnostics: DiagnosticsStore } = $props();
@@ -106,8 +105,6 @@
       {/if}
       {#if session.lab === null}
         <StartScreen />
-      {:else if source.isCleaningUp}
-        <EmptyState title={text.t('source.cleanup.title')} text={text.t('source.cleanup.body')} />
       {:else if screen}
         <!-- A lesson stays mounted when its temporary cluster becomes the source. -->
         {#key labWindow.area === 'scenarios' || source.id}

@@ -1,4 +1,5 @@
-import type { FeatureFactory } from '../../app/feature.ts';
+import { type FeatureFactory, withProps } from '../../app/feature.ts';
+import EmptyState from '../../ui/EmptyState.svelte';
 import DropTarget from './DropTarget.svelte';
 import OpenDialog from './OpenDialog.svelte';
 import { listOpenActions, listSources } from './source-choices.ts';
@@ -7,6 +8,10 @@ import { listOpenActions, listSources } from './source-choices.ts';
 export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
   const { source, opener, session, panels } = labWindow;
   return {
+    screenOverride: () =>
+      source.isCleaningUp
+        ? withProps(EmptyState, { title: t('source.cleanup.title'), text: t('source.cleanup.body') })
+        : undefined,
     overlays: [DropTarget, OpenDialog],
     views: [
       { view: source.opened, invalidatedBy: ['opened'] },
