@@ -3,7 +3,9 @@
  * the markers are written. A broker that starts on such logs writes the markers after loading `__transaction_state`, so
  * consumers see different records than the snapshot reports. Snapshots therefore avoid this state or record it.
  */
+
 import type { Disk } from '#core/base/disk.ts';
+import { joinFirst } from '#core/base/join-first.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
@@ -67,8 +69,8 @@ export function checkIncompleteTransactions(
 ): readonly SnapshotCheck[] {
   const open = new Set(openProducers);
   for (const { producerId } of prepared) open.delete(producerId);
-  const names = prepared.slice(0, NAMED_IDS_MAX).map(({ transactionalId }) => transactionalId);
-  const ids = `${names.join(', ')}${prepared.length > NAMED_IDS_MAX ? ', …' : ''}`;
+  const names = prepared.map(({ transactionalId }) => transactionalId);
+  const ids = joinFirst(names, NAMED_IDS_MAX);
   const checks: SnapshotCheck[] = [];
   if (open.size > 0)
     checks.push({ check: 'openTransactions', outcome: 'note', params: { count: open.size } });

@@ -1,3 +1,4 @@
+import { joinFirst } from '#core/base/join-first.ts';
 import {
   comparePartitions,
   parsePartitionName,
@@ -46,8 +47,7 @@ export function describeOutage(error: KafkaError, offlinePartitions: readonly st
   const failure = describeFailure(error);
   if (error.error !== 'LEADER_NOT_AVAILABLE' || offlinePartitions.length === 0) return failure;
   const sorted = offlinePartitions.flatMap((name) => parsePartitionName(name) ?? []).sort(comparePartitions);
-  const named = sortUserTopicsFirst(sorted).slice(0, NAMED_PARTITIONS_MAX).map(partitionName).join(', ');
-  const partitions = sorted.length > NAMED_PARTITIONS_MAX ? `${named}, …` : named;
+  const partitions = joinFirst(sortUserTopicsFirst(sorted).map(partitionName), NAMED_PARTITIONS_MAX);
   const message = labMessage('lab.partitionsOffline', { count: sorted.length, partitions });
   return createLabFailure({ ...failure, message, hint: failure.localizable.hint });
 }
