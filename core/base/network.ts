@@ -11,7 +11,7 @@ export interface NetworkSocket {
   onDrain(listener: () => void): void;
   /**
    * Sends the chunks in order. Returns false under backpressure; the caller should then wait for `onDrain`.
-   * @param onReleased Called when the socket no longer references the chunks. It may never be called.
+   * @param onReleased Called when the socket no longer references the chunks. This can happen before `write` returns, or never.
    */
   write(chunks: readonly Uint8Array[], onReleased?: () => void): boolean;
   /** Stops reading until `resume` is called, to apply backpressure. */

@@ -1,5 +1,6 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
-import { ignoreDiskError } from '#core/base/disk-error.ts';
+import { isDiskError } from '#core/base/disk-error.ts';
+import { CorruptBatchError } from './batch-walker.ts';
 import type { LogSegment } from './log-segment.ts';
 
 /** Together, these two limits bound the memory to 8 MiB. A range beyond them is read when it is requested. */
@@ -13,8 +14,9 @@ interface Range {
   readonly length: number;
   /** The segment's `generation` when the range was scheduled. */
   readonly generation: number;
-  bytes?: Buffer | undefined;
-  cancelTimer: Cancel;
+  readonly cancelExpiry: Cancel;
+  /** Undefined until the range is loaded, and null if it could not be read. */
+  bytes?: Buffer | null;
 }
 
 /**
@@ -24,32 +26,52 @@ interface Range {
 export class ReadAhead {
   readonly #clock: Clock;
   readonly #ranges = new Map<LogSegment, Range>();
+  #isLoadScheduled = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Reads a range in the next tick. The segment must already contain all of it. */
+  /** Reads a range in a later tick. The segment must already contain all of it. */
   schedule(segment: LogSegment, position: number, length: number): void {
     if (length > RANGE_BYTES_MAX || this.#ranges.size >= RANGES_MAX || this.#ranges.has(segment)) return;
-    const load = (): void => {
-      // The consumer's own read reports an I/O error.
-      if (segment.generation === range.generation)
-        range.bytes = ignoreDiskError(() => segment.read(position, length));
-      range.cancelTimer = this.#clock.schedule(EXPIRY_MS, () => this.#ranges.delete(segment));
-    };
-    const { generation } = segment;
-    const range: Range = { position, length, generation, cancelTimer: this.#clock.schedule(0, load) };
-    this.#ranges.set(segment, range);
+    const cancelExpiry = this.#clock.schedule(EXPIRY_MS, () => this.#ranges.delete(segment));
+    this.#ranges.set(segment, { position, length, generation: segment.generation, cancelExpiry });
+    this.#scheduleLoad();
   }
 
   /** Like `LogSegment.read`, but returns the bytes that were read ahead if they are still current. */
   read(segment: LogSegment, position: number, length: number): Buffer {
     const range = this.#ranges.get(segment);
     if (range?.position !== position || range.length !== length) return segment.read(position, length);
-    range.cancelTimer();
+    range.cancelExpiry();
     this.#ranges.delete(segment);
     const bytes = range.generation === segment.generation ? range.bytes : undefined;
     return bytes ?? segment.read(position, length);
+  }
+
+  /** Loads one range per tick, so that the socket can send the rest of the previous response in between. */
+  #scheduleLoad(): void {
+    if (this.#isLoadScheduled) return;
+    this.#isLoadScheduled = true;
+    this.#clock.schedule(0, () => {
+      this.#isLoadScheduled = false;
+      const next = [...this.#ranges].find(([, range]) => range.bytes === undefined);
+      if (next === undefined) return;
+      const [segment, range] = next;
+      range.bytes = segment.generation === range.generation ? tryRead(segment, range) : null;
+      this.#scheduleLoad();
+    });
+  }
+}
+
+/** Returns null on an I/O error or a corrupt batch, which the consumer's own read then reports. */
+function tryRead(segment: LogSegment, { position, length }: Range): Buffer | null {
+  try {
+    segment.cacheBatchAt(position);
+    return segment.read(position, length);
+  } catch (error) {
+    if (isDiskError(error) || error instanceof CorruptBatchError) return null;
+    throw error;
   }
 }

@@ -1,5 +1,7 @@
 import { once } from 'node:events';
+import { writevSync } from 'node:fs';
 import { connect, createServer, type Server, Socket, type SocketConstructorOpts } from 'node:net';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import type { ConnectOptions, Listener, Network, NetworkSocket } from '#core/base/network.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -11,8 +13,11 @@ const LARGE_READ_SOCKETS_MAX = 32;
 
 let plaintextSocketCount = 0;
 
+/** A socket with its undocumented handle, which is null once it is closed. On Windows, `fd` is −1. */
+type SocketWithHandle = Socket & { _handle: { readonly fd: number } | null };
+
 /**
- * A TCP connection. The first write corks the socket until the next tick, so that writes in the same tick share one
+ * A TCP connection on a Node stream. The first write corks the socket until the next tick, so that writes in the same tick share one
  * system call.
  */
 class NodeSocket implements NetworkSocket {
@@ -113,6 +118,20 @@ class PlaintextSocket extends NodeSocket {
     process.nextTick(this.#deliverHeldChunk);
   }
 
+  /**
+   * Writes directly to the file descriptor if nothing is queued, because Node's stream layer adds about a tenth to the latency of a
+   * small request. The stream sends whatever the kernel does not accept, and reports errors.
+   */
+  override write(chunks: readonly Uint8Array[], onReleased?: () => void): boolean {
+    const socket = this.#socket as SocketWithHandle;
+    const fd = socket.writableLength > 0 || socket.writableEnded ? -1 : (socket._handle?.fd ?? -1);
+    const writtenBytes = fd < 0 ? 0 : (ignoreDiskError(() => writevSync(fd, chunks)) ?? 0);
+    const unwritten = skipBytes(chunks, writtenBytes);
+    if (unwritten.length > 0) return super.write(unwritten, onReleased);
+    onReleased?.();
+    return true;
+  }
+
   override pause(): void {
     this.#isPaused = true;
   }
@@ -137,12 +156,23 @@ class PlaintextSocket extends NodeSocket {
   };
 }
 
+/** Returns the chunks without their first `count` bytes. */
+function skipBytes(chunks: readonly Uint8Array[], count: number): Uint8Array[] {
+  const remaining: Uint8Array[] = [];
+  let start = count;
+  for (const chunk of chunks) {
+    if (start < chunk.length) remaining.push(chunk.subarray(start));
+    start = Math.max(0, start - chunk.length);
+  }
+  return remaining;
+}
+
 /**
  * Moves a connection to a new socket with the `onread` option, which `createServer` does not offer. This uses the
  * undocumented `_handle` property and `handle` option, as Node's own server and cluster modules do.
  */
 function reopenWithReadBuffer(original: Socket, callback: (size: number) => boolean): Socket {
-  const owner = original as Socket & { _handle: unknown };
+  const owner = original as SocketWithHandle;
   const buffer = () => (plaintextSocketCount < LARGE_READ_SOCKETS_MAX ? READ_BUFFER : SMALL_READ_BUFFER);
   const options = { handle: owner._handle, onread: { buffer, callback } };
   owner._handle = null;

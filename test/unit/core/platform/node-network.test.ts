@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { NetworkSocket } from '#core/base/network.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';
@@ -33,7 +34,7 @@ function waitForClose(wire: NetworkSocket): Promise<Error | undefined> {
 }
 
 describe('a loopback connection', () => {
-  it('coalesces writes from the same tick', async () => {
+  it('delivers a write, closes cleanly and ignores later writes', async () => {
     const accepted = acceptOne();
     const listener = await network.listen(0, accepted.resolve);
     const client = await network.connect('127.0.0.1', listener.port);
@@ -43,8 +44,7 @@ describe('a loopback connection', () => {
 
     const received = nextBytes(server);
     expect(client.write([Buffer.from('a'), Buffer.from('b')])).toBe(true);
-    client.write([Buffer.from('c')]);
-    expect(await received).toBe('abc');
+    expect(await received).toBe('ab');
 
     const [serverClosed, clientClosed] = [waitForClose(server), waitForClose(client)];
     client.end();
@@ -53,6 +53,34 @@ describe('a loopback connection', () => {
     client.write([Buffer.from('late')]);
     expect(await waitForClose(client)).toBeUndefined();
     await listener.close();
+  });
+
+  it('keeps the order of writes that overflow the kernel buffer, and releases each only once it is sent', async () => {
+    const { client, server } = await connectPair();
+    const writes = [[3], [1000, 16 << 20, 0, 5], [7, 1]].map((sizes) =>
+      sizes.map((size) => randomBytes(size)),
+    );
+    const expected = Buffer.concat(writes.flat());
+    const received: Buffer[] = [];
+    server.onBytes((chunk) => received.push(Buffer.from(chunk)));
+    let releaseCount = 0;
+    for (const chunks of writes)
+      client.write(chunks, () => {
+        releaseCount++;
+        for (const chunk of chunks) chunk.fill(0);
+      });
+    client.end();
+    await Promise.all([waitForClose(server), waitForClose(client)]);
+    expect(Buffer.concat(received).equals(expected)).toBe(true);
+    expect(releaseCount).toBe(writes.length);
+  });
+
+  it('reports a write to a disconnected peer through onClose', async () => {
+    const { client, server } = await connectPair();
+    server.destroy();
+    // The first write makes the peer reset the connection.
+    for (let i = 0; i < 3; i++) client.write([Buffer.alloc(16 << 20)]);
+    expect(await waitForClose(client)).toMatchObject({ code: expect.stringMatching(/^E(PIPE|CONN)/) });
   });
 
   it('reads at most 64 KiB at a time while many sockets are open', async () => {
