@@ -37,10 +37,10 @@ export function addExamples(command: Command, parentPrefix = ''): void {
 const HELP_ARGUMENTS = new Set(['help', '--help', '-h']);
 
 /**
- * Removes the help flags if the arguments name an unknown command. Otherwise Commander would print the parent's help
- * for `bogus --help` instead of an error.
+ * Prevents Commander from printing the help of a parent command: removes the help flags from `bogus --help`, which then reports
+ * an error, and replaces `help scenario run` with `scenario run --help`.
  */
-export function stripHelpForUnknownCommand(program: Command, args: readonly string[]): readonly string[] {
+export function normalizeHelpArguments(program: Command, args: readonly string[]): readonly string[] {
   let command = program;
   for (const [index, arg] of args.entries()) {
     const isOptionValue = command.options.some(({ long, required }) => required && long === args[index - 1]);
@@ -50,5 +50,5 @@ export function stripHelpForUnknownCommand(program: Command, args: readonly stri
     if (next === undefined) return args.filter((candidate) => !HELP_ARGUMENTS.has(candidate));
     command = next;
   }
-  return args;
+  return args[0] === 'help' ? [...args.slice(1), '--help'] : args;
 }

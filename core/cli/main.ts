@@ -20,7 +20,7 @@ import type { DoctorArguments } from './doctor-command.ts';
 import type { ConfigDoctorArguments } from './doctor-config-command.ts';
 import type { DumpArguments } from './dump-command.ts';
 import type { ExportArguments } from './export-command.ts';
-import { addExamples, stripHelpForUnknownCommand } from './help.ts';
+import { addExamples, normalizeHelpArguments } from './help.ts';
 import type { InspectOptions } from './inspect-command.ts';
 import type { LabArguments } from './lab-command.ts';
 import type { OpenArguments } from './open-command.ts';
@@ -447,5 +447,5 @@ fencepost.hook('preAction', (_, command) => {
   commandName = command.parent === fencepost ? command.name() : `${command.parent?.name()} ${command.name()}`;
 });
 fencepost
-  .parseAsync(stripHelpForUnknownCommand(fencepost, process.argv.slice(2)), { from: 'user' })
+  .parseAsync(normalizeHelpArguments(fencepost, process.argv.slice(2)), { from: 'user' })
   .catch(async (error: unknown) => flushAndExit(await reportError(error)));

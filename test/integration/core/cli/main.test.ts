@@ -39,6 +39,12 @@ describe('--help', () => {
     expect(status).toBe(0);
     for (const command of ['broker', 'lab', 'demo', 'inspect']) expect(out).toContain(command);
   });
+
+  it('prints the help of a nested command', async () => {
+    const { status, out } = await runCli('help', 'scenario', 'run');
+    expect(status).toBe(0);
+    expect(out).toContain('Usage: fencepost scenario run');
+  });
 });
 
 describe('unwritable standard output', { timeout: 60_000 }, () => {
