@@ -71,6 +71,7 @@ type Partitions = readonly SourcePartitionView[];
 export async function collectEvidence(context: Context): Promise<Evidence> {
   const { source, clock, task, cluster, toCommandPath = (path) => path } = context;
   const directory = source.loadDirectory && (await task.race(source.loadDirectory()));
+  await refreshCluster(context);
   const partitions = await listPartitions(context);
   // Taken before the state is read, so that a slow diagnosis does not make transactions appear older.
   const nowMs = context.stoppedAtMs ?? clock.nowMs();
@@ -93,6 +94,14 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
   const isFinal =
     directory.isCleanlyStopped === true || Math.abs(nowMs - observedAtMs) >= DIRECTORY_INACTIVE_AFTER_MS;
   return { ...evidence, origin: isFinal ? 'final-files' : 'changing-files', observedAtMs };
+}
+
+/**
+ * Polls a remote cluster, whose cached state can be a minute old. Skips a failing one, because its poll waits for request
+ * timeouts and its state is reported as out of date.
+ */
+async function refreshCluster({ cluster, task }: Context): Promise<void> {
+  if (cluster?.refresh && !cluster.failure) await task.race(cluster.refresh());
 }
 
 async function listPartitions({ source, task, coverage }: Context): Promise<Partitions> {
@@ -155,15 +164,9 @@ async function readTransactions(context: Context, partitions: Partitions) {
   const blocked = partitions
     .filter((log) => log.isLsoKnown && (countBlocked(log) > 0 || log.openTransactions.length > 0))
     .sort((a, b) => countBlocked(b) - countBlocked(a));
-  const transactions = await coverage.read(COORDINATOR_CHECKS, async () => {
-    if (cluster?.refresh) {
-      // The cached coordinator state can be a minute old. Refresh it if any transaction is open or completing, so
-      // that a transaction that has since ended is not reported as hanging or stuck.
-      if (blocked.length > 0 || (await source.listTransactions(task))?.some((each) => each.isCompleting))
-        await cluster.refresh();
-    }
-    return source.listTransactions(task);
-  });
+  // A poll reads the coordinators before the partitions, so the first one can miss a transaction that it finds open.
+  if (blocked.length > 0) await refreshCluster(context);
+  const transactions = await coverage.read(COORDINATOR_CHECKS, () => source.listTransactions(task));
   if (transactions === null)
     coverage.skip(COORDINATOR_CHECKS, diagnosisMessage('diagnosis.skip.noTransactions'));
   const failure = cluster?.failure;

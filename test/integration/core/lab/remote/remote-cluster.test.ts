@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
@@ -197,6 +197,27 @@ test('rules out no problem on a cluster that is down', async () => {
     diagnose({ source: toLogSource(remote), cluster: remote, clock: harness.clock }),
   );
   expect(new Set(skipped.flatMap(({ codes }) => codes))).toEqual(new Set(FINDING_CODES));
+});
+
+test('diagnoses a transaction that began after the last poll', async () => {
+  const harness = await ReplayHarness.start({ topics: ['t'], partitions: 1 });
+  const producer = await harness.startTransactionalProducer('late');
+  const { remote } = await connectRemote(harness);
+  producer.beginTransaction();
+  await harness.send(producer, 't', 'held');
+  const { findings } = await harness.settle(
+    diagnose({ source: toLogSource(remote), cluster: remote, clock: harness.clock }),
+  );
+  expect(findings.map(({ code }) => code)).toEqual(['lso-blocked']);
+});
+
+test('does not wait for a poll to diagnose a cluster that is known to be failing', async () => {
+  const { harness, remote } = await startWithOpenTransaction();
+  await harness.stop();
+  await harness.settle(remote.refresh());
+  const refresh = vi.spyOn(remote, 'refresh');
+  await harness.settle(diagnose({ source: toLogSource(remote), cluster: remote, clock: harness.clock }));
+  expect(refresh).not.toHaveBeenCalled();
 });
 
 test('changes the cluster only once it is writable', async () => {
