@@ -46,7 +46,9 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await expectNoViolations(page, 'invalid settings');
     await keyboard.press('ControlOrMeta+a');
     await keyboard.type('true\n');
-    await expect(lesson.headline).toContainText('2 records in 2 batches. 1 retry was deduplicated.');
+    await expect(lesson.headline).toContainText(
+      '1 after the lost ACK, 1 after the lost request. 1 retry was deduplicated.',
+    );
     await expectNoViolations(page, 'edited settings');
 
     await activate(ui.button('Open in sandbox'));

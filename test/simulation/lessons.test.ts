@@ -92,6 +92,21 @@ describe('a run with edited settings', () => {
     const sim = await SimLab.start();
     const view = await sim.run('transaction-times-out', KAFKA_4_TV2, { 'transaction.timeout.ms': '60000' });
     expect(view).toMatchObject({ state: 'failed', totals: [{ records: 2, openRecords: 2 }] });
+    expect(view.unawaitedSetting).toBe('transaction.timeout.ms');
+  });
+
+  test('does not blame a long delay if the broker rejects it', async () => {
+    const sim = await SimLab.start();
+    const view = await sim.run('transaction-times-out', KAFKA_4_TV2, { 'transaction.timeout.ms': '1000000' });
+    expect(view).toMatchObject({ state: 'failed', unawaitedSetting: undefined });
+  });
+
+  test.for([
+    ['at-least-once', { retries: '0' }, { lostAckCopies: 1, lostRequestCopies: 0, deduplicated: 0 }],
+    ['order-lost', { 'enable.idempotence': 'true' }, { fiveInFlightOrder: 'B0 B1 B2' }],
+  ] as const)('reports the log contents of %s with %o', async ([scenario, settings, textParams]) => {
+    const sim = await SimLab.start();
+    expect(await sim.run(scenario, KAFKA_4_TV2, settings)).toMatchObject({ state: 'done', textParams });
   });
 
   test('is labelled as emulated even if it ends before its first check', async () => {

@@ -163,6 +163,8 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly failure: string | null;
   /** `failure` in translatable form. Null if there is none, or if the run stopped only because of the user's edited settings. */
   readonly error: LabFailure | null;
+  /** Set if the run stalled while this setting was above `AWAITED_DELAY_MAX_MS`. */
+  readonly unawaitedSetting?: string | undefined;
 };
 
 /** A scenario in the catalogue, with the user's progress. */

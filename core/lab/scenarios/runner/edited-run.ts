@@ -60,11 +60,12 @@ export async function rejectOnStall(
   run: Run,
   windowBus: EventBus,
   prefix: string,
-  settings: LessonSettings,
+  { settings, edits }: { readonly settings: LessonSettings; readonly edits: LessonSettings },
 ): Promise<never> {
   const { bus, clock, processes } = run.lab;
-  const delaysMs = Object.entries(settings)
-    .filter(([key, value]) => key.endsWith('.ms') && Number(value) <= AWAITED_DELAY_MAX_MS)
+  const delays = Object.entries(settings).filter(([key]) => key.endsWith('.ms'));
+  const delaysMs = delays
+    .filter(([, value]) => Number(value) <= AWAITED_DELAY_MAX_MS)
     .map(
       ([key, value]) => Number(value) + (key === 'transaction.timeout.ms' ? TIMEOUT_CHECK_INTERVAL_MS : 0),
     );
@@ -81,7 +82,9 @@ export async function rejectOnStall(
     if (!processes.all().some(({ workspace, state }) => workspace === 'scenario' && state === 'starting'))
       idleMs += POLL_MS;
   }
-  throw new ScenarioFailure('The scenario cannot continue with these settings.');
+  const [unawaited] =
+    delays.find(([key, value]) => key in edits && Number(value) > AWAITED_DELAY_MAX_MS) ?? [];
+  throw new ScenarioFailure('The scenario cannot continue with these settings.', unawaited);
 }
 
 /** Counts the outcomes of the writes to a topic. */
@@ -105,11 +108,10 @@ export function countWrites(events: readonly AnyEvent[], topic: string): TopicTo
     if (type === 'producer.batchCompleted' && data.error !== 'NONE') totals.failed++;
   }
   const markers = stored.filter(({ marker }) => marker !== '');
-  const isOpen = ({ isTransactional, partition, producerId, baseOffset }: Append) =>
-    isTransactional &&
-    !markers.some(
-      (end) => end.partition === partition && end.producerId === producerId && end.baseOffset > baseOffset,
-    );
+  const toKey = ({ partition, producerId }: Append) => `${partition} ${producerId}`;
+  const lastMarkerOffsets = new Map(markers.map((marker) => [toKey(marker), marker.baseOffset]));
+  const isOpen = (append: Append) =>
+    append.isTransactional && append.baseOffset > (lastMarkerOffsets.get(toKey(append)) ?? -1);
   return {
     ...totals,
     records: countRecords(stored),

@@ -52,6 +52,13 @@ export interface ScenarioOutline {
 /** Thrown when an event that a script expects does not occur. Its message is a diagnostic for the command line. */
 export class ScenarioFailure extends Error {
   override readonly name = 'ScenarioFailure';
+  /** See `ScenarioRunView.unawaitedSetting`. */
+  readonly unawaitedSetting: string | undefined;
+
+  constructor(message: string, unawaitedSetting?: string) {
+    super(message);
+    this.unawaitedSetting = unawaitedSetting;
+  }
 }
 
 interface ScenarioRunOptions {
@@ -87,6 +94,7 @@ export class ScenarioRun {
   #endedAtMs: number | null = null;
   #diagnosticMessage: string | null = null;
   #displayedError: LabFailure | null = null;
+  #unawaitedSetting: string | undefined;
   #writeCountsByTopic: readonly TopicTotals[] = [];
 
   constructor(options: ScenarioRunOptions) {
@@ -201,6 +209,7 @@ export class ScenarioRun {
       const { error } = result;
       this.#diagnosticMessage = error instanceof ScenarioFailure ? error.message : String(error);
       this.#displayedError = this.#describeError(error);
+      if (error instanceof ScenarioFailure) this.#unawaitedSetting = error.unawaitedSetting;
     }
     this.#options.onChange();
   }
@@ -243,6 +252,7 @@ export class ScenarioRun {
       positions: [...this.positions],
       failure: this.#diagnosticMessage,
       error: this.#displayedError,
+      unawaitedSetting: this.#unawaitedSetting,
     };
   }
 

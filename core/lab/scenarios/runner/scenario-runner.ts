@@ -246,7 +246,12 @@ export class ScenarioRunner {
       }
       const scriptAndWatchdog = [scenario.run(context)];
       if (context.hasConfigEdits)
-        scriptAndWatchdog.push(rejectOnStall(run, this.#lab.bus, prefix, context.settings));
+        scriptAndWatchdog.push(
+          rejectOnStall(run, this.#lab.bus, prefix, {
+            settings: context.settings,
+            edits: scenarioRun.edits ?? {},
+          }),
+        );
       // A fault or a paused process can block a cancelled scenario indefinitely, so it is not awaited.
       await run.task.race(Promise.race(scriptAndWatchdog));
       if (hasOtherVersion()) {

@@ -80,13 +80,8 @@ function formatObservation(source: LessonSource): Headline {
   };
 }
 
-/** Explains an early end. A run that has an `error` did not wait for anything, and shows that error separately. */
-function formatEarlyEnd({ run, text }: LessonSource): string {
-  const [name] =
-    Object.entries(run.edits ?? {}).find(
-      ([key, value]) => key.endsWith('.ms') && Number(value) > AWAITED_DELAY_MAX_MS,
-    ) ?? [];
-  return name === undefined || run.error !== null
+function formatEarlyEnd({ run: { unawaitedSetting: name }, text }: LessonSource): string {
+  return name === undefined
     ? text.t('lesson.customRun.stopped')
     : text.t('lesson.customRun.delayTooLong', { name, maxMs: AWAITED_DELAY_MAX_MS });
 }

@@ -1,4 +1,4 @@
-import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
+import { formatStoredKeys, listBatchRefs, readStoredRecords } from '../../log-contents.ts';
 import { ORDER_RECORD } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
@@ -31,6 +31,7 @@ async function run(context: ScenarioContext): Promise<void> {
     lostAckProducer: await startComparedProducer(context, 'lostAck', { topicName: 'ack' }),
     lostRequestProducer: await startComparedProducer(context, 'lostRequest', { topicName: 'request' }),
   }));
+  const mark = context.mark();
   const lostAck = await context.step('lostAck', () => {
     loseNextAck(context, lostAckProducer.clientId);
     return sendRecord(context, lostAckProducer, ORDER_RECORD);
@@ -45,6 +46,11 @@ async function run(context: ScenarioContext): Promise<void> {
   context.askQuestion();
   await context.step('retry', () => {
     context.setCorrectAnswer('two');
+    Object.assign(context.textParams, {
+      lostAckCopies: readStoredRecords(context, lostAckProducer.settings.topic).length,
+      lostRequestCopies: readStoredRecords(context, lostRequestProducer.settings.topic).length,
+      deduplicated: context.events(mark).filter(({ type }) => type === 'log.duplicate').length,
+    });
     checkStoredTwice(context, lostAckProducer.settings.topic, lostAck);
     checkStoredOnce(context, lostRequestProducer.settings.topic, lostRequest);
   });

@@ -38,6 +38,9 @@ async function run(context: ScenarioContext): Promise<void> {
   );
   endStepAtRequest(context, 'fail', requests[1], 'five');
   for (const step of ['fail', 'five']) endStepAtRequest(context, step, oneInFlightRequests[1], 'one');
+  const fiveInFlightOrder = formatBatchOrder(context, fiveInFlight.settings.topic);
+  const oneInFlightOrder = formatBatchOrder(context, oneInFlight.settings.topic);
+  Object.assign(context.textParams, { fiveInFlightOrder, oneInFlightOrder });
   context.askQuestion();
   await context.step('five', () => {
     context.setCorrectAnswer('swapped');
@@ -48,14 +51,14 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.check('order', {
       expected: 'B0 B2 B1',
-      observed: formatBatchOrder(context, fiveInFlight.settings.topic),
+      observed: fiveInFlightOrder,
       refs: listBatchRefs(context, fiveInFlight.settings.topic),
     });
   });
   await context.step('one', () => {
     context.check('orderOfOne', {
       expected: 'B0 B1 B2',
-      observed: formatBatchOrder(context, oneInFlight.settings.topic),
+      observed: oneInFlightOrder,
       refs: listBatchRefs(context, oneInFlight.settings.topic),
     });
   });

@@ -14,6 +14,7 @@ const en = {
   result: 'With five requests in flight, B2 is stored before B1.',
   cause:
     'Without sequence numbers, the leader stores batches as they arrive, so B2 can overtake the retry of B1.',
+  observation: 'The log order is {fiveInFlightOrder} with five in flight, and {oneInFlightOrder} with one.',
   keywords: ['ordering', 'reordering', 'out of order', 'in flight', 'max.in.flight.requests.per.connection'],
   panels: { five: { title: 'Five in flight' }, one: { title: 'One in flight' } },
   stepLabels: { start: 'Start producers', fail: 'Fail B1', five: 'Five in flight', one: 'One in flight' },
@@ -54,6 +55,7 @@ const ko: typeof en = {
     '멱등성을 끄고 배치 B0, B1, B2를 보내며, B1은 NOT_ENOUGH_REPLICAS로 한 번 실패합니다. 동시 요청(in-flight) 수를 5와 1로 두고 각각 실행합니다.',
   result: '동시 요청이 5개면 B2가 B1보다 먼저 저장됩니다.',
   cause: '시퀀스 번호가 없으면 리더는 도착한 순서대로 저장하므로 B2가 재전송된 B1을 앞지를 수 있습니다.',
+  observation: '로그의 배치 순서는 동시 요청이 5개면 {fiveInFlightOrder}, 1개면 {oneInFlightOrder}입니다.',
   keywords: ['순서 역전', '순서 뒤바뀜', '순서 보장', '동시 요청', '인플라이트'],
   panels: { five: { title: '동시 요청 5개' }, one: { title: '동시 요청 1개' } },
   stepLabels: { start: '프로듀서 시작', fail: 'B1 실패', five: '동시 요청 5개', one: '동시 요청 1개' },

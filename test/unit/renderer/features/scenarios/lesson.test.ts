@@ -1,13 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { Task } from '#core/base/task.ts';
-import { describeFailure } from '#core/lab/describe-failure.ts';
 import { CATALOGUE, COURSE_TEXT } from '#core/lab/scenarios/catalogue.ts';
 import { atLeastOnce as scenario } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
 import { KAFKA_4_TV2 as variant } from '#core/lab/scenarios/runner/scenario.ts';
 import { ScenarioRun } from '#core/lab/scenarios/runner/scenario-run.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioResult, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
-import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { rateMatch } from '../../../../../renderer/features/scenarios/course-search.ts';
 import { formatHeadline } from '../../../../../renderer/features/scenarios/lesson/lesson-headline.ts';
 import {
@@ -19,7 +17,8 @@ import {
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
 import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
-const messages = scenario.text.en;
+/** Omits the scenario's own headline for edited runs, so that the default one is tested. */
+const { observation: _, ...messages } = scenario.text.en;
 
 /** Returns a run of two steps with a question between them, whose only check has the given result. */
 async function createRun(
@@ -121,16 +120,10 @@ describe('lesson headlines', () => {
   });
 
   test.each([
-    [{ 'transaction.timeout.ms': '60000' }, null, /transaction\.timeout\.ms is above 15,000 ms/],
-    [
-      { 'transaction.timeout.ms': '1000000' },
-      'INVALID_TRANSACTION_TIMEOUT',
-      /^The scenario could not continue/,
-    ],
-    [{ 'linger.ms': '15000', 'batch.size': '60000' }, null, /^The scenario could not continue/],
-  ] as const)('explain why a run with the edits %j ended early', async (edits, code, expected) => {
-    const error = code && describeFailure(new KafkaError(code));
-    const run = { ...(await createRun('passed', edits)), state: 'failed', error } as const;
+    ['transaction.timeout.ms', /transaction\.timeout\.ms is above 15,000 ms/],
+    [undefined, /^The scenario could not continue/],
+  ])('explain an early end with the unawaited setting %s', async (unawaitedSetting, expected) => {
+    const run = { ...(await createRun('passed', { acks: '1' })), state: 'failed', unawaitedSetting } as const;
     const source = { run, messages, text: createTranslator(() => 'en') };
     expect(formatHeadline(source, { kind: 'result', step: undefined }).detail).toMatch(expected);
   });
