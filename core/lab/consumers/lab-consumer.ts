@@ -75,7 +75,7 @@ export class LabConsumer {
       if (type === 'broker.fencingChanged' && listPausedBrokers(options.cluster).length > 0) {
         // Leadership has moved, and a request to the paused broker would block until request.timeout.ms.
         void this.#disconnect();
-        for (const watched of this.#partitions.values()) this.#enqueue(watched);
+        this.#enqueueAll();
       }
       if (
         type !== 'log.appended' &&
@@ -156,6 +156,10 @@ export class LabConsumer {
     void Promise.resolve().then(() => this.#readPending());
   }
 
+  #enqueueAll(): void {
+    for (const progress of this.#partitions.values()) this.#enqueue(progress);
+  }
+
   async #readPending(): Promise<void> {
     // A Set iterator also visits the entries that are added during the loop.
     for (const progress of this.#pending) {
@@ -197,7 +201,7 @@ export class LabConsumer {
     this.#publish(progress);
     this.#cancelRetry ??= this.#options.platform.clock.schedule(RETRY_MS, () => {
       this.#cancelRetry = undefined;
-      for (const watched of this.#partitions.values()) this.#enqueue(watched);
+      this.#enqueueAll();
     });
   }
 

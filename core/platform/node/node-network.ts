@@ -174,7 +174,7 @@ function skipBytes(chunks: readonly Uint8Array[], count: number): Uint8Array[] {
 function reopenWithReadBuffer(original: Socket, callback: (size: number) => boolean): Socket {
   const owner = original as SocketWithHandle;
   const buffer = () => (plaintextSocketCount < LARGE_READ_SOCKETS_MAX ? READ_BUFFER : SMALL_READ_BUFFER);
-  const options = { handle: owner._handle, onread: { buffer, callback } };
+  const options = { handle: owner._handle as unknown, onread: { buffer, callback } };
   owner._handle = null;
   original.destroy();
   return new Socket(options as SocketConstructorOpts);
