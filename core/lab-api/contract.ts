@@ -209,10 +209,10 @@ export const labContract = {
   'remote.select': command(object({ isSelected: boolean() })).returns<null>(),
   /**
    * Enables or disables writes to the remote cluster. The user must confirm enabling. Disabling kills the lab's processes on
-   * that cluster and deletes the demo's topic.
+   * that cluster and deletes the demo's topic. Cancelling skips the rest of that cleanup, and the call still succeeds.
    */
   'remote.setWritable': command(object({ isWritable: boolean() })).returns<null>(),
-  /** Disables writing and closes the connection, if there is one. */
+  /** Disables writing as `remote.setWritable` does, and closes the connection, if there is one. */
   'remote.disconnect': command(noInput).returns<null>(),
 
   /** Returns the saved connections, most recently used first. */

@@ -125,32 +125,34 @@ test('discards the diagnosis when an outage begins or ends', { tag: '@long' }, a
   expect(await page.getByText('Cannot connect to any broker').count()).toBe(0);
 });
 
-test('shows progress while a cluster does not respond, and names the demo topic that remains', {
-  tag: '@long',
-}, async ({ page, lab, cluster }) => {
-  const ui = new LabPage(page);
-  const sources = new SourceMenu(page);
-  await ui.open(lab.url);
-  await sources.connect(cluster.bootstrap);
-  await ui.area('Lab').click();
-  await ui.button('Enable writing…').click();
-  await ui.button('Enable writing').click();
-  await ui.step('Start producer A').click();
-  await expect(ui.step('Pause A')).toBeEnabled();
-  await cluster.control('pause 1', 'pause 2', 'pause 3');
-  await ui.area('Doctor').click();
-  await expect(page.getByRole('status').filter({ hasText: 'State diagnosis' })).toBeVisible();
-  await ui.area('Lab').click();
+for (const ending of ['the user skips it', 'the cluster goes down'])
+  test(`shows the cleanup of an unresponsive cluster until ${ending}, and names what remains`, {
+    tag: '@long',
+  }, async ({ page, lab, cluster }) => {
+    const ui = new LabPage(page);
+    const sources = new SourceMenu(page);
+    await ui.open(lab.url);
+    await sources.connect(cluster.bootstrap);
+    await ui.area('Lab').click();
+    await ui.button('Enable writing…').click();
+    await ui.button('Enable writing').click();
+    await ui.step('Start producer A').click();
+    await expect(ui.step('Pause A')).toBeEnabled();
+    await cluster.control('pause 1', 'pause 2', 'pause 3');
+    await ui.area('Doctor').click();
+    await expect(page.getByRole('status').filter({ hasText: 'State diagnosis' })).toBeVisible();
+    await ui.area('Lab').click();
 
-  await sources.choose(/^Disconnect/);
+    await sources.choose(/^Disconnect/);
 
-  await expect(page.getByRole('main')).toContainText('Cleaning up the remote cluster');
-  await expect(ui.step('Pause A')).toBeHidden();
-  expect(await page.getByText('is read-only').count()).toBe(0);
-  await cluster.control('kill 1', 'kill 2', 'kill 3');
-  await expect(sources.selected('This lab')).toBeVisible();
-  const notice = page.getByRole('alert').filter({ hasText: cluster.bootstrap });
-  await expect(notice).toContainText(/demo-orders.*demo-order-service/);
-  await notice.getByRole('button', { name: 'Close' }).click();
-  await expect(notice).toBeHidden();
-});
+    await expect(page.getByRole('main')).toContainText('Cleaning up the remote cluster');
+    await expect(ui.step('Pause A')).toBeHidden();
+    expect(await page.getByText('is read-only').count()).toBe(0);
+    if (ending === 'the user skips it') await ui.button('Skip cleanup').click();
+    else await cluster.control('kill 1', 'kill 2', 'kill 3');
+    await expect(sources.selected('This lab')).toBeVisible();
+    const notice = page.getByRole('alert').filter({ hasText: cluster.bootstrap });
+    await expect(notice).toContainText(/demo-orders.*demo-order-service/);
+    await notice.getByRole('button', { name: 'Close' }).click();
+    await expect(notice).toBeHidden();
+  });

@@ -59,6 +59,9 @@ export type RemoteView = {
   readonly failure: LabFailure | null;
 };
 
+/** The longest time that the cleanup of a remote cluster may take. The next run of the demo deletes any remaining data. */
+export const REMOTE_CLEANUP_TIMEOUT_MS = 15_000;
+
 /** The lab's data that an unfinished cleanup left on a remote cluster, according to the cluster's last known state. */
 export type RemoteLeftoversView = {
   readonly bootstrap: string;

@@ -15,7 +15,7 @@ export function createRemoteCalls({ remote, platform: { disk } }: Lab): Namespac
       await remote.connect(await loadConnectionSettings(disk, properties, directory), control?.signal);
     },
     'remote.select': ({ isSelected }) => remote.select(isSelected),
-    'remote.setWritable': ({ isWritable }) => remote.setWritable(isWritable),
-    'remote.disconnect': () => remote.disconnect(),
+    'remote.setWritable': ({ isWritable }, control) => remote.setWritable(isWritable, control?.signal),
+    'remote.disconnect': (_, control) => remote.disconnect(control?.signal),
   };
 }

@@ -1,15 +1,16 @@
 import { SerialQueue } from '#core/base/serial-queue.ts';
-import { Task, withEitherSignal } from '#core/base/task.ts';
+import { onAbort, Task, withEitherSignal } from '#core/base/task.ts';
 import { type ConnectionSettings, getSecurityProtocol } from '#core/client/security/connection-settings.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { RemoteLeftoversView, RemoteView } from '#core/lab-api/views/lab-views.ts';
+import {
+  REMOTE_CLEANUP_TIMEOUT_MS,
+  type RemoteLeftoversView,
+  type RemoteView,
+} from '#core/lab-api/views/lab-views.ts';
 import { RemoteCluster } from '../cluster/remote/remote-cluster.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-
-/** The longest time that cleanup may delay disconnecting, as stated in `source.cleanup.body`. The next run of the demo deletes any remaining data. */
-const CLEANUP_TIMEOUT_MS = 15_000;
 
 /** The parts of `Lab` that `RemoteConnection` uses. */
 interface ConnectedLab extends Pick<LabContext, 'platform' | 'bus' | 'processes' | 'workspaces'> {
@@ -87,21 +88,25 @@ export class RemoteConnection<Lab extends ConnectedLab> {
     shown.bus.publish('remote.changed', {});
   }
 
-  /** Enables writing, or ends the lab's clients and disables it. @throws {LabError} NOT_CONNECTED */
-  setWritable(isWritable: boolean): Promise<void> {
+  /**
+   * Enables writing, or ends the lab's clients, cleans up and disables it.
+   * @param skipCleanup Ends the cleanup early. See `leftovers`.
+   * @throws {LabError} NOT_CONNECTED
+   */
+  setWritable(isWritable: boolean, skipCleanup?: AbortSignal): Promise<void> {
     return this.#queue.enqueue(async () => {
       const { cluster } = this.#requireCurrent();
       if (isWritable) this.#leftovers = null;
-      else await this.#stopWriting();
+      else await this.#stopWriting(skipCleanup);
       this.#isWritable = isWritable;
       cluster.setWritable(isWritable);
       this.selected.bus.publish('remote.changed', {});
     });
   }
 
-  /** Closes the connection, if there is one, and selects the local lab. */
-  disconnect(): Promise<void> {
-    return this.#queue.enqueue(() => this.#replace(undefined));
+  /** Closes the connection, if there is one, and selects the local lab. It first disables writing as `setWritable` does. */
+  disconnect(skipCleanup?: AbortSignal): Promise<void> {
+    return this.#queue.enqueue(() => this.#replace(undefined, skipCleanup));
   }
 
   /** Disconnects and cancels any attempt to connect. */
@@ -110,10 +115,13 @@ export class RemoteConnection<Lab extends ConnectedLab> {
     return this.disconnect();
   }
 
-  async #replace(next: { readonly lab: Lab; readonly cluster: RemoteCluster } | undefined): Promise<void> {
+  async #replace(
+    next: { readonly lab: Lab; readonly cluster: RemoteCluster } | undefined,
+    skipCleanup?: AbortSignal,
+  ): Promise<void> {
     const previous = this.#current;
     if (previous === next) return;
-    await this.#stopWriting();
+    await this.#stopWriting(skipCleanup);
     const shown = this.selected;
     this.#current = next;
     this.#isSelected = next !== undefined;
@@ -121,14 +129,14 @@ export class RemoteConnection<Lab extends ConnectedLab> {
     await previous?.lab.stop();
   }
 
-  async #stopWriting(): Promise<void> {
+  async #stopWriting(skipCleanup: AbortSignal | undefined): Promise<void> {
     if (!this.#isWritable) return;
     const { lab, cluster } = this.#requireCurrent();
     // Reject new commands from now on. The cluster connection itself stays writable until the cleanup ends.
     this.#isWritable = false;
     await Promise.all([lab.processes.clear('sandbox'), lab.processes.clear('demo')]);
     try {
-      await cleanUp(lab, cluster);
+      await cleanUp(lab, cluster, skipCleanup);
     } catch {
       this.#leftovers = findLeftovers(lab, cluster);
     }
@@ -140,17 +148,19 @@ export class RemoteConnection<Lab extends ConnectedLab> {
   }
 }
 
-/** Removes the demo's data and aborts the lab's transactions. @throws If that fails or times out, or once the cluster is down. */
+/** Removes the demo's data and aborts the lab's transactions. @throws If that fails, times out or is skipped, or once the cluster is down. */
 async function cleanUp(
   { platform: { clock }, bus, demo, workspaces }: ConnectedLab,
   cluster: RemoteCluster,
+  skip: AbortSignal | undefined,
 ): Promise<void> {
   const abort = new AbortController();
   const task = new Task({ clock, signal: abort.signal });
   const abortIfDown = (): void => {
     if (cluster.isDown) abort.abort();
   };
-  const cancelTimeout = clock.schedule(CLEANUP_TIMEOUT_MS, () => abort.abort());
+  const cancelTimeout = clock.schedule(REMOTE_CLEANUP_TIMEOUT_MS, () => abort.abort());
+  const removeSkipListener = onAbort(skip, () => abort.abort());
   const unsubscribe = bus.subscribe(abortIfDown);
   abortIfDown();
   try {
@@ -158,6 +168,7 @@ async function cleanUp(
     await task.race(workspaces.leave());
   } finally {
     cancelTimeout();
+    removeSkipListener();
     unsubscribe();
   }
 }

@@ -38,7 +38,8 @@ export const sourcesEn = {
   'source.cleaningUp': 'Cleaning up…',
   'source.cleanup.title': 'Cleaning up the remote cluster',
   'source.cleanup.body':
-    'Fencepost stops its clients, aborts their open transactions and deletes the demo topic. If a broker does not respond, it gives up after 15 seconds and lists what remains.',
+    'Fencepost stops its clients, aborts their open transactions and deletes the demo topic. If a broker does not respond, it stops after {seconds} seconds and lists what remains.',
+  'source.cleanup.skip': 'Skip cleanup',
   'source.stale': 'refresh failed',
   'source.asOf': 'data as of {time}',
   'source.asOf.hint':

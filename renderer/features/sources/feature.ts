@@ -1,3 +1,4 @@
+import { REMOTE_CLEANUP_TIMEOUT_MS } from '#core/lab-api/views/lab-views.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import EmptyState from '../../ui/EmptyState.svelte';
 import DropTarget from './DropTarget.svelte';
@@ -10,7 +11,11 @@ export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
   return {
     screenOverride: () =>
       source.isCleaningUp
-        ? withProps(EmptyState, { title: t('source.cleanup.title'), text: t('source.cleanup.body') })
+        ? withProps(EmptyState, {
+            title: t('source.cleanup.title'),
+            text: t('source.cleanup.body', { seconds: REMOTE_CLEANUP_TIMEOUT_MS / 1000 }),
+            action: { label: t('source.cleanup.skip'), onSelect: () => source.skipCleanup() },
+          })
         : undefined,
     overlays: [DropTarget, OpenDialog],
     views: [

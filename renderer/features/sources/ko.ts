@@ -40,7 +40,8 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.cleaningUp': '정리하는 중…',
   'source.cleanup.title': '원격 클러스터를 정리하고 있습니다',
   'source.cleanup.body':
-    '실습 클라이언트를 종료하고, 열려 있는 트랜잭션을 중단하고, 데모 토픽을 삭제합니다. 브로커가 응답하지 않으면 15초 뒤에 멈추고 남은 항목을 알려 드립니다.',
+    '실습 클라이언트를 종료하고, 열려 있는 트랜잭션을 중단하고, 데모 토픽을 삭제합니다. 브로커가 응답하지 않으면 {seconds}초 뒤에 멈추고 남은 항목을 알려 드립니다.',
+  'source.cleanup.skip': '정리 건너뛰기',
   'source.stale': '갱신 실패',
   'source.asOf': '{time} 기준',
   'source.asOf.hint':

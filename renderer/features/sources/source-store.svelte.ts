@@ -1,3 +1,4 @@
+import type { TaskControl } from '#core/base/task.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
@@ -21,8 +22,8 @@ export class SourceStore {
   readonly time: LiveView<number | null>;
   /** Called when another source is selected. Switching between clusters reloads the page instead. */
   onChange: () => void = () => undefined;
-  /** True while the lab stops its processes and deletes the demo topic on the remote cluster. */
-  isCleaningUp = $state(false);
+  /** Set while the lab stops its processes and deletes the demo topic on the remote cluster. */
+  #cleanup: AbortController | undefined = $state.raw();
   #id: string | undefined = $state();
   /** The end of the run whose temporary cluster is selected, or null for any other source. */
   #runEndedAtMs: number | null = $state(null);
@@ -127,16 +128,28 @@ export class SourceStore {
   }
 
   disableWriting(): Promise<void> {
-    return this.#cleanUp(() => this.#session.call('remote.setWritable', { isWritable: false }));
+    return this.#cleanUp((control) =>
+      this.#session.call('remote.setWritable', { isWritable: false }, control),
+    );
   }
 
   disconnect(): Promise<void> {
-    return this.#cleanUp(() => this.#session.call('remote.disconnect', null));
+    return this.#cleanUp((control) => this.#session.call('remote.disconnect', null, control));
   }
 
-  #cleanUp(call: () => Promise<null>): Promise<void> {
-    this.isCleaningUp = this.#session.lab?.remote?.isWritable === true;
-    return this.#session.switchCluster(call).finally(() => (this.isCleaningUp = false));
+  get isCleaningUp(): boolean {
+    return this.#cleanup !== undefined;
+  }
+
+  /** Stops waiting for the cleanup. The lab then lists what remains on the cluster. */
+  skipCleanup(): void {
+    this.#cleanup?.abort();
+  }
+
+  #cleanUp(call: (control: TaskControl) => Promise<null>): Promise<void> {
+    if (this.#session.lab?.remote?.isWritable) this.#cleanup ??= new AbortController();
+    const signal = this.#cleanup?.signal;
+    return this.#session.switchCluster(() => call({ signal })).finally(() => (this.#cleanup = undefined));
   }
 
   async close(id: string): Promise<void> {

@@ -122,6 +122,17 @@ test('starts no cleanup on a cluster that is down, and deletes the remaining dem
   expect(server.lab.topicNames()).toEqual(['mine', 'theirs']);
 });
 
+test('reports what remains when the cleanup is cancelled', async () => {
+  const { lab, calls } = await startRemoteLab();
+  await lab.remote.setWritable(true);
+  const { topic } = (await lab.demo.describe()).values;
+
+  await calls['remote.disconnect'](null, { signal: AbortSignal.abort() });
+
+  expect(lab.remote.view()).toBeNull();
+  expect(lab.remote.leftovers?.demoTopics).toEqual([topic]);
+});
+
 test('lets a consumer read a foreign topic, but not an internal one', async () => {
   const { lab, calls } = await startRemoteLab();
   await lab.remote.setWritable(true);
