@@ -200,6 +200,9 @@ export class Connection implements BufferHolder {
       else {
         this.#releaseReservation();
         this.#applyAction(action);
+        // Otherwise a client that pipelines large fetches would delay all other connections.
+        if (this.#requestQueue.length > 0 && this.#memory.isTickExhausted)
+          this.#awaitAction(this.#memory.nextTick().then(() => ({ kind: 'noResponse' })));
       }
     }
     this.#isProcessingQueue = false;

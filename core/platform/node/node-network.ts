@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { writevSync } from 'node:fs';
 import { connect, createServer, type Server, Socket, type SocketConstructorOpts } from 'node:net';
-import { ignoreDiskError } from '#core/base/disk-error.ts';
 import type { ConnectOptions, Listener, Network, NetworkSocket } from '#core/base/network.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -125,8 +124,7 @@ class PlaintextSocket extends NodeSocket {
   override write(chunks: readonly Uint8Array[], onReleased?: () => void): boolean {
     const socket = this.#socket as SocketWithHandle;
     const fd = socket.writableLength > 0 || socket.writableEnded ? -1 : (socket._handle?.fd ?? -1);
-    const writtenBytes = fd < 0 ? 0 : (ignoreDiskError(() => writevSync(fd, chunks)) ?? 0);
-    const unwritten = skipBytes(chunks, writtenBytes);
+    const unwritten = skipBytes(chunks, fd < 0 ? 0 : tryWrite(fd, chunks));
     if (unwritten.length > 0) return super.write(unwritten, onReleased);
     onReleased?.();
     return true;
@@ -154,6 +152,15 @@ class PlaintextSocket extends NodeSocket {
     this.#heldChunk = undefined;
     if (this.#receive(chunk)) this.#socket.resume();
   };
+}
+
+/** Returns the number of bytes written to a non-blocking socket, which is 0 if its buffer is full or the connection has failed. */
+function tryWrite(fd: number, chunks: readonly Uint8Array[]): number {
+  try {
+    return writevSync(fd, chunks);
+  } catch {
+    return 0;
+  }
 }
 
 /** Returns the chunks without their first `count` bytes. */

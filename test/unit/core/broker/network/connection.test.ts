@@ -29,6 +29,7 @@ async function openConnection(handle: (body: string) => ResponseAction | Promise
     events.push('reason' in data ? `${type}: ${data.reason}` : type);
   });
   const handled: string[] = [];
+  const memory = new MemoryPool(clock, MAX);
   let connection: Connection | undefined;
   const listener = await network.listen(0, (wire: NetworkSocket) => {
     connection = new Connection(clock, bus, {
@@ -36,7 +37,7 @@ async function openConnection(handle: (body: string) => ResponseAction | Promise
       socket: wire,
       advertised: { host: '127.0.0.1', port: 9092 },
       maxRequestBytes: MAX,
-      memory: new MemoryPool(clock, MAX),
+      memory,
       handle: (bytes) => {
         handled.push(bytes.toString());
         return handle(bytes.toString());
@@ -52,6 +53,7 @@ async function openConnection(handle: (body: string) => ResponseAction | Promise
     client,
     events,
     handled,
+    memory,
     connection: connection as unknown as Connection,
     text: () => Buffer.concat(received).toString(),
     receivedBytes: () => received.reduce((sum, chunk) => sum + chunk.length, 0),
@@ -59,6 +61,18 @@ async function openConnection(handle: (body: string) => ResponseAction | Promise
 }
 
 describe('broker connection', () => {
+  test('lets other work run between pipelined requests that read many bytes', async () => {
+    const { clock, client, handled, memory, text } = await openConnection((body) => {
+      memory.countTransient(16 << 20);
+      clock.schedule(0, () => handled.push('other work'));
+      return send(body);
+    });
+    client.write([Buffer.concat(['1', '2'].map(encodeFrame))]);
+    await clock.advance(0);
+    expect(handled).toEqual(['1', 'other work', '2', 'other work']);
+    expect(text()).toBe('12');
+  });
+
   test('handles one request at a time and responds in order (INV-11)', async () => {
     const finish: ((outcome: ResponseAction) => void)[] = [];
     const { clock, client, handled, text } = await openConnection(
