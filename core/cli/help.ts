@@ -42,6 +42,7 @@ const HELP_ARGUMENTS = new Set(['help', '--help', '-h']);
  */
 export function normalizeHelpArguments(program: Command, args: readonly string[]): readonly string[] {
   let command = program;
+  const names: string[] = [];
   for (const [index, arg] of args.entries()) {
     const isOptionValue = command.options.some(({ long, required }) => required && long === args[index - 1]);
     if (isOptionValue || arg.startsWith('-') || HELP_ARGUMENTS.has(arg)) continue;
@@ -49,6 +50,7 @@ export function normalizeHelpArguments(program: Command, args: readonly string[]
     const next = command.commands.find((candidate) => candidate.name() === arg);
     if (next === undefined) return args.filter((candidate) => !HELP_ARGUMENTS.has(candidate));
     command = next;
+    names.push(arg);
   }
-  return args[0] === 'help' ? [...args.slice(1), '--help'] : args;
+  return args[0] === 'help' ? [...names, '--help'] : args;
 }

@@ -40,10 +40,13 @@ describe('--help', () => {
     for (const command of ['broker', 'lab', 'demo', 'inspect']) expect(out).toContain(command);
   });
 
-  it('prints the help of a nested command', async () => {
-    const { status, out } = await runCli('help', 'scenario', 'run');
+  it.each([
+    ['scenario run', []],
+    ['doctor', ['--data']],
+  ])('prints the help of %s', async (command, options) => {
+    const { status, out } = await runCli('help', ...command.split(' '), ...options);
     expect(status).toBe(0);
-    expect(out).toContain('Usage: fencepost scenario run');
+    expect(out).toContain(`Usage: fencepost ${command}`);
   });
 });
 
