@@ -103,6 +103,8 @@ describe('a run with edited settings', () => {
 
   test.for([
     ['at-least-once', { retries: '0' }, { lostAckCopies: 1, lostRequestCopies: 0, deduplicated: 0 }],
+    ['at-most-once', { retries: '3' }, { keysWithAcks: 'm1 m2 m3', keysWithoutAcks: 'm1 m3' }],
+    ['order-kept', { 'enable.idempotence': 'false' }, { order: 'B0 B2 B1' }],
     ['order-lost', { 'enable.idempotence': 'true' }, { fiveInFlightOrder: 'B0 B1 B2' }],
   ] as const)('reports the log contents of %s with %o', async ([scenario, settings, textParams]) => {
     const sim = await SimLab.start();

@@ -61,6 +61,8 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('last', async () => {
     await sendFromBoth('m3');
     context.setCorrectAnswer('ac');
+    context.textParams['keysWithAcks'] = formatStoredKeys(context, noRetries.settings.topic);
+    context.textParams['keysWithoutAcks'] = formatStoredKeys(context, noAcks.settings.topic);
     checkLoss(context, mark, noRetries, '');
     checkLoss(context, mark, noAcks, 'NoAcks');
   });

@@ -49,9 +49,11 @@ async function run(context: ScenarioContext): Promise<void> {
     });
   });
   await context.step('disk', () => {
+    const order = formatBatchOrder(context, topic);
+    context.textParams['order'] = order;
     context.check('order', {
       expected: 'B0 B1 B2',
-      observed: formatBatchOrder(context, topic),
+      observed: order,
       refs: listBatchRefs(context, topic),
     });
     context.check('offsets', {

@@ -14,6 +14,7 @@ const en = {
     'An idempotent producer sends batches B0 (records 0–10), B1 (11–20) and B2 (21–30) without waiting for ACKs. B1 fails once with NOT_ENOUGH_REPLICAS.',
   result: 'B1 fails once, but the order in the log is still B0, B1, B2.',
   cause: 'With idempotence, the leader rejects any batch after a sequence gap, so B2 cannot overtake B1.',
+  observation: 'The log order is {order}.',
   keywords: ['ordering', 'in flight', 'OutOfOrderSequenceException', 'idempotence', 'retry'],
   stepLabels: {
     start: 'Start producer',
@@ -65,6 +66,7 @@ const ko: typeof en = {
     '멱등성 프로듀서가 배치 B0(레코드 0~10), B1(11~20), B2(21~30)를 ACK를 기다리지 않고 보냅니다. B1은 NOT_ENOUGH_REPLICAS로 한 번 실패합니다.',
   result: 'B1이 한 번 실패해도 로그의 순서는 B0, B1, B2입니다.',
   cause: '멱등성을 켜면 시퀀스 번호가 이어지지 않는 배치는 거부되므로 B2가 B1을 앞지를 수 없습니다.',
+  observation: '로그의 배치 순서는 {order}입니다.',
   keywords: ['순서 보장', '전송 순서', '동시 요청', '인플라이트', '멱등성', '재전송'],
   stepLabels: { start: '프로듀서 시작', first: 'B0 저장', fail: 'B1 실패', send: 'B2 도착', disk: '재전송' },
   steps: {
