@@ -52,6 +52,12 @@
         !(layout.isNarrow || layout.isPresenting || labWindow.isScreenWide || whyUnavailable)),
   );
 
+  let main: HTMLElement;
+
+  // The cleanup screen removes the control that started it, which had the focus.
+  $effect(() => {
+    if (source.isCleaningUp) main.focus();
+  });
   $effect(() => labWindow.ticker.start());
   $effect(() => labWindow.saveView());
   $effect.pre(() => labWindow.followLessonSource());
@@ -95,7 +101,7 @@
 >
   <header class="title" data-region><TitleBar /></header>
   <NavigationRail {features} />
-  <main data-region tabindex="-1">
+  <main bind:this={main} data-region tabindex="-1">
     <div class="workspace">
       {#if source.isLive}
         <FaultBanner />

@@ -231,13 +231,15 @@ export class Workspaces {
   /**
    * Removes a workspace's processes, aborts its open transactions, and deletes its topics, transactional IDs and groups.
    * A resource that cannot be deleted yet, such as a group with members, stays claimed until the next call.
+   * @param signal Once it is aborted, the call rejects instead of starting another change.
    */
-  async clear(workspace: Workspace): Promise<void> {
-    await this.#deleteTopics(workspace);
+  async clear(workspace: Workspace, signal?: AbortSignal): Promise<void> {
+    await this.#deleteTopics(workspace, signal);
     const claims = this.#claims.filter((claim) => claim.workspace === workspace);
     if (claims.length === 0) return;
     const { metadata, admin } = this.#options.cluster;
-    await this.#releaseTransactionalIds(claims);
+    await this.#releaseTransactionalIds(claims, signal);
+    signal?.throwIfAborted();
     await admin.deleteGroups(claims.filter(({ kind }) => kind === 'groupId').map(({ id }) => id));
     const remaining = {
       groupId: await admin.listGroups(),
@@ -253,34 +255,40 @@ export class Workspaces {
   }
 
   /** Removes a workspace's processes and deletes its topics. */
-  async #deleteTopics(workspace: Workspace): Promise<void> {
+  async #deleteTopics(workspace: Workspace, signal: AbortSignal | undefined): Promise<void> {
     const { cluster, processes } = this.#options;
+    signal?.throwIfAborted();
     await processes.clear(workspace);
     this.#release(
       this.#claims.filter((claim) => claim.workspace === workspace && this.#hasExternalRecords(claim)),
     );
     if (!this.#claims.some((claim) => claim.workspace === workspace)) return;
     await cluster.refresh?.();
+    signal?.throwIfAborted();
     const topics = cluster.metadata
       .topics()
       .filter(({ id }) => this.#findClaim('topicId', id)?.workspace === workspace);
     await cluster.admin.deleteTopics(topics.map(({ name }) => name));
   }
 
-  /** Clears every workspace except the sandbox. */
-  async clearTemporary(): Promise<void> {
-    for (const workspace of TEMPORARY_WORKSPACES) await this.clear(workspace);
+  /** Clears every workspace except the sandbox. See `clear`. */
+  async clearTemporary(signal?: AbortSignal): Promise<void> {
+    for (const workspace of TEMPORARY_WORKSPACES) await this.clear(workspace, signal);
   }
 
   /** Clears the temporary workspaces and aborts the sandbox's open transactions. Its topics and groups remain. */
-  async leave(): Promise<void> {
-    await this.clearTemporary();
-    await this.#releaseTransactionalIds(this.#claims);
+  async leave(signal: AbortSignal): Promise<void> {
+    await this.clearTemporary(signal);
+    await this.#releaseTransactionalIds(this.#claims, signal);
   }
 
-  async #releaseTransactionalIds(claims: readonly OwnershipClaim[]): Promise<void> {
+  async #releaseTransactionalIds(
+    claims: readonly OwnershipClaim[],
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
     const { cluster } = this.#options;
     await cluster.refresh?.();
+    signal?.throwIfAborted();
     const owned = claims.filter(
       ({ kind, id }) => kind === 'transactionalId' && (!this.isShared || this.#ownsCurrentEpoch(id)),
     );

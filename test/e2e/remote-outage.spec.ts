@@ -146,6 +146,7 @@ for (const ending of ['the user skips it', 'the cluster goes down'])
     await sources.choose(/^Disconnect/);
 
     await expect(page.getByRole('main')).toContainText('Cleaning up the remote cluster');
+    await expect(page.getByRole('main')).toBeFocused();
     await expect(ui.step('Pause A')).toBeHidden();
     expect(await page.getByText('is read-only').count()).toBe(0);
     if (ending === 'the user skips it') await ui.button('Skip cleanup').click();

@@ -165,7 +165,7 @@ async function cleanUp(
   abortIfDown();
   try {
     await task.race(demo.stop());
-    await task.race(workspaces.leave());
+    await task.race(workspaces.leave(abort.signal));
   } finally {
     cancelTimeout();
     removeSkipListener();

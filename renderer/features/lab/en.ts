@@ -137,7 +137,7 @@ export const labEn = {
   'writes.reset.clients':
     'The lab’s client processes connected to the remote cluster, and the consumer groups that they created',
   'remoteLab.stale': 'The last refresh of the cluster was incomplete. Some values may be out of date.',
-  'remoteLab.leftovers': 'The lab could not finish cleaning up {bootstrap}',
+  'remoteLab.leftovers': 'The cleanup of {bootstrap} is incomplete',
   'remoteLab.leftovers.body':
     '{topicCount, plural, =0 {} other {The demo topic {topics} remains on that cluster until you delete it or run the demo there again. }}{idCount, plural, =0 {} one {The transaction of {ids} stays open until it times out.} other {The transactions of {ids} stay open until they time out.}}',
   'remoteLab.noControl': 'The lab cannot stop the brokers of a remote cluster.',

@@ -133,7 +133,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'writes.reset.topics': 'Fencepost가 {bootstrap}에 만든 토픽(다른 토픽과 내장 브로커는 그대로 유지)',
   'writes.reset.clients': '원격 클러스터에 연결한 실습 클라이언트와 그 클라이언트가 만든 컨슈머 그룹',
   'remoteLab.stale': '클러스터 상태 갱신을 마치지 못했습니다. 일부 값은 최신이 아닐 수 있습니다.',
-  'remoteLab.leftovers': '{bootstrap} 클러스터의 실습 데이터를 모두 정리하지 못했습니다',
+  'remoteLab.leftovers': '{bootstrap} 클러스터의 정리가 끝나지 않았습니다',
   'remoteLab.leftovers.body':
     '{topicCount, plural, =0 {} other {데모 토픽({topics})이 남아 있습니다. 직접 삭제하거나 그 클러스터에서 데모를 다시 실행하면 정리됩니다. }}{idCount, plural, =0 {} other {{ids}의 트랜잭션은 타임아웃될 때까지 열려 있습니다.}}',
   'remoteLab.noControl': '원격 클러스터의 브로커는 중지할 수 없습니다.',

@@ -14,32 +14,32 @@ const PROPAGATION_POLL_MS = 200;
 type PolledCluster = Pick<Cluster, 'metadata' | 'clientPlatform'> & { refresh(): Promise<void> };
 
 /** Creates the admin operations of a remote cluster. */
-export function createRemoteAdmin(admin: KafkaAdmin, cluster: PolledCluster): ClusterAdmin {
+export function createRemoteAdmin(getAdmin: () => KafkaAdmin, cluster: PolledCluster): ClusterAdmin {
   const { metadata } = cluster;
   return {
     async validateTopic(name) {
-      const result = await settle(admin.createTopics([{ name }], { validateOnly: true }));
+      const result = await settle(getAdmin().createTopics([{ name }], { validateOnly: true }));
       return result instanceof KafkaError ? result.message : undefined;
     },
     async createTopic({ name, partitions, replicationFactor, overrides }) {
-      await admin.createTopics([{ name, partitions, replicationFactor, configs: overrides }]);
+      await getAdmin().createTopics([{ name, partitions, replicationFactor, configs: overrides }]);
       await awaitPropagation(cluster, name, () => metadata.partitions(name).length >= partitions);
       return metadata.topic(name) as ClusterTopic;
     },
     async deleteTopics(names) {
       await Promise.all(
-        names.map((name) => tolerate(admin.deleteTopics([name]), 'UNKNOWN_TOPIC_OR_PARTITION')),
+        names.map((name) => tolerate(getAdmin().deleteTopics([name]), 'UNKNOWN_TOPIC_OR_PARTITION')),
       );
       for (const name of names)
         await awaitPropagation(cluster, name, () => metadata.topic(name) === undefined);
     },
     async getMinInSyncReplicas(topic) {
-      return Number((await admin.describeTopicConfig(topic, 'min.insync.replicas')) ?? 1);
+      return Number((await getAdmin().describeTopicConfig(topic, 'min.insync.replicas')) ?? 1);
     },
     async releaseTransactionalId(id) {
       // Kafka has no API that expires an ID, and InitProducerId would create a missing one.
       if (metadata.transaction(id)?.state !== 'Ongoing') return;
-      await admin.fenceProducer(id);
+      await getAdmin().fenceProducer(id);
       await cluster.refresh();
     },
     async listGroups() {
@@ -49,7 +49,7 @@ export function createRemoteAdmin(admin: KafkaAdmin, cluster: PolledCluster): Cl
     async deleteGroups(ids) {
       if (ids.length === 0) return;
       await Promise.all(
-        ids.map((id) => tolerate(admin.deleteGroup(id), 'NON_EMPTY_GROUP', 'GROUP_ID_NOT_FOUND')),
+        ids.map((id) => tolerate(getAdmin().deleteGroup(id), 'NON_EMPTY_GROUP', 'GROUP_ID_NOT_FOUND')),
       );
       await cluster.refresh();
     },

@@ -60,7 +60,8 @@ export class RemoteCluster implements Cluster {
   readonly #poller: AdminDriver;
   readonly #reader: AdminDriver;
   readonly #onlineReader: AdminDriver;
-  readonly #adminClient: KafkaAdmin;
+  readonly #createAdminClient: () => KafkaAdmin;
+  #adminClient: KafkaAdmin;
   readonly #closing = new AbortController();
   #state = INITIAL_STATE;
   #failure: LabFailure | null = null;
@@ -125,11 +126,12 @@ export class RemoteCluster implements Cluster {
       shouldStopRetrying: (partitions) =>
         partitions.length > 0 && partitions.every((each) => findOfflineError(each) !== undefined),
     });
-    this.#adminClient = new KafkaAdmin(createOptions(RETRY_TIMEOUT_MS));
+    this.#createAdminClient = () => new KafkaAdmin(createOptions(RETRY_TIMEOUT_MS));
+    this.#adminClient = this.#createAdminClient();
     const getState = (): RemoteState => this.#state;
     this.metadata = createRemoteMetadata(this.#poller, getState);
     this.fetcher = createLogFetcher(this.#reader);
-    this.admin = createRemoteAdmin(this.#adminClient, this);
+    this.admin = createRemoteAdmin(() => this.#adminClient, this);
     this.logs = {
       ...createRemoteLogs({
         reader: this.#reader,
@@ -159,6 +161,11 @@ export class RemoteCluster implements Cluster {
 
   /** Allows or forbids requests that change the cluster, for all clients on `clientPlatform`. */
   setWritable(isWritable: boolean): void {
+    if (this.#isWritable && !isWritable) {
+      // Fails the pending changes, whose retries would otherwise take effect once writing is enabled again.
+      void this.#adminClient.close();
+      this.#adminClient = this.#createAdminClient();
+    }
     this.#isWritable = isWritable;
   }
 

@@ -1,6 +1,11 @@
 import { expect, test, vi } from 'vitest';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
+import { errorCode } from '#core/protocol/errors.ts';
+import { PASS } from '#core/protocol/interceptor.ts';
+import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
+import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
+import { getBroker } from '../../../../support/lab/embedded-broker.ts';
 import { startRemoteLab } from '../../../../support/lab/remote-lab.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { createTransportPair } from '../../../../support/lab/transport-pair.ts';
@@ -131,6 +136,31 @@ test('reports what remains when the cleanup is cancelled', async () => {
 
   expect(lab.remote.view()).toBeNull();
   expect(lab.remote.leftovers?.demoTopics).toEqual([topic]);
+});
+
+test.for([
+  ['polls the cluster', ListTransactions],
+  ['retries fencing', InitProducerId],
+] as const)('a cleanup that is skipped while it %s does not resume with writing', async ([, api]) => {
+  const { server, lab, calls } = await startRemoteLab();
+  await lab.remote.setWritable(true);
+  const { id } = await calls['producers.start'](createProducerSettings());
+  await server.beginAndSend(lab.processes.get(id));
+  const leave = vi.spyOn(lab.workspaces, 'leave');
+  const skip = new AbortController();
+  const removeHook = getBroker(server.lab).interceptor.onRequest(api.key, async () => {
+    if (leave.mock.calls.length === 0) return PASS;
+    removeHook();
+    skip.abort();
+    await lab.remote.setWritable(true);
+    const response = { errorCode: errorCode('CONCURRENT_TRANSACTIONS'), producerEpoch: -1 };
+    return api === InitProducerId ? { kind: 'respond', response } : PASS;
+  });
+
+  await lab.remote.setWritable(false, skip.signal);
+  await Promise.allSettled(leave.mock.results.map(({ value }) => value));
+
+  expect(server.lab.cluster.metadata.transaction('service-1')?.state).toBe('Ongoing');
 });
 
 test('lets a consumer read a foreign topic, but not an internal one', async () => {
