@@ -201,7 +201,7 @@ export class Connection implements BufferHolder {
         this.#releaseReservation();
         this.#applyAction(action);
         // Otherwise a client that pipelines large fetches would delay all other connections.
-        if (this.#requestQueue.length > 0 && this.#memory.isTickExhausted)
+        if (action.kind === 'send' && this.#requestQueue.length > 0 && this.#memory.isTickExhausted)
           this.#awaitAction(this.#memory.nextTick().then(() => ({ kind: 'noResponse' })));
       }
     }

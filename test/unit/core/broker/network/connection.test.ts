@@ -73,6 +73,16 @@ describe('broker connection', () => {
     expect(text()).toBe('12');
   });
 
+  test('stays stalled after a request that read many bytes', async () => {
+    const { clock, client, handled, memory } = await openConnection(() => {
+      memory.countTransient(16 << 20);
+      return { kind: 'stall' };
+    });
+    client.write([Buffer.concat(['1', '2'].map(encodeFrame))]);
+    await clock.advance(0);
+    expect(handled).toEqual(['1']);
+  });
+
   test('handles one request at a time and responds in order (INV-11)', async () => {
     const finish: ((outcome: ResponseAction) => void)[] = [];
     const { clock, client, handled, text } = await openConnection(
