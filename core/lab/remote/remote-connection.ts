@@ -134,7 +134,8 @@ export class RemoteConnection<Lab extends ConnectedLab> {
     const { lab, cluster } = this.#requireCurrent();
     // Reject new commands from now on. The cluster connection itself stays writable until the cleanup ends.
     this.#isWritable = false;
-    await Promise.all([lab.processes.clear('sandbox'), lab.processes.clear('demo')]);
+    // `clear` would reuse their labels, although the sandbox's records remain.
+    await Promise.all(lab.processes.all().map((process) => lab.processes.remove(process)));
     try {
       await cleanUp(lab, cluster, skipCleanup);
     } catch {

@@ -163,6 +163,17 @@ test.for([
   expect(server.lab.cluster.metadata.transaction('service-1')?.state).toBe('Ongoing');
 });
 
+test('does not reuse the label of a sandbox producer whose records remain', async () => {
+  const { lab, calls } = await startRemoteLab();
+  const labels: string[] = [];
+  for (let round = 0; round < 2; round++) {
+    await lab.remote.setWritable(true);
+    labels.push(lab.processes.get((await calls['producers.start'](createProducerSettings())).id).label);
+    await lab.remote.setWritable(false);
+  }
+  expect(labels).toEqual(['A', 'B']);
+});
+
 test('lets a consumer read a foreign topic, but not an internal one', async () => {
   const { lab, calls } = await startRemoteLab();
   await lab.remote.setWritable(true);
