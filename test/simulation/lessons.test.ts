@@ -95,6 +95,15 @@ describe('a run with edited settings', () => {
     expect(view.unawaitedSetting).toBe('transaction.timeout.ms');
   });
 
+  test('ends a step at the batch that it names, if a retry arrives first', async () => {
+    const sim = await SimLab.start();
+    const settings = { 'max.in.flight.requests.per.connection': '1' };
+    const { runId, positions } = await sim.run('order-kept', KAFKA_4_TV2, settings);
+    const untilSeq = positions.findLast(({ step }) => step === 'send')?.untilSeq ?? 0;
+    const { events } = sim.lab.recordedEvents(runId);
+    expect(events.filter(({ type, seq }) => type === 'log.appended' && seq <= untilSeq)).toHaveLength(3);
+  });
+
   test('does not blame a long delay if the broker rejects it', async () => {
     const sim = await SimLab.start();
     const view = await sim.run('transaction-times-out', KAFKA_4_TV2, { 'transaction.timeout.ms': '1000000' });

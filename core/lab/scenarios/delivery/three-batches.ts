@@ -4,6 +4,7 @@
  */
 
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
+import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { PlannedRecord } from '../../producers/producer-messages.ts';
 import { send } from '../../runs/producer-actions.ts';
@@ -48,12 +49,17 @@ const RECORDS_TO_SEND: readonly PlannedRecord[] = Array.from({ length: RECORD_CO
   };
 });
 
+/** Returns the name of the batch for which each record was planned, such as `B0`. */
+export function listBatchNames(batch: RecordBatch): string[] {
+  return [...readRecords(batch)].map(({ value }) => String(value).trimEnd());
+}
+
 /** Formats the batch order in partition 0, such as `B0 B1 B2`. An unexpected batch appears as its records, `B0+B0+B1`. */
 export function formatBatchOrder(context: ScenarioContext, topic: string): string {
   return context
     .batches(topic, 0)
     .map((batch) => {
-      const names = [...readRecords(batch)].map(({ value }) => String(value).trimEnd());
+      const names = listBatchNames(batch);
       const isWhole =
         RECORDS_TO_SEND.filter(({ value }) => value.trimEnd() === names[0]).length === names.length;
       return isWhole && new Set(names).size === 1 ? names[0] : names.join('+');

@@ -25,7 +25,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const config = { 'enable.idempotence': 'false' };
   const { noRetries, noAcks } = await context.step('start', async () => ({
     noRetries: await startComparedProducer(context, 'noRetries', {
-      topicName: 'no-retry',
+      topicName: 'ack',
       settings: { acks: '1', retries: '0' },
       config,
     }),

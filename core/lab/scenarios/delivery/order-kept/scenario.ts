@@ -2,7 +2,12 @@ import { listBatchRefs } from '../../log-contents.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { endStepAtRequest } from '../../step-positions.ts';
-import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../three-batches.ts';
+import {
+  formatBatchOrder,
+  listBatchNames,
+  sendThreeBatches,
+  THREE_BATCHES_CONFIG,
+} from '../three-batches.ts';
 import { text } from './text.ts';
 
 /** Claim C22: an idempotent producer preserves ordering with several requests in flight. */
@@ -35,7 +40,11 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('fail', () => endStepAtRequest(context, 'fail', requests[1]));
   context.askQuestion();
   await context.step('send', () => {
-    endStepAtRequest(context, 'send', requests[2]);
+    endStepAtRequest(
+      context,
+      'send',
+      requests.find(({ batch }) => listBatchNames(batch).includes('B2')),
+    );
     context.setCorrectAnswer('refused');
     context.check('sequences', {
       expected: '0 11 21 11 21',
