@@ -2,13 +2,23 @@
  * Loads the chunks of the bundled CLI through a V8 code cache.
  *
  * Node's own compile cache is created before a module runs, so it lacks the functions that V8 compiles on their first
- * call. This one is created after the code has run and includes them. It also works on Node 20. The second run extends
- * the cache, because the first usually creates its data and later runs load it.
+ * call. This one is created after the code has run and includes them. It also works on Node 20. Later runs extend the
+ * cache, because a broker that creates its directory calls other functions than one that loads it.
  */
+import { isAscii } from 'node:buffer';
 import { readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Script } from 'node:vm';
-import { removeFile } from '#core/platform/node/remove.ts';
+
+/** A cache file is replaced only if it grows by this factor, because equivalent caches differ slightly in size. */
+const GROWTH_FACTOR_MIN = 1.01;
+
+interface LoadedScript {
+  readonly script: Script;
+  readonly cacheFile: string;
+  /** The size of the cache file, or 0 if it is missing or V8 rejected it. */
+  cachedBytes: number;
+}
 
 /** Loads CommonJS files from one directory and caches their bytecode next to them. */
 export class CodeCache {
@@ -16,8 +26,7 @@ export class CodeCache {
   readonly #key: string;
   readonly #requireExternal: (specifier: string) => unknown;
   readonly #modules = new Map<string, { exports: unknown }>();
-  /** The scripts whose cache is missing or incomplete, by the file to write. */
-  readonly #misses = new Map<string, Script>();
+  readonly #scripts: LoadedScript[] = [];
 
   /**
    * @param key Part of the cache file names. Runs that call different functions should use different keys.
@@ -42,39 +51,48 @@ export class CodeCache {
     return module.exports;
   };
 
-  /** Writes the missing cache files. It ignores I/O errors, so a read-only installation runs without a cache. */
-  save(): void {
-    for (const [cacheFile, script] of this.#misses) {
-      this.#misses.delete(cacheFile);
-      // V8 does not verify a checksum, so a partly written file must never have the final name.
-      const temporaryFile = `${cacheFile}.${process.pid}`;
-      try {
-        writeFileSync(temporaryFile, script.createCachedData(), { flush: true });
-        renameSync(temporaryFile, cacheFile);
-        removeFile(toFirstRunFile(cacheFile));
-      } catch {
-        // The next build removes a leftover temporary file.
-        return;
-      }
-    }
+  /** Writes the cache files that are missing or invalid. */
+  saveMissing(): void {
+    for (const loaded of this.#scripts) if (loaded.cachedBytes === 0) saveIfGrown(loaded);
+  }
+
+  /** Also extends the valid cache files. This serialises every script, which takes about 10 ms for a broker. */
+  saveAll(): void {
+    for (const loaded of this.#scripts) saveIfGrown(loaded);
   }
 
   #compile(file: string): Script {
     // V8 compares only the length of the source, so the modification time identifies its version.
     const version = Math.trunc(statSync(file).mtimeMs);
     const cacheFile = `${file}.${this.#key}-${version}-${process.versions.v8}-${process.arch}.cache`;
-    const completeData = readIfPossible(cacheFile);
-    const cachedData = completeData ?? readIfPossible(toFirstRunFile(cacheFile));
-    const source = `(function (exports, require, module, __filename, __dirname) {${readFileSync(file)}\n})`;
-    const script = new Script(source, { filename: file, ...(cachedData && { cachedData }) });
-    if (cachedData === undefined) this.#misses.set(toFirstRunFile(cacheFile), script);
-    else if (completeData === undefined || script.cachedDataRejected) this.#misses.set(cacheFile, script);
+    const cachedData = readIfPossible(cacheFile);
+    const script = new Script(readWrappedSource(file), { filename: file, ...(cachedData && { cachedData }) });
+    const cachedBytes = script.cachedDataRejected ? 0 : (cachedData?.length ?? 0);
+    this.#scripts.push({ script, cacheFile, cachedBytes });
     return script;
   }
 }
 
-function toFirstRunFile(cacheFile: string): string {
-  return cacheFile.replace(/\.cache$/, '.first.cache');
+/** Returns a file's source as a function expression with the CommonJS parameters. */
+function readWrappedSource(file: string): string {
+  const bytes = readFileSync(file);
+  // The build escapes other characters, and Latin-1 decodes several times faster.
+  const source = bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');
+  return `(function (exports, require, module, __filename, __dirname) {${source}\n})`;
+}
+
+function saveIfGrown(loaded: LoadedScript): void {
+  const data = loaded.script.createCachedData();
+  if (data.length < loaded.cachedBytes * GROWTH_FACTOR_MIN) return;
+  loaded.cachedBytes = data.length;
+  // V8 does not verify a checksum, so a partly written file must never have the final name.
+  const temporaryFile = `${loaded.cacheFile}.${process.pid}`;
+  try {
+    writeFileSync(temporaryFile, data, { flush: true });
+    renameSync(temporaryFile, loaded.cacheFile);
+  } catch {
+    // A read-only installation runs without a cache. The next build removes a leftover temporary file.
+  }
 }
 
 function readIfPossible(file: string): Buffer | undefined {

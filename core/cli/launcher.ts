@@ -12,9 +12,9 @@ const isCluster = command === 'broker' && / --brokers[ =]3\b/.test(process.argv.
 if (isCluster) optimizeForMemory();
 if (command === 'lab') limitHeapGrowth();
 const cache = new CodeCache(__dirname, isCluster ? 'cluster' : command, require);
-setTimeout(() => cache.save(), SAVE_AFTER_MS).unref();
+setTimeout(() => cache.saveAll(), SAVE_AFTER_MS).unref();
 // A run that fails may be a mistyped command, and has skipped most of the functions worth caching.
 process.on('exit', (status) => {
-  if (status === 0) cache.save();
+  if (status === 0) cache.saveMissing();
 });
 cache.require('./cli-main.cjs');

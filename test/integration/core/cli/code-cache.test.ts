@@ -15,6 +15,11 @@ function launch(command = 'broker'): string {
   return execFileSync(process.execPath, [path.join(directory, 'cli.cjs'), ...command.split(' ')]).toString();
 }
 
+function launchInBackground(command: string): void {
+  const child = spawn(process.execPath, [path.join(directory, 'cli.cjs'), ...command.split(' ')]);
+  onTestFinished(() => void child.kill());
+}
+
 beforeEach(() => {
   directory = fs.mkdtempSync(path.join(tmpdir(), 'fencepost-code-cache-'));
   fs.copyFileSync(new URL('../../../../dist/cli.cjs', import.meta.url), path.join(directory, 'cli.cjs'));
@@ -23,8 +28,7 @@ beforeEach(() => {
 });
 afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
 
-test('writes a cache per chunk and command, and accepts it from the third run', () => {
-  expect(launch()).toBe('one 한글');
+test('writes a cache per chunk and command, and accepts it from the second run', () => {
   expect(launch()).toBe('one 한글');
   const inodes = getInodes();
   expect(inodes).toHaveLength(2);
@@ -42,7 +46,6 @@ test.each(['lab', 'broker --brokers 3', 'broker --brokers=3'])(
     const launchBoth = () => [launch(command), launch('broker --brokers 1')];
     const [tag, defaultTag] = launchBoth();
     expect(tag).not.toBe(defaultTag);
-    launchBoth();
     const inodes = getInodes();
     expect(inodes).toHaveLength(2);
     launchBoth();
@@ -50,14 +53,23 @@ test.each(['lab', 'broker --brokers 3', 'broker --brokers=3'])(
   },
 );
 
-test('adds the functions that only the second run calls', () => {
-  const padding = 'process.cwd();'.repeat(100);
-  write('cli-main.cjs', `function load() { ${padding} } if (process.argv[3] === 'again') load();`);
-  const getSizes = () => listCacheFiles().map((name) => fs.statSync(path.join(directory, name)).size);
+test('adds the functions that a long run calls first, however many runs came before it', async () => {
+  const body = `process.stdin.resume(); ${'process.cwd();'.repeat(100)}`;
+  write('cli-main.cjs', `function load() { ${body} } if (process.argv[3] === 'again') load();`);
+  const getSize = () => fs.statSync(path.join(directory, listCacheFiles().join())).size;
+  for (let run = 0; run < 3; run++) launch();
+  const initialSize = getSize();
+  launchInBackground('broker again');
+  await expect.poll(getSize, { timeout: 10_000 }).toBeGreaterThan(initialSize + 500);
+});
+
+test('keeps a complete cache after a long run', () => {
+  // The launcher's timer is registered first and has the same duration, so it fires before this one.
+  write('cli-main.cjs', 'setTimeout(() => undefined, 1000);');
   launch();
-  const [firstSize = Number.NaN] = getSizes();
-  launch('broker again');
-  expect(getSizes().map((size) => size > firstSize + 500)).toEqual([true]);
+  const inodes = getInodes();
+  launch();
+  expect(getInodes()).toEqual(inodes);
 });
 
 test('runs the new code after a chunk changes without changing its length', () => {
@@ -69,8 +81,7 @@ test('runs the new code after a chunk changes without changing its length', () =
 
 test('writes the cache while a long command is still running', async () => {
   write('cli-main.cjs', 'process.stdin.resume();');
-  const child = spawn(process.execPath, [path.join(directory, 'cli.cjs'), 'broker']);
-  onTestFinished(() => void child.kill());
+  launchInBackground('broker');
   await expect.poll(listCacheFiles, { timeout: 10_000 }).toHaveLength(1);
 });
 
