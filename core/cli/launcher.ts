@@ -11,8 +11,10 @@ const command = /^[a-z]+$/.exec(process.argv[2] ?? '')?.[0] ?? 'help';
 const isCluster = command === 'broker' && / --brokers[ =]3\b/.test(process.argv.join(' '));
 if (isCluster) optimizeForMemory();
 if (command === 'lab') limitHeapGrowth();
-const cache = new CodeCache(__dirname, isCluster ? 'cluster' : command, require);
-setTimeout(() => cache.saveAll(), SAVE_AFTER_MS).unref();
+const key = isCluster ? 'cluster' : command;
+const cache = new CodeCache(__dirname, key, require);
+// Extending the cache costs a few MiB, so only the single broker, which test suites restart often, does it.
+setTimeout(() => (key === 'broker' ? cache.saveAll() : cache.saveMissing()), SAVE_AFTER_MS).unref();
 // A run that fails may be a mistyped command, and has skipped most of the functions worth caching.
 process.on('exit', (status) => {
   if (status === 0) cache.saveMissing();
