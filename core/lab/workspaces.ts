@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
+import type { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
@@ -231,15 +232,15 @@ export class Workspaces {
   /**
    * Removes a workspace's processes, aborts its open transactions, and deletes its topics, transactional IDs and groups.
    * A resource that cannot be deleted yet, such as a group with members, stays claimed until the next call.
-   * @param signal Once it is aborted, the call rejects instead of starting another change.
+   * @param task Once it is cancelled, the call rejects instead of starting another change.
    */
-  async clear(workspace: Workspace, signal?: AbortSignal): Promise<void> {
-    await this.#deleteTopics(workspace, signal);
+  async clear(workspace: Workspace, task?: Task): Promise<void> {
+    await this.#deleteTopics(workspace, task);
     const claims = this.#claims.filter((claim) => claim.workspace === workspace);
     if (claims.length === 0) return;
     const { metadata, admin } = this.#options.cluster;
-    await this.#releaseTransactionalIds(claims, signal);
-    signal?.throwIfAborted();
+    await this.#releaseTransactionalIds(claims, task);
+    task?.throwIfCancelled();
     await admin.deleteGroups(claims.filter(({ kind }) => kind === 'groupId').map(({ id }) => id));
     const remaining = {
       groupId: await admin.listGroups(),
@@ -255,16 +256,16 @@ export class Workspaces {
   }
 
   /** Removes a workspace's processes and deletes its topics. */
-  async #deleteTopics(workspace: Workspace, signal: AbortSignal | undefined): Promise<void> {
+  async #deleteTopics(workspace: Workspace, task: Task | undefined): Promise<void> {
     const { cluster, processes } = this.#options;
-    signal?.throwIfAborted();
+    task?.throwIfCancelled();
     await processes.clear(workspace);
     this.#release(
       this.#claims.filter((claim) => claim.workspace === workspace && this.#hasExternalRecords(claim)),
     );
     if (!this.#claims.some((claim) => claim.workspace === workspace)) return;
     await cluster.refresh?.();
-    signal?.throwIfAborted();
+    task?.throwIfCancelled();
     const topics = cluster.metadata
       .topics()
       .filter(({ id }) => this.#findClaim('topicId', id)?.workspace === workspace);
@@ -272,23 +273,20 @@ export class Workspaces {
   }
 
   /** Clears every workspace except the sandbox. See `clear`. */
-  async clearTemporary(signal?: AbortSignal): Promise<void> {
-    for (const workspace of TEMPORARY_WORKSPACES) await this.clear(workspace, signal);
+  async clearTemporary(task?: Task): Promise<void> {
+    for (const workspace of TEMPORARY_WORKSPACES) await this.clear(workspace, task);
   }
 
   /** Clears the temporary workspaces and aborts the sandbox's open transactions. Its topics and groups remain. */
-  async leave(signal: AbortSignal): Promise<void> {
-    await this.clearTemporary(signal);
-    await this.#releaseTransactionalIds(this.#claims, signal);
+  async leave(task: Task): Promise<void> {
+    await this.clearTemporary(task);
+    await this.#releaseTransactionalIds(this.#claims, task);
   }
 
-  async #releaseTransactionalIds(
-    claims: readonly OwnershipClaim[],
-    signal: AbortSignal | undefined,
-  ): Promise<void> {
+  async #releaseTransactionalIds(claims: readonly OwnershipClaim[], task: Task | undefined): Promise<void> {
     const { cluster } = this.#options;
     await cluster.refresh?.();
-    signal?.throwIfAborted();
+    task?.throwIfCancelled();
     const owned = claims.filter(
       ({ kind, id }) => kind === 'transactionalId' && (!this.isShared || this.#ownsCurrentEpoch(id)),
     );

@@ -166,7 +166,7 @@ async function cleanUp(
   abortIfDown();
   try {
     await task.race(demo.stop());
-    await task.race(workspaces.leave(abort.signal));
+    await task.race(workspaces.leave(task));
   } finally {
     cancelTimeout();
     removeSkipListener();
