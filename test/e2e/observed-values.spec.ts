@@ -117,6 +117,22 @@ test('creates a topic with Enter and opens topics with unusual names from the pa
   await producer.disconnect();
 });
 
+test('shows a new topic before its dialog closes, so that the next producer uses it', async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  await ui.button('Add topic').click();
+  await page.getByRole('dialog').getByRole('textbox').fill('payments');
+  const textAtClose = page.waitForFunction(
+    () => !document.querySelector('[role=dialog]') && document.querySelector('main')?.textContent,
+  );
+  await page.keyboard.press('Enter');
+  expect(await (await textAtClose).jsonValue()).toContain('payments');
+});
+
 test('opens one connection after the socket closes during a reconnect', { tag: '@long' }, async ({
   page,
   lab,

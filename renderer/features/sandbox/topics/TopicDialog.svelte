@@ -65,6 +65,8 @@
           partitions,
           ...(replication && { replication }),
         });
+      // Otherwise Add producer could still offer the previous topic.
+      await labStore.sandboxTopics.reload();
       sandbox.selectedTopicName = name;
       onClose();
     } catch (error) {
