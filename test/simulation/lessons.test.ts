@@ -5,17 +5,24 @@ import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
+import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import { isWriteLost } from '../../renderer/features/diagrams/sequence/lost-writes.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 
 const RECORDS = [{ partition: 0, key: 'k', value: 'v' }];
 
 /** Runs a script with edited settings, as a lesson with lanes. */
-async function runTrial(run: Scenario['run']) {
+async function runTrial(
+  run: Scenario['run'],
+  { scripted, settings }: Record<'scripted' | 'settings', LessonSettings> = {
+    scripted: { acks: 'all' },
+    settings: { acks: '1' },
+  },
+) {
   const sim = await SimLab.start();
-  const lesson = { diagram: 'lanes', settings: { acks: 'all' } } as const;
+  const lesson = { diagram: 'lanes', settings: scripted } as const;
   const runner = new ScenarioRunner(sim.lab, [{ ...atLeastOnce, steps: ['first', 'second'], lesson, run }]);
-  const view = await sim.settle(runner.start({ scenario: atLeastOnce.id, settings: { acks: '1' } }).ended);
+  const view = await sim.settle(runner.start({ scenario: atLeastOnce.id, settings }).ended);
   return { view, recording: runner.findRecording(view.runId) };
 }
 
@@ -110,7 +117,17 @@ describe('a run with edited settings', () => {
     expect(view).toMatchObject({ state: 'failed', unawaitedSetting: undefined });
   });
 
+  test('blames neither a delay that it awaits nor a large setting that is not a delay', async () => {
+    const settings = { 'linger.ms': '15000', 'batch.size': '60000' };
+    const { view } = await runTrial((context) => context.step('first', () => new Promise(() => undefined)), {
+      scripted: { 'linger.ms': '0', 'batch.size': '16384' },
+      settings,
+    });
+    expect(view).toMatchObject({ state: 'failed', edits: settings, unawaitedSetting: undefined });
+  });
+
   test.for([
+    ['at-least-once', { acks: '0' }, { lostAckCopies: 1, lostRequestCopies: 0, hasAcks: 'false' }],
     ['at-least-once', { retries: '0' }, { lostAckCopies: 1, lostRequestCopies: 0, deduplicated: 0 }],
     ['at-most-once', { retries: '3' }, { keysWithAcks: 'm1 m2 m3', keysWithoutAcks: 'm1 m3' }],
     ['order-kept', { 'enable.idempotence': 'false' }, { order: 'B0 B2 B1' }],

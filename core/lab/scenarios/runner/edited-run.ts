@@ -60,7 +60,7 @@ export async function rejectOnStall(
   run: Run,
   windowBus: EventBus,
   prefix: string,
-  { settings, edits }: { readonly settings: LessonSettings; readonly edits: LessonSettings },
+  { settings, configEdits }: { readonly settings: LessonSettings; readonly configEdits: LessonSettings },
 ): Promise<never> {
   const { bus, clock, processes } = run.lab;
   const delays = Object.entries(settings).filter(([key]) => key.endsWith('.ms'));
@@ -83,7 +83,7 @@ export async function rejectOnStall(
       idleMs += POLL_MS;
   }
   const [unawaited] =
-    delays.find(([key, value]) => key in edits && Number(value) > AWAITED_DELAY_MAX_MS) ?? [];
+    delays.find(([key, value]) => key in configEdits && Number(value) > AWAITED_DELAY_MAX_MS) ?? [];
   throw new ScenarioFailure('The scenario cannot continue with these settings.', unawaited);
 }
 

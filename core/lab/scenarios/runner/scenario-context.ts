@@ -118,15 +118,16 @@ export class ScenarioContext {
 
   /** The lesson's settings, including the user's edits. */
   get settings(): LessonSettings {
-    return { ...this.#options.scenario.lesson.settings, ...this.#configEdits };
+    return { ...this.#options.scenario.lesson.settings, ...this.configEdits };
   }
 
   /** True if the user has edited a producer config. Unlike a parameter change, such an edit can stall the script. */
   get hasConfigEdits(): boolean {
-    return Object.keys(this.#configEdits).length > 0;
+    return Object.keys(this.configEdits).length > 0;
   }
 
-  get #configEdits(): LessonSettings {
+  /** The producer configs that the user has edited. */
+  get configEdits(): LessonSettings {
     const { scenario, scenarioRun } = this.#options;
     return Object.fromEntries(
       Object.entries(scenarioRun.edits ?? {}).filter(([name]) => name in scenario.lesson.settings),
@@ -297,7 +298,7 @@ export class ScenarioContext {
   /** Like `startReadyProducer`, but does not wait for initialisation. Use it when initialisation may fail. */
   async startProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<StartedProcess> {
     const { scenarioRun } = this.#options;
-    const { 'transaction.timeout.ms': timeoutMs, ...edits } = this.#configEdits;
+    const { 'transaction.timeout.ms': timeoutMs, ...edits } = this.configEdits;
     const resolved = {
       profile: this.variant.profile,
       ...settings,
@@ -329,7 +330,7 @@ export class ScenarioContext {
       platform,
       config: {
         ...config,
-        ...this.#configEdits,
+        ...this.configEdits,
         'bootstrap.servers': getClientBootstrap(cluster),
         'client.id': clientId,
       },

@@ -245,13 +245,7 @@ export class ScenarioRunner {
         requireCapability(lab.cluster, 'control').setTransactionVersion(variant.transactionVersion);
       }
       const scriptAndWatchdog = [scenario.run(context)];
-      if (context.hasConfigEdits)
-        scriptAndWatchdog.push(
-          rejectOnStall(run, this.#lab.bus, prefix, {
-            settings: context.settings,
-            edits: scenarioRun.edits ?? {},
-          }),
-        );
+      if (context.hasConfigEdits) scriptAndWatchdog.push(rejectOnStall(run, this.#lab.bus, prefix, context));
       // A fault or a paused process can block a cancelled scenario indefinitely, so it is not awaited.
       await run.task.race(Promise.race(scriptAndWatchdog));
       if (hasOtherVersion()) {

@@ -106,7 +106,7 @@ export const sequenceEn = {
   'sequence.outcome.rejected': 'Batch not stored',
   'sequence.outcome.rejected.detail': 'Rejected: {records}',
   'sequence.outcome.retried': 'Stored once',
-  'sequence.outcome.retried.detail': 'The retried batch is at offset {offset}.',
+  'sequence.outcome.retried.detail': 'The latest retry is at offset {offset}.',
   'sequence.outcome.reordered': 'Out of order',
   'sequence.outcome.reordered.detail': 'A later batch was stored first.',
   'sequence.outcome.deduplicated': 'Stored once',

@@ -106,7 +106,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.outcome.rejected': '배치 저장 안 됨',
   'sequence.outcome.rejected.detail': '거부됨: {records}',
   'sequence.outcome.retried': '한 번만 저장됨',
-  'sequence.outcome.retried.detail': '재전송한 배치는 오프셋 {offset}에 있습니다.',
+  'sequence.outcome.retried.detail': '마지막으로 재전송한 배치는 오프셋 {offset}에 있습니다.',
   'sequence.outcome.reordered': '순서 바뀜',
   'sequence.outcome.reordered.detail': '나중에 보낸 배치가 먼저 저장되었습니다.',
   'sequence.outcome.deduplicated': '한 번만 저장됨',

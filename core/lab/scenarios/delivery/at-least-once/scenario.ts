@@ -49,6 +49,8 @@ async function run(context: ScenarioContext): Promise<void> {
     Object.assign(context.textParams, {
       lostAckCopies: readStoredRecords(context, lostAckProducer.settings.topic).length,
       lostRequestCopies: readStoredRecords(context, lostRequestProducer.settings.topic).length,
+      // With acks=0, send() returns offset −1.
+      hasAcks: String(lostAck.offset !== -1),
       deduplicated: context.events(mark).filter(({ type }) => type === 'log.duplicate').length,
     });
     checkStoredTwice(context, lostAckProducer.settings.topic, lostAck);

@@ -15,7 +15,7 @@ const en = {
   cause:
     'A producer cannot distinguish a lost ACK from a lost request. Without idempotence, its retry is a new record.',
   observation:
-    'Copies in the log: {lostAckCopies} after the lost ACK, {lostRequestCopies} after the lost request.{deduplicated, plural, =0 {} one { # retry was deduplicated.} other { # retries were deduplicated.}}',
+    '{hasAcks, select, false {With acks=0 there is no ACK to lose. Copies in the log: {lostAckCopies} after the first disconnect} other {Copies in the log: {lostAckCopies} after the lost ACK}}, {lostRequestCopies} after the lost request.{deduplicated, plural, =0 {} one { # retry was deduplicated.} other { # retries were deduplicated.}}',
   keywords: ['at least once', 'lost ACK', 'duplicate', 'retry', 'delivery semantics'],
   panels: { lostAck: { title: 'Lost ACK' }, lostRequest: { title: 'Lost request' } },
   stepLabels: {
@@ -73,7 +73,7 @@ const ko: typeof en = {
   cause:
     '프로듀서는 ACK 유실과 요청 유실을 구분하지 못합니다. 멱등성이 없으면 재전송도 새 레코드로 저장됩니다.',
   observation:
-    'ACK가 유실된 레코드는 {lostAckCopies, plural, =0 {저장되지 않았고} other {#번 저장되었고}}, 요청이 유실된 레코드는 {lostRequestCopies, plural, =0 {저장되지 않았습니다} other {#번 저장되었습니다}}.{deduplicated, plural, =0 {} other { 재전송 #건은 중복으로 걸러졌습니다.}}',
+    '{hasAcks, select, false {acks=0이면 유실될 ACK가 없습니다. 첫 번째 프로듀서의 레코드는} other {ACK가 유실된 레코드는}} {lostAckCopies, plural, =0 {저장되지 않았고} other {#번 저장되었고}}, 요청이 유실된 레코드는 {lostRequestCopies, plural, =0 {저장되지 않았습니다} other {#번 저장되었습니다}}.{deduplicated, plural, =0 {} other { 재전송 #건은 중복으로 걸러졌습니다.}}',
   keywords: ['적어도 한 번 전송', '최소 한 번', 'ACK 유실', '중복', '재전송', '재시도', '전송 보장'],
   panels: { lostAck: { title: 'ACK 유실' }, lostRequest: { title: '요청 유실' } },
   stepLabels: { start: '프로듀서 시작', lostAck: 'ACK 유실', lostRequest: '요청 유실', retry: '이후 동작' },

@@ -61,10 +61,8 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('last', async () => {
     await sendFromBoth('m3');
     context.setCorrectAnswer('ac');
-    context.textParams['keysWithAcks'] = formatStoredKeys(context, noRetries.settings.topic);
-    context.textParams['keysWithoutAcks'] = formatStoredKeys(context, noAcks.settings.topic);
-    checkLoss(context, mark, noRetries, '');
-    checkLoss(context, mark, noAcks, 'NoAcks');
+    context.textParams['keysWithAcks'] = checkLoss(context, mark, noRetries, '');
+    context.textParams['keysWithoutAcks'] = checkLoss(context, mark, noAcks, 'NoAcks');
   });
 }
 
@@ -77,13 +75,21 @@ async function countConnections(process: LabProcess): Promise<number> {
   return (await process.request({ kind: 'connectionCount' })) as number;
 }
 
-function checkLoss(context: ScenarioContext, mark: number, process: LabProcess, checkIdSuffix: string): void {
+/** Checks that m2 was sent once and is not in the log. Returns the stored keys. */
+function checkLoss(
+  context: ScenarioContext,
+  mark: number,
+  process: LabProcess,
+  checkIdSuffix: string,
+): string {
   const { topic } = process.settings;
+  const keys = formatStoredKeys(context, topic);
   const requests = listProducedBatches(context, mark, process.clientId);
   context.check(`requests${checkIdSuffix}`, { expected: 3, observed: requests.length, requests });
   context.check(`log${checkIdSuffix}`, {
     expected: 'm1 m3',
-    observed: formatStoredKeys(context, topic),
+    observed: keys,
     refs: listBatchRefs(context, topic),
   });
+  return keys;
 }
