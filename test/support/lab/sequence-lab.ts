@@ -1,3 +1,4 @@
+import { sleep } from '#core/base/clock.ts';
 import type { EventType } from '#core/events/events.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
@@ -8,6 +9,9 @@ import { createProducerSettings } from './running-lab.ts';
 import { SimLab } from './sim-lab.ts';
 
 const TOPIC = 'payments';
+/** Longer than the default `linger.ms`. */
+const PIPELINE_INTERVAL_MS = 20;
+const TEMPLATE = { key: null, value: 'item-{n}', headers: [{ key: 'n', value: '{n}' }] };
 
 /** Drives producers and faults on simulated time, and reads their sequence diagrams. */
 export class SequenceLab {
@@ -63,6 +67,15 @@ export class SequenceLab {
   send(process: LabProcess, ...values: readonly string[]): Promise<unknown> {
     const records = values.map((value) => ({ partition: null, key: value, value }));
     return this.sim.settle(process.command({ kind: 'send', count: records.length, records }));
+  }
+
+  /** Sends records in one request each, without waiting for the previous response, and then waits for all responses. */
+  async sendPipelined(process: LabProcess, count: number): Promise<void> {
+    for (let sent = 0; sent < count; sent++) {
+      await this.sim.settle(process.command({ kind: 'sendAsync', count: 1, template: TEMPLATE }));
+      await this.sim.settle(sleep(this.sim.lab.clock, PIPELINE_INTERVAL_MS));
+    }
+    await this.sim.settle(process.command({ kind: 'flush' }));
   }
 
   async view(

@@ -26,10 +26,15 @@ interface OpenExchange {
   responseDelivery: MessageDelivery;
   held?: Mutable<SequenceItem<'request' | 'response'>> | undefined;
   isInjected?: boolean;
+  /** True if a fault has lost, held or delayed the request or its response. */
+  isStalled?: boolean;
   isDisconnected?: boolean;
   /** Undefined until the producer reports that the request failed. */
   isTimeout?: boolean;
 }
+
+/** A request whose connection closed, and the item that reports it. */
+type ClosedExchange = Pick<OpenExchange, 'request'> & { readonly item: Mutable<SequenceItem<'noResponse'>> };
 
 /** Turns the events of client requests into messages, and into the partition leader's notes about them. */
 export class ExchangeReplay {
@@ -47,7 +52,9 @@ export class ExchangeReplay {
   /** The request for which a client awaits a response, by connection. */
   readonly #awaited = new Map<number, OpenExchange>();
   /** The closed connections whose cause the producer has not reported yet, by client and API. */
-  readonly #lastNoResponse = new Map<string, Mutable<SequenceItem<'noResponse'>>>();
+  readonly #lastNoResponse = new Map<string, ClosedExchange>();
+  /** The event at which each client's current OS process started. */
+  readonly #startSeqs = new Map<number, number>();
   /** The batches of the request that completed last, to which `produce.rejected` events refer. */
   #completedAttempts: readonly Attempt[] = [];
 
@@ -83,7 +90,10 @@ export class ExchangeReplay {
         this.#onReleased(event);
         break;
       case 'connection.closed':
-        this.#onClosed(event);
+        this.#onClosed(event.data.connection, event);
+        break;
+      case 'process.started':
+        this.#startSeqs.set(this.#findClient(event.data.clientId), event.seq);
         break;
       case 'log.appended':
         this.#onAppended(event);
@@ -181,6 +191,7 @@ export class ExchangeReplay {
       exchange.isInjected = true;
       return;
     }
+    exchange.isStalled = action !== 'disconnect';
     const delivery = FAULT_DELIVERIES[action];
     if (phase === 'response' && delivery === 'delayed') {
       exchange.responseDelivery = delivery;
@@ -213,12 +224,12 @@ export class ExchangeReplay {
     }
   }
 
-  #onClosed({ seq, atMs, data }: LabEvent<'connection.closed'>): void {
+  #onClosed(connection: number, { seq, atMs }: Position): void {
     for (const [frame, [attempt]] of this.#attempts)
-      if (attempt?.request.connection === data.connection) this.#undeliverable.add(frame);
-    const exchange = this.#awaited.get(data.connection);
+      if (attempt?.request.connection === connection) this.#undeliverable.add(frame);
+    const exchange = this.#awaited.get(connection);
     if (exchange === undefined) return;
-    this.#awaited.delete(data.connection);
+    this.#awaited.delete(connection);
     const { client, request, isTimeout = false } = exchange;
     exchange.isDisconnected = true;
     const waitedMs = atMs - request.atMs;
@@ -239,23 +250,34 @@ export class ExchangeReplay {
       0,
       item,
     );
-    if (exchange.isTimeout === undefined) this.#lastNoResponse.set(`${client} ${request.api}`, item);
+    if (exchange.isTimeout === undefined)
+      this.#lastNoResponse.set(`${client} ${request.api}`, { request, item });
   }
 
   /**
    * Marks a missing response as a timeout. Only the producer can report why it closed a connection, and its report may arrive
    * before or after the close.
    */
-  #onRequestFailed({ data: { clientId, api, error } }: LabEvent<'producer.requestFailed'>): void {
+  #onRequestFailed(event: LabEvent<'producer.requestFailed'>): void {
+    const { clientId, api, nodeId, error } = event.data;
     const client = this.#findClient(clientId);
+    const isTimeout = error === 'REQUEST_TIMED_OUT';
+    const isReported = ({ request }: Pick<OpenExchange, 'request'>): boolean =>
+      request.from === client && request.api === api && request.seq > (this.#startSeqs.get(client) ?? -1);
     const key = `${client} ${api}`;
-    const unanswered =
-      this.#lastNoResponse.get(key) ??
-      [...this.#awaited.values()].find(
-        (exchange) => exchange.client === client && exchange.request.api === api,
-      );
+    const closed = this.#lastNoResponse.get(key);
     this.#lastNoResponse.delete(key);
-    if (unanswered !== undefined) unanswered.isTimeout = error === 'REQUEST_TIMED_OUT';
+    if (closed !== undefined && isReported(closed)) {
+      closed.item.isTimeout = isTimeout;
+      return;
+    }
+    for (const [connection, exchange] of this.#awaited) {
+      if (!isReported(exchange) || (nodeId >= 0 && (exchange.request.nodeId ?? nodeId) !== nodeId)) continue;
+      exchange.isTimeout = isTimeout;
+      // The broker stops reading a connection on which requests are queued, and then misses the close.
+      if (isTimeout && exchange.isStalled) this.#onClosed(connection, event);
+      return;
+    }
   }
 
   #onSendResult({ seq, atMs, data }: LabEvent<'producer.recordRejected' | 'producer.batchCompleted'>): void {

@@ -1,7 +1,17 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
 import { SequenceLab } from '../../../support/lab/sequence-lab.ts';
 
 const NO_IDEMPOTENCE = { 'enable.idempotence': 'false' };
+
+/** A real socket reports no close while the broker has stopped reading it, but a simulated one does. */
+function delayCloseEvents({ sim: { lab } }: SequenceLab): void {
+  const publish = lab.bus.publish.bind(lab.bus);
+  vi.spyOn(lab.bus, 'publish').mockImplementation((...event) => {
+    if (event[0] === 'connection.closed') lab.clock.schedule(5000, () => publish(...event));
+    else publish(...event);
+  });
+}
 
 describe('sequence view', () => {
   it.each([
@@ -43,6 +53,37 @@ describe('sequence view', () => {
     await lab.run(producer, 'commit');
     const { items } = await lab.view(producer);
     expect(items.filter((item) => item.kind === 'noResponse')).toMatchObject([{ api: 'EndTxn', isTimeout }]);
+  });
+
+  it('draws a timeout before the retries if the broker does not read the close', async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({});
+    await lab.addFault('Produce', { kind: 'loseRequest' });
+    delayCloseEvents(lab);
+    await lab.sendPipelined(producer, 3);
+    expect(await lab.outline(producer)).toContain('request:lost noResponse request appended');
+    await lab.sim.settle(sleep(lab.sim.lab.clock, 6000));
+    const timeouts = (await lab.view(producer)).items.filter((item) => item.kind === 'noResponse');
+    expect(timeouts).toMatchObject([{ isTimeout: true, waitedMs: expect.closeTo(300, -2) }]);
+  });
+
+  it("does not attribute a restarted producer's timeout to the request of the killed one", async () => {
+    const lab = await SequenceLab.start();
+    const producer = await lab.startProducer({});
+    await lab.addFault('Produce', { kind: 'loseResponse' });
+    lab.send(producer, 'A').catch(() => undefined);
+    await lab.sim.settle(lab.waitForEvent('fault.applied'));
+    await lab.sim.settle(producer.kill());
+    const { process: restarted, ready } = await lab.sim.settle(lab.sim.lab.processes.restart(producer));
+    await lab.sim.settle(ready);
+    await lab.addFault('Produce', { kind: 'loseRequest' });
+    delayCloseEvents(lab);
+    await lab.sendPipelined(restarted, 3);
+    const { items } = await lab.view(restarted);
+    expect(items.filter((item) => item.kind === 'noResponse')).toMatchObject([
+      { isTimeout: false },
+      { isTimeout: true },
+    ]);
   });
 
   it('notes the PID and epoch of a killed producer', async () => {
