@@ -41,6 +41,7 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     `the export stopped at corrupt data: ${file}: byte ${position}: ${reason}`,
   leftOut: ({ file, reason }) => `${file} is excluded: ${reason}`,
   framesForgotten: ({ count }) => `the bytes of ${pluralize(count, 'request')} are no longer retained`,
+  unfilteredRequests: () => 'the packet capture can contain records of topics that were not selected',
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
   checksumsAgree: ({ files }) => `${pluralize(files, 'file checksum')} verified`,

@@ -26,6 +26,7 @@ import {
   isWithin,
   UnsafeOutputPathError,
 } from '#core/snapshot/save/output-path.ts';
+import { isFiltered } from '#core/snapshot/source/resolve-selection.ts';
 import {
   CommandError,
   EXIT_INTERRUPTED,
@@ -142,10 +143,11 @@ function formatText(
   { manifest, statusCounts, scenario }: VerifiedArchive,
   language: ScenarioLanguage,
 ): string {
-  const { timeline, frames } = manifest;
+  const { timeline, frames, selection } = manifest;
   const lines = [
     `${file}: written by ${manifest.writtenBy} at ${new Date(manifest.createdAtMs).toISOString()}, cluster ${manifest.clusterId || 'unknown'}; archive verified`,
     ...manifest.checks.map((check) => `  ${formatSnapshotCheck(check)}`),
+    ...(isFiltered(selection) ? [`selected topics: ${selection.topics.join(', ') || 'none'}`] : []),
     ...manifest.partitions.map(
       (entry) =>
         `${partitionName(entry)}: log start ${entry.logStartOffset}, LSO ${entry.lastStableOffset}, LEO ${entry.logEndOffset}${formatCountsSuffix(statusCounts.get(partitionName(entry)))}`,

@@ -110,6 +110,7 @@ export const diagnosisMessage = defineMessages({
     'The Kafka protocol gives no access to files. Open a copy of the log directory to verify them.',
   'diagnosis.skip.unverified': 'The checksums of some batches have not been verified yet.',
   'diagnosis.skip.offsets': 'The offsets of some partitions, such as {partition}, are unavailable.',
+  'diagnosis.skip.missing': 'This source lacks partitions that are in use, such as {partition}.',
   'diagnosis.skip.limit': 'Only {count} of {total} candidates were examined.',
   'diagnosis.skip.history':
     'Only recent records of __transaction_state were read, up to {count} per partition.',

@@ -78,6 +78,8 @@ export type SnapshotCheckName =
   | 'leftOut'
   /** `count`, `frames`: the bytes of these frames are no longer retained. */
   | 'framesForgotten'
+  /** Only some topics are selected, but the captured requests can also contain records of others. */
+  | 'unfilteredRequests'
   /** The event journal no longer covers the start of the selected time range. */
   | 'timelineForgotten'
   /** There are no frames and no timeline: the source has only logs. */
@@ -278,6 +280,8 @@ export type ComparisonView = {
   /** `unknown` if either side lacks `meta.properties`. */
   readonly cluster: 'same' | 'different' | 'unknown';
   readonly partitions: readonly PartitionDifference[];
+  /** The topics that are not compared, because one side is a snapshot that excludes them. */
+  readonly excludedTopics: readonly string[];
   readonly transactionalIds: readonly TransactionalIdDifference[];
   readonly totals: {
     readonly partitionsChanged: number;

@@ -1,12 +1,12 @@
 import type { Clock } from '#core/base/clock.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
-import { FINDING_CODES } from '#core/lab-api/views/diagnosis-views.ts';
+import { FINDING_CODES, type FindingCode } from '#core/lab-api/views/diagnosis-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { countLag } from '../groups/count-lag.ts';
 import type { EpochHistory } from '../history/epoch-history.ts';
@@ -85,7 +85,7 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
     target: { bootstrap: bootstrap ?? 'localhost:9092', isSecured: Boolean(tls ?? sasl) },
     degradedPartitions: await readDegradedPartitions(context, partitions),
     histories: await readTransactionStateHistories(context, partitions, state.transactions?.length !== 0),
-    lags: await readLags(context),
+    lags: await readLags(context, partitions),
     samples: mapPaths(await readSamples(context, partitions)),
     corruptFiles: mapPaths(await readCorruptFiles(context, partitions, directory)),
   };
@@ -171,6 +171,8 @@ async function readTransactions(context: Context, partitions: Partitions) {
     coverage.skip(COORDINATOR_CHECKS, diagnosisMessage('diagnosis.skip.noTransactions'));
   const failure = cluster?.failure;
   if (failure) coverage.skip(CLUSTER_STATE_CHECKS, failure.localizable.message);
+  const written = (transactions ?? []).flatMap((each) => (each.state === 'Ongoing' ? each.partitions : []));
+  skipIfMissing(context, OPEN_TRANSACTION_CHECKS, partitions, written);
   const open = await listOpenTransactions(context, blocked);
   const owned = new Set(transactions?.map(({ producerId }) => producerId));
   if (transactions && open.some(({ producerId }) => !owned.has(producerId)))
@@ -187,6 +189,20 @@ async function readTransactions(context: Context, partitions: Partitions) {
     isStale: Boolean(failure),
     openTransactions: open.map((each) => ({ ...each, ...samples.get(each) })),
   };
+}
+
+/** Reports checks as incomplete if files lack a partition that a coordinator refers to, as a filtered log snapshot can. */
+function skipIfMissing(
+  { cluster, coverage }: Context,
+  checks: readonly FindingCode[],
+  partitions: Partitions,
+  referenced: readonly TopicPartition[],
+): void {
+  if (cluster !== undefined) return;
+  const names = new Set(partitions.map(partitionName));
+  const partition = referenced.map(partitionName).find((name) => !names.has(name));
+  if (partition !== undefined)
+    coverage.skip(checks, diagnosisMessage('diagnosis.skip.missing', { partition }));
 }
 
 function countOffsets({ logStartOffset, logEndOffset }: PartitionView): number {
@@ -226,10 +242,17 @@ async function readTransactionStateHistories(
   return new Map([...histories].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-async function readLags({ source, task, coverage }: Context): Promise<Evidence['lags']> {
+async function readLags(context: Context, partitions: Partitions): Promise<Evidence['lags']> {
+  const { source, task, coverage } = context;
   const groups = await coverage.read(LAG_CHECKS, () => source.listGroups(task));
   if (groups === null)
     coverage.skip(['pending-offsets', ...LAG_CHECKS], diagnosisMessage('diagnosis.skip.noGroups'));
+  skipIfMissing(
+    context,
+    LAG_CHECKS,
+    partitions,
+    (groups ?? []).flatMap((group) => group.partitions),
+  );
   const lagging = (groups ?? [])
     .flatMap(({ groupId, partitions }) =>
       partitions.flatMap(({ topic, partition, committedOffset, lag }) =>

@@ -6,6 +6,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ComparisonView } from '#core/lab-api/views/snapshot-views.ts';
 import { compareSnapshots } from '#core/snapshot/compare/compare-snapshots.ts';
 import { type CapturedLogs, captureDirectory } from '#core/snapshot/source/captured-logs.ts';
+import { isFiltered } from '#core/snapshot/source/resolve-selection.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { toSnapshotError } from './snapshot-errors.ts';
@@ -36,7 +37,14 @@ export async function captureSourceLogs(
   const { path, kind, archive } = resolved.view();
   // A transaction's other partitions and its coordinator's log are in the enclosing log directory.
   const directory = { 'log-directory': path, partition: dirName(path), file: dirName(dirName(path)) }[kind];
-  return captureDirectory(lab.platform.disk, { directory, label: archive?.name ?? directory, yieldIfDue });
+  const logs = await captureDirectory(lab.platform.disk, {
+    directory,
+    label: archive?.name ?? directory,
+    yieldIfDue,
+  });
+  return archive && isFiltered(archive.selection)
+    ? { ...logs, selectedTopics: archive.selection.topics }
+    : logs;
 }
 
 /**

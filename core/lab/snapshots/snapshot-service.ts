@@ -16,7 +16,11 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
-import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import {
+  checkUnfilteredRequests,
+  selectHistory,
+  writeArchive,
+} from '#core/snapshot/archive/write-archive.ts';
 import { isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
@@ -93,7 +97,12 @@ export class SnapshotService {
       timelineEvents: events.length,
       frameCount: frames.length,
       frameBytes,
-      checks: [...selected.checks, ...logs.checks, ...source.checks],
+      checks: [
+        ...selected.checks,
+        ...logs.checks,
+        ...source.checks,
+        ...checkUnfilteredRequests(selection, frames.length),
+      ],
     };
   }
 

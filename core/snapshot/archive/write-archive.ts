@@ -8,7 +8,7 @@ import type {
 import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts';
 import { type ArchiveFile, trackProgress, writeAtomically } from '../save/write-file.ts';
 import { type LogSnapshot, sumSizeBytes } from '../source/log-snapshot.ts';
-import { hasPart } from '../source/resolve-selection.ts';
+import { hasPart, isFiltered } from '../source/resolve-selection.ts';
 import type { StoredEntry } from '../zip/stored-entry.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
 import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
@@ -108,6 +108,7 @@ class ArchiveWriter {
         ...contents.snapshot.checks,
         ...contents.checks,
         ...(hasPart(contents.selection, 'frames') ? checkEvictedFrames(history) : []),
+        ...checkUnfilteredRequests(contents.selection, history.frames.count),
       ],
       decided: hasPart(contents.selection, 'logs') ? contents.snapshot.decided : [],
       ...history,
@@ -210,6 +211,15 @@ export function selectHistory(history: SnapshotHistory | null, selection: Snapsh
     event.type === 'frame.exchanged' ? (history?.findFrame(event.data.frame) ?? []) : [],
   );
   return { events, frames };
+}
+
+/** Reports that a topic filter cannot apply within a request, because Produce and Fetch can cover several topics. */
+export function checkUnfilteredRequests(
+  selection: SnapshotSelection,
+  frameCount: number,
+): readonly SnapshotCheck[] {
+  const isAffected = isFiltered(selection) && hasPart(selection, 'frames') && frameCount > 0;
+  return isAffected ? [{ check: 'unfilteredRequests', outcome: 'note', params: {} }] : [];
 }
 
 /** Reports requests in the timeline whose frames have been evicted from memory. */

@@ -1,6 +1,6 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
-import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import {
   readLatestTransactions,
@@ -12,6 +12,7 @@ import type {
   TransactionalIdDifference,
 } from '#core/lab-api/views/snapshot-views.ts';
 import type { CapturedLogs } from '../source/captured-logs.ts';
+import { createTopicFilter } from '../source/resolve-selection.ts';
 import { comparePartition } from './compare-partition.ts';
 
 /**
@@ -24,9 +25,14 @@ export async function compareSnapshots(
   task: Task,
 ): Promise<ComparisonView> {
   const { a, b } = sources;
-  task.beginPhase('compare', sumSegmentBytes([...a.partitions, ...b.partitions]));
-  const before = new Map(a.partitions.map((entry) => [partitionName(entry), entry]));
-  const after = new Map(b.partitions.map((entry) => [partitionName(entry), entry]));
+  const filters = [a, b].map(({ selectedTopics = null }) => createTopicFilter(selectedTopics));
+  const isCompared = ({ topic }: TopicPartition): boolean => filters.every((isSelected) => isSelected(topic));
+  const indexByName = (logs: CapturedLogs) =>
+    new Map(logs.partitions.filter(isCompared).map((entry) => [partitionName(entry), entry]));
+  const before = indexByName(a);
+  const after = indexByName(b);
+  const excluded = [...a.partitions, ...b.partitions].filter((entry) => !isCompared(entry));
+  task.beginPhase('compare', sumSegmentBytes([...before.values(), ...after.values()]));
   const partitions: PartitionDifference[] = [];
   const totals = {
     partitionsChanged: 0,
@@ -55,6 +61,7 @@ export async function compareSnapshots(
     b: { label: b.label },
     cluster: compareClusterIds(a, b),
     partitions: partitions.sort(compareChangedFirst),
+    excludedTopics: [...new Set(excluded.map(({ topic }) => topic))].sort(),
     transactionalIds: await compareTransactionalIds(disk, sources, task),
     totals,
   };

@@ -28,6 +28,8 @@ export interface CapturedLogs {
   readonly clusterId: string;
   /** Sorted by topic and partition number. */
   readonly partitions: readonly CapturedPartition[];
+  /** Set for a log snapshot of selected topics. */
+  readonly selectedTopics?: readonly string[] | undefined;
   /** Allows the captured segment files to be deleted again. */
   readonly release: Cancel;
 }

@@ -51,12 +51,20 @@ export async function resolveSelection(
     }
     for (const topic of found ?? []) topics.add(topic);
   }
-  const isEverything = selection.topics.length + selection.transactionalIds.length === 0;
-  return {
-    selection: { ...selection, topics: [...topics].sort() },
-    partitionFilter: ({ topic }) => isEverything || topics.has(topic) || isCoordinatorTopic(topic),
-    checks,
-  };
+  const resolved = { ...selection, topics: [...topics].sort() };
+  const isTopicSelected = createTopicFilter(isFiltered(selection) ? resolved.topics : null);
+  return { selection: resolved, partitionFilter: ({ topic }) => isTopicSelected(topic), checks };
+}
+
+/** Returns true if a selection names topics or transactional IDs, and therefore excludes the other topics. */
+export function isFiltered({ topics, transactionalIds }: SnapshotSelection): boolean {
+  return topics.length + transactionalIds.length > 0;
+}
+
+/** Returns a test for the given topics and the coordinators' topics. If `topics` is null, every topic passes. */
+export function createTopicFilter(topics: readonly string[] | null): (topic: string) => boolean {
+  const selected = new Set(topics);
+  return (topic) => topics === null || selected.has(topic) || isCoordinatorTopic(topic);
 }
 
 /**

@@ -24,6 +24,8 @@ export const snapshotsEn = {
   'snapshots.check.recordsEnd':
     'Only the records before byte {position} of {file} are included, because the log is corrupt there: {reason}.',
   'snapshots.check.leftOut': '{file} is omitted from the snapshot: {reason}.',
+  'snapshots.check.unfilteredRequests':
+    'The Requests part can contain records of topics that are not selected, because one request can cover several topics.',
   'snapshots.check.framesForgotten':
     'The bytes of {count, plural, one {# request} other {# requests}} are no longer retained and are omitted from the snapshot.',
   'snapshots.check.timelineForgotten':
@@ -102,6 +104,8 @@ export const snapshotsEn = {
   'snapshots.compareNone.body':
     '{isRemote, select, true {To compare a remote cluster over time, export two snapshots and open both.} other {Open a snapshot or a log directory, then compare it with the running lab or another snapshot.}}',
   'snapshots.compareFailed': 'The comparison failed',
+  'snapshots.excludedTopics':
+    '{count, plural, one {The topic {topic} is not compared, because a snapshot excludes it} other {# topics, such as {topic}, are not compared, because a snapshot excludes them}}.',
   'snapshots.unknownCluster':
     'These logs may be from different clusters: at least one side has no meta.properties.',
   'snapshots.otherCluster': 'These logs are from different clusters, so their offsets are not comparable.',
@@ -136,6 +140,7 @@ export const snapshotsEn = {
   'snapshots.details.timeline': 'timeline',
   'snapshots.details.events': '{count, plural, one {# event} other {# events}}',
   'snapshots.details.frames': 'requests',
+  'snapshots.details.selectedTopics': 'selected topics',
   'snapshots.details.cluster': 'cluster',
   'snapshots.details.tool': 'Read with Kafka’s tools',
   'snapshots.details.boot': 'Start a Kafka broker on these logs',

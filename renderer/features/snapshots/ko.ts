@@ -24,6 +24,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.recordsEnd':
     '{file} 파일이 바이트 위치 {position}에서 손상되어 그 앞의 레코드만 포함됩니다. 원인: {reason}.',
   'snapshots.check.leftOut': '{file} 파일은 스냅샷에서 제외됩니다: {reason}.',
+  'snapshots.check.unfilteredRequests':
+    '요청 하나에 여러 토픽이 담길 수 있어, 요청 항목에는 선택하지 않은 토픽의 레코드가 포함될 수 있습니다.',
   'snapshots.check.framesForgotten':
     '요청 {count, number}개는 원본 데이터가 남아 있지 않아 스냅샷에 포함되지 않습니다.',
   'snapshots.check.timelineForgotten': '오래된 타임라인 이벤트는 보관 한도를 넘어 삭제되었습니다.',
@@ -99,6 +101,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.compareNone.body':
     '{isRemote, select, true {원격 클러스터의 변화를 비교하려면 스냅샷을 두 번 내보낸 뒤 둘 다 여세요.} other {로그 스냅샷이나 로그 디렉터리를 열고, 실행 중인 실습 환경이나 다른 스냅샷과 비교하세요.}}',
   'snapshots.compareFailed': '로그를 비교하지 못했습니다',
+  'snapshots.excludedTopics':
+    '스냅샷에서 제외된 {count, plural, =1 {{topic} 토픽은} other {{topic} 등 토픽 #개는}} 비교하지 않았습니다.',
   'snapshots.unknownCluster':
     '같은 클러스터의 로그인지 알 수 없습니다. 적어도 한쪽에 meta.properties가 없습니다.',
   'snapshots.otherCluster': '서로 다른 클러스터의 로그여서 오프셋 비교는 의미가 없습니다.',
@@ -132,6 +136,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.details.timeline': '타임라인',
   'snapshots.details.events': '이벤트 {count, number}개',
   'snapshots.details.frames': '요청',
+  'snapshots.details.selectedTopics': '선택한 토픽',
   'snapshots.details.cluster': '클러스터',
   'snapshots.details.tool': 'Kafka 도구로 읽기',
   'snapshots.details.boot': '이 로그로 Kafka 브로커 시작하기',

@@ -108,6 +108,14 @@
     {#if view.cluster === 'unknown'}
       <p class="padded">{text.t('snapshots.unknownCluster')}</p>
     {/if}
+    {#if view.excludedTopics.length > 0}
+      <p class="padded">
+        {text.t('snapshots.excludedTopics', {
+          count: view.excludedTopics.length,
+          topic: view.excludedTopics[0] ?? '',
+        })}
+      </p>
+    {/if}
     {#if visibleRows.length > 0}
       <table aria-label={text.t('snapshots.compare')}>
         <thead>

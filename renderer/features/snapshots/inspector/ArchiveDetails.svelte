@@ -48,6 +48,9 @@
           value: text.t(`snapshots.details.point.${archive.point}`),
         },
         createMonoRow(text.t('snapshots.details.cluster'), archive.clusterId),
+        ...(archive.selection.topics.length > 0
+          ? [createMonoRow(text.t('snapshots.details.selectedTopics'), archive.selection.topics.join(', '))]
+          : []),
         {
           label: text.t('snapshots.details.timeline'),
           value: text.t('snapshots.details.events', { count: archive.timeline.events }),

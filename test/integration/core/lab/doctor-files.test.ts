@@ -53,6 +53,17 @@ it.each([
   );
 });
 
+it('does not rule out a blocked LSO in a partition that the directory lacks', async () => {
+  const copy = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-doctor-'));
+  onTestFinished(() => fs.rmSync(copy, { recursive: true }));
+  const filter = (file: string) => !file.endsWith('orders-2');
+  fs.cpSync(path.join(FIXTURES, 'log-dirs/txn-basic/data'), copy, { recursive: true, filter });
+  const { skipped } = await (await start())(path.relative(FIXTURES, copy));
+  expect(skipped).toMatchObject([
+    { codes: expect.arrayContaining(['lso-blocked']), reason: { params: { partition: 'orders-2' } } },
+  ]);
+});
+
 it('skips the hanging check if the coordinator state is missing', async () => {
   const { findings, skipped } = await (await start())('log-dirs/txn-basic/data/orders-2');
   expect(findings).toMatchObject([{ code: 'lso-blocked', producerId: 6, transactionalId: undefined }]);

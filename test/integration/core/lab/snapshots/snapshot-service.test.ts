@@ -101,7 +101,23 @@ describe('the snapshot service', () => {
       expect.objectContaining({ topic: 'orders', partition: 0, logEndOffset: 3 }),
     ]);
     expect(plan.frameCount).toBeGreaterThan(0);
-    expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn']);
+    expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn', 'unfilteredRequests']);
+  });
+
+  it('warns that requests ignore the topic filter only if the export has both', async () => {
+    for (const selection of [EVERYTHING, { ...EVERYTHING, topics: ['orders'], parts: ['logs' as const] }])
+      expect((await client.call('snapshots.plan', selection)).checks).toMatchObject([{ check: 'oneTurn' }]);
+    const { checks } = await exportTo(join(folder, 'filtered.fence'), ['orders']);
+    expect(checks.map(({ check }) => check)).toContain('unfilteredRequests');
+  });
+
+  it('does not compare the topics that a snapshot excludes', async () => {
+    const path = join(folder, 'compared.fence');
+    await exportTo(path, ['orders']);
+    const view = await withArchive(path, ({ archiveId: source }) =>
+      client.call('snapshots.compare', { a: { source }, b: {} }),
+    );
+    expect(view).toMatchObject({ excludedTopics: ['other'], totals: { recordsAdded: 0 } });
   });
 
   it('reports an unknown topic and writes no archive', async () => {

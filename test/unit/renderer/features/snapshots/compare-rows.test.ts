@@ -44,6 +44,7 @@ const VIEW: ComparisonView = {
   a: { label: 'before' },
   b: { label: 'after' },
   cluster: 'same',
+  excludedTopics: [],
   partitions: [PARTITION],
   transactionalIds: [
     { transactionalId: 'tx', a: null, b: { state: 'CompleteAbort', producerId: 0, epoch: 2 } },
