@@ -128,7 +128,7 @@ export const labEn = {
   'writes.creates':
     'The demo and the sandbox create topics, groups and transactional IDs, by default with the prefix “{prefix}”. Topics get the cluster’s default replication factor.',
   'writes.deletes':
-    'The lab deletes only what it created: the demo’s topic when you disable writing or disconnect, and sandbox topics when you delete them or reset the lab.',
+    'The lab deletes only what it created: the demo’s topic when you disable writing or disconnect, and sandbox topics when you delete them or reset the lab. Records that other clients wrote to these topics are deleted with them.',
   'writes.warns':
     'Writing to another application’s topic, fencing its producer or aborting its transaction needs a separate confirmation.',
   'writes.confirm': 'Enable writing',
