@@ -52,7 +52,8 @@ interface WorkspacesOptions {
  *
  * Only the claims of temporary workspaces are stored. Everything else belongs to the sandbox, so a lost claim can leave data behind
  * but never delete the user's. Topics are claimed by topic ID: a topic recreated under the same name does not inherit the claim.
- * A topic that another client has written to is never deleted; it moves to the sandbox when its workspace is cleared.
+ * On the built-in broker, a topic that another client has written to moves to the sandbox instead of being deleted. A remote
+ * cluster does not report who wrote a record.
  *
  * On a shared cluster the sandbox stores claims too. Everything unclaimed is foreign: it is never changed or deleted, and is read
  * or written only by a process that the user has configured to use it.
@@ -288,21 +289,22 @@ export class Workspaces {
     await cluster.refresh?.();
     task?.throwIfCancelled();
     const owned = claims.filter(
-      ({ kind, id }) => kind === 'transactionalId' && (!this.isShared || this.#ownsCurrentEpoch(id)),
+      ({ kind, id }) => kind === 'transactionalId' && (!this.isShared || this.findEpochHolder(id) !== null),
     );
     await Promise.all(owned.map(({ id }) => cluster.admin.releaseTransactionalId(id)));
   }
 
-  /** Returns whether a lab process received the ID's current epoch. If not, an application may have adopted the ID. */
-  #ownsCurrentEpoch(transactionalId: string): boolean {
+  /** Returns the ID of the lab process that received the current epoch. If it is null, an application may have adopted the ID. */
+  findEpochHolder(transactionalId: string): string | null {
     const { cluster, epochHistory } = this.#options;
     const current = cluster.metadata.transaction(transactionalId);
-    return epochHistory
+    const entry = epochHistory
       .list(transactionalId)
-      .some(
+      .findLast(
         ({ producerId, epoch, process }) =>
           process !== null && producerId === current?.producerId && epoch === current.producerEpoch,
       );
+    return entry?.process ?? null;
   }
 
   /**

@@ -6,6 +6,7 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { createTopic } from '../lab-clients.ts';
+import type { LabProcess } from '../producers/lab-process.ts';
 import { TOPIC_DISK_LIMITS } from './disk-limits.ts';
 
 const DEFAULT_PARTITIONS = 2;
@@ -71,7 +72,25 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
         workspace === 'sandbox' && settings.topic === topic && settings.consumer?.role !== 'consumer',
     );
   await Promise.all(writers.map((process) => lab.processes.remove(process)));
+  await abortTransactions(lab, writers);
   if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);
+}
+
+/** Aborts the open transactions of removed processes. Otherwise their markers could arrive in a new topic of the same name. */
+async function abortTransactions(
+  { cluster, workspaces }: Lab,
+  removed: readonly LabProcess[],
+): Promise<void> {
+  for (const {
+    id,
+    settings: { transactionalId },
+  } of removed) {
+    if (transactionalId === null) continue;
+    await cluster.refresh?.();
+    const isOpen = cluster.metadata.transaction(transactionalId)?.state === 'Ongoing';
+    if (isOpen && workspaces.findEpochHolder(transactionalId) === id)
+      await cluster.admin.releaseTransactionalId(transactionalId);
+  }
 }
 
 /** Returns the sandbox's topics, sorted by name. */

@@ -15,6 +15,15 @@
   import RecordComposer from './producer/RecordComposer.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';
 
+  const SHOWN_KEYS = [
+    'acks',
+    'enable.idempotence',
+    'linger.ms',
+    'max.in.flight.requests.per.connection',
+    'request.timeout.ms',
+    'retries',
+  ];
+
   const { process }: { readonly process: ProcessView } = $props();
   const sandbox = useSandbox();
   const text = useText();
@@ -22,9 +31,7 @@
   const title = $derived(`${text.t(`sandbox.role.${role}`)} ${toProcessLabel(process.id)}`);
   const shownConfig = $derived(
     settings.transactionalId === null
-      ? Object.entries(settings.config).filter(([key]) =>
-          ['acks', 'enable.idempotence', 'linger.ms', 'request.timeout.ms', 'retries'].includes(key),
-        )
+      ? Object.entries(settings.config).filter(([key]) => SHOWN_KEYS.includes(key))
       : [['transactional.id', settings.transactionalId]],
   );
 </script>

@@ -89,7 +89,8 @@ export const sandboxEn = {
   'topic.delete': 'Delete permanently',
   'topic.delete.title': 'Delete {topic}?',
   'topic.delete.about': 'All records in the topic are deleted. This cannot be undone.',
-  'topic.delete.clients': 'The lab clients that write to this topic are also removed: {clients}.',
+  'topic.delete.clients':
+    'The lab clients that write to this topic are also removed, and their open transactions are aborted: {clients}.',
   'topic.problem.partitions': 'Enter a partition count from {min} to {max}.',
   'topic.retention': 'retention.bytes: {size} per partition',
   'topic.offsets': 'LSO: last stable offset · HW: high watermark · LEO: log end offset',

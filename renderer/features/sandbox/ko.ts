@@ -90,7 +90,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'topic.delete': '영구 삭제',
   'topic.delete.title': '{topic} 토픽을 삭제할까요?',
   'topic.delete.about': '모든 레코드가 삭제되며 되돌릴 수 없습니다.',
-  'topic.delete.clients': '이 토픽에 쓰는 실습 클라이언트({clients})도 제거됩니다.',
+  'topic.delete.clients':
+    '이 토픽에 쓰는 실습 클라이언트({clients})도 제거되며, 열려 있는 트랜잭션은 중단됩니다.',
   'topic.problem.partitions': '파티션을 {min}개 이상 입력하세요. 자유 실습에서는 {max}개까지 가능합니다.',
   'topic.retention': 'retention.bytes: 파티션당 {size}',
   'topic.offsets': 'LSO: 마지막 안정 오프셋 · HW: 하이 워터마크 · LEO: 로그 끝 오프셋',

@@ -51,16 +51,31 @@ function describeLastResult(items: readonly SequenceItem[]): Status | undefined 
       item.kind === 'marker' ||
       (item.kind === 'response' && getErrorTone(item.errorCode ?? 0) === 'rejected') ||
       (item.kind === 'request' && ['Produce', 'EndTxn'].includes(item.api)) ||
-      (item.kind === 'process' && item.change === 'restarted'),
+      (item.kind === 'process' && ['restarted', 'began'].includes(item.change)),
   );
   const later = items.slice(last === undefined ? 0 : items.indexOf(last));
   if (last?.kind === 'marker') return describeMarker(last, items);
   if (last?.kind === 'response') return describeError(last);
-  const result = last?.kind === 'request' ? describeRequest(last, later) : undefined;
+  const result =
+    last?.kind === 'request' ? (describeRetries(last, items) ?? describeRequest(last, later)) : undefined;
   const failure = later.findLast((item) => item.kind === 'sendFailed');
   return failure && result?.name !== 'rejected'
     ? { name: 'sendFailed', params: { error: failure.error } }
     : result;
+}
+
+/**
+ * A timeout fails every request in flight on the connection. Returns the result of the first of their retries that the broker
+ * had already stored, or undefined if there is none or `last` is not a retry.
+ */
+function describeRetries(last: SequenceItem<'request'>, items: readonly SequenceItem[]): Status | undefined {
+  const failureIndex = items.findLastIndex(({ kind }) => kind === 'noResponse');
+  if (last.resend === null || failureIndex < 0) return undefined;
+  const later = items.slice(failureIndex);
+  const retries = later.filter((item) => item.kind === 'request').filter(({ api }) => api === 'Produce');
+  const results = retries.map((retry) => describeRequest(retry, later));
+  if (retries.some(({ resend }) => resend === null) || results.at(-1)?.name !== 'retried') return undefined;
+  return results.find((result) => result?.name === 'deduplicated' || result?.name === 'duplicated');
 }
 
 function describeError({ errorCode }: SequenceItem<'response'>): Status {

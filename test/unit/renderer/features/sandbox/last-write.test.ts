@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { sleep } from '#core/base/clock.ts';
 import { describeLastWrite } from '../../../../../renderer/features/sandbox/status/last-write.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 
@@ -27,3 +28,27 @@ it.each([
     await lab.sim.waitFor(async () => expect(await readStatus()).toBe(name));
   },
 );
+
+it('describes the deduplicated retry if a later batch was retried with it', async () => {
+  const lab = await SequenceLab.start();
+  const producer = await lab.startProducer({});
+  await lab.send(producer, 'A');
+  await lab.addFault('Produce', { kind: 'loseResponse' });
+  await lab.sendPipelined(producer, 2);
+  await lab.sim.settle(sleep(lab.sim.lab.clock, 1000));
+  const status = describeLastWrite((await lab.view(producer)).items);
+  expect(status).toMatchObject({ name: 'deduplicated', params: { offset: 1 } });
+});
+
+it('does not describe the previous commit after an empty transaction', async () => {
+  const lab = await SequenceLab.start();
+  const producer = await lab.startProducer({ transactionalId: 'pay' });
+  const readStatus = async () => describeLastWrite((await lab.view(producer)).items)?.name;
+  await lab.run(producer, 'begin');
+  await lab.send(producer, 'A');
+  await lab.run(producer, 'commit');
+  await lab.sim.waitFor(async () => expect(await readStatus()).toBe('committed'));
+  await lab.run(producer, 'begin');
+  await lab.run(producer, 'abort');
+  expect(await readStatus()).toBeUndefined();
+});
