@@ -90,7 +90,7 @@ export const sandboxEn = {
   'topic.delete.title': 'Delete {topic}?',
   'topic.delete.about': 'All records in the topic are deleted. This cannot be undone.',
   'topic.delete.clients':
-    'The lab clients that write to this topic are also removed, and their open transactions are aborted: {clients}.',
+    'The lab clients that write to this topic are also removed: {clients}. Their open transactions are aborted.',
   'topic.problem.partitions': 'Enter a partition count from {min} to {max}.',
   'topic.retention': 'retention.bytes: {size} per partition',
   'topic.offsets': 'LSO: last stable offset · HW: high watermark · LEO: log end offset',

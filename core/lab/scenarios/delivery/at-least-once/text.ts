@@ -15,7 +15,7 @@ const en = {
   cause:
     'A producer cannot distinguish a lost ACK from a lost request. Without idempotence, its retry is a new record.',
   observation:
-    '{hasAcks, select, false {With acks=0 there is no ACK to lose. Copies in the log: {lostAckCopies} after the first disconnect} other {Copies in the log: {lostAckCopies} after the lost ACK}}, {lostRequestCopies} after the lost request.{deduplicated, plural, =0 {} one { # retry was deduplicated.} other { # retries were deduplicated.}}',
+    '{hasAcks, select, false {With acks=0 there is no ACK to lose. Copies in the log: {lostAckCopies} from the first producer} other {Copies in the log: {lostAckCopies} after the lost ACK}}, {lostRequestCopies} after the lost request.{deduplicated, plural, =0 {} one { # retry was deduplicated.} other { # retries were deduplicated.}}',
   keywords: ['at least once', 'lost ACK', 'duplicate', 'retry', 'delivery semantics'],
   panels: { lostAck: { title: 'Lost ACK' }, lostRequest: { title: 'Lost request' } },
   stepLabels: {
