@@ -41,7 +41,8 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
     `the export stopped at corrupt data: ${file}: byte ${position}: ${reason}`,
   leftOut: ({ file, reason }) => `${file} is excluded: ${reason}`,
   framesForgotten: ({ count }) => `the bytes of ${pluralize(count, 'request')} are no longer retained`,
-  unfilteredRequests: () => 'the packet capture can contain records of topics that were not selected',
+  unfilteredRequests: ({ count, topic }) =>
+    `${pluralize(count, 'request')} in the packet capture can contain records of unselected topics, such as ${topic}`,
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
   checksumsAgree: ({ files }) => `${pluralize(files, 'file checksum')} verified`,

@@ -78,7 +78,7 @@ export type SnapshotCheckName =
   | 'leftOut'
   /** `count`, `frames`: the bytes of these frames are no longer retained. */
   | 'framesForgotten'
-  /** Only some topics are selected, but the captured requests can also contain records of others. */
+  /** `count`, `topic`: Produce or Fetch requests in the capture also cover topics that are not selected, such as this one. */
   | 'unfilteredRequests'
   /** The event journal no longer covers the start of the selected time range. */
   | 'timelineForgotten'

@@ -85,7 +85,8 @@ export class SnapshotService {
     const source = await this.#getSource(sourceId);
     const selected = await resolveSelection(selection, source);
     const logs = await source.estimate(selected.partitionFilter);
-    const { events, frames } = selectHistory(source.getHistory(), selected.selection);
+    const history = source.getHistory();
+    const { events, frames } = selectHistory(history, selected.selection);
     const frameBytes = frames.reduce(
       (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
       0,
@@ -101,7 +102,7 @@ export class SnapshotService {
         ...selected.checks,
         ...logs.checks,
         ...source.checks,
-        ...checkUnfilteredRequests(selection, frames.length),
+        ...checkUnfilteredRequests(history, selected.selection),
       ],
     };
   }

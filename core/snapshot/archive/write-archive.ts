@@ -5,10 +5,12 @@ import type {
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts';
 import { type ArchiveFile, trackProgress, writeAtomically } from '../save/write-file.ts';
 import { type LogSnapshot, sumSizeBytes } from '../source/log-snapshot.ts';
-import { hasPart, isFiltered } from '../source/resolve-selection.ts';
+import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-selection.ts';
 import type { StoredEntry } from '../zip/stored-entry.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
 import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
@@ -18,11 +20,19 @@ import { formatTimelineLine, isEventSelected } from './timeline.ts';
 
 const CHUNK_SIZE_MIN = 64 * 1024;
 
+interface RecordedFrame extends CapturedFrame {
+  readonly apiKey: number;
+  /** The topics in the request or its response. */
+  readonly topics: readonly string[];
+  /** True for a heartbeat or an empty fetch. */
+  readonly isIdle: boolean;
+}
+
 /** The events and request frames that the lab recorded. */
 export interface SnapshotHistory {
   /** Oldest first. */
   readonly events: readonly AnyEvent[];
-  readonly findFrame: (frame: number) => CapturedFrame | undefined;
+  readonly findFrame: (frame: number) => RecordedFrame | undefined;
   readonly findProcessId: (clientId: string | null) => string | null;
   readonly brokerPort: number;
 }
@@ -108,7 +118,7 @@ class ArchiveWriter {
         ...contents.snapshot.checks,
         ...contents.checks,
         ...(hasPart(contents.selection, 'frames') ? checkEvictedFrames(history) : []),
-        ...checkUnfilteredRequests(contents.selection, history.frames.count),
+        ...checkUnfilteredRequests(contents.history, contents.selection),
       ],
       decided: hasPart(contents.selection, 'logs') ? contents.snapshot.decided : [],
       ...history,
@@ -213,13 +223,19 @@ export function selectHistory(history: SnapshotHistory | null, selection: Snapsh
   return { events, frames };
 }
 
-/** Reports that a topic filter cannot apply within a request, because Produce and Fetch can cover several topics. */
+/** Reports the exported Produce and Fetch requests that also cover a topic outside a resolved selection. */
 export function checkUnfilteredRequests(
+  history: SnapshotHistory | null,
   selection: SnapshotSelection,
-  frameCount: number,
 ): readonly SnapshotCheck[] {
-  const isAffected = isFiltered(selection) && hasPart(selection, 'frames') && frameCount > 0;
-  return isAffected ? [{ check: 'unfilteredRequests', outcome: 'note', params: {} }] : [];
+  if (!isFiltered(selection) || !hasPart(selection, 'frames')) return [];
+  const isSelected = createTopicFilter(selection.topics);
+  const excluded = selectHistory(history, selection)
+    .frames.filter(({ apiKey, isIdle }) => !isIdle && (apiKey === Produce.key || apiKey === Fetch.key))
+    .flatMap(({ topics }) => topics.find((topic) => !isSelected(topic)) ?? []);
+  const [topic] = excluded;
+  if (topic === undefined) return [];
+  return [{ check: 'unfilteredRequests', outcome: 'note', params: { count: excluded.length, topic } }];
 }
 
 /** Reports requests in the timeline whose frames have been evicted from memory. */

@@ -11,8 +11,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { TaskControl, TaskProgress } from '#core/base/task.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type {
@@ -20,6 +21,7 @@ import type {
   ExportScope,
   SnapshotArchiveView,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
 import { fixturePath } from '../../../../support/log-harness.ts';
 
@@ -101,14 +103,7 @@ describe('the snapshot service', () => {
       expect.objectContaining({ topic: 'orders', partition: 0, logEndOffset: 3 }),
     ]);
     expect(plan.frameCount).toBeGreaterThan(0);
-    expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn', 'unfilteredRequests']);
-  });
-
-  it('warns that requests ignore the topic filter only if the export has both', async () => {
-    for (const selection of [EVERYTHING, { ...EVERYTHING, topics: ['orders'], parts: ['logs' as const] }])
-      expect((await client.call('snapshots.plan', selection)).checks).toMatchObject([{ check: 'oneTurn' }]);
-    const { checks } = await exportTo(join(folder, 'filtered.fence'), ['orders']);
-    expect(checks.map(({ check }) => check)).toContain('unfilteredRequests');
+    expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn']);
   });
 
   it('does not compare the topics that a snapshot excludes', async () => {
@@ -369,4 +364,28 @@ describe('the snapshot service', () => {
       failure: { code: 'DISK_FAILED', message: expect.stringContaining('no such file or directory') },
     });
   });
+});
+
+it('reports the exported requests that also carry records of a topic that is not selected', async () => {
+  const { running, client } = await startLabWithClient();
+  const producer = new KafkaProducer({
+    platform: createNodePlatform(),
+    config: { 'bootstrap.servers': `127.0.0.1:${running.lab.cluster.port}`, 'linger.ms': '60000' },
+  });
+  onTestFinished(() => producer.close().finally(() => running.stop()));
+  const topics = ['orders', 'other'];
+  for (const topic of topics) {
+    await client.call('topics.create', { topic, partitions: 1 });
+    await producer.partitionsFor(topic);
+  }
+  const sent = topics.map((topic) => producer.send({ topic, partition: 0, key: null, value: 'v' }));
+  await Promise.all([...sent, producer.flush()]);
+
+  const selection = { ...EVERYTHING, topics: ['orders'] };
+  const note = { check: 'unfilteredRequests', outcome: 'note', params: { count: 1, topic: 'other' } };
+  expect((await client.call('snapshots.plan', selection)).checks).toContainEqual(note);
+  const exported = await client.call('snapshots.export', { ...selection, path: null, scenario: null });
+  expect(exported.checks).toContainEqual(note);
+  for (const other of [EVERYTHING, { ...EVERYTHING, topics }, { ...selection, parts: ['logs' as const] }])
+    expect((await client.call('snapshots.plan', other)).checks).toMatchObject([{ check: 'oneTurn' }]);
 });
