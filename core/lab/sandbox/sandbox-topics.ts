@@ -1,6 +1,7 @@
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { requireRunningBroker } from '../cluster/cluster.ts';
@@ -72,23 +73,24 @@ export async function deleteSandboxTopic(lab: Lab, topic: string): Promise<void>
         workspace === 'sandbox' && settings.topic === topic && settings.consumer?.role !== 'consumer',
     );
   await Promise.all(writers.map((process) => lab.processes.remove(process)));
-  await abortTransactions(lab, writers);
+  await abortTransactions(lab, topic, writers);
   if (lab.cluster.metadata.topic(topic) !== undefined) await lab.cluster.admin.deleteTopics([topic]);
 }
 
-/** Aborts the open transactions of removed processes. Otherwise their markers could arrive in a new topic of the same name. */
+/**
+ * Aborts the lab's open transactions that include a topic or belong to its removed writers. Otherwise their markers could
+ * arrive in a new topic of the same name.
+ */
 async function abortTransactions(
   { cluster, workspaces }: Lab,
-  removed: readonly LabProcess[],
+  topic: string,
+  writers: readonly LabProcess[],
 ): Promise<void> {
-  for (const {
-    id,
-    settings: { transactionalId },
-  } of removed) {
-    if (transactionalId === null) continue;
-    await cluster.refresh?.();
-    const isOpen = cluster.metadata.transaction(transactionalId)?.state === 'Ongoing';
-    if (isOpen && workspaces.findEpochHolder(transactionalId) === id)
+  await cluster.refresh?.();
+  for (const { transactionalId, state, partitions } of cluster.metadata.transactions()) {
+    const holder = workspaces.findEpochHolder(transactionalId);
+    if (state !== 'Ongoing' || holder === null || isExternalProcess(holder)) continue;
+    if (partitions.some((partition) => partition.topic === topic) || writers.some(({ id }) => id === holder))
       await cluster.admin.releaseTransactionalId(transactionalId);
   }
 }

@@ -59,14 +59,18 @@ it('keeps the producers of a topic that cannot be deleted because the broker is 
   expect(lab.processes.all()).toHaveLength(1);
 });
 
-it('aborts the open transaction of a producer that is removed with its topic', async () => {
-  const { lab, calls } = await startProducer({ transactionalId: 'tx' });
-  const producer = lab.processes.get('A');
-  await producer.command({ kind: 'begin' });
-  await producer.command({ kind: 'send', count: 1, records: [{ partition: 0, key: 'k', value: 'v' }] });
-  await calls['topics.delete']({ topic: 'orders' });
-  expect(lab.cluster.metadata.transactions().filter(({ state }) => state === 'Ongoing')).toEqual([]);
-});
+it.each(['with', 'before'])(
+  'aborts the open transaction of a producer that is removed %s its topic',
+  async (when) => {
+    const { lab, calls } = await startProducer({ transactionalId: 'tx' });
+    const producer = lab.processes.get('A');
+    await producer.command({ kind: 'begin' });
+    await producer.command({ kind: 'send', count: 1, records: [{ partition: 0, key: 'k', value: 'v' }] });
+    if (when === 'before') await lab.processes.remove(producer);
+    await calls['topics.delete']({ topic: 'orders' });
+    expect(lab.cluster.metadata.transactions().filter(({ state }) => state === 'Ongoing')).toEqual([]);
+  },
+);
 
 it('loads a set-up under free names, grows a topic, and deletes a topic with its producers', async () => {
   const { lab, calls, setup } = await startProducer({ transactionalId: 'tx' });
