@@ -27,6 +27,11 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
     await expect(page.getByText(/Archive verified/)).toBeVisible();
   });
 
+  await test.step('show the checks of a changed selection instead of the saved file', async () => {
+    await page.getByRole('switch', { name: /^Requests/ }).click();
+    await expect(page.getByRole('heading', { name: 'Checks before export' })).toBeVisible();
+  });
+
   await test.step('continue the demo after the export', async () => {
     await ui.area('Lab').click();
     await ui.step('Pause A').click();

@@ -30,6 +30,7 @@ export async function createOpenedExport(
   };
   return {
     topics: new Set(partitionFiles.map(({ topic }) => topic)),
+    exportedSelection: archive?.selection,
     findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
     getHistory: () =>
       history && {

@@ -16,8 +16,15 @@ export type TimelineLine = AnyEvent & {
   readonly packets?: FramePackets | null;
 };
 
-/** Returns true if an event matches the selection, whose transactional IDs must already be resolved to topics. */
-export function isEventSelected(event: AnyEvent, selection: SnapshotSelection): boolean {
+/**
+ * Returns true if an event matches the selection, whose transactional IDs must already be resolved to topics.
+ * @param frameTopics The topics of the event's request and response. An incremental fetch names its topics only in the response.
+ */
+export function isEventSelected(
+  event: AnyEvent,
+  selection: SnapshotSelection,
+  frameTopics: readonly string[],
+): boolean {
   // Never export `frame.received`: it has previews of record values, which must not leak into a snapshot that excludes
   // logs and requests.
   if (event.type === 'frame.received') return false;
@@ -28,7 +35,7 @@ export function isEventSelected(event: AnyEvent, selection: SnapshotSelection): 
   const data = event.data as { readonly [field: string]: unknown };
   const transactionalId = data['transactionalId'];
   if (typeof transactionalId === 'string' && transactionalIds.includes(transactionalId)) return true;
-  const eventTopics = getEventTopics(data);
+  const eventTopics = [...getEventTopics(data), ...frameTopics];
   return (
     eventTopics.length === 0 ||
     eventTopics.some((topic) => topics.includes(topic) || isCoordinatorTopic(topic))

@@ -216,11 +216,12 @@ class ArchiveWriter {
 
 /** Returns the events that match a selection, and those of their frames that are still in memory. */
 export function selectHistory(history: SnapshotHistory | null, selection: SnapshotSelection) {
-  const events = history?.events.filter((event) => isEventSelected(event, selection)) ?? [];
-  const frames = events.flatMap((event) =>
-    event.type === 'frame.exchanged' ? (history?.findFrame(event.data.frame) ?? []) : [],
-  );
-  return { events, frames };
+  const findFrame = (event: AnyEvent) =>
+    event.type === 'frame.exchanged' ? history?.findFrame(event.data.frame) : undefined;
+  const events =
+    history?.events.filter((event) => isEventSelected(event, selection, findFrame(event)?.topics ?? [])) ??
+    [];
+  return { events, frames: events.flatMap((event) => findFrame(event) ?? []) };
 }
 
 /** Reports the exported Produce and Fetch requests that also cover a topic outside a resolved selection. */

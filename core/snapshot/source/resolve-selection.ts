@@ -21,6 +21,8 @@ export interface ResolvedSelection {
 /** The topics of a source, against which a selection is resolved. */
 export interface KnownTopics {
   readonly topics: ReadonlySet<string>;
+  /** The selection with which the source was exported, if it is a log snapshot. */
+  readonly exportedSelection?: SnapshotSelection | undefined;
   /** Returns the topics that a transactional ID wrote to, or undefined if the ID is unknown. */
   readonly findTopics: (transactionalId: string) => Promise<ReadonlySet<string> | undefined>;
 }
@@ -31,8 +33,8 @@ export function hasPart({ parts }: Pick<SnapshotSelection, 'parts'>, part: Snaps
 }
 
 /**
- * Resolves the selected topics and transactional IDs to a partition filter. An empty selection matches everything, and
- * internal topics always match.
+ * Resolves the selected topics and transactional IDs to a partition filter. An empty selection matches everything and keeps
+ * the filter of a source that is itself a log snapshot. Internal topics always match.
  */
 export async function resolveSelection(
   selection: SnapshotSelection,
@@ -51,8 +53,11 @@ export async function resolveSelection(
     }
     for (const topic of found ?? []) topics.add(topic);
   }
-  const resolved = { ...selection, topics: [...topics].sort() };
-  const isTopicSelected = createTopicFilter(isFiltered(selection) ? resolved.topics : null);
+  const filter = isFiltered(selection)
+    ? { ...selection, topics: [...topics].sort() }
+    : (known.exportedSelection ?? selection);
+  const resolved = { ...selection, topics: filter.topics, transactionalIds: filter.transactionalIds };
+  const isTopicSelected = createTopicFilter(isFiltered(resolved) ? resolved.topics : null);
   return { selection: resolved, partitionFilter: ({ topic }) => isTopicSelected(topic), checks };
 }
 

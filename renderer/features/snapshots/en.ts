@@ -25,7 +25,7 @@ export const snapshotsEn = {
     'Only the records before byte {position} of {file} are included, because the log is corrupt there: {reason}.',
   'snapshots.check.leftOut': '{file} is omitted from the snapshot: {reason}.',
   'snapshots.check.unfilteredRequests':
-    '{count, plural, one {# request also covers} other {# requests also cover}} topics that are not selected, such as {topic}. To exclude their records, clear Requests.',
+    '{count, plural, one {# request also covers} other {# requests also cover}} topics that are not selected, such as {topic}. To exclude their records, turn off Requests.',
   'snapshots.check.framesForgotten':
     'The bytes of {count, plural, one {# request} other {# requests}} are no longer retained and are omitted from the snapshot.',
   'snapshots.check.timelineForgotten':

@@ -105,17 +105,17 @@ export class SnapshotsStore {
 
   chooseTopics(topics: readonly string[]): void {
     this.topics = topics;
-    void this.plan.reload();
+    this.#replan();
   }
 
   chooseTransactionalIds(ids: readonly string[]): void {
     this.transactionalIds = ids;
-    void this.plan.reload();
+    this.#replan();
   }
 
   chooseTimeRange(timeRange: ExportTimeRange): void {
     this.timeRange = timeRange;
-    void this.plan.reload();
+    this.#replan();
   }
 
   /** Includes or excludes a part of the archive. */
@@ -124,6 +124,12 @@ export class SnapshotsStore {
     this.parts = SNAPSHOT_ARCHIVE_PARTS.filter((item) =>
       item === part ? !isIncluded : this.parts.includes(item),
     );
+    this.#replan();
+  }
+
+  /** Reloads the plan. The result of the last export would otherwise hide the checks of the new selection. */
+  #replan(): void {
+    this.exportedFile = null;
     void this.plan.reload();
   }
 

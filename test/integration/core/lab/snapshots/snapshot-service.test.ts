@@ -115,6 +115,16 @@ describe('the snapshot service', () => {
     expect(view).toMatchObject({ excludedTopics: ['other'], totals: { recordsAdded: 0 } });
   });
 
+  it('keeps the topic filter of a snapshot that is exported again', async () => {
+    const original = join(folder, 'original.fence');
+    const path = join(folder, 'copy.fence');
+    await exportTo(original, ['orders']);
+    await withArchive(original, ({ archiveId: source }) =>
+      client.call('snapshots.export', { ...EVERYTHING, source, path, scenario: null }),
+    );
+    expect(await withArchive(path, async ({ selection }) => selection.topics)).toEqual(['orders']);
+  });
+
   it('reports an unknown topic and writes no archive', async () => {
     const plan = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['nowhere'] });
     expect(plan.checks[0]).toEqual({ check: 'unknownTopic', outcome: 'bad', params: { topic: 'nowhere' } });
@@ -388,4 +398,15 @@ it('reports the exported requests that also carry records of a topic that is not
   expect(exported.checks).toContainEqual(note);
   for (const other of [EVERYTHING, { ...EVERYTHING, topics }, { ...selection, parts: ['logs' as const] }])
     expect((await client.call('snapshots.plan', other)).checks).toMatchObject([{ check: 'oneTurn' }]);
+});
+
+it('omits the follower fetches that return only topics that are not selected', async () => {
+  const { running, client } = await startLabWithClient(2, 3);
+  onTestFinished(() => running.stop());
+  for (const topic of ['orders', 'other']) await client.call('topics.create', { topic, partitions: 1 });
+  // The followers' sessions include the partition after the first write, so their later requests do not name it.
+  for (const value of ['first', 'second'])
+    await running.lab.writeSeedRecords('other', [{ partition: 0, key: value, value }]);
+  const { checks } = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['orders'] });
+  expect(checks.map(({ check }) => check)).not.toContain('unfilteredRequests');
 });
