@@ -23,9 +23,17 @@ export interface Attempt {
   isSettled: boolean;
 }
 
-/** Adds a transmission to one client's recent `attempts` on one partition, and links it to the batch that it repeats. */
-export function recordAttempt(attempts: Attempt[], request: Request, batch: SentBatch): Attempt {
-  const identical = attempts.findLast((earlier) => isSameBatch(earlier, request, batch));
+/**
+ * Adds a transmission to one client's recent `attempts` on one partition, and links it to the batch that it repeats.
+ * @param isLate True if the request was read from an abandoned connection, so that its retry may already have succeeded.
+ */
+export function recordAttempt(
+  attempts: Attempt[],
+  request: Request,
+  batch: SentBatch,
+  isLate: boolean,
+): Attempt {
+  const identical = attempts.findLast((earlier) => isSameBatch(earlier, request, batch, isLate));
   const original = identical ?? attempts.findLast((earlier) => mayBeReencoded(earlier, request, batch));
   const appends = original?.appends ?? { offsets: [] };
   if (original !== undefined) {
@@ -48,8 +56,8 @@ export function forgetAppends(attempts: readonly Attempt[], fromOffset: number):
     appends.offsets = appends.offsets.filter((offset) => offset < fromOffset);
 }
 
-function isSameBatch(earlier: Attempt, request: Request, batch: SentBatch): boolean {
-  if (request.producerId === NONE) return !earlier.isSettled && earlier.batch.crc === batch.crc;
+function isSameBatch(earlier: Attempt, request: Request, batch: SentBatch, isLate: boolean): boolean {
+  if (request.producerId === NONE) return (isLate || !earlier.isSettled) && earlier.batch.crc === batch.crc;
   return (
     earlier.batch.baseSequence === batch.baseSequence &&
     isSameSession(earlier.request, request) &&

@@ -61,7 +61,7 @@ export class DuplicateBatches {
       const key = `${partitionName(batch)} ${request.clientId}`;
       const recent = this.#recent.get(key) ?? [];
       this.#recent.set(key, recent);
-      return recordAttempt(recent, request, batch);
+      return recordAttempt(recent, request, batch, this.#abandoned.has(request.connection));
     });
     this.#open.set(request.frame, { connection: request.connection, nodeId, attempts });
   }

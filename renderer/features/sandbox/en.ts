@@ -170,6 +170,9 @@ export const sandboxEn = {
     'A batch is sent when it reaches batch.size, linger.ms expires or you press Flush. It stays in the buffer until its ACK arrives.',
   'status.stored': 'The broker stored {count, plural, one {# record} other {# records}} from {client}.',
   'status.stored.detail': 'The records of the latest request start at offset {offset} of {partition}.',
+  'status.storedLate': 'The broker stored a batch from {client} after its connection had closed.',
+  'status.storedLate.detail':
+    'The batch is at offset {offset} of {partition}, but no ACK can reach the producer.',
   'status.ackLost': 'The ACK to {client} was lost.',
   'status.ackLost.detail':
     'The batch is stored at offset {offset} of {partition}, but the producer gets no ACK. Its request times out after request.timeout.ms.',

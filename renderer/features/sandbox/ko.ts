@@ -171,6 +171,9 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     'batch.size가 차거나, linger.ms가 지나거나, 플러시하면 배치를 보냅니다. 배치는 ACK를 받을 때까지 버퍼에 남습니다.',
   'status.stored': '브로커가 {client}의 레코드 {count, number}개를 저장했습니다.',
   'status.stored.detail': '마지막 요청의 레코드는 {partition}의 오프셋 {offset}부터 저장되었습니다.',
+  'status.storedLate': '{client}의 연결이 끊긴 뒤에 브로커가 배치를 저장했습니다.',
+  'status.storedLate.detail':
+    '배치는 {partition}의 오프셋 {offset}에 저장되었지만, ACK는 프로듀서에게 전달되지 않습니다.',
   'status.ackLost': '{client}에게 보낸 ACK가 유실되었습니다.',
   'status.ackLost.detail':
     '배치는 {partition}의 오프셋 {offset}에 저장되었지만, 프로듀서는 ACK를 받지 못합니다. request.timeout.ms가 지나면 요청이 타임아웃됩니다.',

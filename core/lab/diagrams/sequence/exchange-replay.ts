@@ -138,15 +138,16 @@ export class ExchangeReplay {
 
   #onReceived(event: LabEvent<'frame.received'>): void {
     const { data } = event;
+    const isLate = this.#abandoned.has(data.connection);
     const attempts = data.batches.flatMap(
-      (batch) => this.#findPartition(batch)?.addAttempt(data, batch) ?? [],
+      (batch) => this.#findPartition(batch)?.addAttempt(data, batch, isLate) ?? [],
     );
     this.#attempts.set(data.frame, attempts);
     if (data.api === 'Produce' && !data.partitions.some((name) => this.#participants.partitions.has(name)))
       return;
     const exchange = this.#addRequest(event, data, data);
     if (exchange === undefined) return;
-    if (this.#abandoned.has(data.connection)) {
+    if (isLate) {
       exchange.request.delivery = 'delayed';
       exchange.isDisconnected = true;
       return;
@@ -178,7 +179,10 @@ export class ExchangeReplay {
       exchange.isDisconnected ? 'lost' : exchange.responseDelivery,
     );
     const errorCode = data.errorCode || (partitionErrors[0]?.errorCode ?? 0);
-    this.#items.push(Object.assign(response, { errorCode, assigned, fetchedBytes, coordinatorId }));
+    const { isDisconnected } = exchange;
+    this.#items.push(
+      Object.assign(response, { errorCode, assigned, fetchedBytes, coordinatorId, isDisconnected }),
+    );
   }
 
   #onFault(event: LabEvent<'fault.applied'>): void {

@@ -31,11 +31,11 @@ export class PartitionReplay {
     this.#topicPartition = { topic, partition };
   }
 
-  /** Records that a client sent a batch. */
-  addAttempt(request: EventPayload<'frame.received'>, batch: SentBatch): Attempt {
+  /** Records that a client sent a batch. See `recordAttempt`. */
+  addAttempt(request: EventPayload<'frame.received'>, batch: SentBatch, isLate: boolean): Attempt {
     const attempts = this.#attemptsByClient.get(request.clientId) ?? [];
     this.#attemptsByClient.set(request.clientId, attempts);
-    return recordAttempt(attempts, request, batch);
+    return recordAttempt(attempts, request, batch, isLate);
   }
 
   /** Applies an append. Returns how certain it is that the append is a duplicate, or null if it is not one. */

@@ -106,16 +106,22 @@ function describeRequest(
   const effects = later.filter((item) => 'frame' in item && item.frame === request.frame);
   const response = effects.findLast((item) => item.kind === 'response');
   if (response?.errorCode) return describeError(response);
-  const write = effects.find((item) => item.kind === 'appended' || item.kind === 'deduplicated');
+  // A delayed first attempt can be appended after its retry.
+  const write =
+    later
+      .filter((item) => item.kind === 'appended')
+      .find(({ seq, duplicate }) => seq > request.seq && duplicate !== null) ??
+    effects.find((item) => item.kind === 'appended' || item.kind === 'deduplicated');
   if (write === undefined) return undefined;
   const params = { count, partition: partitionName(write), offset: write.baseOffset };
   const leaderChanges = later.filter((item) => item.kind === 'leaderChanged');
   if (isWriteLost(write, leaderChanges))
     return response?.delivery === 'delivered' ? { name: 'lostInFailover', params } : undefined;
-  if (response?.delivery === 'lost') return { name: 'ackLost', params };
+  if (response?.delivery === 'lost' && !response.isDisconnected) return { name: 'ackLost', params };
   if (write.kind === 'deduplicated')
     return { name: 'deduplicated', params: { ...params, sequence: write.baseSequence } };
   if (write.duplicate !== null)
     return { name: 'duplicated', params: { ...params, evidence: write.duplicate } };
+  if (response?.isDisconnected) return { name: 'storedLate', params };
   return { name: request.resend === null ? 'stored' : 'retried', params };
 }

@@ -3,6 +3,8 @@ import { sleep } from '#core/base/clock.ts';
 import { describeLastWrite } from '../../../../../renderer/features/sandbox/status/last-write.ts';
 import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 
+const AT_LEAST_ONCE = { config: { 'enable.idempotence': 'false' } };
+
 it.each([
   [1, false, 'lateIgnored'],
   [2, false, 'lateIgnored'],
@@ -51,4 +53,30 @@ it('does not describe the previous commit after an empty transaction', async () 
   await lab.run(producer, 'begin');
   await lab.run(producer, 'abort');
   expect(await readStatus()).toBeUndefined();
+});
+
+it('describes a delayed request that is stored after its retry as a duplicate', async () => {
+  const lab = await SequenceLab.start();
+  const producer = await lab.startProducer(AT_LEAST_ONCE);
+  await lab.addFault('Produce', { kind: 'delay', delayMs: 2000 });
+  await lab.send(producer, 'A');
+  await lab.sim.settle(sleep(lab.sim.lab.clock, 3000));
+  const status = describeLastWrite((await lab.view(producer)).items);
+  expect(status).toMatchObject({ name: 'duplicated', params: { offset: 1 } });
+});
+
+it.each([
+  [{}, 'deduplicated'],
+  [AT_LEAST_ONCE.config, 'duplicated'],
+  [{ ...AT_LEAST_ONCE.config, retries: '0' }, 'storedLate'],
+])('describes a request of a producer with %o that is released after its timeout', async (config, name) => {
+  const lab = await SequenceLab.start();
+  const producer = await lab.startProducer({ config });
+  await lab.addFault('Produce', { kind: 'hold' });
+  await lab.sendPipelined(producer, 1);
+  const [frame = 0] = (await lab.view(producer)).heldFrames;
+  await lab.calls['faults.release']({ frame, outcome: 'released' });
+  await lab.sim.waitFor(async () =>
+    expect(describeLastWrite((await lab.view(producer)).items)?.name).toBe(name),
+  );
 });
