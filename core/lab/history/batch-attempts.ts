@@ -35,12 +35,13 @@ export function recordAttempt(
 ): Attempt {
   const identical = attempts.findLast((earlier) => isSameBatch(earlier, request, batch, isLate));
   const original = identical ?? attempts.findLast((earlier) => mayBeReencoded(earlier, request, batch));
+  const isSettled = request.acks === 0 || (isLate && identical?.isSettled === true);
   const appends = original?.appends ?? { offsets: [] };
   if (original !== undefined) {
     original.isSettled = true;
     appends.resend = identical === undefined ? 'likely' : (appends.resend ?? 'certain');
   }
-  const attempt = { request, batch, resend: appends.resend ?? null, appends, isSettled: request.acks === 0 };
+  const attempt = { request, batch, resend: appends.resend ?? null, appends, isSettled };
   if (attempts.push(attempt) > ATTEMPTS_MAX) attempts.shift();
   return attempt;
 }

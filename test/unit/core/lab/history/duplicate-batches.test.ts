@@ -13,24 +13,27 @@ it.each([
 ])('classifies a repeated batch behind a held request after the error %s', (error, expected) => {
   const duplicates = new DuplicateBatches();
   const record = (type: AnyEvent['type'], data: object) => duplicates.record({ type, data } as AnyEvent);
-  const append = (frame: number, connection: number, crc: number) => {
+  const append = (frame: number, connection: number, crc: number, value: string) => {
     record('frame.received', {
       ...REQUEST,
       frame,
       connection,
-      batches: [{ ...PARTITION, crc, records: [] }],
+      batches: [{ ...PARTITION, crc, recordCount: 1, records: [{ key: null, value }] }],
     });
     record('log.appended', { ...PARTITION, frame, baseOffset: frame });
   };
   const respond = (frame: number, connection: number) =>
     record('frame.exchanged', { ...REQUEST, frame, connection, responseSize: 1, partitionErrors: [] });
 
-  append(0, 1, 100);
+  append(0, 1, 100, 'a');
   record('fault.applied', { ...REQUEST, frame: 0, action: 'hold' });
   if (error) record('producer.requestFailed', { ...REQUEST, nodeId: 1, error });
-  append(1, 2, 200);
+  append(1, 2, 200, 'b');
   respond(1, 2);
   respond(0, 1);
-  append(2, 1, 200);
+  append(2, 1, 200, 'b');
+  respond(2, 1);
+  // A new batch with the same records is not a retry.
+  append(3, 2, 300, 'b');
   expect(duplicates.list(PARTITION)).toEqual(expected);
 });
