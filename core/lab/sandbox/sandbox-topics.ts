@@ -88,8 +88,9 @@ async function abortTransactions(
 ): Promise<void> {
   await cluster.refresh?.();
   for (const { transactionalId, state, partitions } of cluster.metadata.transactions()) {
+    if (state !== 'Ongoing') continue;
     const holder = workspaces.findEpochHolder(transactionalId);
-    if (state !== 'Ongoing' || holder === null || isExternalProcess(holder)) continue;
+    if (holder === null || isExternalProcess(holder)) continue;
     if (partitions.some((partition) => partition.topic === topic) || writers.some(({ id }) => id === holder))
       await cluster.admin.releaseTransactionalId(transactionalId);
   }

@@ -16,11 +16,7 @@ import type {
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
-import {
-  checkUnfilteredRequests,
-  selectHistory,
-  writeArchive,
-} from '#core/snapshot/archive/write-archive.ts';
+import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
@@ -85,8 +81,7 @@ export class SnapshotService {
     const source = await this.#getSource(sourceId);
     const selected = await resolveSelection(selection, source);
     const logs = await source.estimate(selected.partitionFilter);
-    const history = source.getHistory();
-    const { events, frames } = selectHistory(history, selected.selection);
+    const { events, frames, checks } = selectHistory(source.getHistory(), selected.selection);
     const frameBytes = frames.reduce(
       (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
       0,
@@ -98,12 +93,7 @@ export class SnapshotService {
       timelineEvents: events.length,
       frameCount: frames.length,
       frameBytes,
-      checks: [
-        ...selected.checks,
-        ...logs.checks,
-        ...source.checks,
-        ...checkUnfilteredRequests(history, selected.selection),
-      ],
+      checks: [...selected.checks, ...logs.checks, ...source.checks, ...checks],
     };
   }
 

@@ -96,7 +96,7 @@ class ArchiveWriter {
 
   async write(contents: ArchiveContents): Promise<SnapshotManifest> {
     if (hasPart(contents.selection, 'logs')) await this.#writeLogs(contents.snapshot);
-    const history = await this.#writeHistory(contents);
+    const { checks: historyChecks, ...history } = await this.#writeHistory(contents);
     const scenario = hasPart(contents.selection, 'scenario') ? contents.scenario : null;
     if (scenario !== null) {
       const { verdicts, ...rest } = scenario;
@@ -118,7 +118,7 @@ class ArchiveWriter {
         ...contents.snapshot.checks,
         ...contents.checks,
         ...(hasPart(contents.selection, 'frames') ? checkEvictedFrames(history) : []),
-        ...checkUnfilteredRequests(contents.history, contents.selection),
+        ...historyChecks,
       ],
       decided: hasPart(contents.selection, 'logs') ? contents.snapshot.decided : [],
       ...history,
@@ -155,10 +155,10 @@ class ArchiveWriter {
   async #writeHistory({
     history,
     selection,
-  }: ArchiveContents): Promise<Pick<SnapshotManifest, 'timeline' | 'frames'>> {
+  }: ArchiveContents): Promise<Pick<SnapshotManifest, 'timeline' | 'frames' | 'checks'>> {
     const hasTimeline = hasPart(selection, 'timeline');
     const hasFrames = hasPart(selection, 'frames');
-    const { events, frames: recorded } = selectHistory(history, selection);
+    const { events, frames: recorded, checks } = selectHistory(history, selection);
     const frames = hasFrames ? recorded : [];
     const capture = new PacketCapture(frames, {
       brokerPort: history?.brokerPort ?? 0,
@@ -176,6 +176,7 @@ class ArchiveWriter {
     }
     const timelineEvents = hasTimeline ? events : [];
     return {
+      checks,
       timeline: {
         events: timelineEvents.length,
         firstMs: timelineEvents[0]?.atMs ?? null,
@@ -214,25 +215,26 @@ class ArchiveWriter {
   }
 }
 
-/** Returns the events that match a selection, and those of their frames that are still in memory. */
+/** Returns the events that match a resolved selection, those of their frames that are still in memory, and checks of the frames. */
 export function selectHistory(history: SnapshotHistory | null, selection: SnapshotSelection) {
   const findFrame = (event: AnyEvent) =>
     event.type === 'frame.exchanged' ? history?.findFrame(event.data.frame) : undefined;
   const events =
     history?.events.filter((event) => isEventSelected(event, selection, findFrame(event)?.topics ?? [])) ??
     [];
-  return { events, frames: events.flatMap((event) => findFrame(event) ?? []) };
+  const frames = events.flatMap((event) => findFrame(event) ?? []);
+  return { events, frames, checks: checkUnfilteredRequests(frames, selection) };
 }
 
 /** Reports the exported Produce and Fetch requests that also cover a topic outside a resolved selection. */
-export function checkUnfilteredRequests(
-  history: SnapshotHistory | null,
+function checkUnfilteredRequests(
+  frames: readonly RecordedFrame[],
   selection: SnapshotSelection,
 ): readonly SnapshotCheck[] {
   if (!isFiltered(selection) || !hasPart(selection, 'frames')) return [];
   const isSelected = createTopicFilter(selection.topics);
-  const excluded = selectHistory(history, selection)
-    .frames.filter(({ apiKey, isIdle }) => !isIdle && (apiKey === Produce.key || apiKey === Fetch.key))
+  const excluded = frames
+    .filter(({ apiKey, isIdle }) => !isIdle && (apiKey === Produce.key || apiKey === Fetch.key))
     .flatMap(({ topics }) => topics.find((topic) => !isSelected(topic)) ?? []);
   const [topic] = excluded;
   if (topic === undefined) return [];
