@@ -30,6 +30,8 @@ export async function browserExecutable(): Promise<string | undefined> {
   if (process.platform === 'linux' && process.arch === 'x64') {
     // Makes the package extract its own copies of shared libraries that minimal systems lack.
     process.env['AWS_EXECUTION_ENV'] ??= 'AWS_Lambda_nodejs20.x';
+    // Chromium adds this variable after starting its threads, and one of them can crash in `getenv` at that moment.
+    process.env['FC_FONTATIONS'] ??= '1';
     return chromium.executablePath();
   }
   return listSystemBrowsers().find((candidate) => fs.existsSync(candidate));
