@@ -25,6 +25,7 @@
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
   import { setText } from './i18n/use-text.svelte.ts';
+  import { recoverLostClick } from './ui/lost-click.ts';
   import Toast from './ui/overlays/Toast.svelte';
 
   const { diagnostics }: { readonly diagnostics: DiagnosticsStore } = $props();
@@ -87,6 +88,7 @@
   bind:innerWidth={layout.width}
   bind:innerHeight={layout.height}
   onkeydown={onKeyDown}
+  onmousedown={recoverLostClick}
   onpointerdowncapture={interceptInput}
 />
 

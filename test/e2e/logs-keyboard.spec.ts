@@ -280,3 +280,37 @@ test('an offset gap shows its cause after the background check, and Enter opens 
   const gaps = page.getByRole('grid', { name: 'Offset gaps' });
   await expect(gaps.locator('[aria-selected="true"]')).toHaveCount(1);
 });
+
+test('selects a row that moves before the mouse button is released', async ({ page, lab }) => {
+  await new LabPage(page).open(lab.url);
+  await openPath(page, path.join(LOG_DIRS, 'compacted/data'));
+  const grid = await openPartition(page, 'compact-0');
+  const gap = grid.getByRole('row', { name: /^52\.\.99 / });
+  await expect(gap).toContainText('compacted');
+  const pressAndScrollAway = async (row: Locator): Promise<void> => {
+    await row.scrollIntoViewIfNeeded();
+    await expect(row).toBeInViewport({ ratio: 0.5 });
+    await row.hover();
+    await page.mouse.down();
+    await page.mouse.wheel(0, -10_000);
+    await expect(row).not.toBeInViewport();
+    await page.mouse.up();
+  };
+
+  await pressAndScrollAway(gap);
+  await page.keyboard.press('Enter');
+  const gaps = page.getByRole('grid', { name: 'Offset gaps' });
+  await expect(gaps.getByRole('row', { selected: true })).toContainText('52..99');
+
+  await page.getByRole('radio', { name: 'Records' }).click();
+  await pressAndScrollAway(locateRow(grid, 51));
+  await expect(locateRow(grid, 51)).toHaveAttribute('aria-selected', 'true');
+
+  // Dragging off a row still cancels the click.
+  const newest = grid.getByRole('row', { selected: false }).filter({ hasText: /^\d/ }).first();
+  await newest.hover();
+  await page.mouse.down();
+  await page.mouse.move(1, 1);
+  await page.mouse.up();
+  await expect(locateRow(grid, 51)).toHaveAttribute('aria-selected', 'true');
+});
