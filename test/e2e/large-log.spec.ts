@@ -104,6 +104,15 @@ test('scrolls and jumps through a log of 100,000 records', {
     await expect(locateRow(grid, nextOffset - 3)).toBeFocused();
   });
 
+  await test.step('open an off-screen selection with Enter', async () => {
+    await page.mouse.wheel(0, 28_000);
+    await expect(grid).toBeFocused();
+    await expect(grid.locator('tr[tabindex="0"]')).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('listbox', { name: /^Fields of / })).toBeFocused();
+    await expect(locateRow(grid, nextOffset - 3)).toHaveAttribute('aria-selected', 'true');
+  });
+
   await test.step('list batches in ascending order', async () => {
     await page.getByRole('radio', { name: 'Batches' }).click();
     const batches = page.getByRole('grid', { name: 'Batches of big-0' });

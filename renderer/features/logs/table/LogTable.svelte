@@ -166,12 +166,19 @@
     if (wasRemoved && document.activeElement === document.body) grid?.focus({ preventScroll: true });
   }
 
+  /** Applies an action to the focused row. If that row has scrolled away and the table has the focus, scrolls back first. */
+  async function activate({ target }: KeyboardEvent, action: (row: LogRow) => void): Promise<void> {
+    const offset = target === grid ? (cursor ?? selectedOffset) : null;
+    if (offset !== null) await scroll.reveal(offset);
+    const row = scroll.rows[offset === null ? cursorIndex : scroll.findRowIndex(offset)];
+    if (row !== undefined) action(row);
+  }
+
   function onKeyDown(event: KeyboardEvent): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const row = scroll.rows[cursorIndex];
     if (findRowForKey(event.key, { current: 0, count: 1, page: 1 }) !== undefined) void navigate(event.key);
-    else if (event.key === ' ' && row) select(row);
-    else if (event.key === 'Enter' && row) open(row);
+    else if (event.key === ' ') void activate(event, select);
+    else if (event.key === 'Enter') void activate(event, open);
     else return;
     event.preventDefault();
     event.stopPropagation();
