@@ -77,6 +77,8 @@ export class LogPages {
   #loaded: LoadedRange | null = null;
   #viewport: LogViewport = TAIL_VIEWPORT;
   #isStale = false;
+  /** Whether the viewport or the log has changed since the last call of `#planRead`. */
+  #hasChanged = false;
   /** Incremented on restart to invalidate the read in flight. */
   #generation = 0;
   #reading: Promise<void> | undefined;
@@ -111,8 +113,10 @@ export class LogPages {
   }
 
   #ensureReadLoop(): Promise<void> {
+    this.#hasChanged = true;
     this.#reading ??= this.#readLoop().finally(() => {
       this.#reading = undefined;
+      if (this.#hasChanged) void this.#ensureReadLoop();
     });
     return this.#reading;
   }
@@ -135,9 +139,13 @@ export class LogPages {
       const page = toLoadedRange(task, batches, this.#options.range());
       if (task.kind === 'extend' && this.#loaded !== null) this.#cache(mergeRanges(this.#loaded, page));
       else if (this.#overlapsViewport(page)) this.#cache(page);
-      // Stop if the response missed the viewport and the viewport has not moved, because a retry would return the same
-      // batches.
-      else if (viewport === this.#viewport) return;
+      else if (viewport === this.#viewport) {
+        // A retry would return the same batches unless the log has changed. That retry runs in a new loop, so that
+        // callers do not wait indefinitely on a log that grows during every read.
+        if (viewport.isAtTail) this.#cache(page);
+        this.#hasChanged ||= task.end !== this.#options.range().end;
+        return;
+      }
     }
   }
 
@@ -155,6 +163,7 @@ export class LogPages {
   }
 
   #planRead(): PageRead | null {
+    this.#hasChanged = false;
     const { start, end } = this.#options.range();
     if (end <= start) {
       refreshFailures.delete(this);

@@ -123,6 +123,29 @@ describe('LogPages', () => {
     expectComplete(harness);
   });
 
+  test.each([true, false])('loads records appended during a read (refresh: %s)', async (isRefreshed) => {
+    const harness = new PagingHarness(buildLog(10, 1));
+    harness.isHeld = true;
+    const reading = harness.pages.restart();
+    harness.log = buildLog(15, 1);
+    if (isRefreshed) void harness.pages.refresh();
+    await harness.releaseResponses();
+    // The first page is shown without waiting for the second, because a busy log can grow during every read.
+    await reading;
+    expect(harness.pages.range?.to).toBe(9);
+    await harness.releaseResponses();
+    expect(harness.pages.range?.to).toBe(14);
+    expect(harness.requests).toHaveLength(2);
+  });
+
+  test('loads a viewport that is set just after one that needed no read', async () => {
+    const harness = new PagingHarness(LONG_LOG);
+    await harness.scrollTo(50_000);
+    void harness.scrollTo(50_001);
+    void harness.scrollTo(20_000);
+    await expect.poll(() => listOffsets(harness.pages.range)).toContain(20_000);
+  });
+
   test('reloads the current range on refresh when not at the end of the log', async () => {
     const harness = new PagingHarness(buildLog(1000, 10));
     await harness.scrollTo(5000);
