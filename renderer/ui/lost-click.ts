@@ -12,11 +12,16 @@ export function recoverLostClick(press: MouseEvent): void {
   const pressed = press.target.closest('button, tr, [role="gridcell"]');
   if (!(pressed instanceof HTMLElement)) return;
   const before = pressed.getBoundingClientRect();
+  const gesture = new AbortController();
   const onRelease = ({ target, clientX, clientY }: MouseEvent): void => {
+    gesture.abort();
     const after = pressed.getBoundingClientRect();
     const hasMoved = after.x !== before.x || after.y !== before.y;
     const isDrag = Math.hypot(clientX - press.clientX, clientY - press.clientY) > CLICK_DISTANCE_MAX_PX;
     if (hasMoved && !isDrag && target instanceof Node && !pressed.contains(target)) pressed.click();
   };
-  window.addEventListener('mouseup', onRelease, { once: true });
+  const { signal } = gesture;
+  window.addEventListener('mouseup', onRelease, { signal });
+  // A user who scrolls away from the element cancels the click.
+  window.addEventListener('wheel', () => gesture.abort(), { signal });
 }

@@ -31,7 +31,15 @@ test('scrolls and jumps through a log of 100,000 records', {
   const { nextOffset, firstTimestamp } = writeLargeSegment(folder, SIZE);
   const ui = new LabPage(page);
   const sent: string[] = [];
-  page.on('websocket', (socket) => socket.on('framesent', ({ payload }) => sent.push(String(payload))));
+  let readsAllowed = Promise.resolve();
+  await page.routeWebSocket(/\/socket/, (socket) => {
+    const server = socket.connectToServer();
+    socket.onMessage(async (message) => {
+      sent.push(String(message));
+      if (message.includes('"logs.batches"')) await readsAllowed;
+      server.send(message);
+    });
+  });
   await ui.open(lab.url);
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Open a directory or file' }).click();
@@ -112,6 +120,25 @@ test('scrolls and jumps through a log of 100,000 records', {
     await expect(page.getByRole('listbox', { name: /^Fields of / })).toBeFocused();
     await expect(locateRow(grid, nextOffset - 3)).toHaveAttribute('aria-selected', 'true');
   });
+
+  for (const key of ['Enter', 'ArrowDown']) {
+    await test.step(`ignore ${key} if the focus moves before the row has loaded`, async () => {
+      await locateRow(grid, nextOffset - 3).click();
+      await page.mouse.wheel(0, 280_000);
+      await expect(grid).toBeFocused();
+      await expect(grid.locator('tr[tabindex="0"]')).toBeVisible();
+      let allowReads = (): void => undefined;
+      readsAllowed = new Promise((resolve) => {
+        allowReads = resolve;
+      });
+      await page.keyboard.press(key);
+      const jumpField = page.getByRole('searchbox', { name: 'Jump to an offset or a time' });
+      await jumpField.focus();
+      allowReads();
+      await expect(locateRow(grid, nextOffset - 3)).toHaveAttribute('aria-selected', 'true');
+      await expect(jumpField).toBeFocused();
+    });
+  }
 
   await test.step('list batches in ascending order', async () => {
     await page.getByRole('radio', { name: 'Batches' }).click();

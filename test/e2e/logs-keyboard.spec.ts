@@ -287,12 +287,13 @@ test('selects a row that moves before the mouse button is released', async ({ pa
   const grid = await openPartition(page, 'compact-0');
   const gap = grid.getByRole('row', { name: /^52\.\.99 / });
   await expect(gap).toContainText('compacted');
-  const pressAndScrollAway = async (row: Locator): Promise<void> => {
+  const scrollToTop = () => grid.evaluate((table) => table.closest('.box')?.scrollTo({ top: 0 }));
+  const pressAndScrollAway = async (row: Locator, scroll = scrollToTop): Promise<void> => {
     await row.scrollIntoViewIfNeeded();
     await expect(row).toBeInViewport({ ratio: 0.5 });
     await row.hover();
     await page.mouse.down();
-    await page.mouse.wheel(0, -10_000);
+    await scroll();
     await expect(row).not.toBeInViewport();
     await page.mouse.up();
   };
@@ -306,7 +307,8 @@ test('selects a row that moves before the mouse button is released', async ({ pa
   await pressAndScrollAway(locateRow(grid, 51));
   await expect(locateRow(grid, 51)).toHaveAttribute('aria-selected', 'true');
 
-  // Dragging off a row still cancels the click.
+  // Scrolling with the wheel or dragging off the row still cancels the click.
+  await pressAndScrollAway(locateRow(grid, 100), () => page.mouse.wheel(0, -10_000));
   const newest = grid.getByRole('row', { selected: false }).filter({ hasText: /^\d/ }).first();
   await newest.hover();
   await page.mouse.down();

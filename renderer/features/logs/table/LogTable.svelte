@@ -149,10 +149,20 @@
     container?.querySelector<HTMLElement>('tr[tabindex="0"]')?.focus({ preventScroll: true });
   }
 
+  /** Waits for a scroll to load its rows. Returns false if the user has moved the focus or opened another log meanwhile. */
+  async function awaitScroll(scrolling: Promise<void>): Promise<boolean> {
+    const labelBefore = label;
+    await scrolling;
+    const { activeElement, body } = document;
+    return !!grid && label === labelBefore && (activeElement === body || grid.contains(activeElement));
+  }
+
   async function navigate(key: string): Promise<void> {
     const offset = cursor ?? selectedOffset;
-    if (key === 'Home' || key === 'End') await scroll.moveToEdge(key === 'Home' ? 'top' : 'bottom');
-    else if (offset !== null && scroll.findRowIndex(offset) < 0) await scroll.reveal(offset);
+    let scrolling: Promise<void> | undefined;
+    if (key === 'Home' || key === 'End') scrolling = scroll.moveToEdge(key === 'Home' ? 'top' : 'bottom');
+    else if (offset !== null && scroll.findRowIndex(offset) < 0) scrolling = scroll.reveal(offset);
+    if (scrolling !== undefined && !(await awaitScroll(scrolling))) return;
     const current = offset === null ? rendered.first : Math.max(0, scroll.findRowIndex(offset));
     const page = Math.max(1, Math.floor(scroll.viewHeight / scroll.rowHeight) - 1);
     const next = findRowForKey(key, { current, count: scroll.rows.length, page });
@@ -169,7 +179,7 @@
   /** Applies an action to the focused row. If that row has scrolled away and the table has the focus, scrolls back first. */
   async function activate({ target }: KeyboardEvent, action: (row: LogRow) => void): Promise<void> {
     const offset = target === grid ? (cursor ?? selectedOffset) : null;
-    if (offset !== null) await scroll.reveal(offset);
+    if (offset !== null && !(await awaitScroll(scroll.reveal(offset)))) return;
     const row = scroll.rows[offset === null ? cursorIndex : scroll.findRowIndex(offset)];
     if (row !== undefined) action(row);
   }
