@@ -140,6 +140,8 @@ for (const ending of ['the user skips it', 'the cluster goes down'])
     await expect(ui.step('Pause A')).toBeEnabled();
     await cluster.control('pause 1', 'pause 2', 'pause 3');
     await ui.area('Doctor').click();
+    // Opening Doctor shows no progress if Logs has already loaded a diagnosis.
+    await ui.button('Check again').click();
     await expect(page.getByRole('status').filter({ hasText: 'State diagnosis' })).toBeVisible();
     await ui.area('Lab').click();
 
