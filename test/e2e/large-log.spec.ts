@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { writeLargeSegment } from '../bench/large-segment.ts';
+import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -30,16 +31,7 @@ test('scrolls and jumps through a log of 100,000 records', {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-large-'));
   const { nextOffset, firstTimestamp } = writeLargeSegment(folder, SIZE);
   const ui = new LabPage(page);
-  const sent: string[] = [];
-  let readsAllowed = Promise.resolve();
-  await page.routeWebSocket(/\/socket/, (socket) => {
-    const server = socket.connectToServer();
-    socket.onMessage(async (message) => {
-      sent.push(String(message));
-      if (message.includes('"logs.batches"')) await readsAllowed;
-      server.send(message);
-    });
-  });
+  const calls = await CallGate.install(page);
   await ui.open(lab.url);
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Open a directory or file' }).click();
@@ -102,12 +94,12 @@ test('scrolls and jumps through a log of 100,000 records', {
   });
 
   await test.step('keep an off-screen selection without fetching it again', async () => {
-    const sentBefore = sent.length;
+    const sentBefore = calls.sent.length;
     await grid.hover();
     for (let tick = 0; tick < 5; tick++) await page.mouse.wheel(0, 28_000);
     await expect(locateRow(grid, nextOffset - 2)).toBeHidden();
     await expect(ui.inspector).toContainText(`..${nextOffset - 1}`);
-    expect(sent.slice(sentBefore).filter((call) => call.includes('"recordsMax":61}'))).toEqual([]);
+    expect(calls.sent.slice(sentBefore).filter((call) => call.includes('"recordsMax":61}'))).toEqual([]);
     await page.keyboard.press('ArrowDown');
     await expect(locateRow(grid, nextOffset - 3)).toBeFocused();
   });
@@ -127,14 +119,11 @@ test('scrolls and jumps through a log of 100,000 records', {
       await page.mouse.wheel(0, 280_000);
       await expect(grid).toBeFocused();
       await expect(grid.locator('tr[tabindex="0"]')).toBeVisible();
-      let allowReads = (): void => undefined;
-      readsAllowed = new Promise((resolve) => {
-        allowReads = resolve;
-      });
+      calls.hold('logs.batches');
       await page.keyboard.press(key);
       const jumpField = page.getByRole('searchbox', { name: 'Jump to an offset or a time' });
       await jumpField.focus();
-      allowReads();
+      calls.release();
       await expect(locateRow(grid, nextOffset - 3)).toHaveAttribute('aria-selected', 'true');
       await expect(jumpField).toBeFocused();
     });

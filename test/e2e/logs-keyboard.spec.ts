@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -210,25 +211,16 @@ test('the hex view copies one field or all fields with shortcuts and confirms th
 test('Enter on a row that is still loading focuses its fields once they load', {
   tag: '@long',
 }, async ({ page, lab }) => {
-  const waiting: (() => void)[] = [];
-  let isHeld = true;
-  await page.routeWebSocket(/\/socket/, (socket) => {
-    const server = socket.connectToServer();
-    socket.onMessage((message) => {
-      const isBytesRequest = String(message).includes('"logs.batchBytes"');
-      if (isBytesRequest && isHeld) waiting.push(() => server.send(message));
-      else server.send(message);
-    });
-  });
+  const calls = await CallGate.install(page);
+  calls.hold('logs.batchBytes');
   await new LabPage(page).open(lab.url);
   await openPath(page, path.join(LOG_DIRS, 'plain/data'));
   const grid = page.getByRole('grid', { name: /^Records of / });
   await grid.getByRole('row').nth(1).click();
   await page.keyboard.press('Enter');
-  await expect.poll(() => waiting.length).toBeGreaterThan(0);
+  await expect.poll(() => calls.heldCount).toBeGreaterThan(0);
   await expect(locateFields(page)).toHaveCount(0);
-  isHeld = false;
-  for (const send of waiting) send();
+  calls.release();
   await expectVisibleFocus(locateFields(page));
 });
 

@@ -5,6 +5,7 @@ import { AREAS, getAreaKey } from '../../renderer/app/areas.ts';
 import { en } from '../../renderer/i18n/en.ts';
 import { ko } from '../../renderer/i18n/ko.ts';
 import { expectNoViolations } from './accessibility.ts';
+import { CallGate } from './call-gate.ts';
 import { test } from './lab-fixture.ts';
 import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
 
@@ -258,21 +259,13 @@ test('the palette selects a better result that loads after the query was typed',
   page,
   lab,
 }) => {
-  const held: (() => void)[] = [];
-  let isHolding = true;
-  await page.routeWebSocket(/./, (socket) => {
-    const server = socket.connectToServer();
-    socket.onMessage((message) => {
-      if (isHolding && message.includes('"scenarios.')) held.push(() => server.send(message));
-      else server.send(message);
-    });
-  });
+  const calls = await CallGate.install(page);
+  calls.hold('scenarios.');
   await new LabPage(page).open(lab.url);
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').fill('C39');
   const selected = page.getByRole('dialog').getByRole('option', { selected: true });
   await expect(selected).toContainText('“C39”');
-  isHolding = false;
-  for (const release of held) release();
+  calls.release();
   await expect(selected).toContainText(/zombie|killed/);
 });

@@ -1,0 +1,40 @@
+import type { Page } from '@playwright/test';
+
+/** Delays a page's calls to the lab, so that a test can act while a response is outstanding. */
+export class CallGate {
+  /** Every message that the page has sent, including the held ones. */
+  readonly sent: string[] = [];
+  readonly #held: (() => void)[] = [];
+  #heldPrefix: string | undefined;
+
+  /** Routes the page's WebSocket through a new gate. Call it before the page loads. */
+  static async install(page: Page): Promise<CallGate> {
+    const gate = new CallGate();
+    await page.routeWebSocket(/\/socket/, (socket) => {
+      const server = socket.connectToServer();
+      socket.onMessage((message) => {
+        gate.sent.push(String(message));
+        const prefix = gate.#heldPrefix;
+        if (prefix !== undefined && message.includes(`"${prefix}`))
+          gate.#held.push(() => server.send(message));
+        else server.send(message);
+      });
+    });
+    return gate;
+  }
+
+  get heldCount(): number {
+    return this.#held.length;
+  }
+
+  /** Holds the calls whose name starts with `prefix` until `release`. */
+  hold(prefix: string): void {
+    this.#heldPrefix = prefix;
+  }
+
+  /** Sends the held calls in order and stops holding. */
+  release(): void {
+    this.#heldPrefix = undefined;
+    for (const send of this.#held.splice(0)) send();
+  }
+}
