@@ -5,7 +5,7 @@ export const LAYERS = {
   'core/base': [],
   'core/protocol': ['core/base'],
   'core/config': ['core/base'],
-  'core/events': ['core/base'],
+  'core/events': ['core/base', 'core/protocol'],
   'core/format': ['core/base', 'core/protocol'],
   'core/log': [...protocolAndBelow, 'core/format'],
   'core/inspect': ['core/base', 'core/protocol', 'core/format'],

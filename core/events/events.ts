@@ -1,13 +1,34 @@
 /**
- * The definitions of all lab events, with their payload types and descriptions. Used by the UI, the journal, the tests
- * and the reference docs.
+ * The definitions of all lab events. Each payload's schema gives its type, its validation when it is read from a log
+ * snapshot, and the fields that an export omits (see `event-fields.ts`). Publishing does not validate, and the engine
+ * imports only types from here.
  *
  * Payloads are plain JSON so that they can be sent to the window unchanged. Events with rate `high` may be dropped for
  * a slow window; `state` events are never dropped silently.
  */
-import type { BatchCloseReason, PartitionRule } from './batching.ts';
-import type { ProduceCheck } from './produce-checks.ts';
-import type { SentBatch } from './sent-batch.ts';
+import * as v from 'valibot';
+import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
+import { BATCH_CLOSE_REASON, PARTITION_RULE } from './batching.ts';
+import {
+  decimal,
+  type Field,
+  type Fields,
+  flag,
+  freeText,
+  integer,
+  list,
+  metadata,
+  name,
+  nullable,
+  oneOf,
+  optional,
+  preview,
+  type Struct,
+  struct,
+  time,
+} from './event-fields.ts';
+import { PRODUCE_CHECK } from './produce-checks.ts';
+import { SENT_BATCH } from './sent-batch.ts';
 
 export type Json =
   | null
@@ -17,611 +38,795 @@ export type Json =
   | readonly Json[]
   | { readonly [key: string]: Json | undefined };
 
-interface EventDefinition<P extends Json> {
+type EventRate = 'high' | 'state';
+
+interface EventDefinition<P> {
+  readonly payload: Field<P>;
   readonly description: string;
-  readonly rate: 'high' | 'state';
-  /** Carries the payload type only. Never set at run time. */
-  readonly payload?: P;
+  readonly rate: EventRate;
 }
 
-function event<P extends { readonly [key: string]: Json | undefined }>(
+function event<const F extends Fields>(
+  fields: F,
   description: string,
-  rate: 'high' | 'state' = 'state',
-): EventDefinition<P> {
-  return { description, rate };
+  rate: EventRate = 'state',
+): EventDefinition<Struct<F>> {
+  return { payload: struct(fields), description, rate };
 }
 
 /** A partition-level error in a response. */
-type PartitionError = { readonly topic: string; readonly partition: number; readonly errorCode: number };
+const PARTITION_ERROR = struct({ topic: name, partition: integer, errorCode: integer });
 
 /** The producer that reported an event. */
-type ProducerOrigin = { readonly process: string; readonly clientId: string };
+const PRODUCER_ORIGIN = { process: name, clientId: name };
 
 /** The producer batch that an event is about. */
-type BatchOrigin = ProducerOrigin & {
-  readonly topic: string;
-  readonly partition: number;
+const BATCH_ORIGIN = {
+  ...PRODUCER_ORIGIN,
+  topic: name,
+  partition: integer,
   /** The batch number within this producer, starting at 1. */
-  readonly batch: number;
+  batch: integer,
 };
 
-export const EVENTS = {
-  'broker.started': event<{
-    readonly nodeId: number;
-    readonly port: number;
-    readonly transactionVersion: number;
-  }>('The broker accepts connections.'),
-  'broker.stopped': event<{ readonly clean: boolean }>('The broker has stopped.'),
-  'broker.stateChanged': event<{
-    readonly state: 'starting' | 'running' | 'paused' | 'stopping' | 'stopped' | 'crashed';
-    /** Set when one of several brokers begins to crash. No later response from it reaches a client. */
-    readonly isKill?: true;
-  }>('A broker was paused or resumed, or it began or finished a stop, crash or restart.'),
-  'broker.fencingChanged': event<{ readonly nodeId: number; readonly isFenced: boolean }>(
+const DIRECT_EVENTS = {
+  'broker.started': event(
+    {
+      nodeId: integer,
+      port: integer,
+      transactionVersion: integer,
+    },
+    'The broker accepts connections.',
+  ),
+  'broker.stopped': event({ clean: flag }, 'The broker has stopped.'),
+  'broker.stateChanged': event(
+    {
+      state: oneOf('starting', 'running', 'paused', 'stopping', 'stopped', 'crashed'),
+      /** Set when one of several brokers begins to crash. No later response from it reaches a client. */
+      isKill: optional(metadata(v.literal(true))),
+    },
+    'A broker was paused or resumed, or it began or finished a stop, crash or restart.',
+  ),
+  'broker.fencingChanged': event(
+    { nodeId: integer, isFenced: flag },
     'The controller fenced or unfenced a broker. A fenced broker cannot be a leader or in an ISR.',
   ),
-  'broker.featuresChanged': event<{ readonly transactionVersion: number }>(
+  'broker.featuresChanged': event(
+    { transactionVersion: integer },
     'A feature level, such as transaction.version, was set.',
   ),
-  'broker.storageChanged': event<{ readonly isWritable: boolean }>(
+  'broker.storageChanged': event(
+    { isWritable: flag },
     'A write to the data directory failed, or the directory is writable again.',
   ),
-  'broker.handlerFailed': event<{ readonly api: string; readonly message: string; readonly stack: string }>(
+  'broker.handlerFailed': event(
+    { api: name, message: freeText, stack: freeText },
     'A request handler threw an unexpected error. The client received UNKNOWN_SERVER_ERROR.',
   ),
 
-  'connection.opened': event<{ readonly connection: number; readonly remoteAddress: string }>(
-    'A client connected.',
-  ),
-  'connection.closed': event<{ readonly connection: number }>('A connection was closed.'),
-  'connection.rejected': event<{ readonly connection: number; readonly reason: string }>(
+  'connection.opened': event({ connection: integer, remoteAddress: name }, 'A client connected.'),
+  'connection.closed': event({ connection: integer }, 'A connection was closed.'),
+  'connection.rejected': event(
+    { connection: integer, reason: freeText },
     'The broker closed a connection because of an invalid request, or to free memory.',
   ),
-  'frame.received': event<{
-    /** Number of the request, as in `frame.exchanged`. */
-    readonly frame: number;
-    readonly connection: number;
-    readonly clientId: string | null;
-    readonly api: string;
-    readonly transactionalId: string | null;
-    readonly groupId: string | null;
-    /** −1 if the request has none. */
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    /** Up to 20 of the request's topic partitions. */
-    readonly partitions: readonly string[];
-    /** EndTxn only. */
-    readonly isCommit?: boolean | undefined;
-    /** Produce only. */
-    readonly acks?: number | undefined;
-    readonly batches: readonly SentBatch[];
-  }>('A produce, transaction or group request arrived, before any fault was injected.', 'high'),
-  'frame.exchanged': event<{
-    /** Sequence number of the request, starting at 1. It identifies the bytes in the lab's frame store. */
-    readonly frame: number;
-    readonly connection: number;
-    readonly clientId: string | null;
-    readonly apiKey: number;
-    readonly api: string;
-    readonly version: number;
-    readonly correlationId: number;
-    readonly requestSize: number;
-    /** −1 if no response was sent, as with acks=0. */
-    readonly responseSize: number;
-    readonly receivedAtMs: number;
-    readonly tookMs: number;
-    /** Top-level error code; 0 when the response has none. */
-    readonly errorCode: number;
-    readonly partitionErrors: readonly PartitionError[];
-    readonly transactionalId: string | null;
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    /** Up to 20 of the request's topic partitions. */
-    readonly partitions: readonly string[];
-    /** The producer ID and epoch in an InitProducerId or EndTxn response. */
-    readonly assigned?: { readonly producerId: number; readonly producerEpoch: number } | undefined;
-    /** The size of the record batches in a Fetch response. */
-    readonly fetchedBytes?: number | undefined;
-    /** The offsets that a Fetch response with records returned to a consumer, for up to 20 partitions. `toOffset` is exclusive. */
-    readonly fetched?:
-      | {
-          readonly isReadCommitted: boolean;
-          readonly ranges: readonly {
-            readonly topic: string;
-            readonly partition: number;
-            readonly fromOffset: number;
-            readonly toOffset: number;
-          }[];
-        }
-      | undefined;
-    /** The node ID of the first coordinator in a FindCoordinator response. */
-    readonly coordinatorId?: number | undefined;
-  }>('The broker completed a request.', 'high'),
+  'frame.received': event(
+    {
+      /** Number of the request, as in `frame.exchanged`. */
+      frame: integer,
+      connection: integer,
+      clientId: nullable(name),
+      api: name,
+      transactionalId: nullable(name),
+      groupId: nullable(name),
+      /** −1 if the request has none. */
+      producerId: integer,
+      producerEpoch: integer,
+      /** Up to 20 of the request's topic partitions. */
+      partitions: list(name),
+      /** EndTxn only. */
+      isCommit: optional(flag),
+      /** Produce only. */
+      acks: optional(integer),
+      batches: list(SENT_BATCH),
+    },
+    'A produce, transaction or group request arrived, before any fault was injected.',
+    'high',
+  ),
+  'frame.exchanged': event(
+    {
+      /** Sequence number of the request, starting at 1. It identifies the bytes in the lab's frame store. */
+      frame: integer,
+      connection: integer,
+      clientId: nullable(name),
+      apiKey: integer,
+      api: name,
+      version: integer,
+      correlationId: integer,
+      requestSize: integer,
+      /** −1 if no response was sent, as with acks=0. */
+      responseSize: integer,
+      receivedAtMs: time,
+      tookMs: decimal,
+      /** Top-level error code; 0 when the response has none. */
+      errorCode: integer,
+      partitionErrors: list(PARTITION_ERROR),
+      transactionalId: nullable(name),
+      producerId: integer,
+      producerEpoch: integer,
+      /** Up to 20 of the request's topic partitions. */
+      partitions: list(name),
+      /** The producer ID and epoch in an InitProducerId or EndTxn response. */
+      assigned: optional(struct({ producerId: integer, producerEpoch: integer })),
+      /** The size of the record batches in a Fetch response. */
+      fetchedBytes: optional(integer),
+      /** The offsets that a Fetch response with records returned to a consumer, for up to 20 partitions. `toOffset` is exclusive. */
+      fetched: optional(
+        struct({
+          isReadCommitted: flag,
+          ranges: list(
+            struct({
+              topic: name,
+              partition: integer,
+              fromOffset: integer,
+              toOffset: integer,
+            }),
+          ),
+        }),
+      ),
+      /** The node ID of the first coordinator in a FindCoordinator response. */
+      coordinatorId: optional(integer),
+    },
+    'The broker completed a request.',
+    'high',
+  ),
 
-  'produce.rejected': event<{
-    /** Number of the request, as in `frame.exchanged`. −1 on a remote cluster, where `checks` is empty too. */
-    readonly frame: number;
-    readonly version: number;
-    readonly acks: number;
-    readonly clientId: string | null;
-    readonly transactionalId: string | null;
-    /** The topic name, or the topic ID if the request used an unknown ID. */
-    readonly topic: string;
-    readonly partition: number;
-    /** PID, epoch and sequence numbers are −1 if the batch has none or its header is unreadable. */
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    readonly baseSequence: number;
-    readonly lastSequence: number;
-    /** Null if the batch header is unreadable. */
-    readonly recordCount: number | null;
-    /** Previews of the keys of the first records, up to the first record that cannot be decoded. */
-    readonly keys: readonly (string | null)[];
-    readonly errorCode: number;
-    /**
-     * The error code in the response. Null if no response was sent, because of acks=0 or because fault injection
-     * dropped it.
-     */
-    readonly returnedErrorCode: number | null;
-    readonly checks: readonly ProduceCheck[];
-  }>('The batch for one partition of a Produce request was rejected and not appended.', 'high'),
+  'produce.rejected': event(
+    {
+      /** Number of the request, as in `frame.exchanged`. −1 on a remote cluster, where `checks` is empty too. */
+      frame: integer,
+      version: integer,
+      acks: integer,
+      clientId: nullable(name),
+      transactionalId: nullable(name),
+      /** The topic name, or the topic ID if the request used an unknown ID. */
+      topic: name,
+      partition: integer,
+      /** PID, epoch and sequence numbers are −1 if the batch has none or its header is unreadable. */
+      producerId: integer,
+      producerEpoch: integer,
+      baseSequence: integer,
+      lastSequence: integer,
+      /** Null if the batch header is unreadable. */
+      recordCount: nullable(integer),
+      /** Previews of the keys of the first records, up to the first record that cannot be decoded. */
+      keys: list(preview),
+      errorCode: integer,
+      /**
+       * The error code in the response. Null if no response was sent, because of acks=0 or because fault injection
+       * dropped it.
+       */
+      returnedErrorCode: nullable(integer),
+      checks: list(PRODUCE_CHECK),
+    },
+    'The batch for one partition of a Produce request was rejected and not appended.',
+    'high',
+  ),
 
-  'fault.added': event<{ readonly rule: Json }>('A fault rule became active.'),
-  'fault.removed': event<{ readonly rule: Json }>(
+  'fault.added': event({ rule: metadata(FAULT_RULE) }, 'A fault rule became active.'),
+  'fault.removed': event(
+    { rule: metadata(FAULT_RULE) },
     'A fault rule was removed, or a one-time rule was applied.',
   ),
-  'fault.applied': event<{
-    readonly rule: Json;
-    /**
-     * Number of the request. Its `frame.exchanged` event is published later; for a held message, after
-     * `fault.released`.
-     */
-    readonly frame: number;
-    readonly clientId: string | null;
-    readonly api: string;
-    readonly action: 'loseRequest' | 'loseResponse' | 'hold' | 'disconnect' | 'delay' | 'error';
-    /** `request` if the broker has not handled the request, `response` if it has. */
-    readonly phase: 'request' | 'response';
-  }>('A fault was injected into a request or its response.'),
-  'fault.released': event<{ readonly frame: number; readonly outcome: 'released' | 'dropped' }>(
+  'fault.applied': event(
+    {
+      rule: metadata(FAULT_RULE),
+      /**
+       * Number of the request. Its `frame.exchanged` event is published later; for a held message, after
+       * `fault.released`.
+       */
+      frame: integer,
+      clientId: nullable(name),
+      api: name,
+      action: oneOf('loseRequest', 'loseResponse', 'hold', 'disconnect', 'delay', 'error'),
+      /** `request` if the broker has not handled the request, `response` if it has. */
+      phase: oneOf('request', 'response'),
+    },
+    'A fault was injected into a request or its response.',
+  ),
+  'fault.released': event(
+    { frame: integer, outcome: oneOf('released', 'dropped') },
     'A held request or response was delivered, or dropped by closing its connection.',
   ),
 
-  'topic.created': event<{ readonly topic: string; readonly topicId: string; readonly partitions: number }>(
-    'A topic was created.',
+  'topic.created': event({ topic: name, topicId: name, partitions: integer }, 'A topic was created.'),
+  'topic.partitionsAdded': event({ topic: name }, 'More partitions of a topic became available.'),
+  'topic.deleted': event({ topic: name }, 'A topic was deleted.'),
+
+  'partition.changed': event(
+    {
+      topic: name,
+      partition: integer,
+      /** −1 if the partition has no leader. */
+      leader: integer,
+      leaderEpoch: integer,
+      replicas: list(integer),
+      isr: list(integer),
+      /** The eligible leader replicas (KIP-966). */
+      elr: list(integer),
+      /** True if the new leader was in neither the ISR nor the ELR, so it may lack committed records. */
+      isUnclean: flag,
+      cause: oneOf(
+        'created',
+        'isrShrunk',
+        'isrExpanded',
+        'brokerFenced',
+        'brokerUnfenced',
+        'controlledShutdown',
+        'preferredElection',
+        'uncleanElection',
+        'configChanged',
+        'clusterStarted',
+      ),
+    },
+    'The controller of several brokers created a partition or changed its leader, ISR or ELR.',
   ),
-  'topic.partitionsAdded': event<{ readonly topic: string }>('More partitions of a topic became available.'),
-  'topic.deleted': event<{ readonly topic: string }>('A topic was deleted.'),
+  'replica.appended': event(
+    {
+      topic: name,
+      partition: integer,
+      baseOffset: integer,
+      lastOffset: integer,
+      leaderEpoch: integer,
+    },
+    'A follower appended a batch that it fetched from the leader.',
+    'high',
+  ),
+  'replica.highWatermarkChanged': event(
+    {
+      topic: name,
+      partition: integer,
+      isLeader: flag,
+      highWatermark: integer,
+      lastStableOffset: integer,
+    },
+    'The high watermark advanced on one replica of a replicated partition.',
+    'high',
+  ),
 
-  'partition.changed': event<{
-    readonly topic: string;
-    readonly partition: number;
-    /** −1 if the partition has no leader. */
-    readonly leader: number;
-    readonly leaderEpoch: number;
-    readonly replicas: readonly number[];
-    readonly isr: readonly number[];
-    /** The eligible leader replicas (KIP-966). */
-    readonly elr: readonly number[];
-    /** True if the new leader was in neither the ISR nor the ELR, so it may lack committed records. */
-    readonly isUnclean: boolean;
-    readonly cause:
-      | 'created'
-      | 'isrShrunk'
-      | 'isrExpanded'
-      | 'brokerFenced'
-      | 'brokerUnfenced'
-      | 'controlledShutdown'
-      | 'preferredElection'
-      | 'uncleanElection'
-      | 'configChanged'
-      | 'clusterStarted';
-  }>('The controller of several brokers created a partition or changed its leader, ISR or ELR.'),
-  'replica.appended': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly baseOffset: number;
-    readonly lastOffset: number;
-    readonly leaderEpoch: number;
-  }>('A follower appended a batch that it fetched from the leader.', 'high'),
-  'replica.highWatermarkChanged': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly isLeader: boolean;
-    readonly highWatermark: number;
-    readonly lastStableOffset: number;
-  }>('The high watermark advanced on one replica of a replicated partition.', 'high'),
-
-  'log.appended': event<{
-    /** Number of the Produce request. Absent if a coordinator wrote the batch. */
-    readonly frame?: number | undefined;
-    readonly topic: string;
-    readonly partition: number;
-    readonly segment: number;
-    readonly position: number;
-    readonly size: number;
-    readonly baseOffset: number;
-    readonly lastOffset: number;
-    readonly recordCount: number;
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    readonly baseSequence: number;
-    readonly codec: number;
-    readonly isTransactional: boolean;
-    /** Empty for a data batch. */
-    readonly marker: '' | 'COMMIT' | 'ABORT';
-    readonly coordinatorEpoch: number;
-    /** Absent in older log snapshots. */
-    readonly leaderEpoch?: number;
-    readonly highWatermark: number;
-    readonly lastStableOffset: number;
-    readonly logEndOffset: number;
-  }>('A leader wrote a batch to a partition.', 'high'),
-  'log.refused': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    readonly baseSequence: number;
-    readonly recordCount: number;
-    readonly errorCode: number;
-    readonly message: string;
-  }>('A batch was rejected; nothing was written.'),
-  'log.duplicate': event<{
-    /** Number of the Produce request. */
-    readonly frame?: number | undefined;
-    readonly topic: string;
-    readonly partition: number;
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    readonly baseSequence: number;
-    readonly baseOffset: number;
-  }>('A duplicate batch was acknowledged with its original offset; nothing was written.'),
-  'log.rolled': event<{ readonly topic: string; readonly partition: number; readonly baseOffset: number }>(
+  'log.appended': event(
+    {
+      /** Number of the Produce request. Absent if a coordinator wrote the batch. */
+      frame: optional(integer),
+      topic: name,
+      partition: integer,
+      segment: integer,
+      position: integer,
+      size: integer,
+      baseOffset: integer,
+      lastOffset: integer,
+      recordCount: integer,
+      producerId: integer,
+      producerEpoch: integer,
+      baseSequence: integer,
+      codec: integer,
+      isTransactional: flag,
+      /** Empty for a data batch. */
+      marker: oneOf('', 'COMMIT', 'ABORT'),
+      coordinatorEpoch: integer,
+      /** Absent in older log snapshots. */
+      leaderEpoch: optional(integer),
+      highWatermark: integer,
+      lastStableOffset: integer,
+      logEndOffset: integer,
+    },
+    'A leader wrote a batch to a partition.',
+    'high',
+  ),
+  'log.refused': event(
+    {
+      topic: name,
+      partition: integer,
+      producerId: integer,
+      producerEpoch: integer,
+      baseSequence: integer,
+      recordCount: integer,
+      errorCode: integer,
+      message: freeText,
+    },
+    'A batch was rejected; nothing was written.',
+  ),
+  'log.duplicate': event(
+    {
+      /** Number of the Produce request. */
+      frame: optional(integer),
+      topic: name,
+      partition: integer,
+      producerId: integer,
+      producerEpoch: integer,
+      baseSequence: integer,
+      baseOffset: integer,
+    },
+    'A duplicate batch was acknowledged with its original offset; nothing was written.',
+  ),
+  'log.rolled': event(
+    { topic: name, partition: integer, baseOffset: integer },
     'A new segment became the active one.',
   ),
-  'log.truncated': event<{
-    readonly topic: string;
-    readonly partition: number;
-    /** Above `previousEndOffset` if the follower restarted at the leader's log start offset. */
-    readonly logEndOffset: number;
-    readonly previousEndOffset: number;
-    readonly previousHighWatermark: number;
-  }>("A follower removed records that are not in the leader's log."),
-  'log.recovering': event<{
-    readonly topic: string;
-    readonly partition: number;
-    /** The 1-based index of this directory among the `count` directories being loaded. */
-    readonly number: number;
-    readonly count: number;
-    /** Bytes of this log recovered so far. */
-    readonly doneBytes: number;
-    readonly totalBytes: number;
-  }>('Log recovery is in progress after an unclean shutdown.', 'high'),
-  'log.recovered': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly truncatedBytes: number;
-    readonly logEndOffset: number;
-    readonly reason: string;
-  }>('Log recovery finished and truncated any corrupt data.'),
-  'log.startRaised': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly logStartOffset: number;
-  }>('The log start offset advanced.'),
-  'log.cleaned': event<{
-    readonly topic: string;
-    readonly partition: number;
-    /** Start of the dirty range covered by the offset map, inclusive. */
-    readonly firstDirtyOffset: number;
-    /** End of the cleaned range, exclusive. The next round starts here. */
-    readonly endOffset: number;
-    /** Size of the rewritten segments before cleaning. */
-    readonly bytesBefore: number;
-    readonly bytesAfter: number;
-    readonly recordsBefore: number;
-    readonly recordsAfter: number;
-  }>('The log cleaner has compacted a log.'),
-  'log.cleanFailed': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly reason: string;
-  }>('The log cleaner could not compact a log, and skips it until the broker restarts.'),
+  'log.truncated': event(
+    {
+      topic: name,
+      partition: integer,
+      /** Above `previousEndOffset` if the follower restarted at the leader's log start offset. */
+      logEndOffset: integer,
+      previousEndOffset: integer,
+      previousHighWatermark: integer,
+    },
+    "A follower removed records that are not in the leader's log.",
+  ),
+  'log.recovering': event(
+    {
+      topic: name,
+      partition: integer,
+      /** The 1-based index of this directory among the `count` directories being loaded. */
+      number: integer,
+      count: integer,
+      /** Bytes of this log recovered so far. */
+      doneBytes: integer,
+      totalBytes: integer,
+    },
+    'Log recovery is in progress after an unclean shutdown.',
+    'high',
+  ),
+  'log.recovered': event(
+    {
+      topic: name,
+      partition: integer,
+      truncatedBytes: integer,
+      logEndOffset: integer,
+      reason: freeText,
+    },
+    'Log recovery finished and truncated any corrupt data.',
+  ),
+  'log.startRaised': event(
+    {
+      topic: name,
+      partition: integer,
+      logStartOffset: integer,
+    },
+    'The log start offset advanced.',
+  ),
+  'log.cleaned': event(
+    {
+      topic: name,
+      partition: integer,
+      /** Start of the dirty range covered by the offset map, inclusive. */
+      firstDirtyOffset: integer,
+      /** End of the cleaned range, exclusive. The next round starts here. */
+      endOffset: integer,
+      /** Size of the rewritten segments before cleaning. */
+      bytesBefore: integer,
+      bytesAfter: integer,
+      recordsBefore: integer,
+      recordsAfter: integer,
+    },
+    'The log cleaner has compacted a log.',
+  ),
+  'log.cleanFailed': event(
+    {
+      topic: name,
+      partition: integer,
+      reason: freeText,
+    },
+    'The log cleaner could not compact a log, and skips it until the broker restarts.',
+  ),
 
-  'log.delivered': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly isolation: 'read_committed' | 'read_uncommitted';
-    /** The next offset that the consumer will fetch. */
-    readonly position: number;
-    readonly deliveredCount: number;
-  }>("One of the lab's consumers advanced in a partition, or failed to read it.", 'high'),
+  'log.delivered': event(
+    {
+      topic: name,
+      partition: integer,
+      isolation: oneOf('read_committed', 'read_uncommitted'),
+      /** The next offset that the consumer will fetch. */
+      position: integer,
+      deliveredCount: integer,
+    },
+    "One of the lab's consumers advanced in a partition, or failed to read it.",
+    'high',
+  ),
 
-  'txn.stateChanged': event<{
-    readonly transactionalId: string;
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    readonly from: string;
-    readonly to: string;
-    /**
-     * One of 'initProducerId', 'addPartitions', 'endTxn', 'timeout', 'fence', 'admin', 'markersWritten', 'expired' or
-     * 'loaded'.
-     */
-    readonly cause: string;
-    readonly timeoutMs: number;
-    readonly startedAtMs: number;
-    readonly partitions: readonly string[];
-    /** The `__transaction_state` partition that contains the state record. */
-    readonly logPartition: number;
-    readonly logOffset: number;
-  }>('A transaction state change was written to __transaction_state.'),
-  'txn.verified': event<{
-    readonly transactionalId: string;
-    readonly partitions: readonly string[];
-    /** True if the broker only verified the partitions. False if it requested to add them (transaction.version 2). */
-    readonly isVerifyOnly: boolean;
-    readonly errorCode: number;
-  }>("The broker checked with the coordinator before a transaction's first write to a partition.", 'high'),
-  'txn.refused': event<{
-    readonly transactionalId: string;
-    readonly api: string;
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    readonly currentProducerId: number;
-    readonly currentEpoch: number;
-    readonly state: string;
-    readonly errorCode: number;
-  }>('The transaction coordinator rejected a request.'),
-  'txn.markerRefused': event<{
-    readonly transactionalId: string;
-    readonly topic: string;
-    readonly partition: number;
-    readonly errorCode: number;
-    /**
-     * The coordinator's reaction: 'done' (skip a partition that cannot hold transactions), 'retry', or 'stop' (until it
-     * reloads).
-     */
-    readonly fate: 'done' | 'retry' | 'stop';
-  }>('A partition rejected a transaction marker.'),
-  'coordinator.loaded': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly records: number;
-  }>('A coordinator loaded its partition and is serving requests.'),
-  'coordinator.loadFailed': event<{
-    readonly topic: string;
-    readonly partition: number;
-    readonly message: string;
-  }>('A coordinator could not read its partition; its requests get NOT_COORDINATOR.'),
+  'txn.stateChanged': event(
+    {
+      transactionalId: name,
+      producerId: integer,
+      producerEpoch: integer,
+      from: name,
+      to: name,
+      /**
+       * One of 'initProducerId', 'addPartitions', 'endTxn', 'timeout', 'fence', 'admin', 'markersWritten', 'expired' or
+       * 'loaded'.
+       */
+      cause: name,
+      timeoutMs: decimal,
+      startedAtMs: time,
+      partitions: list(name),
+      /** The `__transaction_state` partition that contains the state record. */
+      logPartition: integer,
+      logOffset: integer,
+    },
+    'A transaction state change was written to __transaction_state.',
+  ),
+  'txn.verified': event(
+    {
+      transactionalId: name,
+      partitions: list(name),
+      /** True if the broker only verified the partitions. False if it requested to add them (transaction.version 2). */
+      isVerifyOnly: flag,
+      errorCode: integer,
+    },
+    "The broker checked with the coordinator before a transaction's first write to a partition.",
+    'high',
+  ),
+  'txn.refused': event(
+    {
+      transactionalId: name,
+      api: name,
+      producerId: integer,
+      producerEpoch: integer,
+      currentProducerId: integer,
+      currentEpoch: integer,
+      state: name,
+      errorCode: integer,
+    },
+    'The transaction coordinator rejected a request.',
+  ),
+  'txn.markerRefused': event(
+    {
+      transactionalId: name,
+      topic: name,
+      partition: integer,
+      errorCode: integer,
+      /**
+       * The coordinator's reaction: 'done' (skip a partition that cannot hold transactions), 'retry', or 'stop' (until it
+       * reloads).
+       */
+      fate: oneOf('done', 'retry', 'stop'),
+    },
+    'A partition rejected a transaction marker.',
+  ),
+  'coordinator.loaded': event(
+    {
+      topic: name,
+      partition: integer,
+      records: integer,
+    },
+    'A coordinator loaded its partition and is serving requests.',
+  ),
+  'coordinator.loadFailed': event(
+    {
+      topic: name,
+      partition: integer,
+      message: freeText,
+    },
+    'A coordinator could not read its partition; its requests get NOT_COORDINATOR.',
+  ),
 
-  'group.stateChanged': event<{
-    readonly groupId: string;
-    readonly from: string;
-    readonly to: string;
-    readonly generation: number;
-    readonly members: number;
-    readonly reason: string;
-  }>('A group moved to another state.'),
-  'group.offsetCommitted': event<{
-    readonly groupId: string;
-    readonly topic: string;
-    readonly partition: number;
-    readonly offset: number;
-    /** −1 outside a transaction. */
-    readonly producerId: number;
-  }>("A group's offset was written."),
+  'group.stateChanged': event(
+    {
+      groupId: name,
+      from: name,
+      to: name,
+      generation: integer,
+      members: integer,
+      reason: freeText,
+    },
+    'A group moved to another state.',
+  ),
+  'group.offsetCommitted': event(
+    {
+      groupId: name,
+      topic: name,
+      partition: integer,
+      offset: integer,
+      /** −1 outside a transaction. */
+      producerId: integer,
+    },
+    "A group's offset was written.",
+  ),
 
-  'client.changed': event<{ readonly clientId: string }>(
+  'client.changed': event(
+    { clientId: name },
     'An external client connected or disconnected, or its role, producer ID, group or topics changed.',
   ),
 
-  'cluster.refreshed': event<Record<string, never>>('The last known state of a remote cluster changed.'),
-  'lab.reset': event<{ readonly startedAtMs: number }>(
+  'cluster.refreshed': event({}, 'The last known state of a remote cluster changed.'),
+  'lab.reset': event(
+    { startedAtMs: time },
     'The lab was reset, or replaced by one with another number of brokers.',
   ),
-  'remote.changed': event<Record<string, never>>(
+  'remote.changed': event(
+    {},
     'A remote cluster was connected, selected, deselected or disconnected, or writing was enabled or disabled.',
   ),
-  'demo.changed': event<Record<string, never>>('The demo started a new run or finished a step.'),
+  'demo.changed': event({}, 'The demo started a new run or finished a step.'),
 
-  'scenario.changed': event<{
-    readonly run: number;
-    readonly scenario: string;
-    /** One of 'running', 'done', 'failed' or 'cancelled'. */
-    readonly state: string;
-  }>('A guided scenario advanced or ended.'),
-  'scenario.brokerReported': event<{ readonly type: string; readonly data: Json }>(
-    "An event occurred in a scenario's separate broker process. It does not concern the lab's broker.",
+  'scenario.changed': event(
+    {
+      run: integer,
+      scenario: name,
+      /** One of 'running', 'done', 'failed' or 'cancelled'. */
+      state: name,
+    },
+    'A guided scenario advanced or ended.',
+  ),
+
+  'opened.changed': event(
+    {
+      /** The ID of the log source, such as `o1`. */
+      opened: name,
+      /** 'opened', 'closed', 'files' (changed on disk), 'survey' (new background scan results) or 'gone' (path removed). */
+      what: name,
+      revision: integer,
+    },
+    'A log source was opened, closed or updated.',
+  ),
+  'inspect.progress': event(
+    {
+      /** The ID of the log source being scanned. */
+      opened: name,
+      /** Always 'check': the background integrity check. */
+      doing: name,
+      doneBytes: integer,
+      totalBytes: integer,
+    },
+    'A scan of log files reported progress.',
     'high',
   ),
 
-  'opened.changed': event<{
-    /** The ID of the log source, such as `o1`. */
-    readonly opened: string;
-    /** 'opened', 'closed', 'files' (changed on disk), 'survey' (new background scan results) or 'gone' (path removed). */
-    readonly what: string;
-    readonly revision: number;
-  }>('A log source was opened, closed or updated.'),
-  'inspect.progress': event<{
-    /** The ID of the log source being scanned. */
-    readonly opened: string;
-    /** Always 'check': the background integrity check. */
-    readonly doing: string;
-    readonly doneBytes: number;
-    readonly totalBytes: number;
-  }>('A scan of log files reported progress.', 'high'),
+  'experiment.progressed': event(
+    {
+      experiment: name,
+      /** The number of completed runs. Both this and `total` are 0 once the experiment has ended. */
+      done: integer,
+      total: integer,
+    },
+    'An experiment advanced or ended.',
+  ),
 
-  'experiment.progressed': event<{
-    readonly experiment: string;
-    /** The number of completed runs. Both this and `total` are 0 once the experiment has ended. */
-    readonly done: number;
-    readonly total: number;
-  }>('An experiment advanced or ended.'),
-
-  'process.started': event<{
-    readonly process: string;
-    readonly clientId: string;
-    readonly osPid: number;
-    readonly name: string;
-    readonly transactionalId: string | null;
-  }>('A producer process started.'),
-  'process.stateChanged': event<{
-    readonly process: string;
-    readonly state: string;
-    readonly exitCode: number | null;
-    readonly signal: string | null;
-  }>('A lab process was paused, resumed, fenced or killed, or it exited.'),
-  'process.removed': event<{ readonly process: string }>('A terminated process was removed from the lab.'),
-  'process.polled': event<{ readonly process: string; readonly recordCount: number }>(
+  'process.started': event(
+    {
+      process: name,
+      clientId: name,
+      osPid: integer,
+      name: name,
+      transactionalId: nullable(name),
+    },
+    'A producer process started.',
+  ),
+  'process.stateChanged': event(
+    {
+      process: name,
+      state: name,
+      exitCode: nullable(integer),
+      signal: nullable(name),
+    },
+    'A lab process was paused, resumed, fenced or killed, or it exited.',
+  ),
+  'process.removed': event({ process: name }, 'A terminated process was removed from the lab.'),
+  'process.polled': event(
+    { process: name, recordCount: integer },
     'A consumer or processor received records, or its assignment or position changed.',
     'high',
   ),
-  'process.output': event<{ readonly process: string; readonly text: string }>(
-    'A lab process printed a line.',
-    'high',
-  ),
-  'producer.accumulatorChanged': event<
-    ProducerOrigin & {
-      readonly batchSize: number;
-      readonly lingerMs: number;
-      readonly bufferMemory: number;
-      readonly maxBlockMs: number;
+  'process.output': event({ process: name, text: freeText }, 'A lab process printed a line.', 'high'),
+  'producer.accumulatorChanged': event(
+    {
+      ...PRODUCER_ORIGIN,
+      batchSize: integer,
+      lingerMs: decimal,
+      bufferMemory: integer,
+      maxBlockMs: decimal,
       /** The part of buffer.memory that incomplete batches hold. */
-      readonly reservedBytes: number;
-      readonly appendedRecords: number;
+      reservedBytes: integer,
+      appendedRecords: integer,
       /** Records that have been neither sent nor failed. */
-      readonly waitingRecords: number;
-      readonly sentRecords: number;
-    }
-  >(
+      waitingRecords: integer,
+      sentRecords: integer,
+    },
     'A producer reported its accumulator settings and totals. The totals include records whose events were omitted under load.',
     'high',
   ),
-  'producer.recordAppended': event<
-    BatchOrigin & {
+  'producer.recordAppended': event(
+    {
+      ...BATCH_ORIGIN,
       /** The record number within this producer, starting at 1. */
-      readonly record: number;
+      record: integer,
       /** The position in the batch, from 0. */
-      readonly recordIndex: number;
+      recordIndex: integer,
       /** The batch size including this record. An estimate for a compressed batch. */
-      readonly batchSizeBytes: number;
+      batchSizeBytes: decimal,
       /** Previews of the start of the key and the value. */
-      readonly key: string | null;
-      readonly value: string | null;
-      readonly timestamp: number;
+      key: preview,
+      value: preview,
+      timestamp: decimal,
       /** The time of the append on the producer's monotonic clock, which also measures linger.ms. */
-      readonly monotonicMs: number;
-      readonly rule: PartitionRule;
+      monotonicMs: decimal,
+      rule: PARTITION_RULE,
       /** The topic's partition count in the producer's metadata. */
-      readonly partitionCount: number;
-    }
-  >('A record was assigned a partition and appended to a batch.', 'high'),
-  'producer.recordRejected': event<
-    ProducerOrigin & {
+      partitionCount: integer,
+    },
+    'A record was assigned a partition and appended to a batch.',
+    'high',
+  ),
+  'producer.recordRejected': event(
+    {
+      ...PRODUCER_ORIGIN,
       /** The name of the Java exception. */
-      readonly error: string;
-    }
-  >('send() failed in the producer, without a request.', 'high'),
-  'producer.requestFailed': event<
-    ProducerOrigin & {
-      readonly api: string;
+      error: name,
+    },
+    'send() failed in the producer, without a request.',
+    'high',
+  ),
+  'producer.requestFailed': event(
+    {
+      ...PRODUCER_ORIGIN,
+      api: name,
       /** The broker to which the request was sent. Negative for a bootstrap address. */
-      readonly nodeId: number;
+      nodeId: integer,
       /** REQUEST_TIMED_OUT if the producer closed the connection after request.timeout.ms. */
-      readonly error: string;
-    }
-  >("A producer's connection closed before the response to a request arrived.", 'high'),
-  'producer.batchCreated': event<
-    BatchOrigin & {
-      readonly reservedBytes: number;
+      error: name,
+    },
+    "A producer's connection closed before the response to a request arrived.",
+    'high',
+  ),
+  'producer.batchCreated': event(
+    {
+      ...BATCH_ORIGIN,
+      reservedBytes: integer,
       /** The age of the batch when this event was reported, which can be later than its creation. */
-      readonly ageMs: number;
-    }
-  >("A batch was created in a producer's accumulator.", 'high'),
-  'producer.batchClosed': event<
-    BatchOrigin & {
-      readonly reason: BatchCloseReason;
-      readonly recordCount: number;
+      ageMs: decimal,
+    },
+    "A batch was created in a producer's accumulator.",
+    'high',
+  ),
+  'producer.batchClosed': event(
+    {
+      ...BATCH_ORIGIN,
+      reason: BATCH_CLOSE_REASON,
+      recordCount: integer,
       /** The size including the header. An estimate for a compressed batch. */
-      readonly sizeBytes: number;
+      sizeBytes: decimal,
       /** Time since the batch was created. */
-      readonly waitedMs: number;
-    }
-  >('A batch was closed for appends.', 'high'),
-  'producer.batchSent': event<
-    BatchOrigin & {
+      waitedMs: decimal,
+    },
+    'A batch was closed for appends.',
+    'high',
+  ),
+  'producer.batchSent': event(
+    {
+      ...BATCH_ORIGIN,
       /** The attempt number, starting at 1. */
-      readonly attempt: number;
+      attempt: integer,
       /** Shared by batches that were sent in the same request. */
-      readonly correlationId: number;
-      readonly nodeId: number;
-      readonly recordCount: number;
-      readonly sizeBytes: number;
-    }
-  >('A producer sent a batch.', 'high'),
-  'producer.batchRetried': event<BatchOrigin & { readonly error: string }>(
+      correlationId: integer,
+      nodeId: integer,
+      recordCount: integer,
+      sizeBytes: decimal,
+    },
+    'A producer sent a batch.',
+    'high',
+  ),
+  'producer.batchRetried': event(
+    {
+      ...BATCH_ORIGIN,
+      error: name,
+    },
     'A batch was queued for a retry after an error or a lost response.',
     'high',
   ),
-  'producer.batchSplit': event<BatchOrigin>(
+  'producer.batchSplit': event(
+    BATCH_ORIGIN,
     'A batch was replaced by smaller ones after MESSAGE_TOO_LARGE.',
     'high',
   ),
-  'producer.batchCompleted': event<
-    BatchOrigin & {
+  'producer.batchCompleted': event(
+    {
+      ...BATCH_ORIGIN,
       /** The error name, or NONE on success. */
-      readonly error: string;
+      error: name,
       /** −1 if the broker returned no offset. */
-      readonly baseOffset: number;
+      baseOffset: integer,
       /** 0 if the batch was never sent. */
-      readonly attempts: number;
-    }
-  >('A batch was acknowledged or failed.', 'high'),
-  'producer.memoryWaited': event<
-    ProducerOrigin & {
+      attempts: integer,
+    },
+    'A batch was acknowledged or failed.',
+    'high',
+  ),
+  'producer.memoryWaited': event(
+    {
+      ...PRODUCER_ORIGIN,
       /** The allocation status: `waiting` for buffer.memory, `granted`, or `exhausted` after max.block.ms. */
-      readonly what: string;
-      readonly bytes: number;
+      what: name,
+      bytes: integer,
       /** The wait time measured by the producer. 0 when the wait starts. */
-      readonly waitedMs: number;
-      readonly availableBytes: number;
-      readonly waitingCount: number;
-    }
-  >('send() of a producer had to wait for buffer memory.', 'high'),
+      waitedMs: decimal,
+      availableBytes: integer,
+      waitingCount: integer,
+    },
+    'send() of a producer had to wait for buffer memory.',
+    'high',
+  ),
 
-  'process.responseReceived': event<
-    ProducerOrigin & {
-      readonly api: string;
-      readonly version: number;
+  'process.responseReceived': event(
+    {
+      ...PRODUCER_ORIGIN,
+      api: name,
+      version: integer,
       /** The first error in the response, or 0. */
-      readonly errorCode: number;
+      errorCode: integer,
       /** The epoch that the producer held; −1 if none. */
-      readonly producerEpoch: number;
-    }
-  >('A producer on a remote cluster received an error, or a response to InitProducerId or EndTxn.', 'high'),
-  'process.epochAssigned': event<
-    ProducerOrigin & {
-      readonly transactionalId: string;
-      readonly producerId: number;
-      readonly producerEpoch: number;
-      readonly cause: 'initTransactions' | 'endTxnCommit' | 'endTxnAbort';
+      producerEpoch: integer,
+    },
+    'A producer on a remote cluster received an error, or a response to InitProducerId or EndTxn.',
+    'high',
+  ),
+  'process.epochAssigned': event(
+    {
+      ...PRODUCER_ORIGIN,
+      transactionalId: name,
+      producerId: integer,
+      producerEpoch: integer,
+      cause: oneOf('initTransactions', 'endTxnCommit', 'endTxnAbort'),
       /** True if this is the first epoch that the producer's OS process has received. */
-      readonly isNewInstance: boolean;
+      isNewInstance: flag,
       /** True if InitProducerId returned CONCURRENT_TRANSACTIONS before it succeeded. */
-      readonly hasWaited: boolean;
-    }
-  >('A transactional producer on a remote cluster received a new epoch.', 'high'),
-  'process.belief': event<{
-    readonly process: string;
-    readonly producerId: number;
-    readonly producerEpoch: number;
-    readonly state: string;
-  }>('A lab process reported its producer ID, epoch and transaction state.'),
-} as const satisfies { readonly [type: string]: EventDefinition<never> | EventDefinition<Json> };
+      hasWaited: flag,
+    },
+    'A transactional producer on a remote cluster received a new epoch.',
+    'high',
+  ),
+  'process.belief': event(
+    {
+      process: name,
+      producerId: integer,
+      producerEpoch: integer,
+      state: name,
+    },
+    'A lab process reported its producer ID, epoch and transaction state.',
+  ),
+};
+
+/** A payload with its event type. */
+type TypedPayload = { readonly type: string; readonly data: Json };
+
+const HAS_TYPE = v.object({ type: v.string() });
+
+/** Declares an object whose `data` is the payload of the event that its `type` names. */
+function typedPayload(definitions: { readonly [type: string]: EventDefinition<Json> }): Field<TypedPayload> {
+  const payloads = new Map(Object.entries(definitions).map(([type, { payload }]) => [type, payload]));
+  const schemas = new Map([...payloads].map(([type, data]) => [type, v.object({ type: name, data })]));
+  return {
+    ...v.lazy((input) => (v.is(HAS_TYPE, input) ? schemas.get(input.type) : undefined) ?? v.never()),
+    toExported: ({ type, data }, scope) => ({
+      type,
+      data: payloads.get(type)?.toExported(data, scope) ?? null,
+    }),
+  };
+}
+
+export const EVENTS = {
+  ...DIRECT_EVENTS,
+  'scenario.brokerReported': {
+    payload: typedPayload(DIRECT_EVENTS),
+    description:
+      "An event occurred in a scenario's separate broker process. It does not concern the lab's broker.",
+    rate: 'high',
+  } satisfies EventDefinition<TypedPayload>,
+} as const;
+
+/** The `type` and `data` of any event. */
+export const EVENT_BODY = typedPayload(EVENTS);
 
 /** The name of an event, such as `topic.created`. */
 export type EventType = keyof typeof EVENTS;
 /** The payload of an event. */
-export type EventPayload<T extends EventType> =
-  (typeof EVENTS)[T] extends EventDefinition<infer P> ? P : never;
+export type EventPayload<T extends EventType> = v.InferOutput<(typeof EVENTS)[T]['payload']>;

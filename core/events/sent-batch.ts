@@ -1,19 +1,24 @@
+import type { InferOutput } from 'valibot';
+import { integer, list, name, preview, struct } from './event-fields.ts';
+
 /** The start of a record's key and value, for display. */
-export type RecordPreview = { readonly key: string | null; readonly value: string | null };
+export type RecordPreview = InferOutput<typeof RECORD_PREVIEW>;
+const RECORD_PREVIEW = struct({ key: preview, value: preview });
 
 /** The batch for one partition of a Produce request, as the client sent it. */
-export type SentBatch = {
-  readonly topic: string;
-  readonly partition: number;
+export type SentBatch = InferOutput<typeof SENT_BATCH>;
+export const SENT_BATCH = struct({
+  topic: name,
+  partition: integer,
   /** −1 without idempotence. */
-  readonly baseSequence: number;
-  readonly lastSequence: number;
-  readonly recordCount: number;
+  baseSequence: integer,
+  lastSequence: integer,
+  recordCount: integer,
   /**
    * The batch's CRC. It covers the records, timestamps, producer ID, epoch and sequence, so it identifies a resent
    * batch.
    */
-  readonly crc: number;
+  crc: integer,
   /** Previews of the batch's first records. Empty if they cannot be decoded or are too expensive to decompress. */
-  readonly records: readonly RecordPreview[];
-};
+  records: list(RECORD_PREVIEW),
+});

@@ -1,6 +1,6 @@
 /** Parameter and result types of `PartitionLog`. */
 
-import type { CheckRecorder } from '#core/events/produce-checks.ts';
+import type { CheckRecorder } from '#core/events/check-recorder.ts';
 import type { SegmentFileKind } from '#core/format/file-names.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { RecordBudget } from './record-budget.ts';

@@ -5,7 +5,7 @@
  */
 
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { CheckRecorder } from '#core/events/produce-checks.ts';
+import type { CheckRecorder } from '#core/events/check-recorder.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import {
   CODEC,

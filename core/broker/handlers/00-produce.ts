@@ -11,7 +11,7 @@
 
 import { requireNonNull } from '#core/base/assert.ts';
 import { andThen, awaitAll, type MaybePromise } from '#core/base/maybe-promise.ts';
-import type { CheckRecorder } from '#core/events/produce-checks.ts';
+import type { CheckRecorder } from '#core/events/check-recorder.ts';
 import type { AppendResult } from '#core/log/log-types.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';

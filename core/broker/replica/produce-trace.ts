@@ -1,7 +1,8 @@
 /** Collects the checks and results of one Produce request and turns its rejected batches into events. */
 import { preview } from '#core/base/preview.ts';
+import { CheckRecorder } from '#core/events/check-recorder.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import { CheckRecorder, type ProduceCheck } from '#core/events/produce-checks.ts';
+import type { ProduceCheck } from '#core/events/produce-checks.ts';
 import type { RecordPreview, SentBatch } from '#core/events/sent-batch.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';

@@ -3,7 +3,7 @@
  * transaction, in that order. These checks modify no state.
  * @see Kafka's `UnifiedLog.analyzeAndValidateProducerState`, `ProducerAppendInfo`
  */
-import type { CheckRecorder } from '#core/events/produce-checks.ts';
+import type { CheckRecorder } from '#core/events/check-recorder.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { Marker } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';

@@ -4,11 +4,32 @@
  * `frames.pcap`.
  */
 
+import * as v from 'valibot';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import {
+  type ExportScope,
+  integer,
+  name,
+  nullable,
+  optional,
+  struct,
+  time,
+} from '#core/events/event-fields.ts';
+import { EVENT_BODY } from '#core/events/events.ts';
 import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import type { FramePackets } from '../capture/packet-capture.ts';
 import { isCoordinatorTopic } from '../source/log-snapshot.ts';
+import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-selection.ts';
+
+/** The fields of a line other than `type` and `data`. */
+const ENVELOPE = struct({
+  seq: integer,
+  atMs: time,
+  nodeId: optional(integer),
+  process: optional(nullable(name)),
+  packets: optional(nullable(struct({ request: integer, response: nullable(integer) }))),
+});
 
 /** One line of `timeline.ndjson`. */
 export type TimelineLine = AnyEvent & {
@@ -25,13 +46,10 @@ export function isEventSelected(
   selection: SnapshotSelection,
   frameTopics: readonly string[],
 ): boolean {
-  // Never export `frame.received`: it has previews of record values, which must not leak into a snapshot that excludes
-  // logs and requests.
-  if (event.type === 'frame.received') return false;
   const { fromMs, toMs, topics, transactionalIds } = selection;
   const atMs = event.type === 'frame.exchanged' ? event.data.receivedAtMs : event.atMs;
   if ((fromMs !== null && atMs < fromMs) || (toMs !== null && atMs > toMs)) return false;
-  if (topics.length === 0) return true;
+  if (!isFiltered(selection)) return true;
   const data = event.data as { readonly [field: string]: unknown };
   const transactionalId = data['transactionalId'];
   if (typeof transactionalId === 'string' && transactionalIds.includes(transactionalId)) return true;
@@ -48,46 +66,53 @@ function getEventTopics(data: { readonly [field: string]: unknown }): readonly s
   return Array.isArray(partitions) ? partitions.map((name) => parsePartitionName(name)?.topic ?? name) : [];
 }
 
-/** Serialises an event as one line, including the newline. */
+/**
+ * Returns the scope in which a resolved selection exports events. Record contents are included only together with a part
+ * that holds records anyway. With a topic filter, they must also be known to belong to a selected topic.
+ */
+export function createExportScope(selection: SnapshotSelection): ExportScope {
+  if (!hasPart(selection, 'logs') && !hasPart(selection, 'frames')) return { allowsContents: () => false };
+  if (!isFiltered(selection)) return { allowsContents: () => true };
+  const isSelected = createTopicFilter(selection.topics);
+  return { allowsContents: (topic) => topic !== undefined && isSelected(topic) };
+}
+
+/** Serialises the declared fields of an event as one line, including the newline. */
 export function formatTimelineLine(
   event: AnyEvent,
+  scope: ExportScope,
   lookups: {
     readonly findProcessId: (clientId: string | null) => string | null;
     readonly findPackets: (frame: number) => FramePackets | undefined;
   },
 ): string {
-  if (event.type !== 'frame.exchanged') return `${JSON.stringify(event)}\n`;
-  const { clientId, frame } = event.data;
-  const line = {
-    ...event,
-    process: lookups.findProcessId(clientId),
-    packets: lookups.findPackets(frame) ?? null,
+  const { seq, atMs, nodeId } = event;
+  const links = event.type === 'frame.exchanged' && {
+    process: lookups.findProcessId(event.data.clientId),
+    packets: lookups.findPackets(event.data.frame) ?? null,
   };
-  return `${JSON.stringify(line)}\n`;
+  return `${JSON.stringify({ seq, atMs, nodeId, ...EVENT_BODY.toExported(event, scope), ...links })}\n`;
+}
+
+/** Validates a parsed line and drops its unknown fields. Returns undefined if it is invalid or of an unknown type. */
+export function toTimelineLine(value: unknown): TimelineLine | undefined {
+  const envelope = v.safeParse(ENVELOPE, value, { abortEarly: true });
+  const body = v.safeParse(EVENT_BODY, value, { abortEarly: true });
+  if (!envelope.success || !body.success) return undefined;
+  return { ...envelope.output, ...body.output } as TimelineLine;
 }
 
 /** Parses a timeline, skipping lines that are not valid events. */
 export function* readTimeline(text: string): Generator<TimelineLine, void> {
   for (const line of text.split('\n')) {
     if (line === '') continue;
-    let event: unknown;
+    let value: unknown;
     try {
-      event = JSON.parse(line);
+      value = JSON.parse(line);
     } catch {
       continue;
     }
-    if (isEvent(event)) yield event;
+    const event = toTimelineLine(value);
+    if (event !== undefined) yield event;
   }
-}
-
-function isEvent(value: unknown): value is TimelineLine {
-  if (typeof value !== 'object' || value === null) return false;
-  const { seq, atMs, type, data } = value as { readonly [field: string]: unknown };
-  return (
-    typeof seq === 'number' &&
-    typeof atMs === 'number' &&
-    typeof type === 'string' &&
-    typeof data === 'object' &&
-    data !== null
-  );
 }

@@ -16,7 +16,7 @@ import { ZipWriter } from '../zip/zip-writer.ts';
 import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
-import { formatTimelineLine, isEventSelected } from './timeline.ts';
+import { createExportScope, formatTimelineLine, isEventSelected } from './timeline.ts';
 
 const CHUNK_SIZE_MIN = 64 * 1024;
 
@@ -167,9 +167,10 @@ class ArchiveWriter {
     if (history !== null) {
       const { findProcessId } = history;
       const findPackets = (frame: number) => capture.packets.get(frame);
+      const scope = createExportScope(selection);
       const lines = function* (): Generator<Buffer, void> {
         for (const event of events)
-          yield Buffer.from(formatTimelineLine(event, { findProcessId, findPackets }));
+          yield Buffer.from(formatTimelineLine(event, scope, { findProcessId, findPackets }));
       };
       if (hasTimeline) await this.#addPart('timeline', lines());
       if (hasFrames) await this.#addPart('frames', capture.contents());
