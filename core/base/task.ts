@@ -14,7 +14,7 @@ export class TaskCancelledError extends Error {
 
 /** Progress within one phase of a task. */
 export type TaskProgress = {
-  readonly phase: 'fetch' | 'logs' | 'timeline' | 'frames' | 'verify' | 'read' | 'records' | 'compare';
+  readonly phase: 'fetch' | 'logs' | 'timeline' | 'frames' | 'verify' | 'read' | 'records';
   readonly doneBytes: number;
   /** At least `doneBytes`, or −1 if unknown. */
   readonly totalBytes: number;

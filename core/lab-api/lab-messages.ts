@@ -87,7 +87,6 @@ export const labMessage = defineMessages({
   'lab.internalError': 'Internal error: {reason}',
   'lab.exportFailed': 'Cannot write {name}: {reason}',
   'lab.openFailed': 'Cannot open {name}: {reason}',
-  'lab.compareFailed': 'Cannot compare the log snapshots: {reason}',
   'lab.traceFailed': 'Cannot trace the transaction: {reason}',
   'lab.commandFailed': '{process}: {reason}',
   'lab.kafkaError': '{code} {name}: {description}',

@@ -1,4 +1,4 @@
-/** The part of the RPC contract that covers log snapshots, comparisons and transaction traces. */
+/** The part of the RPC contract that covers log snapshots and transaction traces. */
 import {
   array,
   type GenericSchema,
@@ -26,7 +26,6 @@ import {
   transactionalId,
 } from './common-schemas.ts';
 import {
-  type ComparisonView,
   type ExportedFileView,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchiveView,
@@ -117,10 +116,6 @@ export const snapshotContract = {
   'snapshots.open': command(
     object({ path: nullable(path), upload: nullable(name) }),
   ).returns<SnapshotArchiveView>(),
-  /** Returns the changes from `a` to `b` in records, transaction statuses, epochs and segments. */
-  'snapshots.compare': query(
-    object({ a: object(sourceRef), b: object(sourceRef) }),
-  ).returns<ComparisonView>(),
 
   /** Traces the transaction of a record or transactional ID and reports missing data. Cancellable. */
   'trace.read': query(

@@ -6,10 +6,7 @@ import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
-test('exports a log snapshot of the demo, reopens it and compares it with the running lab', async ({
-  page,
-  lab,
-}) => {
+test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-pack-'));
   const file = path.join(folder, 'zombie.fence');
   const ui = new LabPage(page);
@@ -48,16 +45,6 @@ test('exports a log snapshot of the demo, reopens it and compares it with the ru
     await expect(ui.inspector).toContainText(
       'Kafka renames the partition directories with a “-stray” suffix',
     );
-  });
-
-  await test.step('compare the snapshot with the lab', async () => {
-    await page.getByRole('button', { name: 'Compare', exact: true }).click();
-    const table = page.getByRole('table', { name: 'Compare' });
-    await expect(
-      table.getByRole('row', { name: /demo-orders-0 at offsets 5\.\.6.*open.*aborted/ }),
-    ).toBeVisible();
-    await page.getByRole('button', { name: /unchanged row/ }).click();
-    await expect(table.getByRole('row', { name: /log start offset of demo-orders-0/ })).toBeVisible();
   });
 
   await test.step('browse the logs in the snapshot', async () => {

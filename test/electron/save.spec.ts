@@ -75,10 +75,6 @@ test('exports a snapshot to the chosen path and reopens it', {
     await window.stubOpenDialog(archivePath);
     await page.getByRole('button', { name: 'Open snapshot' }).click();
     await expect(window.sources.selected('zombie.fence (2)')).toBeVisible();
-    await page.getByRole('button', { name: 'Compare', exact: true }).click();
-    await expect(page.getByText('No differences.')).toBeVisible();
-    await page.getByRole('button', { name: /unchanged rows?$/ }).click();
-    await expect(page.getByRole('table', { name: 'Compare' })).toBeVisible();
   });
 });
 

@@ -1,5 +1,5 @@
 /**
- * View types for exporting, opening and comparing log snapshots (`.fence` archives). Sizes are in bytes and times in
+ * View types for exporting and opening log snapshots (`.fence` archives). Sizes are in bytes and times in
  * milliseconds since the Unix epoch.
  */
 
@@ -189,7 +189,7 @@ export type SnapshotArchiveView = {
   readonly archiveId: string;
   readonly name: string;
   readonly sizeBytes: number;
-  /** The extracted log directory, used for inspection, traces and comparisons. */
+  /** The extracted log directory, used for inspection and traces. */
   readonly directory: string;
   readonly writtenBy: string;
   readonly createdAtMs: number;
@@ -212,86 +212,6 @@ export type SnapshotArchiveView = {
   readonly checks: readonly SnapshotCheck[];
   /** The transactions in PrepareCommit or PrepareAbort at capture time. */
   readonly decided: readonly PreparedTransactionView[];
-};
-
-/** One side of a comparison, for one partition. */
-export type ComparedPartition = {
-  readonly logStartOffset: number;
-  readonly lastStableOffset: number;
-  readonly logEndOffset: number;
-  /** Number of records, excluding control records. */
-  readonly records: number;
-  /** Number of transaction markers. */
-  readonly markers: number;
-  readonly sizeBytes: number;
-  readonly segments: readonly number[];
-};
-
-/** A transaction whose status in a partition differs between the two sides. */
-export type TransactionStatusChange = {
-  readonly producerId: number;
-  readonly epoch: number;
-  readonly firstOffset: number;
-  readonly lastOffset: number;
-  readonly records: number;
-  readonly from: string;
-  readonly to: string;
-  readonly markerOffset: number | null;
-};
-
-/** A producer whose epoch in a partition differs between the two sides. */
-export type EpochChange = {
-  readonly producerId: number;
-  /** The epoch on side `a`. Either epoch is −1 if the producer is unknown on that side. */
-  readonly from: number;
-  readonly to: number;
-};
-
-/** The differences in one partition between snapshots `a` and `b`. */
-export type PartitionDifference = {
-  readonly topic: string;
-  readonly partition: number;
-  readonly isInternal: boolean;
-  readonly change: 'same' | 'changed' | 'added' | 'removed';
-  readonly a: ComparedPartition | null;
-  readonly b: ComparedPartition | null;
-  /** Number of records, including markers, that are only in `b`. `recordsRemoved` counts those only in `a`. */
-  readonly recordsAdded: number;
-  readonly recordsRemoved: number;
-  /** Number of offsets whose record bytes differ. If not 0, `b` is not a later state of the same log. */
-  readonly recordsAltered: number;
-  readonly verdicts: readonly TransactionStatusChange[];
-  readonly epochs: readonly EpochChange[];
-  readonly segmentsAdded: readonly number[];
-  readonly segmentsRemoved: readonly number[];
-};
-
-/** The `__transaction_state` entry of a transactional ID on each side, or null if absent. */
-export type TransactionalIdDifference = {
-  readonly transactionalId: string;
-  readonly a: { readonly state: string; readonly producerId: number; readonly epoch: number } | null;
-  readonly b: { readonly state: string; readonly producerId: number; readonly epoch: number } | null;
-};
-
-/** A comparison of two snapshots. Lists put differences first and are truncated for display; `totals` are complete. */
-export type ComparisonView = {
-  readonly a: { readonly label: string };
-  readonly b: { readonly label: string };
-  /** `unknown` if either side lacks `meta.properties`. */
-  readonly cluster: 'same' | 'different' | 'unknown';
-  readonly partitions: readonly PartitionDifference[];
-  /** The topics that are not compared, because one side is a snapshot that excludes them. */
-  readonly excludedTopics: readonly string[];
-  readonly transactionalIds: readonly TransactionalIdDifference[];
-  readonly totals: {
-    readonly partitionsChanged: number;
-    readonly recordsAdded: number;
-    readonly recordsRemoved: number;
-    readonly recordsAltered: number;
-    readonly verdictsChanged: number;
-    readonly epochsRaised: number;
-    readonly segmentsRemoved: number;
-  };
 };
 
 /** Returns whether a snapshot was taken from a running cluster rather than from a directory. */

@@ -1,8 +1,8 @@
 import type { Lab } from '../lab.ts';
-import { compareSources, requireSnapshots } from '../snapshots/snapshot-refs.ts';
+import { requireSnapshots } from '../snapshots/snapshot-refs.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
-/** Returns the handlers of the calls that export, transfer, open and compare log snapshots. */
+/** Returns the handlers of the calls that export, transfer and open log snapshots. */
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
@@ -20,6 +20,5 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
       const open = () => getService().open({ ...input, control });
       return input.path === null ? open() : lab.recentPaths.track(input.path, open);
     },
-    'snapshots.compare': (input, control) => compareSources(lab, { ...input, control }),
   };
 }

@@ -9,7 +9,7 @@ import { UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 
 /**
- * Converts a known export, open or compare failure to a `LabError`. Returns other errors unchanged.
+ * Converts a known export or open failure to a `LabError`. Returns other errors unchanged.
  *
  * @param wrap Wraps the reason in a message that names the failed operation.
  */

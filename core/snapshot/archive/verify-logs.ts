@@ -63,7 +63,7 @@ export async function verifyExtractedLogs(
   for (const [name, entry] of declared) {
     const files = partitions.find((found) => partitionName(found) === name);
     if (files === undefined) continue;
-    const { summary, offsetSummary, flushedSegmentCount } = await scan(files, ({ batch }) =>
+    const { summary, offsetSummary, flushedSegmentCount } = await scan(files, (batch) =>
       task.advance(batch.size),
     );
     const lastStableOffset = await findLastStableOffset(disk, files, { yieldIfDue: () => task.yieldIfDue() });

@@ -96,7 +96,7 @@ export async function* exportRecords(options: RecordExportOptions): AsyncGenerat
   await summarizePartition(options.disk, options.files, {
     checksCrc: false,
     yieldIfDue: task.yieldIfDue,
-    onBatch: ({ batch }) => task.advance(batch.size),
+    onBatch: (batch) => task.advance(batch.size),
     onTransaction: (transaction) => outcomes.add(transaction),
   });
   task.beginPhase('records', sumSegmentBytes([{ segments: selectedSegments }]));

@@ -2,7 +2,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import { findPartitionsAsync, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
-import { type MetaProperties, readClusterId } from '#core/log/directory/meta-properties.ts';
+import type { MetaProperties } from '#core/log/directory/meta-properties.ts';
 import type { LogCapture } from '#core/log/log-capture.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -24,29 +24,23 @@ export interface CapturedPartition extends PartitionFiles {
 
 /** A readable set of partition logs: a log directory, or a running broker's logs at one point in time. */
 export interface CapturedLogs {
-  readonly label: string;
-  readonly clusterId: string;
   /** Sorted by topic and partition number. */
   readonly partitions: readonly CapturedPartition[];
-  /** Set for a log snapshot of selected topics. */
-  readonly selectedTopics?: readonly string[] | undefined;
   /** Allows the captured segment files to be deleted again. */
   readonly release: Cancel;
 }
 
 /**
  * Lists the logs of a directory, yielding to the event loop between partitions.
- * @throws {NotALogError} If there are no logs, or if any is unreadable, which a comparison would misreport as deleted.
+ * @throws {NotALogError} If there are no logs, or if any is unreadable.
  */
 export async function captureDirectory(
   disk: Disk,
   {
     directory,
-    label,
     yieldIfDue = () => undefined,
   }: {
     readonly directory: string;
-    readonly label: string;
     readonly yieldIfDue?: () => Promise<void> | undefined;
   },
 ): Promise<CapturedLogs> {
@@ -57,12 +51,7 @@ export async function captureDirectory(
     assertPartitionReadable(disk, files);
     await yieldIfDue();
   }
-  return {
-    label,
-    clusterId: readClusterId(disk, directory),
-    partitions,
-    release: () => undefined,
-  };
+  return { partitions, release: () => undefined };
 }
 
 /**
@@ -72,7 +61,7 @@ export async function captureDirectory(
 export async function captureLiveLogs(logs: LiveLogs): Promise<CapturedLogs> {
   const release = await logs.hold();
   const partitions = [...logs.partitions()].map((log) => toCapturedPartition(log.capture()));
-  return { label: logs.directory, clusterId: logs.clusterId, partitions, release };
+  return { partitions, release };
 }
 
 /** Returns the segment files of a captured log. */

@@ -29,19 +29,12 @@ export interface PartitionScanSummary {
   readonly corruption: { readonly path: string; readonly position: number; readonly reason: Message } | null;
 }
 
-/** A batch with its record count. */
-export interface CountedBatch {
-  readonly batch: RecordBatch;
-  /** Number of records; 0 if compaction emptied the batch. */
-  readonly count: number;
-}
-
 export interface SummarizeOptions {
   /** Whether to verify CRCs. If false, only unparsable data counts as corruption. */
   readonly checksCrc: boolean;
   /** Called after each batch to yield to the event loop. */
   readonly yieldIfDue: () => Promise<void> | undefined;
-  readonly onBatch?: ((batch: CountedBatch) => void) | undefined;
+  readonly onBatch?: ((batch: RecordBatch) => void) | undefined;
   readonly onTransaction?: (transaction: ScannedTransaction) => void;
 }
 
@@ -102,20 +95,6 @@ async function walkSegment(
   };
 }
 
-/**
- * Yields a partition's batches from the log start offset up to the first unparsable batch. Each is valid until the next
- * is read. I/O errors propagate.
- */
-export function* iterateBatches(disk: Disk, files: PartitionSegments): Generator<CountedBatch, undefined> {
-  try {
-    for (const segment of files.segments)
-      for (const { batch } of readSegment(disk, segment))
-        if (getLastOffset(batch) >= files.checkpointedLogStart) yield { batch, count: countRecords(batch) };
-  } catch (error) {
-    if (!(error instanceof CorruptBatchError || error instanceof RangeError)) throw error;
-  }
-}
-
 /** Yields a segment's batches as log recovery reads them. `SegmentScanner` would reject offsets that a broker accepts. */
 function* readSegment(disk: Disk, { path, size }: SegmentFile) {
   const file = openSourceFile(disk, path);
@@ -145,7 +124,7 @@ class SummaryBuilder {
 
   add(batch: RecordBatch): void {
     const count = countRecords(batch);
-    this.#options.onBatch?.({ batch, count });
+    this.#options.onBatch?.(batch);
     this.#records += count;
     this.end = getLastOffset(batch) + 1;
     if (isLegacyFormat(batch) || !batch.isTransactional || batch.producerId < 0) {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The Snapshots area: exports, opens and compares log snapshots. */
+  /** The Snapshots area: exports and opens log snapshots. */
   import Download from '@lucide/svelte/icons/download';
   import Upload from '@lucide/svelte/icons/upload';
   import { onMount } from 'svelte';
@@ -12,7 +12,6 @@
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
-  import ComparePanel from './compare/ComparePanel.svelte';
   import ExportPanel from './export/ExportPanel.svelte';
   import { isTimeRangeInvalid } from './export/time-range.ts';
 
@@ -49,7 +48,7 @@
     onClose={() => snapshots.opening.clearResult()}
   />
 {/if}
-<div class="panels">
+<div class="content">
   {#if whyUnavailable !== null}
     <Panel title={text.t('snapshots.contents')} isFilled>
       <EmptyState title={text.t(whyUnavailable)} />
@@ -57,16 +56,14 @@
   {:else}
     <ExportPanel />
   {/if}
-  <ComparePanel />
 </div>
 
 <style>
-  .panels {
+  .content {
     display: grid;
     flex: 1;
     grid-template-rows: minmax(0, 1fr);
-    grid-template-columns: minmax(0, 5fr) minmax(0, 6fr);
-    gap: var(--gutter);
+    grid-template-columns: minmax(0, 1fr);
     min-height: 0;
   }
 </style>

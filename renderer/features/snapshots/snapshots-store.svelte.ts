@@ -1,7 +1,6 @@
 import type { TaskControl } from '#core/base/task.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import {
-  type ComparisonView,
   type ExportedFileView,
   type ExportScope,
   SNAPSHOT_ARCHIVE_PARTS,
@@ -30,16 +29,6 @@ export interface SaveLogDataRequest {
   readonly name: string;
 }
 
-/** The value of `sideA` or `sideB` that selects the live cluster. Any other value is the ID of an opened source. */
-export const CLUSTER_SIDE = 'cluster';
-
-/** Two snapshots and the result of comparing them. */
-export interface ComparedSnapshots {
-  readonly a: string;
-  readonly b: string;
-  readonly view: ComparisonView;
-}
-
 /** The time range to export. A null bound is open-ended. */
 export type ExportTimeRange =
   | { readonly kind: 'all' }
@@ -52,7 +41,7 @@ export interface TimeRangeInputs {
   readonly to: string;
 }
 
-/** Plans, exports, opens and compares log snapshots. */
+/** Plans, exports and opens log snapshots. */
 export class SnapshotsStore {
   readonly plan: LiveView<SnapshotPlanView | null>;
   /** The job that exports a log snapshot. */
@@ -60,7 +49,6 @@ export class SnapshotsStore {
   /** The job that saves a partition, a segment or records to a file. */
   readonly saving = new BackgroundJob();
   readonly opening = new BackgroundJob();
-  readonly comparing = new BackgroundJob();
   /** Topics to export. Empty means all topics. */
   topics: readonly string[] = $state.raw([]);
   /** Transactional IDs whose topics are also exported. */
@@ -73,10 +61,6 @@ export class SnapshotsStore {
   exportedFile: ExportedFileView | null = $state.raw(null);
   /** Name of the file being saved. */
   savingName = $state('');
-  comparison: ComparedSnapshots | null = $state.raw(null);
-  /** The "before" source of the comparison. `sideB` is the "after" source. */
-  sideA = $state('');
-  sideB = $state(CLUSTER_SIDE);
   readonly #session: LabSession;
   readonly #source: SourceStore;
 
@@ -210,33 +194,16 @@ export class SnapshotsStore {
 
   /** Opens a snapshot archive. Returns null on failure or cancellation. */
   openPath(path: string): Promise<SnapshotArchiveView | null> {
-    return this.#open((control) => this.#session.call('snapshots.open', { path, upload: null }, control));
+    return this.opening.run((control) =>
+      this.#session.call('snapshots.open', { path, upload: null }, control),
+    );
   }
 
   openUpload(file: File): Promise<SnapshotArchiveView | null> {
-    return this.#open(async (control) => {
+    return this.opening.run(async (control) => {
       const upload = await uploadFile(this.#session, file, (progress) => this.opening.report(progress));
       return this.#session.call('snapshots.open', { path: null, upload }, control);
     });
-  }
-
-  async #open(
-    call: (control: TaskControl) => Promise<SnapshotArchiveView>,
-  ): Promise<SnapshotArchiveView | null> {
-    const archive = await this.opening.run(call);
-    if (archive !== null) this.sideA = archive.archiveId;
-    return archive;
-  }
-
-  async compare(): Promise<void> {
-    const { sideA: a, sideB: b } = this;
-    const toRef = (side: string) => (side === CLUSTER_SIDE ? {} : { source: side });
-    this.comparison = null;
-    this.comparison = await this.comparing.run(async (control) => ({
-      a,
-      b,
-      view: await this.#session.call('snapshots.compare', { a: toRef(a), b: toRef(b) }, control),
-    }));
   }
 
   #buildSelection(): SnapshotSelection {

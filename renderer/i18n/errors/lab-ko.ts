@@ -87,7 +87,6 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.internalError': '내부 오류: {reason}',
   'lab.exportFailed': '{name} 파일을 저장하지 못했습니다: {reason}',
   'lab.openFailed': '{name} 파일을 열지 못했습니다: {reason}',
-  'lab.compareFailed': '로그 스냅샷을 비교하지 못했습니다: {reason}',
   'lab.traceFailed': '트랜잭션을 추적하지 못했습니다: {reason}',
   'lab.commandFailed': '{process}: {reason}',
   'lab.kafkaError': '{code} {name}: {description}',

@@ -10,7 +10,7 @@ import type { PartitionReport } from '#core/inspect/transactions/partition-repor
 import { readStates } from '#core/lab/trace/transaction-history.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
-import { iterateBatches } from '#core/snapshot/summary/summarize-partition.ts';
+import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
 import { TestClient } from '../../../support/broker/broker-harness.ts';
 import { fixturePath } from '../../../support/log-harness.ts';
 import type { BrokerUnderTest } from '../../../support/protocol/broker-under-test.ts';
@@ -75,9 +75,13 @@ describe.each([
       const note = (producerId: number, epoch: number): void => {
         if (producerId >= 0) byProducer.set(producerId, Math.max(epoch, byProducer.get(producerId) ?? -1));
       };
-      const source = await captureDirectory(disk, { directory, label: set });
+      const source = await captureDirectory(disk, { directory });
       for (const files of source.partitions) {
-        for (const { batch } of iterateBatches(disk, files)) note(batch.producerId, batch.producerEpoch);
+        await summarizePartition(disk, files, {
+          checksCrc: false,
+          yieldIfDue: () => undefined,
+          onBatch: (batch) => note(batch.producerId, batch.producerEpoch),
+        });
       }
       const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
       const search = { matches: () => true, endedMs: null };

@@ -106,15 +106,6 @@ describe('the snapshot service', () => {
     expect(plan.checks.map(({ check }) => check)).toEqual(['oneTurn']);
   });
 
-  it('does not compare the topics that a snapshot excludes', async () => {
-    const path = join(folder, 'compared.fence');
-    await exportTo(path, ['orders']);
-    const view = await withArchive(path, ({ archiveId: source }) =>
-      client.call('snapshots.compare', { a: { source }, b: {} }),
-    );
-    expect(view).toMatchObject({ excludedTopics: ['other'], totals: { recordsAdded: 0 } });
-  });
-
   it('keeps the topic filter of a snapshot that is exported again', async () => {
     const original = join(folder, 'original.fence');
     const path = join(folder, 'copy.fence');

@@ -109,7 +109,7 @@ function describeOffsets(
 }
 
 async function createTracer(directory: string) {
-  const logs = await captureDirectory(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory });
   const source = {
     disk,
     logs,
@@ -129,7 +129,7 @@ async function createTracer(directory: string) {
 
 /** Asserts that every reader reports the same statuses and LSO as `inspect`, and returns its reports. */
 async function compareReaders(directory: string) {
-  const logs = await captureDirectory(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory });
   const toStatus = ({ offset, verdict }: { offset: number; verdict: string }) => `${offset} ${verdict}`;
   const reports = [];
   for (const files of findPartitions(disk, directory)) {

@@ -14,7 +14,7 @@ import { fixturePath } from '../../../../support/log-harness.ts';
 const disk = new NodeDisk();
 
 async function openDirectory(directory: string): Promise<TraceSource> {
-  const logs = await captureDirectory(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory });
   const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
   return { disk, logs, recorded: null, task };
 }

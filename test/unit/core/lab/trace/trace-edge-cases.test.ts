@@ -48,7 +48,7 @@ async function traceDirectory(
   target: TraceTarget,
   progress = new CountingProgress(),
 ): Promise<TransactionTraceView> {
-  const logs = await captureDirectory(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory });
   return readTrace({ disk, logs, recorded: null, task: progress }, target);
 }
 

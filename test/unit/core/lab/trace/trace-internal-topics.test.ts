@@ -13,7 +13,7 @@ const disk = new NodeDisk();
 const data = join(fixturePath('log-dirs/txn-basic'), 'data');
 
 async function traceDirectory(directory: string, target: TraceTarget): Promise<TransactionTraceView> {
-  const logs = await captureDirectory(disk, { directory, label: 'files' });
+  const logs = await captureDirectory(disk, { directory });
   const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
   return readTrace({ disk, logs, recorded: null, task }, target);
 }

@@ -59,7 +59,7 @@ describe('trace progress', () => {
       rmSync(join(directory, folder, '00000000000000000000.index'), { force: true });
     }
     const progress = new RecordingProgress();
-    const logs = await captureDirectory(disk, { directory, label: 'files' });
+    const logs = await captureDirectory(disk, { directory });
     const target = { kind: 'record', topic: 'orders', partition: 0, offset: 20_000 } as const;
     await readTrace({ disk, logs, recorded: null, task: progress }, target);
     expect(progress.done).toBeGreaterThan(1_000_000);

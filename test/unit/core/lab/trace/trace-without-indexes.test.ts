@@ -56,7 +56,7 @@ async function findAbortedBatch(): Promise<BatchView> {
 
 async function traceAbortedBatch(): Promise<TransactionTraceView> {
   const { baseOffset: offset } = await findAbortedBatch();
-  const logs = await captureDirectory(disk, { directory: copy, label: 'files' });
+  const logs = await captureDirectory(disk, { directory: copy });
   const task = { setRemaining: () => undefined, yieldIfDue: () => undefined };
   return readTrace({ disk, logs, recorded: null, task }, { kind: 'record', ...ORDERS_0, offset });
 }
