@@ -17,7 +17,6 @@ const EXAMPLES = [
   'fencepost open incident.fence --extract ./incident',
   'fencepost scenario list --language ko',
   'fencepost scenario run C17',
-  'fencepost bench start --rounds 3',
   'fencepost bench lab --json',
   'fencepost transactions list --bootstrap kafka:9093 --command-config client.properties',
   'fencepost transactions describe --bootstrap localhost:9092 --transactional-id payments-1',

@@ -355,23 +355,8 @@ function addOpen(fencepost: Command): void {
     });
 }
 
-function parseRounds(text: string): number {
-  const rounds = Number(text);
-  if (/^[0-9]+$/.test(text) && rounds >= 1 && rounds <= 100) return rounds;
-  throw new InvalidArgumentError('Expected a number from 1 to 100.');
-}
-
 function addBench(fencepost: Command): void {
   const bench = fencepost.command('bench').description('Run benchmarks on this machine');
-  bench
-    .command('start')
-    .description("Measure the broker's startup time and idle memory")
-    .option('--rounds <count>', 'number of broker starts, 1 to 100', parseRounds, 5)
-    .option('--json', 'print one JSON object instead of text', false)
-    .action(async (options: { rounds: number; json: boolean }) => {
-      const { runBenchStart } = await import('./bench-start-command.ts');
-      flushAndExit(await runBenchStart(options));
-    });
   bench
     .command('lab')
     .description('Run the producer experiments (takes several minutes)')

@@ -20,10 +20,7 @@ describe('usage errors', () => {
     ['a missing argument', ['inspect'], 'path'],
     ['an unknown scenario', ['scenario', 'run', 'no-such-scenario'], '"no-such-scenario"'],
     ['no scenario at all', ['scenario', 'run'], '--all'],
-    ['no rounds', ['bench', 'start', '--rounds', '0'], '1 to 100'],
-    ['a non-numeric round count', ['bench', 'start', '--rounds', 'many'], '1 to 100'],
     ['an unknown experiment', ['bench', 'lab', '--only', 'luck'], 'partitioner'],
-    ['too many rounds', ['bench', 'start', '--rounds', '101'], '1 to 100'],
   ])('prints a one-line error and exits with status 2 for %s', async (_, args, expectedText) => {
     const { status, out, err } = await runCli(...args);
     expect(err).toContain(expectedText);

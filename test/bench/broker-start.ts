@@ -1,0 +1,72 @@
+/**
+ * Measures a broker's start-up time and idle memory. Each round starts a new process on a new data directory. Run after
+ * `npm run build`:
+ *
+ *   npx tsx test/bench/broker-start.ts [--rounds 5]
+ */
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import { setTimeout as delay } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { BrokerHost } from '#core/host/broker-host.ts';
+import { getBuiltPath } from '#core/host/entries.ts';
+import { Watchdog } from '#core/host/watchdog.ts';
+import type { BrokerDirectory } from '#core/lab/brokers/broker-launcher.ts';
+import { print, quantile } from './window/report.ts';
+
+interface RoundResult {
+  readonly readyMs: number;
+  readonly idleRssMiB: number;
+}
+
+/** The time between startup and the memory measurement. */
+const IDLE_WAIT_MS = 3000;
+
+async function measureRound(directory: BrokerDirectory): Promise<RoundResult> {
+  const startedMs = performance.now();
+  const { osPid } = await directory.start({ port: 0, transactionVersion: 2 });
+  const readyMs = performance.now() - startedMs;
+  await delay(IDLE_WAIT_MS);
+  const idleRssMiB = readRssMiB(osPid);
+  await directory.remove();
+  return { readyMs, idleRssMiB };
+}
+
+/** Returns the resident set size of an OS process, in MiB. */
+function readRssMiB(osPid: number): number {
+  if (process.platform === 'linux') {
+    const kilobytes = /VmRSS:\s+([0-9]+) kB/.exec(fs.readFileSync(`/proc/${osPid}/status`, 'utf8'))?.[1];
+    return Number(kilobytes) / 1024;
+  }
+  if (process.platform === 'win32') {
+    const row = execFileSync('tasklist', ['/FI', `PID eq ${osPid}`, '/FO', 'CSV', '/NH'], {
+      encoding: 'utf8',
+    });
+    return Number(row.split('","')[4]?.replace(/[^0-9]/g, '')) / 1024;
+  }
+  return Number(execFileSync('ps', ['-o', 'rss=', '-p', String(osPid)], { encoding: 'utf8' })) / 1024;
+}
+
+function printRow(title: string, values: readonly number[]): void {
+  const [min, median, max] = [0, 0.5, 1].map((share) => quantile(values, share).toFixed(1));
+  print(`${title.padEnd(34)} ${median} (${min} to ${max})`);
+}
+
+const { values: args } = parseArgs({ options: { rounds: { type: 'string', default: '5' } } });
+// Starts the built broker, because compiling the sources would dominate the result.
+process.env['FENCEPOST_BUNDLES'] ??= getBuiltPath('');
+const results: RoundResult[] = [];
+const watchdog = new Watchdog();
+const brokers = new BrokerHost(watchdog);
+try {
+  await watchdog.ensureStarted();
+  for (let i = 0; i < Number(args.rounds); i++) results.push(await measureRound(brokers.createDirectory()));
+} finally {
+  await brokers.close();
+  watchdog.close();
+}
+print(`${os.cpus().length} × ${os.cpus()[0]?.model ?? 'unknown'}, Node ${process.versions.node}`);
+print(`Median (minimum to maximum) of ${results.length} rounds:`);
+printRow('process start to ready, ms', results.map(({ readyMs }) => readyMs));
+printRow('idle resident memory, MiB', results.map(({ idleRssMiB }) => idleRssMiB));
