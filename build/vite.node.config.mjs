@@ -7,55 +7,12 @@ import { ROOT } from './lib/install.mjs';
 const EXTERNAL = ['electron', 'bufferutil', 'utf-8-validate'];
 
 export const NODE_ENTRIES = {
-  cli: 'core/cli/launcher.ts',
-  'cli-main': 'core/cli/main.ts',
-  'cli-re2js': 'node_modules/re2js/build/index.js',
+  cli: 'core/cli/main.ts',
   main: 'electron/main.ts',
   preload: 'electron/preload.ts',
   producer: 'core/host/producer-process.ts',
   watchdog: 'core/host/watchdog-process.ts',
   scan: 'core/host/scan-process.ts',
-};
-
-/**
- * The CLI loads only the code of the command that runs. Each group also takes the static imports of its modules, so
- * that a broker starts from two chunks instead of thirty.
- */
-const CLI_CHUNKS = {
-  groups: [
-    { name: 'program', tags: ['$initial'], priority: 1 },
-    { name: 'broker', test: /broker-command\.ts$/ },
-  ],
-};
-
-/**
- * Modules that the CLI evaluates when one of these exports is first used, because a broker starts without them.
- * Commander imports node:child_process for executable subcommands, which the CLI does not have.
- */
-const DEFERRED_EXPORTS = new Map([
-  ['node:child_process', ['execFileSync', 'fork', 'spawn', 'spawnSync']],
-  ['node:module', ['createRequire']],
-  ['re2js', ['RE2JS', 'RE2JSSyntaxException']],
-]);
-const DEFERRED_PREFIX = '\0deferred:';
-
-/** Replaces each module of `DEFERRED_EXPORTS` with getters that require it. A package needs an entry point. */
-const deferImports = {
-  name: 'defer-imports',
-  enforce: 'pre',
-  resolveId(id, importer) {
-    if (importer?.startsWith(DEFERRED_PREFIX)) return { id, external: true };
-    return DEFERRED_EXPORTS.has(id) ? DEFERRED_PREFIX + id : null;
-  },
-  load(id) {
-    if (!id.startsWith(DEFERRED_PREFIX)) return null;
-    const specifier = id.slice(DEFERRED_PREFIX.length);
-    const target = `cli-${specifier}` in NODE_ENTRIES ? `./cli-${specifier}.cjs` : specifier;
-    const getters = DEFERRED_EXPORTS.get(specifier).map(
-      (name) => `get ${name}() { return require('${target}').${name}; }`,
-    );
-    return `module.exports = { ${getters.join(', ')} };`;
-  },
 };
 
 /**
@@ -68,7 +25,6 @@ export function nodeConfig(name) {
     configFile: false,
     root: ROOT,
     logLevel: 'warn',
-    plugins: name.startsWith('cli') ? [deferImports] : [],
     build: {
       ssr: path.join(ROOT, NODE_ENTRIES[name]),
       outDir: path.join(ROOT, 'dist'),
@@ -81,14 +37,11 @@ export function nodeConfig(name) {
         checks: { bundlerTimings: false },
         output: {
           format: 'cjs',
-          // Drops comments, which Node would read and parse at every start. The source maps keep them.
-          comments: { legal: true, annotation: false, jsdoc: false },
-          // V8 stores a source with any Korean text in two bytes per character, and decodes it more slowly.
-          minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
           entryFileNames: `${name}.cjs`,
-          codeSplitting: name === 'cli-main' ? CLI_CHUNKS : name === 'main',
+          // The CLI loads only the command that runs, and the desktop application loads the lab after its window.
+          codeSplitting: name === 'cli' || name === 'main',
           // The chunks stay in dist/, as core/host/entries.ts expects.
-          chunkFileNames: `${name === 'main' ? 'main' : 'cli'}-[name].cjs`,
+          chunkFileNames: `${name}-[name].cjs`,
         },
       },
     },

@@ -1,3 +1,4 @@
+#!/usr/bin/env node
 /**
  * Entry point of the `fencepost` CLI. Output and exit statuses are a stable interface for scripts: 0 for success, 1 for
  * an error or a failed check, 2 for a usage error. Errors are a single line on stderr.
@@ -37,22 +38,7 @@ function createTransactionVersionOption(choices: readonly string[]): Option {
   return new Option('--transaction-version <version>', 'transaction.version feature level').choices(choices);
 }
 
-const COMMANDS = new Map<string | undefined, (fencepost: Command) => void>([
-  ['broker', addBroker],
-  ['lab', addLab],
-  ['demo', addDemo],
-  ['inspect', addInspect],
-  ['dump', addDump],
-  ['doctor', addDoctor],
-  ['export', addExport],
-  ['open', addOpen],
-  ['scenario', addScenario],
-  ['bench', addBench],
-  ['transactions', (fencepost) => addTransactions(fencepost, () => flushAndExit(EXIT_OK))],
-]);
-
-/** Creates the parser for the command in the first argument, or for all commands if it names none. */
-function createProgram(firstArgument: string | undefined): Command {
+function createProgram(): Command {
   const fencepost = new Command('fencepost')
     .description("A lab for Kafka's delivery guarantees, with a real broker and real producer processes.")
     .version(packageJson.version)
@@ -68,8 +54,17 @@ function createProgram(firstArgument: string | undefined): Command {
             .replaceAll('\n', ' ')}\n`,
         ),
     });
-  const selected = COMMANDS.get(firstArgument);
-  for (const addCommand of selected === undefined ? COMMANDS.values() : [selected]) addCommand(fencepost);
+  addBroker(fencepost);
+  addLab(fencepost);
+  addDemo(fencepost);
+  addInspect(fencepost);
+  addDump(fencepost);
+  addDoctor(fencepost);
+  addExport(fencepost);
+  addOpen(fencepost);
+  addScenario(fencepost);
+  addBench(fencepost);
+  addTransactions(fencepost, () => flushAndExit(EXIT_OK));
   addExamples(fencepost);
   return fencepost;
 }
@@ -425,7 +420,7 @@ async function reportError(error: unknown): Promise<number> {
 }
 
 restoreWorkingDirectory();
-const fencepost = createProgram(process.argv[2]);
+const fencepost = createProgram();
 /** The running command, such as `scenario run`. */
 let commandName = fencepost.name();
 fencepost.hook('preAction', (_, command) => {

@@ -1,13 +1,6 @@
-/**
- * Runtime V8 settings. V8 rejects a code cache that was created with other flags, so the CLI's launcher applies a
- * command's settings before it loads the command.
- */
-import { createRequire } from 'node:module';
-
-/** Loads built-in modules on first use, because node:v8 adds to the start-up time. */
-const requireBuiltin = (specifier: string): unknown => createRequire(import.meta.url)(specifier);
-/** The V8 of Node 24, which enables the Maglev compiler by default. */
-const MAGLEV_SINCE_V8 = 13;
+/** Controls V8's garbage collector. */
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 
 let gc: (() => void) | undefined;
 
@@ -15,8 +8,7 @@ let gc: (() => void) | undefined;
 export function collectGarbage(): void {
   if (gc === undefined) {
     // The flag adds `gc` to contexts that are created afterwards.
-    setFlags('--expose-gc');
-    const { runInNewContext } = requireBuiltin('node:vm') as typeof import('node:vm');
+    setFlagsFromString('--expose-gc');
     gc = runInNewContext('globalThis.gc ?? (() => {})') as () => void;
   }
   gc();
@@ -27,19 +19,5 @@ export function collectGarbage(): void {
  * quadruple before collecting it.
  */
 export function limitHeapGrowth(): void {
-  setFlags('--heap-growing-percent=50');
-}
-
-/**
- * Trades peak speed for resident memory: the young generation does not grow, garbage is collected sooner, and Maglev
- * without inlining replaces TurboFan where it is available. See docs/performance.md.
- */
-export function optimizeForMemory(): void {
-  setFlags('--semi-space-growth-factor=1 --optimize-for-size');
-  if (Number.parseInt(process.versions.v8, 10) >= MAGLEV_SINCE_V8)
-    setFlags('--no-turbofan --no-maglev-inlining');
-}
-
-function setFlags(flags: string): void {
-  (requireBuiltin('node:v8') as typeof import('node:v8')).setFlagsFromString(flags);
+  setFlagsFromString('--heap-growing-percent=50');
 }

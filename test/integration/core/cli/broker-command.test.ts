@@ -79,7 +79,7 @@ describe('fencepost broker', () => {
     expect(await listBrokers(exposedPort)).toMatchObject([{ host: 'localhost', port: exposedPort }]);
   });
 
-  test('loads the regular expression engine on first use', { timeout: TIMEOUT_MS }, async () => {
+  test('validates a transactional ID pattern with the bundled engine', { timeout: TIMEOUT_MS }, async () => {
     const port = await start('--port', '0', '--data', directory).ready;
     const listTransactions = async (transactionalIdPattern: string) => {
       const body = { stateFilters: [], producerIdFilters: [], transactionalIdPattern };
