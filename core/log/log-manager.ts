@@ -30,7 +30,6 @@ import { createLog } from './recovery/log-loader.ts';
 import { DelayedTasks } from './scheduling/delayed-tasks.ts';
 import { createLogSweep } from './scheduling/log-sweep.ts';
 import { OpenFileCache } from './segment/open-file-cache.ts';
-import { ReadAhead } from './segment/read-ahead.ts';
 
 /** Maximum number of segments with an open file and loaded indexes. It leaves half of a 256-file limit for other uses. */
 const OPEN_SEGMENTS_MAX = 128;
@@ -132,7 +131,6 @@ export class LogManager {
       bus,
       random,
       openFiles: new OpenFileCache(OPEN_SEGMENTS_MAX),
-      readAhead: new ReadAhead(options.clock),
       holds: new FileHolds(),
       settings: toLogSettings(config),
       removeLater: (paths, delayMs) =>

@@ -88,13 +88,7 @@ function readSegment(
   const maxBytes = options.minOneBatch ? Math.max(options.maxBytes, first.size) : options.maxBytes;
   if (available <= 0 || maxBytes < first.size) return NO_RECORDS;
   if (available <= maxBytes) return segment.read(first.position, available);
-  const { readAhead } = state.environment;
-  const bytes = readAhead.read(segment, first.position, maxBytes);
-  if (options.readsAhead === true) {
-    const completeBytes = countCompleteBytes(bytes);
-    if (available - completeBytes > maxBytes)
-      readAhead.schedule(segment, first.position + completeBytes, maxBytes);
-  }
+  const bytes = segment.read(first.position, maxBytes);
   return options.allowsPartialBatch === true ? bytes : bytes.subarray(0, countCompleteBytes(bytes));
 }
 

@@ -12,7 +12,6 @@ import { VerificationState } from './producer-state/verification-state.ts';
 import { LogSegment } from './segment/log-segment.ts';
 import { LogSegments } from './segment/log-segments.ts';
 import type { OpenFileCache } from './segment/open-file-cache.ts';
-import type { ReadAhead } from './segment/read-ahead.ts';
 
 /** The dependencies shared by all logs of a data directory. */
 export interface LogEnvironment {
@@ -21,7 +20,6 @@ export interface LogEnvironment {
   readonly bus: EventBus;
   readonly random: Random;
   readonly openFiles: OpenFileCache;
-  readonly readAhead: ReadAhead;
   readonly settings: LogSettings;
   readonly holds: FileHolds;
   /** Deletes files after a delay. Files still pending at shutdown are deleted at the next startup. */

@@ -64,8 +64,6 @@ export interface ReadOptions {
   readonly minOneBatch: boolean;
   /** Whether the result may end with a partial batch at `maxBytes`, as Kafka's Fetch responses do. */
   readonly allowsPartialBatch?: boolean;
-  /** Whether to prepare the read that continues this one with the same `maxBytes`. */
-  readonly readsAhead?: boolean;
 }
 
 /** An aborted transaction, whose records a read_committed consumer skips. */

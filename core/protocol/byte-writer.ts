@@ -5,8 +5,6 @@ const TWO_POW_32 = 4294967296;
 const LONG_LIMIT = 2 ** 63;
 /** Byte arrays of at least this size become separate chunks. Smaller ones are cheaper to copy. */
 const PASS_THROUGH_SIZE = 4096;
-/** Up to this size, a loop copies ASCII text faster than a call to the native encoder. */
-const SHORT_TEXT_BYTES_MAX = 64;
 
 /**
  * Writes big-endian primitives into a growing buffer. Large byte arrays are not copied, so `finish` returns a list of
@@ -122,9 +120,7 @@ export class ByteWriter {
   /** Writes a string as UTF-8. The caller must write the length prefix first. */
   text(value: string, byteLength: number): void {
     const position = this.#reserve(byteLength);
-    const isShortAscii = byteLength === value.length && byteLength <= SHORT_TEXT_BYTES_MAX;
-    if (isShortAscii) for (let i = 0; i < byteLength; i++) this.#current[position + i] = value.charCodeAt(i);
-    else this.#current.write(value, position, byteLength, 'utf8');
+    this.#current.write(value, position, byteLength, 'utf8');
   }
 
   #flush(): void {

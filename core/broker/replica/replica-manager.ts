@@ -195,8 +195,6 @@ export class ReplicaManager {
           minOneBatch,
           isolation,
           allowsPartialBatch: true,
-          // A follower runs on this thread, so it cannot process a response while the leader reads.
-          readsAhead: params.followerId === undefined,
         });
         if (read.error !== 'NONE') return createFetchError(read.error);
         if (read.records.length > 0) minOneBatch = false;

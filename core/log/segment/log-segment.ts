@@ -65,9 +65,6 @@ export class LogSegment {
   #hasTornTail = false;
   /** True if the file was modified since the last fsync. */
   #isDirty = false;
-  #generation = 0;
-  /** The batch that a consumer is likely to request next: the last one appended, or the first one read ahead. */
-  #cachedBatch: BatchPosition | undefined;
 
   constructor(
     environment: SegmentEnvironment,
@@ -88,11 +85,6 @@ export class LogSegment {
     return this.#size;
   }
 
-  /** Increases when the file is truncated or closed, after which bytes that were read earlier may be outdated. */
-  get generation(): number {
-    return this.#generation;
-  }
-
   get indexes(): SegmentIndexes {
     this.#environment.openFiles.touch(this);
     return this.#indexes;
@@ -105,7 +97,6 @@ export class LogSegment {
   createFiles(): void {
     const { disk } = this.#environment;
     const { offsets, times, transactions } = this.#indexes;
-    this.#invalidateReads();
     disk.remove(transactions.path);
     for (const path of [offsets.path, times.path, this.#path]) createEmptyFile(disk, path);
     this.#size = 0;
@@ -144,7 +135,6 @@ export class LogSegment {
     }
     this.#isDirty = true;
     this.#size = position + batch.size;
-    this.#cachedBatch = toBatchPosition(batch, position);
     if (position === 0) this.#firstTimestamp = getMaxTimestamp(batch);
     this.#indexes.onAppended(batch, position, options.intervalBytes);
   }
@@ -153,22 +143,14 @@ export class LogSegment {
    * Returns the location of the first batch whose last offset is at or above `offset`, or undefined if there is none.
    */
   translateOffset(offset: number): BatchPosition | undefined {
-    if (this.#cachedBatch?.baseOffset === offset) return this.#cachedBatch;
     const { position } = this.indexes.offsets.lookup(offset);
     const walker = this.walk({ position, mode: 'headers', reusesBuffer: true });
     for (let batch = walker.next(); batch !== undefined; batch = walker.next()) {
-      if (getLastOffset(batch) >= offset) return toBatchPosition(batch, walker.getPosition(batch));
+      if (getLastOffset(batch) >= offset) {
+        return { position: walker.getPosition(batch), size: batch.size, baseOffset: batch.baseOffset };
+      }
     }
     return undefined;
-  }
-
-  /**
-   * Reads the header of the batch at `position`, so that `translateOffset` needs no I/O for its base offset.
-   * @throws On an I/O error, or a `CorruptBatchError` if the batch length is invalid.
-   */
-  cacheBatchAt(position: number): void {
-    const batch = this.walk({ position, mode: 'headers', reusesBuffer: true }).next();
-    this.#cachedBatch = batch && toBatchPosition(batch, position);
   }
 
   /** Returns a walker from `position` to the current end of the segment. It stays valid after `release`. */
@@ -213,7 +195,6 @@ export class LogSegment {
 
   /** Truncates the `.log` file to `size` bytes. */
   truncate(size: number): void {
-    this.#invalidateReads();
     this.#open().truncate(size);
     this.#size = size;
     this.#isDirty = true;
@@ -281,7 +262,6 @@ export class LogSegment {
 
   /** Closes the file and unloads the indexes. They are reopened on demand. */
   release(): void {
-    this.#invalidateReads();
     this.#file?.close();
     this.#file = undefined;
     this.#indexes.release();
@@ -290,11 +270,6 @@ export class LogSegment {
   close(): void {
     this.release();
     this.#environment.openFiles.remove(this);
-  }
-
-  #invalidateReads(): void {
-    this.#generation++;
-    this.#cachedBatch = undefined;
   }
 
   #existingPaths(): string[] {
@@ -330,10 +305,6 @@ export class LogSegment {
       // The rollback also failed. The next append or clean shutdown retries the rollback.
     }
   }
-}
-
-function toBatchPosition({ size, baseOffset }: RecordBatch, position: number): BatchPosition {
-  return { position, size, baseOffset };
 }
 
 function createEmptyFile(disk: Disk, path: string): void {

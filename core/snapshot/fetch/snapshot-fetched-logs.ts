@@ -9,7 +9,6 @@ import { DEFAULT_META_PROPERTIES } from '#core/log/directory/meta-properties.ts'
 import { captureLog, type LogCapture } from '#core/log/log-capture.ts';
 import { loadLog } from '#core/log/recovery/log-loader.ts';
 import { OpenFileCache } from '#core/log/segment/open-file-cache.ts';
-import { ReadAhead } from '#core/log/segment/read-ahead.ts';
 import { type CapturedPartition, toCapturedPartition } from '../source/captured-logs.ts';
 import { isCoordinatorTopic, type LogSnapshot, type SnapshotFile } from '../source/log-snapshot.ts';
 import { checkIncompleteTransactions, findPreparedTransactions } from '../source/prepared-transactions.ts';
@@ -146,7 +145,6 @@ async function recoverLog(
         clock,
         random,
         openFiles,
-        readAhead: new ReadAhead(clock),
         bus: new EventBus(clock),
         holds: new FileHolds(),
         settings: { producerIdExpirationMs: Infinity, isVerificationEnabled: false, cleanerBackoffMs: 0 },

@@ -1,4 +1,7 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { segmentFileName } from '#core/format/file-names.ts';
 import type { LogManager } from '#core/log/log-manager.ts';
 import type { FetchIsolation } from '#core/log/log-types.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
@@ -120,6 +123,16 @@ describe('reading a log', () => {
     expect(log.segments().length).toBeGreaterThan(3);
     const seen = [...log.batchesFrom(11)].map((batch) => batch.baseOffset);
     expect(seen).toEqual([10, 12, 14, 16, 18, 20, 22, 24, 26, 28, 30, 32, 34, 36, 38]);
+  });
+
+  test.each([-12, -1000])('returns the complete batches before one with the corrupt length %i', (length) => {
+    const batchBytes = buildTestBatch().length;
+    for (let i = 0; i < 4; i++) append(log, buildTestBatch());
+    const path = join(log.directory, segmentFileName(0, 'log'));
+    const bytes = readFileSync(path);
+    bytes.writeInt32BE(length, batchBytes + 8);
+    writeFileSync(path, bytes);
+    expect(read(0, 'log-end', 3 * batchBytes).records).toEqual(bytes.subarray(0, batchBytes));
   });
 });
 
