@@ -10,8 +10,7 @@ const SIZE_PREFIX_BYTES = 4;
 const NO_BYTES = Buffer.alloc(0);
 /** The buffer of a frame above this size starts at `INITIAL_BUFFER_BYTES` and grows once that is full, because the size is untrusted. */
 const TRUSTED_SIZE_MAX = 512 * 1024;
-/** Holds what the broker reads before it reserves memory: 64 KiB and one more read. */
-const INITIAL_BUFFER_BYTES = 320 * 1024;
+const INITIAL_BUFFER_BYTES = 128 * 1024;
 
 /** Reassembles frames from received chunks. Frames are copied as they arrive, so the caller may reuse a chunk's memory. */
 export class FrameSplitter {

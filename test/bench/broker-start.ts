@@ -68,5 +68,11 @@ try {
 }
 print(`${os.cpus().length} × ${os.cpus()[0]?.model ?? 'unknown'}, Node ${process.versions.node}`);
 print(`Median (minimum to maximum) of ${results.length} rounds:`);
-printRow('process start to ready, ms', results.map(({ readyMs }) => readyMs));
-printRow('idle resident memory, MiB', results.map(({ idleRssMiB }) => idleRssMiB));
+printRow(
+  'process start to ready, ms',
+  results.map(({ readyMs }) => readyMs),
+);
+printRow(
+  'idle resident memory, MiB',
+  results.map(({ idleRssMiB }) => idleRssMiB),
+);

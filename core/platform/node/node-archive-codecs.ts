@@ -82,19 +82,13 @@ class NodeInflater implements Inflater {
   }
 }
 
-/** Wraps `TransformStream` instead of extending it, so that web streams are not loaded at start-up. */
-class DeflateStream {
-  readonly readable: ReadableStream<Buffer>;
-  readonly writable: WritableStream<Buffer>;
-
+class DeflateStream extends TransformStream<Buffer, Buffer> {
   constructor(_format: string, { level }: { readonly level?: number } = {}) {
     const stream = new ChunkedZlibStream(zlib.createDeflateRaw({ level }));
-    const { readable, writable } = new TransformStream<Buffer, Buffer>({
+    super({
       transform: async (chunk, controller) => controller.enqueue(await stream.push(chunk)),
       flush: async (controller) => controller.enqueue(await stream.end()),
     });
-    this.readable = readable;
-    this.writable = writable;
   }
 }
 

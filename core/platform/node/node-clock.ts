@@ -3,11 +3,6 @@ import type { Cancel, Clock } from '#core/base/clock.ts';
 /** The maximum delay of `setTimeout`. Node treats a larger value as 1 ms. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 
-/** Returns the monotonic time. Equivalent to `performance.now()`, whose first use loads several modules. */
-export function getUptimeMs(): number {
-  return process.uptime() * 1000;
-}
-
 /** A `Clock` backed by the system clock and Node's timers. */
 export class NodeClock implements Clock {
   nowMs(): number {
@@ -15,7 +10,7 @@ export class NodeClock implements Clock {
   }
 
   monotonicMs(): number {
-    return getUptimeMs();
+    return performance.now();
   }
 
   schedule(delayMs: number, task: () => void): Cancel {

@@ -27,7 +27,6 @@ import type { Disk, DiskEntry, DiskFile, DiskStat } from '#core/base/disk.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { acquireLock, findLockHolder } from './lock-file.ts';
 import { makeDirectory } from './make-directory.ts';
-import { getUptimeMs } from './node-clock.ts';
 import { removeFile, removeRecursively } from './remove.ts';
 
 /** O_NONBLOCK prevents `open` from blocking on a named pipe in a user's directory. Windows has no such flag. */
@@ -176,7 +175,7 @@ export class NodeDisk implements Disk {
   }
 
   rename(from: string, to: string): void {
-    const delaysMs = getUptimeMs() < this.#noRetriesUntilMs ? [] : [...RENAME_RETRY_DELAYS_MS];
+    const delaysMs = performance.now() < this.#noRetriesUntilMs ? [] : [...RENAME_RETRY_DELAYS_MS];
     for (;;) {
       try {
         renameSync(from, to);
@@ -185,7 +184,7 @@ export class NodeDisk implements Disk {
         if (!isDiskError(error) || !FILE_IN_USE_CODES.has(error.code)) throw error;
         const delayMs = delaysMs.shift();
         if (delayMs === undefined) {
-          this.#noRetriesUntilMs = getUptimeMs() + RETRY_SUSPENSION_MS;
+          this.#noRetriesUntilMs = performance.now() + RETRY_SUSPENSION_MS;
           throw error;
         }
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, delayMs);

@@ -4,13 +4,8 @@ import { connect, createServer, type Server, Socket, type SocketConstructorOpts 
 import type { ConnectOptions, Listener, Network, NetworkSocket } from '#core/base/network.ts';
 
 const LOOPBACK = '127.0.0.1';
-/** Receives the reads of all plaintext sockets. Larger reads save system calls, for the responses too. */
-const READ_BUFFER = Buffer.allocUnsafeSlow(256 * 1024);
-/** A socket can keep two reads before the broker's memory budget stops it, so many sockets get Node's usual read size. */
-const SMALL_READ_BUFFER = READ_BUFFER.subarray(0, 64 * 1024);
-const LARGE_READ_SOCKETS_MAX = 32;
-
-let plaintextSocketCount = 0;
+/** Receives the reads of all plaintext sockets. It has Node's usual read size. */
+const READ_BUFFER = Buffer.allocUnsafeSlow(64 * 1024);
 
 /** A socket with its undocumented handle, which is null once it is closed. On Windows, `fd` is −1. */
 type SocketWithHandle = Socket & { _handle: { readonly fd: number } | null };
@@ -108,8 +103,6 @@ class PlaintextSocket extends NodeSocket {
     const socket = reopenWithReadBuffer(original, (size) => this.#receive(READ_BUFFER.subarray(0, size)));
     super(socket);
     this.#socket = socket;
-    plaintextSocketCount++;
-    socket.once('close', () => plaintextSocketCount--);
   }
 
   override onBytes(listener: (chunk: Buffer) => void): void {
@@ -180,8 +173,7 @@ function skipBytes(chunks: readonly Uint8Array[], count: number): Uint8Array[] {
  */
 function reopenWithReadBuffer(original: Socket, callback: (size: number) => boolean): Socket {
   const owner = original as SocketWithHandle;
-  const buffer = () => (plaintextSocketCount < LARGE_READ_SOCKETS_MAX ? READ_BUFFER : SMALL_READ_BUFFER);
-  const options = { handle: owner._handle as unknown, onread: { buffer, callback } };
+  const options = { handle: owner._handle as unknown, onread: { buffer: READ_BUFFER, callback } };
   owner._handle = null;
   original.destroy();
   return new Socket(options as SocketConstructorOpts);
@@ -195,12 +187,11 @@ export class NodeNetwork implements Network {
     );
     return new Promise((resolve, reject) => {
       server.once('error', reject);
-      server.once('listening', () => {
+      server.listen(port, host, () => {
         // A failed accept, as with EMFILE, affects only that client. Unhandled, it would crash the process.
         server.off('error', reject).on('error', () => undefined);
         resolve({ port: getPort(server), close: () => stopListening(server) });
       });
-      startListening(server, host, port);
     });
   }
 
@@ -239,16 +230,6 @@ async function awaitOpen(
     // A host name with several addresses fails with one error for each.
     throw error instanceof AggregateError ? error.errors[0] : error;
   }
-}
-
-/**
- * Binds a server. For the loopback address, this skips the DNS and cluster modules that `listen` loads, which take
- * about 8 ms of the broker's start-up. `_listen2` is undocumented, but Node keeps it for compatibility.
- */
-function startListening(server: Server, host: string, port: number): void {
-  const { _listen2: bind } = server as { _listen2?: (host: string, port: number, family: 4) => void };
-  if (host === LOOPBACK && bind !== undefined) bind.call(server, host, port, 4);
-  else server.listen(port, host);
 }
 
 function getPort(server: Server): number {

@@ -1,19 +1,19 @@
+import { randomBytes, randomInt } from 'node:crypto';
 import type { Random } from '#core/base/random.ts';
 
-/**
- * A non-deterministic `Random` backed by `Math.random`, which the operating system seeds. It must not be used
- * for secrets. Loading node:crypto instead would add about 10 ms to the broker's start-up.
- */
+const FRACTION_STEPS = 2 ** 47;
+
+/** A non-deterministic `Random` backed by Node's crypto module. */
 export class NodeRandom implements Random {
   nextInt(bound: number): number {
-    return Math.floor(Math.random() * bound);
+    return randomInt(bound);
   }
 
   nextFloat(): number {
-    return Math.random();
+    return randomInt(FRACTION_STEPS) / FRACTION_STEPS;
   }
 
   nextBytes(size: number): Buffer {
-    return Buffer.from(Array.from({ length: size }, () => this.nextInt(256)));
+    return randomBytes(size);
   }
 }

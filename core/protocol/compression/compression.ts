@@ -55,7 +55,7 @@ function canRunSync(codec: number, size: number): boolean {
 
 /** Returns true if this runtime has a synchronous implementation of the codec. */
 export function hasSyncSupport(codec: number): boolean {
-  return codec !== CODEC.zstd || isZstdSync();
+  return codec !== CODEC.zstd || isZstdSync;
 }
 
 /**
@@ -73,7 +73,7 @@ export function compress(codec: number, bytes: Buffer, level?: number): Buffer {
     case CODEC.lz4:
       return compressLz4(bytes);
     case CODEC.zstd:
-      assert(isZstdSync(), 'synchronous zstd requires Node 22.15');
+      assert(isZstdSync, 'synchronous zstd requires Node 22.15');
       return compressZstd(bytes, level);
     default:
       throw unknownCodecError(codec);
@@ -113,7 +113,7 @@ export function decompress(codec: number, bytes: Buffer, maxSize = DECOMPRESSED_
     case CODEC.lz4:
       return decompressLz4(bytes, maxSize);
     case CODEC.zstd:
-      assert(isZstdSync(), 'synchronous zstd requires Node 22.15');
+      assert(isZstdSync, 'synchronous zstd requires Node 22.15');
       return decompressZstd(bytes, maxSize);
     default:
       throw unknownCodecError(codec);

@@ -3,8 +3,7 @@
  * @see Kafka's `GzipCompression`
  */
 import { promisify } from 'node:util';
-import type zlib from 'node:zlib';
-import { loadNativeAddon } from '../records/native-addon.ts';
+import zlib from 'node:zlib';
 import { CompressionError, corruptDataError, outputTooLargeError } from './compression-error.ts';
 
 const FLAGS_OFFSET = 3;
@@ -13,21 +12,18 @@ const CHUNKED_OUTPUT_BYTES_MAX = 32 * 1024 * 1024;
 /** Each output chunk takes a round trip to the thread pool. With the default of 16 KiB, these dominate on a busy machine. */
 const ASYNC_CHUNK_BYTES = 256 * 1024;
 
-/** Returns node:zlib. It is loaded on first use, because a broker does not need it to start. */
-export const getZlib = loadNativeAddon<typeof zlib>('node:zlib').get;
-
 /** Runs a node:zlib function in the thread pool. */
 export function runZlibAsync(
   name: 'gzip' | 'gunzip' | 'zstdCompress' | 'zstdDecompress',
   bytes: Buffer,
   options: zlib.ZlibOptions & zlib.ZstdOptions,
 ): Promise<Buffer> {
-  return promisify<Buffer, typeof options, Buffer>(getZlib()[name])(bytes, options);
+  return promisify<Buffer, typeof options, Buffer>(zlib[name])(bytes, options);
 }
 
 /** Compresses with gzip. `level` is 1 to 9, or −1 for zlib's default. */
 export function compressGzip(bytes: Buffer, level = -1): Buffer {
-  return getZlib().gzipSync(bytes, { level });
+  return zlib.gzipSync(bytes, { level });
 }
 
 /** Like `compressGzip`, but runs in the thread pool. */
@@ -44,7 +40,7 @@ export function decompressGzip(bytes: Buffer, maxSize: number): Buffer {
     return checkOutputSize(
       'gzip',
       maxSize,
-      getZlib().gunzipSync(clearReservedFlags(bytes), outputLimitOptions(maxSize)),
+      zlib.gunzipSync(clearReservedFlags(bytes), outputLimitOptions(maxSize)),
     );
   } catch (error) {
     throw toCompressionError('gzip', maxSize, error);

@@ -2,8 +2,7 @@
  * Decodes small zstd frames with one long-lived context. `zstdDecompressSync` creates a context and an output buffer per
  * call, which only a full garbage collection frees; under a produce load, that costs as much as the decoding.
  */
-import type zlib from 'node:zlib';
-import { getZlib } from './gzip.ts';
+import zlib from 'node:zlib';
 
 /** The largest output of `decodeZstdFrame`. */
 export const CONTEXT_OUTPUT_BYTES_MAX = 1024 * 1024;
@@ -28,7 +27,7 @@ let stream: ZstdStream | undefined;
  * @param frame Exactly one complete frame.
  */
 export function decodeZstdFrame(frame: Buffer, maxSize: number): Buffer | undefined {
-  const { createZstdDecompress, constants } = getZlib();
+  const { createZstdDecompress, constants } = zlib;
   // An error destroys the stream synchronously, and is emitted later.
   stream ??= createZstdDecompress().on('error', () => undefined);
   const { _handle: handle, _writeState: state } = stream;

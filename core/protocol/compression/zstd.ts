@@ -3,20 +3,18 @@
  * since Node 22.15. Each is the other's fallback (ADR 0019). Concatenated frames are read as one stream.
  * @see Kafka's `ZstdCompression`
  */
-import type zlib from 'node:zlib';
+import zlib from 'node:zlib';
 import { copyToRecyclable } from '#core/base/recycled-buffers.ts';
 import { loadNativeAddon, type NativeAddon } from '../records/native-addon.ts';
 import { corruptDataError, outputTooLargeError } from './compression-error.ts';
-import { checkOutputSize, getZlib, outputLimitOptions, runZlibAsync, toCompressionError } from './gzip.ts';
+import { checkOutputSize, outputLimitOptions, runZlibAsync, toCompressionError } from './gzip.ts';
 import { CONTEXT_OUTPUT_BYTES_MAX, decodeZstdFrame } from './zstd-context.ts';
 
 /** Kafka's default level. */
 const DEFAULT_LEVEL = 3;
 
-/** Returns whether this runtime supports synchronous zstd. */
-export function isZstdSync(): boolean {
-  return typeof getZlib().zstdDecompressSync === 'function';
-}
+/** True if this runtime supports synchronous zstd. */
+export const isZstdSync = typeof zlib.zstdDecompressSync === 'function';
 
 type ZstdAddon = NativeAddon<typeof import('@mongodb-js/zstd')>;
 let addon: ZstdAddon | undefined;
@@ -28,18 +26,17 @@ function loadAddon(): ZstdAddon {
 }
 
 function levelOptions(level: number): zlib.ZstdOptions {
-  return { params: { [getZlib().constants.ZSTD_c_compressionLevel]: level } };
+  return { params: { [zlib.constants.ZSTD_c_compressionLevel]: level } };
 }
 
 /** Compresses with zstd. Requires `isZstdSync`. */
 export function compressZstd(bytes: Buffer, level = DEFAULT_LEVEL): Buffer {
-  return getZlib().zstdCompressSync(bytes, levelOptions(level));
+  return zlib.zstdCompressSync(bytes, levelOptions(level));
 }
 
 /** Compresses with zstd in the thread pool, on any runtime. */
 export async function compressZstdAsync(bytes: Buffer, level = DEFAULT_LEVEL): Promise<Buffer> {
-  if (!loadAddon().isAvailable && isZstdSync())
-    return runZlibAsync('zstdCompress', bytes, levelOptions(level));
+  if (!loadAddon().isAvailable && isZstdSync) return runZlibAsync('zstdCompress', bytes, levelOptions(level));
   return loadAddon().get().compress(bytes, level);
 }
 
@@ -67,11 +64,7 @@ function decompressFrame(frame: ZstdFrame, maxSize: number): Buffer {
     frame.declaredSize > CONTEXT_OUTPUT_BYTES_MAX ? undefined : decodeZstdFrame(frame.bytes, maxSize);
   if (decoded !== undefined) return copyToRecyclable(decoded);
   // The public API handles large frames and reports errors.
-  return checkOutputSize(
-    'zstd',
-    maxSize,
-    getZlib().zstdDecompressSync(frame.bytes, outputLimitOptions(maxSize)),
-  );
+  return checkOutputSize('zstd', maxSize, zlib.zstdDecompressSync(frame.bytes, outputLimitOptions(maxSize)));
 }
 
 /** Like `decompressZstd`, but runs in the thread pool, on any runtime. */
@@ -81,7 +74,7 @@ export async function decompressZstdAsync(
   limitsMemory = false,
 ): Promise<Buffer> {
   const frames = splitZstdFrames(bytes);
-  if (!isZstdSync()) return decompressWithAddon(bytes, frames, maxSize, limitsMemory);
+  if (!isZstdSync) return decompressWithAddon(bytes, frames, maxSize, limitsMemory);
   const parts: Buffer[] = [];
   let remaining = maxSize;
   for (const frame of frames) {

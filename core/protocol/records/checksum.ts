@@ -4,9 +4,6 @@ import { loadNativeAddon } from './native-addon.ts';
 /** Returns an unsigned 32-bit checksum. For data that arrives in chunks, `previous` is the checksum of all earlier chunks. */
 type Checksum = (bytes: Uint8Array, previous?: number) => number;
 
-/** Shorter inputs, such as markers, are as fast in JavaScript, and do not need the addon to be loaded. */
-const ADDON_BYTES_MIN = 128;
-
 const addon = loadNativeAddon<typeof import('@node-rs/crc32')>('@node-rs/crc32');
 
 /** CRC-32 (IEEE 802.3), used by message formats v0 and v1, ZIP files and librdkafka's partitioner. */
@@ -27,7 +24,7 @@ function createChecksum(name: 'crc32' | 'crc32c', reversedPolynomial: number): C
     return crc;
   });
   return (bytes, previous = 0) => {
-    if (bytes.length >= ADDON_BYTES_MIN && addon.isAvailable) return addon.get()[name](bytes, previous);
+    if (addon.isAvailable) return addon.get()[name](bytes, previous);
     let crc = ~previous;
     for (let i = 0; i < bytes.length; i++)
       crc = (crc >>> 8) ^ (table[(crc ^ (bytes[i] as number)) & 0xff] as number);

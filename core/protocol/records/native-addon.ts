@@ -11,7 +11,7 @@ export interface NativeAddon<Exports> {
   get(): Exports;
 }
 
-/** Loads a native addon or built-in module on first use. A failure is deferred to `get`, so it affects only the operations that need the addon. */
+/** Loads a native addon on first use. A failure is deferred to `get`, so it affects only the operations that need the addon. */
 export function loadNativeAddon<Exports>(specifier: string): NativeAddon<Exports> {
   let addon: NativeAddon<Exports> | undefined;
   const load = (): NativeAddon<Exports> => (addon ??= tryRequire(specifier));

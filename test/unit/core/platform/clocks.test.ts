@@ -81,7 +81,6 @@ describe('NodeClock', () => {
     vi.useFakeTimers();
     try {
       const clock = new NodeClock();
-      vi.spyOn(clock, 'monotonicMs').mockImplementation(() => performance.now());
       const task = vi.fn();
       const days = 24 * 3600 * 1000;
       clock.schedule(30 * days, task);

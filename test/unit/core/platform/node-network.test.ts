@@ -83,18 +83,6 @@ describe('a loopback connection', () => {
     expect(await waitForClose(client)).toMatchObject({ code: expect.stringMatching(/^E(PIPE|CONN)/) });
   });
 
-  it('reads at most 64 KiB at a time while many sockets are open', async () => {
-    const others = await Promise.all(Array.from({ length: 16 }, connectPair));
-    const { client, server } = await connectPair();
-    const sizes: number[] = [];
-    server.onBytes((chunk) => sizes.push(chunk.length));
-    client.write([Buffer.alloc(16 << 20)]);
-    client.end();
-    await waitForClose(server);
-    expect(Math.max(...sizes)).toBe(64 * 1024);
-    for (const pair of others) pair.client.destroy();
-  });
-
   it('keeps the bytes of a paused socket while another socket reads', async () => {
     const [paused, other] = await Promise.all([connectPair(), connectPair()]);
     paused.server.pause();

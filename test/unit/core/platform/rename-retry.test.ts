@@ -23,7 +23,7 @@ test.each(['EPERM', 'EBUSY', 'EACCES'])('retries a rename after %s', (code) => {
 });
 
 test('waits only once in a series of failing renames', () => {
-  vi.spyOn(process, 'uptime').mockReturnValue(0);
+  vi.spyOn(performance, 'now').mockReturnValue(0);
   vi.mocked(fs.renameSync).mockImplementation(failWith('EPERM'));
   const disk = new NodeDisk();
   expect(() => disk.rename('a', 'b')).toThrow('EPERM');

@@ -15,7 +15,7 @@ function runWithoutAddons(script: string, ...input: readonly Buffer[]): unknown 
   );
 }
 
-it('checksums continue between short chunks, computed in JavaScript, and long ones', () => {
+it('checksums continue from one chunk to the next', () => {
   const chunks = [BYTES.subarray(0, 9), BYTES.subarray(9, -9), BYTES.subarray(-9)];
   for (const crc of [crc32, crc32c])
     expect(chunks.reduce((previous, chunk) => crc(chunk, previous), 0)).toBe(crc(BYTES));

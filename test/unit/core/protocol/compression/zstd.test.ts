@@ -62,7 +62,7 @@ describe('zstd frame sizes', () => {
 describe('consecutive zstd frames', () => {
   /** Uses the shared context where node:zlib has zstd. */
   const read = async (frame: Buffer, maxSize = 1 << 24) =>
-    isZstdSync() ? decompressZstd(frame, maxSize) : decompressAsync(CODEC.zstd, frame, maxSize);
+    isZstdSync ? decompressZstd(frame, maxSize) : decompressAsync(CODEC.zstd, frame, maxSize);
   const hello = buildFrame('20', '05');
 
   test('keep their own output, below and above the size of the shared buffer', async () => {
@@ -80,7 +80,7 @@ describe('consecutive zstd frames', () => {
   ])('are unaffected by a frame that %s', async (_, frame, maxSize) => {
     await expect(read(frame, maxSize)).rejects.toThrow(CompressionError);
     // A fallback to the public API would hide a context that no longer works.
-    const output = isZstdSync() ? decodeZstdFrame(hello, 5) : await read(hello, 5);
+    const output = isZstdSync ? decodeZstdFrame(hello, 5) : await read(hello, 5);
     expect(output?.toString()).toBe('hello');
   });
 });
