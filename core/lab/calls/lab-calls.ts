@@ -18,6 +18,7 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
     return requireCapability(lab.cluster, 'control');
   };
   return {
+    'broker.list': () => lab.cluster.control?.brokers() ?? [],
     'broker.stop': (broker) => requireIdleControl().stop('clean', broker?.nodeId),
     'broker.crash': (broker) => requireIdleControl().stop('crash', broker?.nodeId),
     'broker.start': (broker) => requireCapability(lab.cluster, 'control').start(broker?.nodeId),
