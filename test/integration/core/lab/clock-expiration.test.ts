@@ -15,6 +15,10 @@ import {
 } from '../../../support/broker/broker-harness.ts';
 
 const DAY_MS = 86_400_000;
+/** The default of `producer.id.expiration.check.interval.ms`. */
+const EXPIRATION_CHECK_INTERVAL_MS = 600_000;
+/** Covers the real time that passes during a test. */
+const MARGIN_MS = 60_000;
 
 let clock: AdvanceableClock;
 let harness: BrokerHarness;
@@ -62,9 +66,9 @@ test('expires the state of an idle producer after one day', async () => {
     producerEpoch: -1,
   });
   await produceTo(client, 't', buildValueBatch(['x'], { producerId, producerEpoch, baseSequence: 0 }));
-  await clock.advance(DAY_MS / 2);
+  await clock.advance(DAY_MS - MARGIN_MS);
   expect(getLog().activeProducers()).toHaveLength(1);
-  await clock.advance(DAY_MS);
+  await clock.advance(MARGIN_MS + EXPIRATION_CHECK_INTERVAL_MS + MARGIN_MS);
   expect(getLog().activeProducers()).toHaveLength(0);
 });
 

@@ -75,6 +75,7 @@ it('reports corrupt segments, indexes and producer snapshots', async () => {
   const names = fs
     .readdirSync(`${FIXTURES}/damaged`)
     .filter((name) => /^(bit|cut|index|snapshot)-/.test(name));
+  expect(names).toHaveLength(15);
   for (const name of names) {
     const { findings } = await diagnose(`damaged/${name}/data`);
     expect(findings[0]?.code, name).toBe('corrupt-file');

@@ -61,10 +61,14 @@ test('accepts a missing producer snapshot in a log without producer IDs', async 
 });
 
 test('accepts the zeros of a preallocated segment unless data or a clean shutdown follows', async () => {
+  const zerosAtLogEnd = [
+    expect.stringContaining('byte 103: batch length 0'),
+    { kind: 'zeros', position: 103 },
+  ];
   fs.truncateSync(archives.path(SEGMENT), 1 << 20);
-  expect(await findProblems()).toHaveLength(3);
+  expect(await findProblems()).toMatchObject([...zerosAtLogEnd, { check: 'damage' }]);
   fs.rmSync(archives.path('.kafka_cleanshutdown'));
   expect(await findProblems()).toEqual([]);
   fs.appendFileSync(archives.path(SEGMENT), Buffer.alloc(1024, 9));
-  expect(await findProblems()).toHaveLength(3);
+  expect(await findProblems()).toMatchObject([...zerosAtLogEnd, { check: 'cutTail' }]);
 });

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { type ErrorName, errorName } from '#core/protocol/errors.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
@@ -25,6 +26,15 @@ function getLogEndOffset(topic: string): number | undefined {
   return harness.broker.partitions.log({ topic, partition: 0 })?.logEndOffset;
 }
 
+/** Returns the error of each partition in a Produce response. */
+function listErrors(
+  responses: readonly { partitionResponses: readonly { errorCode: number }[] }[],
+): ErrorName[] {
+  return responses.flatMap(({ partitionResponses }) =>
+    partitionResponses.map(({ errorCode }) => errorName(errorCode)),
+  );
+}
+
 /** Initialises a transactional ID and returns its producer ID and epoch. */
 async function initTransactions(transactionalId: string) {
   await client.request(FindCoordinator, 1, { key: transactionalId, keyType: 1 });
@@ -37,13 +47,13 @@ async function produceInTransaction(
   version: number,
   transactionalId: string,
   records: Buffer,
-): Promise<number | undefined> {
+): Promise<ErrorName | undefined> {
   const { responses } = await client.request(
     Produce,
     version,
     buildProduceRequest('t', records, { transactionalId }),
   );
-  return responses[0]?.partitionResponses[0]?.errorCode;
+  return listErrors(responses)[0];
 }
 
 describe('Produce acks', () => {
@@ -76,7 +86,7 @@ describe('Produce acks', () => {
       8,
       buildProduceRequest('t', buildValueBatch(['a']), { acks: 2 }),
     );
-    expect(responses[0]?.partitionResponses[0]?.errorCode).toBe(21);
+    expect(listErrors(responses)).toEqual(['INVALID_REQUIRED_ACKS']);
     expect(getLogEndOffset('t')).toBe(0);
   });
 });
@@ -94,10 +104,8 @@ describe('Produce', () => {
         { topicId: unknown, partitionData },
       ],
     });
-    expect(responses.map((topic) => [topic.topicId, topic.partitionResponses[0]?.errorCode])).toEqual([
-      [topicId, 0],
-      [unknown, 100],
-    ]);
+    expect(responses.map((topic) => topic.topicId)).toEqual([topicId, unknown]);
+    expect(listErrors(responses)).toEqual(['NONE', 'UNKNOWN_TOPIC_ID']);
   });
 
   test('rejects writes to internal topics unless the client ID is __admin_client', async () => {
@@ -105,13 +113,13 @@ describe('Produce', () => {
     const request = buildProduceRequest('__transaction_state', buildValueBatch(['a']));
     client.send(Produce, 11, request, 'somebody');
     client.send(Produce, 11, request, '__admin_client');
-    const errors: (number | undefined)[] = [];
+    const errors: ErrorName[] = [];
     for (let i = 0; i < 2; i++) {
       const { responses } = await client.receive(Produce, 11);
-      errors.push(responses[0]?.partitionResponses[0]?.errorCode);
+      errors.push(...listErrors(responses));
     }
     // The second request reached the log, which rejects keyless records for a compacted topic.
-    expect(errors).toEqual([17, 87]);
+    expect(errors).toEqual(['INVALID_TOPIC_EXCEPTION', 'INVALID_RECORD']);
   });
 
   test('never responds to null records, as in Kafka', async () => {
@@ -139,7 +147,7 @@ describe('Produce', () => {
         },
       ],
     });
-    expect(responses[0]?.partitionResponses.map(({ errorCode }) => errorCode)).toEqual([0, 2, 3]);
+    expect(listErrors(responses)).toEqual(['NONE', 'CORRUPT_MESSAGE', 'UNKNOWN_TOPIC_OR_PARTITION']);
   });
 });
 
@@ -165,13 +173,16 @@ describe('transactional Produce', () => {
         },
       ],
     });
-    expect(responses[0]?.partitionResponses.map(({ errorCode }) => errorCode)).toEqual([53, 53]);
+    expect(listErrors(responses)).toEqual([
+      'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
+      'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
+    ]);
     expect(getLogEndOffset('t')).toBe(0);
   });
 
   test.each([
-    [7, 48],
-    [11, 120],
+    [7, 'INVALID_TXN_STATE'],
+    [11, 'TRANSACTION_ABORTABLE'],
   ])('v%i rejects a partition that was not added to the transaction', async (version, error) => {
     await createTopic(client, 't');
     const producer = await initTransactions('tx');
@@ -193,17 +204,17 @@ describe('transactional Produce', () => {
     expect(added.resultsByTopicV3AndBelow[0]?.resultsByPartition[0]?.partitionErrorCode).toBe(0);
     expect(
       await produceInTransaction(11, 'tx', buildValueBatch(['a'], { ...producer, baseSequence: 0 })),
-    ).toBe(0);
+    ).toBe('NONE');
   });
 
   test('v12 adds the partition implicitly, and rejects the old epoch after EndTxn bumps it', async () => {
     await createTopic(client, 't');
     const producer = await initTransactions('tx');
     const batch = (baseSequence: number) => buildValueBatch(['a'], { ...producer, baseSequence });
-    expect(await produceInTransaction(12, 'tx', batch(0))).toBe(0);
+    expect(await produceInTransaction(12, 'tx', batch(0))).toBe('NONE');
     const ended = await client.request(EndTxn, 5, { transactionalId: 'tx', ...producer, committed: true });
     expect(ended).toMatchObject({ errorCode: 0, producerEpoch: producer.producerEpoch + 1 });
-    expect(await produceInTransaction(12, 'tx', batch(1))).toBe(47);
+    expect(await produceInTransaction(12, 'tx', batch(1))).toBe('INVALID_PRODUCER_EPOCH');
   });
 
   test('v12 waits for the previous transaction to complete', async () => {
@@ -211,7 +222,7 @@ describe('transactional Produce', () => {
     const producer = await initTransactions('tx');
     expect(
       await produceInTransaction(12, 'tx', buildValueBatch(['a'], { ...producer, baseSequence: 0 })),
-    ).toBe(0);
+    ).toBe('NONE');
     // Both are sent at once: the second arrives before the markers are written.
     client.send(EndTxn, 5, { transactionalId: 'tx', ...producer, committed: true });
     const next = { ...producer, producerEpoch: producer.producerEpoch + 1, baseSequence: 0 };
@@ -243,6 +254,6 @@ describe('transactional Produce', () => {
         },
       ],
     });
-    expect(responses[0]?.partitionResponses.map(({ errorCode }) => errorCode)).toEqual([49, 49]);
+    expect(listErrors(responses)).toEqual(['INVALID_PRODUCER_ID_MAPPING', 'INVALID_PRODUCER_ID_MAPPING']);
   });
 });
