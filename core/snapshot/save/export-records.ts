@@ -1,7 +1,8 @@
 /**
  * Exports records as CSV (RFC 4180) or as a JSON array, one record per line. Keys and values are never truncated. They
  * are written as text if they are UTF-8 with no control characters except tabs and line breaks, and otherwise as
- * base64; `keyEncoding` and `valueEncoding` indicate which. A marker's key is written as COMMIT or ABORT.
+ * base64; `keyEncoding` and `valueEncoding` indicate which. A marker's key is written as COMMIT or ABORT. In CSV, text
+ * that a spreadsheet would run as a formula gets a leading apostrophe, so only JSON is exact.
  */
 
 import { stringify } from 'csv-stringify/sync';
@@ -208,5 +209,5 @@ function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
 function formatCsvRow(record: ExportedRecord): string {
   const cells = COLUMNS.map((column) => record[column]);
   // By default, a lone CR or LF is not quoted when rows end in CRLF.
-  return stringify([cells], { record_delimiter: 'windows', quoted_match: /[\r\n]/ });
+  return stringify([cells], { record_delimiter: 'windows', quoted_match: /[\r\n]/, escape_formulas: true });
 }

@@ -25,8 +25,9 @@ describe('export of records as CSV or JSON', () => {
   async function exportCsvLines(
     disk: Disk,
     onCorruption: (corruption: SegmentReadFailure) => void,
+    partition = 'rolled-0',
   ): Promise<readonly string[]> {
-    const [files] = findPartitions(harness.disk, harness.path('rolled-0'));
+    const [files] = findPartitions(harness.disk, harness.path(partition));
     if (files === undefined) throw new Error('no partition');
     const range = { fromOffset: 0, toOffset: null };
     let text = '';
@@ -49,6 +50,20 @@ describe('export of records as CSV or JSON', () => {
     expect(await exportCsvLines(harness.disk, (corruption) => corruptions.push(corruption))).toHaveLength(7);
     expect(corruptions).toEqual([expect.objectContaining({ file: log, position: 0 })]);
   });
+
+  it.each(['=1+1', '+1', '-1+1', '@SUM(1)', '\t=1', '\uff1d1'])(
+    'escapes the formula %j in CSV, but not negative numbers',
+    async (formula) => {
+      const folder = harness.path('formulas-0');
+      mkdirSync(folder);
+      const bytes = Buffer.from(formula);
+      const batch = buildBatch({ records: [{ timestamp: 1, key: bytes, value: bytes }] });
+      appendFileSync(join(folder, '00000000000000000000.log'), batch);
+      expect(await exportCsvLines(harness.disk, () => undefined, 'formulas-0')).toEqual([
+        `0,1,plain,-1,-1,-1,,,'${formula},utf8,'${formula},utf8,[]`,
+      ]);
+    },
+  );
 
   it('labels markers by type and encodes binary data as base64', async () => {
     const folder = harness.path('marked-0');
