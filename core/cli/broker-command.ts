@@ -26,6 +26,7 @@ import {
   EXIT_OK,
   parsePortOption,
   printError,
+  printLine,
   UsageError,
   warnIfExposed,
 } from './command.ts';
@@ -62,7 +63,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   let cluster: BrokerCluster;
   try {
     const options = toBrokerOptions(args);
-    if (args.events) options.bus.subscribe((event) => process.stdout.write(`${JSON.stringify(event)}\n`));
+    if (args.events) options.bus.subscribe((event) => printLine(JSON.stringify(event)));
     const rules =
       args.faults === undefined ? [] : (await import('./read-fault-rules.ts')).readFaultRules(args.faults);
     const progress = new ProgressLine(process.stderr);
@@ -95,7 +96,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
     for (const warning of broker.warnings) printError('broker', `warning: ${warning}`);
     warnIfExposed('broker', broker.exposedAddresses);
   }
-  process.stdout.write(`ready ${cluster.nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')}\n`);
+  printLine(`ready ${cluster.nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')}`);
   if (args.controlStdin) void (await import('./broker-control.ts')).serveControlCommands(cluster);
   await terminationSignal;
   // A second signal exits immediately.

@@ -3,6 +3,7 @@ import { createInterface } from 'node:readline';
 import type { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import type { BrokerNode } from '#core/broker/broker-node.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
+import { printLine } from './command.ts';
 
 /** The states in which a broker accepts each command. */
 const REQUIRED_STATES = {
@@ -19,7 +20,7 @@ const REQUIRED_STATES = {
  */
 export async function serveControlCommands(cluster: BrokerCluster): Promise<void> {
   for await (const line of createInterface({ input: process.stdin }))
-    process.stdout.write(`${await runControlCommand(cluster, line)}\n`);
+    printLine(await runControlCommand(cluster, line));
 }
 
 /** Runs a command such as `kill 2`. Returns `ok`, or `error` and the reason. */

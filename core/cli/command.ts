@@ -1,6 +1,6 @@
 /** Conventions that all commands share: exit statuses, error output, path arguments and interruption. */
 import path from 'node:path';
-import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { escapeForTerminal, escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { parsePort } from '#core/host/parse-port.ts';
 
 export const EXIT_OK = 0;
@@ -29,14 +29,24 @@ export class UsageError extends CommandError {
   }
 }
 
+/** Writes to stdout with control characters escaped, even in a pipe, which often ends at a terminal. JSON keeps its value. */
+export function writeStdout(text: string): void {
+  process.stdout.write(escapeForTerminal(text));
+}
+
+/** Writes to stderr with control characters escaped. */
+export function writeStderr(text: string, onWritten?: () => void): void {
+  process.stderr.write(escapeForTerminal(text), onWritten);
+}
+
 /** Writes a line to stdout. */
 export function printLine(line: string): void {
-  process.stdout.write(`${line}\n`);
+  writeStdout(`${line}\n`);
 }
 
 /** Writes an error or warning to stderr as one printable line. */
 export function printError(command: string, message: string): void {
-  process.stderr.write(`${command}: ${escapeUnprintable(message)}\n`);
+  writeStderr(`${command}: ${escapeUnprintable(message)}\n`);
 }
 
 /** Resolves a path argument to the form that `Disk` expects: absolute, with forward slashes. */

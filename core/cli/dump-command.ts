@@ -1,7 +1,7 @@
 /**
  * `fencepost dump FILE… [options]`: prints segments, indexes and producer snapshots exactly as `kafka-dump-log
  * --deep-iteration --print-data-log` does. Where that tool throws, this command prints the reason to stderr and exits
- * with 1.
+ * with 1. Control characters are escaped only on a terminal.
  */
 
 import path from 'node:path';
@@ -34,7 +34,7 @@ export interface DumpArguments {
 
 /** Dumps the files and returns the exit status. */
 export async function runDump(files: readonly string[], args: DumpArguments): Promise<number> {
-  const output = new StandardOutput();
+  const output = new StandardOutput({ isVerbatimInPipes: true });
   try {
     const targets = [...files, ...(args.files?.split(',').filter((file) => file !== '') ?? [])];
     if (targets.length === 0)

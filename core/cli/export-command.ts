@@ -40,6 +40,7 @@ import {
   resolvePath,
   runInterruptibly,
   UsageError,
+  writeStdout,
 } from './command.ts';
 import { type ExportInput, openClusterInput, openDirectoryInput } from './export-input.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
@@ -231,7 +232,7 @@ function printExportResult(
     `${out}: ${pluralize(sizeBytes, 'byte')}, ${pluralize(manifest.partitions.length, 'partition')}, ${pluralize(files, 'file')}; archive verified${problemNote}`,
     ...manifest.checks.map((check) => `  ${formatSnapshotCheck(check)}`),
   ];
-  process.stdout.write(`${lines.map(escapeUnprintable).join('\n')}\n`);
+  printLine(lines.map(escapeUnprintable).join('\n'));
 }
 
 async function exportPartition(
@@ -268,10 +269,10 @@ async function exportPartition(
   const sizeBytes = await writeFile(disk, out, { chunks, kind, task });
   progress.clear();
   const warning = corruption === null ? '' : `\n  the export stopped at corrupt data: ${corruption}`;
-  process.stdout.write(
+  writeStdout(
     args.json
       ? `${JSON.stringify({ file: args.out, sizeBytes, ...(corruption === null ? {} : { damage: corruption }) })}\n`
-      : `${escapeUnprintable(`${args.out}: ${sizeBytes} bytes`)}${warning.split('\n').map(escapeUnprintable).join('\n')}\n`,
+      : `${escapeUnprintable(`${args.out}: ${sizeBytes} bytes`)}${warning}\n`,
   );
   return EXIT_OK;
 }

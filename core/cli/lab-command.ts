@@ -21,6 +21,8 @@ import {
   printError,
   UsageError,
   warnIfExposed,
+  writeStderr,
+  writeStdout,
 } from './command.ts';
 import { ProgressLine } from './progress-line.ts';
 import { formatRecoveryProgress } from './startup-reporter.ts';
@@ -90,7 +92,7 @@ async function announceAndWait(lab: Lab, host: LoopbackHost, args: LabArguments)
   warnIfExposed('lab', lab.cluster.control?.exposedAddresses() ?? []);
   const { bootstrap } = lab.cluster;
   const data = lab.cluster.logs.path;
-  process.stdout.write(
+  writeStdout(
     args.json
       ? `${JSON.stringify({ open: host.address, bootstrap, data })}\n`
       : `open ${host.address}\nbroker ${bootstrap}, data ${data}\n`,
@@ -141,7 +143,7 @@ function waitForTermination(): Promise<number> {
       const [firstLine = '', topFrame = ''] = (error.stack ?? error.message).split('\n');
       printError('lab', `exiting after an internal error: ${firstLine} ${topFrame.trim()}`);
       resolve(EXIT_FAILED);
-      if (process.env['FENCEPOST_DEBUG'] !== undefined) process.stderr.write(`${error.stack}\n`);
+      if (process.env['FENCEPOST_DEBUG'] !== undefined) writeStderr(`${error.stack}\n`);
     });
   });
 }

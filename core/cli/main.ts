@@ -15,7 +15,7 @@ import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/views/experiment
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { BrokerArguments } from './broker-command.ts';
-import { CommandError, EXIT_FAILED, EXIT_OK, EXIT_USAGE, printError } from './command.ts';
+import { CommandError, EXIT_FAILED, EXIT_OK, EXIT_USAGE, printError, writeStderr } from './command.ts';
 import type { DemoArguments } from './demo-command.ts';
 import type { DoctorArguments } from './doctor-command.ts';
 import type { ConfigDoctorArguments } from './doctor-config-command.ts';
@@ -45,6 +45,7 @@ function createProgram(): Command {
     .helpCommand('help [command]', 'Display help for a command')
     .exitOverride()
     .configureOutput({
+      writeErr: writeStderr,
       // Collapse Commander's multi-line errors into one line.
       outputError: (text, write) =>
         write(
@@ -314,7 +315,10 @@ function addExport(fencepost: Command): void {
     .option('--to <time>', 'end of the time range, inclusive', parseTime)
     .option('--partition <name>', 'export one partition, such as orders-0; requires --format or --segment')
     .addOption(
-      new Option('--format <format>', 'output format; csv and json require --partition')
+      new Option(
+        '--format <format>',
+        'output format; csv and json require --partition; csv puts an apostrophe before text that a spreadsheet would run as a formula',
+      )
         .choices(['fence', 'csv', 'json'])
         .default('fence'),
     )
@@ -379,9 +383,7 @@ function handleStdoutError(error: NodeJS.ErrnoException): void {
   if (hasStdoutFailed) return;
   hasStdoutFailed = true;
   const reason = escapeUnprintable(describeDiskError(error).text);
-  process.stderr.write(`fencepost: standard output cannot be written: ${reason}\n`, () =>
-    process.exit(EXIT_FAILED),
-  );
+  writeStderr(`fencepost: standard output cannot be written: ${reason}\n`, () => process.exit(EXIT_FAILED));
 }
 
 // Ignore write errors on stderr, because they cannot be reported anywhere.
@@ -415,7 +417,7 @@ async function reportError(error: unknown): Promise<number> {
   }
   const { message, stack } = error instanceof Error ? error : new Error(String(error));
   printError('fencepost', message.replaceAll('\n', ' '));
-  if (process.env['FENCEPOST_DEBUG'] !== undefined) process.stderr.write(`${stack}\n`);
+  if (process.env['FENCEPOST_DEBUG'] !== undefined) writeStderr(`${stack}\n`);
   return EXIT_FAILED;
 }
 

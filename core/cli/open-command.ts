@@ -34,6 +34,7 @@ import {
   resolvePath,
   runInterruptibly,
   UsageError,
+  writeStdout,
 } from './command.ts';
 import { formatClaim, formatScenarioHeading } from './format-claim.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
@@ -73,7 +74,7 @@ export async function runOpen(file: string, args: OpenArguments): Promise<number
     const opened = await runInterruptibly((signal) =>
       extractAndVerify(file, folder, { ...args, task: new Task({ clock, signal }) }),
     );
-    process.stdout.write(args.json ? formatJson(file, opened) : formatText(file, opened, args.language));
+    writeStdout(args.json ? formatJson(file, opened) : formatText(file, opened, args.language));
     return EXIT_OK;
   } catch (error) {
     disk.removeDirectory(folder);

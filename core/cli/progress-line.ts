@@ -1,3 +1,5 @@
+import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+
 /** The width to assume when the terminal reports no width, or a width of 0. */
 const DEFAULT_COLUMNS = 80;
 const CLEAR_LINE = '\r\u001b[K';
@@ -22,7 +24,7 @@ export class ProgressLine {
   show(text: string): void {
     if (this.#stream.isTTY !== true) return;
     const width = Math.max(1, (this.#stream.columns || DEFAULT_COLUMNS) - 1);
-    this.#stream.write(CLEAR_LINE + text.slice(0, width));
+    this.#stream.write(CLEAR_LINE + escapeUnprintable(text).slice(0, width));
     this.#isShown = true;
   }
 

@@ -1,22 +1,24 @@
-import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
+import { escapeForTerminal } from '#core/base/escape-unprintable.ts';
 import type { DumpOutput } from '#core/inspect/dump/dump-context.ts';
+import { writeStderr } from './command.ts';
 
 const FLUSH_THRESHOLD_CHARS = 1 << 16;
 
-/** Escapes control characters other than newlines, so that file contents cannot inject terminal escape sequences. */
-export function escapeForTerminal(text: string): string {
-  return text.split('\n').map(escapeUnprintable).join('\n');
-}
-
 /** Output for commands that print large amounts of text. Buffers stdout into large writes and respects backpressure. */
 export class StandardOutput implements DumpOutput {
+  readonly #isVerbatim: boolean;
   #buffered: string[] = [];
   #bufferedChars = 0;
   #isMidLine = false;
 
+  /** @param options.isVerbatimInPipes Whether control characters are escaped only if stdout is a terminal. */
+  constructor({ isVerbatimInPipes = false } = {}) {
+    this.#isVerbatim = isVerbatimInPipes && !process.stdout.isTTY;
+  }
+
   print(text: string): void {
     if (text === '') return;
-    this.#buffered.push(process.stdout.isTTY ? escapeForTerminal(text) : text);
+    this.#buffered.push(this.#isVerbatim ? text : escapeForTerminal(text));
     this.#bufferedChars += text.length;
     this.#isMidLine = !text.endsWith('\n');
   }
@@ -27,7 +29,7 @@ export class StandardOutput implements DumpOutput {
 
   printError(line: string): void {
     this.#flush();
-    process.stderr.write(`${process.stderr.isTTY ? escapeForTerminal(line) : line}\n`);
+    writeStderr(`${line}\n`);
   }
 
   get isFull(): boolean {

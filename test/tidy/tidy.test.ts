@@ -9,6 +9,7 @@ import {
   noMathRandomInCore,
   noRawHtml,
   noSyncRemoveOrCopy,
+  noUnescapedCliOutput,
   noUnsafeElectronApis,
   suppressionsHaveReasons,
 } from './rules/text-rules.ts';
@@ -40,6 +41,11 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'native addons are not imported',
     rule: noImportedAddons,
     broken: createFile('core/log/a.ts', "await import('@mongodb-js/zstd');"),
+  },
+  {
+    name: 'the CLI escapes its output',
+    rule: noUnescapedCliOutput,
+    broken: createFile('core/cli/a-command.ts', 'process.stdout.write(text);'),
   },
   {
     name: 'no raw HTML in the renderer',

@@ -78,3 +78,9 @@ export const noImportedAddons: TextRule = (file) =>
         'use loadNativeAddon',
       )
     : [];
+
+/** Requires the CLI's output functions, which escape control characters. An empty write only flushes. */
+export const noUnescapedCliOutput: TextRule = (file) =>
+  file.path.startsWith('core/cli/') && !/\/(command|standard-output)\.ts$/.test(file.path)
+    ? reportMatches(file, /process\.std(out|err)\.write\((?!'')/, 'use writeStdout or writeStderr')
+    : [];

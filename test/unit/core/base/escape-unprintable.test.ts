@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { escapeForTerminal } from '#core/base/escape-unprintable.ts';
+
+test('escapes terminal control characters and preserves newlines and tabs', () => {
+  expect(escapeForTerminal('payload: \u001b]0;owned\u0007\r한국어\nnext\t\u009b2J \u202etxt\n')).toBe(
+    'payload: \\x1b]0;owned\\x07\\x0d한국어\nnext\t\\u009b2J \\u202etxt\n',
+  );
+});
+
+test('preserves the value of JSON for every UTF-16 code unit, also after a backslash', () => {
+  const text = Array.from({ length: 0x10000 }, (_, code) => `\\${String.fromCharCode(code)}`).join('');
+  const escaped = escapeForTerminal(JSON.stringify(text));
+  expect(escaped).not.toMatch(/[\p{Cc}\u202e]/u);
+  expect(JSON.parse(escaped)).toBe(text);
+});
