@@ -7,9 +7,11 @@ import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import type { DiagnosisOptions } from '#core/lab/doctor/collect-evidence.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import { explainError } from '#core/lab/doctor/errors/explain-error.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { LogSourceRegistry } from '#core/lab/opened/log-source-registry.ts';
-import type { DiagnosisView } from '#core/lab-api/views/diagnosis-views.ts';
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { type DiagnosisView, ERROR_TEXT_MAX } from '#core/lab-api/views/diagnosis-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { ARCHIVE_FILES } from '#core/snapshot/archive/manifest.ts';
 import {
@@ -20,17 +22,26 @@ import {
   runInterruptibly,
   UsageError,
 } from './command.ts';
-import { formatDiagnosisJson, formatDiagnosisText } from './format-diagnosis.ts';
+import {
+  formatDiagnosisJson,
+  formatDiagnosisText,
+  formatExplanationText,
+  toExplanationJson,
+} from './format-diagnosis.ts';
 import { ReadProgress } from './progress-line.ts';
-import { resolveSource, type SourceArguments } from './source-options.ts';
+import { resolveSource, type SourceArguments, selectsCluster } from './source-options.ts';
 import { withLogDirectory } from './with-log-directory.ts';
 
 const platform = createNodePlatform();
 const { disk, clock } = platform;
 
+type Control = TaskControl & Pick<DiagnosisOptions, 'errorText'>;
+
 /** The options of `doctor`. */
 export interface DoctorArguments extends SourceArguments {
   readonly json: boolean;
+  /** The error to explain, or `-` for standard input. */
+  readonly error?: string | undefined;
 }
 
 /** Prints the diagnosis. The exit status is 0 whenever it ran, regardless of the findings. */
@@ -39,10 +50,23 @@ export async function runDoctor(path: string | undefined, args: DoctorArguments)
     throw new UsageError('specify either a path or --data, not both');
   const data = path ?? args.data;
   if (data === '') throw new UsageError('the path is empty; specify a log directory or a .fence file');
+  const errorText = args.error === '-' ? await readStandardInput() : args.error;
+  if (errorText !== undefined) {
+    const explanation = explainError(errorText);
+    if (explanation === null) throw new UsageError(diagnosisMessage('diagnosis.unknownError').text);
+    if (data === undefined && !selectsCluster(args)) {
+      printLine(
+        args.json
+          ? JSON.stringify({ explanation: toExplanationJson(explanation) })
+          : formatExplanationText(explanation),
+      );
+      return EXIT_OK;
+    }
+  }
   const source = await resolveSource(disk, { ...args, data });
   const progress = new ReadProgress('doctor', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
   const diagnosis = await runInterruptibly(async (signal) => {
-    const control = { signal, onProgress: progress.show };
+    const control = { signal, onProgress: progress.show, errorText };
     try {
       if (source.kind === 'remote') return await diagnoseCluster(source.settings, control);
       return await diagnosePath(source.path, control);
@@ -52,11 +76,20 @@ export async function runDoctor(path: string | undefined, args: DoctorArguments)
       progress.clear();
     }
   });
-  printLine(args.json ? formatDiagnosisJson(diagnosis) : formatDiagnosisText(diagnosis));
+  if (args.json) printLine(formatDiagnosisJson(diagnosis));
+  else if (diagnosis.explanation) printLine(formatExplanationText(diagnosis.explanation));
+  else printLine(formatDiagnosisText(diagnosis));
   return EXIT_OK;
 }
 
-async function diagnoseCluster(settings: ConnectionSettings, control: TaskControl): Promise<DiagnosisView> {
+/** Reads standard input, keeping only the end that is examined. */
+async function readStandardInput(): Promise<string> {
+  let text = '';
+  for await (const chunk of process.stdin.setEncoding('utf8')) text = (text + chunk).slice(-ERROR_TEXT_MAX);
+  return text;
+}
+
+async function diagnoseCluster(settings: ConnectionSettings, control: Control): Promise<DiagnosisView> {
   const cluster = await RemoteCluster.connect({ platform, settings, signal: control.signal });
   return diagnose({ ...control, source: toLogSource(cluster), cluster, clock }).finally(() =>
     cluster.close(),
@@ -65,7 +98,7 @@ async function diagnoseCluster(settings: ConnectionSettings, control: TaskContro
 
 async function diagnoseDirectory(
   path: string,
-  options: TaskControl & Pick<DiagnosisOptions, 'toCommandPath'>,
+  options: Control & Pick<DiagnosisOptions, 'toCommandPath'>,
 ): Promise<DiagnosisView> {
   const scanWorker = new InlineScanWorker(platform);
   const registry = new LogSourceRegistry({ disk, clock, scanWorker, bus: new EventBus(clock) });
@@ -78,7 +111,7 @@ async function diagnoseDirectory(
   }
 }
 
-function diagnosePath(path: string, control: TaskControl): Promise<DiagnosisView> {
+function diagnosePath(path: string, control: Control): Promise<DiagnosisView> {
   return withLogDirectory(disk, path, new Task({ ...control, clock }), (directory) => {
     if (directory === path) return diagnoseDirectory(directory, control);
     // The directory is temporary, so suggested commands use paths relative to the root of the log snapshot.

@@ -9,6 +9,7 @@ const EXAMPLES = [
   'fencepost inspect ./kafka-logs/orders-0',
   'fencepost dump ./kafka-logs/orders-0/00000000000000000000.log',
   'fencepost doctor --data ./kafka-logs',
+  'fencepost doctor --data ./kafka-logs --error ProducerFencedException',
   'fencepost doctor --config application.yml',
   'fencepost doctor --bootstrap kafka:9093 --command-config client.properties --json',
   'fencepost export ./kafka-logs --out incident.fence',

@@ -183,11 +183,15 @@ function addDoctor(fencepost: Command): void {
     .description('Diagnose blocked LSOs, hanging transactions, fencing and other problems, read-only')
     .argument('[path]', 'same as --data')
     .option('--data <dir>', 'Kafka log directory, partition directory or log snapshot')
+    .option(
+      '--error <text>',
+      'explain an exception, error name or code (- reads stdin); a source narrows its causes',
+    )
     .addOption(
       new Option(
         '--config <file>',
         'check client settings: properties, Spring, Java code or a start-up log',
-      ).conflicts(['data', 'bootstrap', 'commandConfig']),
+      ).conflicts(['data', 'bootstrap', 'commandConfig', 'error']),
     )
     .addOption(
       new Option('--client <type>', 'with --config: the client to check (default: detected)').choices([

@@ -15,6 +15,8 @@ import {
   describeTransactionalId,
   findHangingTransactions,
 } from '#core/lab/transactions/find-transactions.ts';
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { CommandError, printError, printLine, UsageError } from './command.ts';
 import { type ClusterArguments, loadClusterSettings } from './source-options.ts';
@@ -52,7 +54,10 @@ export function runList(
 /** Runs `transactions describe`. */
 export function runDescribe(args: CommonArguments & { transactionalId: string }): Promise<void> {
   return withAdmin(args, async (admin) => {
-    const description = await describeTransactionalId(admin, args.transactionalId);
+    const description = await describeTransactionalId(admin, args.transactionalId).catch(async (error) => {
+      const isUnknown = error instanceof LabError && error.failure.code === 'NO_SUCH_TRANSACTION';
+      throw (isUnknown && (await explainExpiry(args))) || error;
+    });
     // Omit the start time of a completed transaction, although Kafka still reports it.
     const startMs = description.state.startsWith('Complete')
       ? null
@@ -75,6 +80,22 @@ export function runDescribe(args: CommonArguments & { transactionalId: string })
       partitions: 'TopicPartitions',
     });
   });
+}
+
+/** Returns an error that reports the expiry of an ID, or undefined if no tombstone of it can be read. */
+async function explainExpiry(
+  args: CommonArguments & { transactionalId: string },
+): Promise<CommandError | undefined> {
+  const { readExpiry } = await import('#core/lab/doctor/read-expiry.ts');
+  const expiry = await readExpiry(
+    platform,
+    await loadClusterSettings(platform.disk, args),
+    args.transactionalId,
+  );
+  if (expiry === undefined) return undefined;
+  const advice = diagnosisMessage('diagnosis.expired.advice');
+  const time = new Date(expiry.sinceMs ?? Number.NaN).toJSON();
+  return new CommandError(`${expiry.observation.text} It was removed at ${time}. ${advice.text}`);
 }
 
 /** Runs `transactions describe-producers`. */

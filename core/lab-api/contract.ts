@@ -54,7 +54,7 @@ import { snapshotContract } from './snapshot-contract.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
-import type { AbortPlanView, DiagnosisView } from './views/diagnosis-views.ts';
+import { type AbortPlanView, type DiagnosisView, ERROR_TEXT_MAX } from './views/diagnosis-views.ts';
 import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
 import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
 import type { GroupView, PartitionLagView } from './views/group-views.ts';
@@ -434,7 +434,13 @@ export const labContract = {
   'groups.lag': query(object({ ...sourceRef, groupId: string() })).returns<readonly PartitionLagView[]>(),
 
   /** Runs the Doctor's checks. With `verifiesFiles`, it also reads every batch that is not yet verified. Cancellable. */
-  'doctor.diagnose': query(object({ ...sourceRef, verifiesFiles: boolean() })).returns<DiagnosisView>(),
+  'doctor.diagnose': query(
+    object({
+      ...sourceRef,
+      verifiesFiles: boolean(),
+      errorText: optional(pipe(string(), maxLength(ERROR_TEXT_MAX))),
+    }),
+  ).returns<DiagnosisView>(),
   /** Previews the abort of an open transaction in the cluster. */
   'doctor.planAbort': query(
     object({ ...partition, startOffset: integerBetween(0, Number.MAX_SAFE_INTEGER) }),

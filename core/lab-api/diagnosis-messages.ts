@@ -11,6 +11,8 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.title.stuck-in-prepare': 'Transaction stuck in Prepare',
   'diagnosis.title.fencing-loop': 'Instances fencing each other',
   'diagnosis.title.producer-fenced': 'Fenced producer',
+  'diagnosis.title.transactional-id-expired': 'Expired transactional ID',
+  'diagnosis.title.producer-error': 'Other producer error',
   'diagnosis.title.pending-offsets': 'Pending transactional offsets',
   'diagnosis.title.lag-without-records': 'Lag without readable records',
   'diagnosis.title.key-skew': 'Key skew',
@@ -70,6 +72,23 @@ export const diagnosisMessage = defineMessages({
     'initTransactions() was called for {transactionalId} {count} times within {age}, and each call fences any earlier instance.',
   'diagnosis.loop.advice':
     'Either two instances share this transactional.id and each needs its own, or one instance keeps restarting.',
+  'diagnosis.restart':
+    'initTransactions() started epoch {epoch} of {transactionalId} between transactions. That fences an earlier instance that is still running, but a clean restart leaves the same records.',
+  'diagnosis.restart.topics':
+    'The instance that took over {transactionalId} at epoch {epoch} wrote to {after}, but the previous one wrote to {before}, so two applications may share this ID.',
+  'diagnosis.takeover': '{client} took over {transactionalId} at epoch {epoch}.',
+  'diagnosis.takeover.anonymous': 'Another instance or an admin client took over {transactionalId}.',
+  'diagnosis.timeout.observed': 'The transaction of {transactionalId} timed out.',
+  'diagnosis.expired':
+    '{transactionalId} expired because it was idle for longer than the broker’s transactional.id.expiration.ms.',
+  'diagnosis.expired.idle':
+    '{transactionalId} expired after {age} without a transaction, because of the broker’s transactional.id.expiration.ms.',
+  'diagnosis.expired.advice':
+    'A producer that still uses it fails with INVALID_PRODUCER_ID_MAPPING, and the application must create a new producer; to prevent this, run transactions more often or raise the setting.',
+  'diagnosis.rejected': 'The {api} request of {client} was rejected with {error}.',
+  'diagnosis.rejected.topic': 'The write of {client} to {topic} was rejected with {error}.',
+  'diagnosis.unnamedClient': 'a client without a client.id',
+  'diagnosis.sentences': '{first} {second}',
   'diagnosis.pending':
     '{producer} sent an offset of group {groupId} for {partition} in a transaction that has been open for {age}.',
   'diagnosis.pending.unread':
@@ -95,10 +114,68 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.corrupt.auxiliary':
     'This file holds no records, but Kafka can rely on it at startup, so copy the directory and rebuild or restore the file first.',
 
+  'diagnosis.status.confirmed': 'Found',
+  'diagnosis.status.possible': 'Possible',
+  'diagnosis.status.unknown': 'Cannot be checked',
+  'diagnosis.status.ruled-out': 'Ruled out',
+  'diagnosis.noCauses': 'Doctor has no check that narrows down this error.',
+  'diagnosis.unknownError':
+    'The text contains no known Kafka error. Include the exception’s class, an error name such as PRODUCER_FENCED, or an error code.',
+  'diagnosis.cause.injected': 'Fault injection',
+  'diagnosis.cause.injected.found': 'A fault rule returned this error instead of the broker.',
+  'diagnosis.cause.new-instance': 'Another instance with the same transactional.id',
+  'diagnosis.cause.timeout': 'Transaction timeout',
+  'diagnosis.cause.late-request': 'Request outside its transaction',
+  'diagnosis.cause.late-request.found':
+    '{transactionalId} had no open transaction at epoch {epoch} when the request arrived.',
+  'diagnosis.cause.late-request.advice':
+    'Kafka rejects a delayed or retried request so that it cannot join the next transaction; abort and retry, and look for network delays.',
+  'diagnosis.cause.new-producer-id': 'The transactional ID has a new PID',
+  'diagnosis.cause.new-producer-id.found': 'The PID of {transactionalId} changed from {before} to {after}.',
+  'diagnosis.cause.new-producer-id.advice':
+    'Kafka assigns a new PID when an expired ID is used again or its epochs run out, so close the producer that has the old one.',
+  'diagnosis.cause.sequence-gap': 'An earlier batch failed',
+  'diagnosis.cause.sequence-gap.advice':
+    'Its sequence numbers were never written, so fix the first error in the producer’s log.',
+  'diagnosis.cause.producer-state-lost': 'The partition lost the producer’s state',
+  'diagnosis.cause.producer-state-lost.advice':
+    'Check whether the producer was idle for producer.id.expiration.ms, the topic was recreated, or an unclean leader election truncated the log.',
+  'diagnosis.cause.missing-topic': 'The topic does not exist',
+  'diagnosis.cause.missing-topic.found':
+    'This source has no topic {topic}, or you lack Describe permission for it.',
+  'diagnosis.cause.missing-topic.exists': 'The topic {topic} exists.',
+  'diagnosis.cause.missing-topic.unnamed': 'The text names no topic.',
+  'diagnosis.cause.unreachable': 'The client cannot reach a broker in time',
+  'diagnosis.cause.unreachable.advice':
+    'Check that every address in advertised.listeners is reachable from the client, that security.protocol matches, and that the producer does not send faster than the brokers accept.',
+
+  'diagnosis.reason.noSource': 'No source was examined.',
+  'diagnosis.reason.noRecords':
+    'No record of {transactionalId} was found in __transaction_state. The ID may belong to another broker or cluster, or its records were compacted or not read.',
+  'diagnosis.reason.noIds': 'This source has no transactional IDs.',
+  'diagnosis.reason.notRecorded': 'The coordinator’s records in this source show no such event.',
+  'diagnosis.reason.olderRecords':
+    'The coordinator’s recent records show no such event, but older ones were compacted or not read.',
+  'diagnosis.reason.otherCause': 'The recorded request failed for another reason.',
+  'diagnosis.reason.noRequest':
+    'Rejected requests leave nothing in the logs, and this source has no record of one that shows this.',
+  'diagnosis.reason.notNow':
+    'The source does not have this problem now. An earlier occurrence would not be visible.',
+  'diagnosis.reason.needsCluster': 'Only a running cluster shows this.',
+  'diagnosis.reason.brokerLog': 'Only the broker’s own log shows this.',
+  'diagnosis.reason.clientLog': 'Only the client’s own log shows this.',
+
+  'diagnosis.unobservable.requests':
+    'Kafka does not store rejected requests, so the errors that applications received are unknown, and fencing an idle producer looks like a restart.',
+  'diagnosis.unobservable.evicted': 'Older requests are no longer in the history.',
+  'diagnosis.unobservable.client':
+    'Errors that arise inside a client, such as an expired delivery.timeout.ms, a full buffer or a failed serializer, never reach a broker.',
+
   'diagnosis.abortChanged':
     'The transaction was not aborted because its state changed after the preview. Check it again.',
   'diagnosis.link.firstRecord': 'First record',
   'diagnosis.link.committedOffset': 'Committed offset',
+  'diagnosis.link.tombstone': 'Tombstone',
   'diagnosis.link.example': 'Example',
 
   'diagnosis.skip.noTransactions':

@@ -9,6 +9,26 @@ import { SourceMenu } from './pages/source-menu.ts';
 test.describe('an opened directory', () => {
   test.use({ paths: [path.resolve('test/fixtures/log-dirs/txn-basic')] });
 
+  test('explains a pasted exception and links to the evidence', async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    await page.goto(lab.url);
+    await expect(ui.button('orders-2')).toBeVisible();
+    await ui.area('Doctor').click();
+    await expect(page.getByText('Kafka does not store rejected requests')).toBeVisible();
+    await page.getByRole('tab', { name: 'Error' }).click();
+    const input = page.getByRole('textbox', { name: /^Exception/ });
+    await input.fill('java.lang.NullPointerException');
+    await expect(page.getByText('Error not recognised')).toBeVisible();
+    await input.fill('[Producer transactionalId=tx-timeout] ProducerFencedException');
+    await expect(page.getByRole('article').getByRole('heading')).toHaveText([
+      /Found\s*Transaction timeout/,
+      /Ruled out\s*Another instance/,
+    ]);
+    await expectNoViolations(page, 'Doctor');
+    await page.getByRole('button', { name: /^PrepareAbort/ }).click();
+    await expect(ui.inspector).toContainText('tx-timeout');
+  });
+
   test('marks the blocked partition, names its transaction and links to the record', {
     tag: '@long',
   }, async ({ page, lab }) => {

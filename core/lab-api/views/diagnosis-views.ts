@@ -1,5 +1,6 @@
 /** The result of diagnosing a log source. `doctor --json` prints the codes and field names, so they are fixed. */
 import type { Message } from '#core/base/message.ts';
+import type { ErrorName } from '#core/protocol/errors.ts';
 
 /** The checks that need a running cluster, the most severe first. */
 export const REPLICA_CODES = ['offline-partition', 'below-min-isr', 'under-replicated'] as const;
@@ -13,6 +14,8 @@ export const FINDING_CODES = [
   'stuck-in-prepare',
   'fencing-loop',
   'producer-fenced',
+  'transactional-id-expired',
+  'producer-error',
   'pending-offsets',
   'lag-without-records',
   'key-skew',
@@ -47,29 +50,58 @@ export type AbortPlanView = {
   readonly effects: readonly Message[];
 };
 
-/** A problem or notable state of a log source. */
-export type FindingView = {
-  readonly code: FindingCode;
-  readonly severity: (typeof SEVERITIES)[number];
+/** An observation with the records that support it. */
+export type DiagnosisDetail = {
   /** One sentence with the observed values. */
   readonly observation: Message;
+  readonly evidence: readonly EvidenceLink[];
+  readonly transactionalId?: string | undefined;
+  readonly producerId?: number | undefined;
+  /** When the state began or the event occurred, in ms since the Unix epoch. */
+  readonly sinceMs?: number | undefined;
+};
+
+/** A problem or notable state of a log source. */
+export type FindingView = DiagnosisDetail & {
+  readonly code: FindingCode;
+  readonly severity: (typeof SEVERITIES)[number];
   /** One sentence with the consequence or the remedy. */
   readonly advice: Message;
-  readonly evidence: readonly EvidenceLink[];
   /** The Apache Kafka command that shows the same state. It is read-only. Null if Kafka has no such tool. */
   readonly command: string | null;
   readonly topic?: string | undefined;
   readonly partition?: number | undefined;
   /** The affected partitions of `topic`, if the finding can concern several. */
   readonly partitions?: readonly number[] | undefined;
-  readonly transactionalId?: string | undefined;
   readonly groupId?: string | undefined;
-  readonly producerId?: number | undefined;
-  readonly cause?: 'new-instance' | 'timeout' | undefined;
+  readonly cause?: string | undefined;
+  /** The error that a producer received, if the source recorded it. */
+  readonly error?: ErrorName | undefined;
   readonly openTransaction?: OpenTransactionRef | undefined;
-  /** When the state began or the event occurred, in ms since the Unix epoch. */
-  readonly sinceMs?: number | undefined;
 };
+
+/** The results of checking a cause, most informative first. A `possible` cause fits the evidence, but so does a harmless event. */
+export const CAUSE_STATUSES = ['confirmed', 'possible', 'unknown', 'ruled-out'] as const;
+
+/** A cause of an error, checked against a source. The observation gives the reason for the status. */
+export type CauseView = DiagnosisDetail & {
+  readonly cause: string;
+  readonly status: (typeof CAUSE_STATUSES)[number];
+  readonly title: Message;
+  readonly advice?: Message | undefined;
+};
+
+/** The explanation of a pasted error. */
+export type ErrorExplanationView = {
+  readonly error: ErrorName;
+  /** The transactional IDs that the text names. If there are none, the causes concern any producer of the source. */
+  readonly transactionalIds: readonly string[];
+  /** Ordered by status. Empty if Doctor has no check for the error. */
+  readonly causes: readonly CauseView[];
+};
+
+/** The number of characters at the end of a pasted error that are examined. */
+export const ERROR_TEXT_MAX = 262_144;
 
 /** Orders findings by descending severity. */
 export function compareSeverity(a: FindingView, b: FindingView): number {
@@ -92,4 +124,8 @@ export type DiagnosisView = {
   readonly hasUnverifiedFiles: boolean;
   readonly findings: readonly FindingView[];
   readonly skipped: readonly SkippedChecks[];
+  /** Events that this kind of source does not record, with the checks that they limit. */
+  readonly unobservable: readonly SkippedChecks[];
+  /** Present if an error text was given; null if it names no known error. */
+  readonly explanation?: ErrorExplanationView | null;
 };

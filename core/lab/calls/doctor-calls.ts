@@ -16,11 +16,14 @@ export function createDoctorCalls(lab: Lab): NamespaceHandlers<'doctor'> {
       const owner = lab.resolveSource(input.source);
       const live = 'cluster' in owner && {
         cluster: owner.cluster,
-        epochHistory: owner.epochHistory,
         stoppedAtMs: owner === lab ? undefined : owner.journal.since(0).at(-1)?.atMs,
       };
       const scanWorker = input.verifiesFiles ? lab.scanWorker : undefined;
-      return withUserErrors(source.path, () => diagnose({ ...control, ...live, source, clock, scanWorker }));
+      return withUserErrors(source.path, async () => {
+        const history = (await lab.readHistory(input.source)) ?? undefined;
+        const { errorText } = input;
+        return diagnose({ ...control, ...live, source, clock, scanWorker, history, errorText });
+      });
     },
     'doctor.planAbort': (target) => withAdmin(lab, async (admin) => (await planAbort(admin, target)).view),
     'doctor.abort': ({ method, ...target }) =>

@@ -9,10 +9,11 @@ import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { FINDING_CODES, type FindingCode } from '#core/lab-api/views/diagnosis-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { countLag } from '../groups/count-lag.ts';
-import type { EpochHistory } from '../history/epoch-history.ts';
+import type { SourceHistory } from '../history/source-history.ts';
 import type { LoadedDirectory, LogSource } from '../logs/log-source.ts';
 import type { Coverage } from './coverage.ts';
-import type { CorruptFileEvidence, Evidence, OpenTransactionEvidence, StateRecord } from './evidence.ts';
+import type { CorruptFileEvidence, Evidence, OpenTransactionEvidence } from './evidence.ts';
+import { readRequestHistory } from './read-request-history.ts';
 import { SAMPLE_SIZE_MIN } from './rules/traffic-rules.ts';
 import {
   SCAN_BYTES_MAX,
@@ -21,10 +22,11 @@ import {
   sampleStateLog,
   TAIL_OFFSETS,
 } from './sample-logs.ts';
+import { groupStateRecords } from './state-records.ts';
 
 const OPEN_TRANSACTION_CHECKS = ['hanging-transaction', 'lso-blocked', 'pending-offsets'] as const;
 const COORDINATOR_CHECKS = ['hanging-transaction', 'stuck-in-prepare'] as const;
-const HISTORY_CHECKS = ['fencing-loop', 'producer-fenced'] as const;
+const HISTORY_CHECKS = ['fencing-loop', 'producer-fenced', 'transactional-id-expired'] as const;
 const LAG_CHECKS = ['lag-without-records'] as const;
 const TRAFFIC_CHECKS = ['key-skew', 'tiny-batches'] as const;
 const FILE_CHECKS = ['corrupt-file'] as const;
@@ -45,12 +47,14 @@ export interface DiagnosisOptions extends TaskControl {
   readonly clock: Clock;
   /** The cluster that the source reads. Omitted for files. */
   readonly cluster?:
-    | Pick<Cluster, 'bootstrap' | 'clientPlatform' | 'admin' | 'refresh' | 'failure'>
+    | Pick<Cluster, 'bootstrap' | 'clientPlatform' | 'admin' | 'refresh' | 'failure' | 'brokerEvents'>
     | undefined;
   /** Set if the cluster has stopped for good. Ages are then measured from this time. */
   readonly stoppedAtMs?: number | undefined;
-  /** The epoch bumps that the lab observed on this source. */
-  readonly epochHistory?: EpochHistory | undefined;
+  /** The requests and epoch bumps that the lab recorded for this source. */
+  readonly history?: SourceHistory | undefined;
+  /** An exception, log excerpt or error name to explain. */
+  readonly errorText?: string | undefined;
   /** If given, verifies every batch. Otherwise only the corruption that the source has already found is reported. */
   readonly scanWorker?: ScanWorker | undefined;
   /** Maps a file's path to the path that suggested commands use. */
@@ -69,7 +73,7 @@ type Partitions = readonly SourcePartitionView[];
  * @throws {TaskCancelledError}
  */
 export async function collectEvidence(context: Context): Promise<Evidence> {
-  const { source, clock, task, cluster, toCommandPath = (path) => path } = context;
+  const { source, clock, task, cluster, history, coverage, toCommandPath = (path) => path } = context;
   const directory = source.loadDirectory && (await task.race(source.loadDirectory()));
   await refreshCluster(context);
   const partitions = await listPartitions(context);
@@ -84,10 +88,14 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
     ...state,
     target: { bootstrap: bootstrap ?? 'localhost:9092', isSecured: Boolean(tls ?? sasl) },
     degradedPartitions: await readDegradedPartitions(context, partitions),
-    histories: await readTransactionStateHistories(context, partitions, state.transactions?.length !== 0),
+    // Read before the state records, so that these include the cause of every rejection.
+    requests: history && readRequestHistory(history, cluster),
+    ...(await readTransactionStateHistories(context, partitions, state.transactions?.length !== 0)),
+    topics: new Set(partitions.map(({ topic }) => topic)),
     lags: await readLags(context, partitions),
     samples: mapPaths(await readSamples(context, partitions)),
     corruptFiles: mapPaths(await readCorruptFiles(context, partitions, directory)),
+    skipped: coverage.skipped,
   };
   if (directory === undefined) return { ...evidence, origin: 'cluster', observedAtMs: nowMs };
   const observedAtMs = directory.timeMs ?? -1;
@@ -210,36 +218,17 @@ function countOffsets({ logStartOffset, logEndOffset }: PartitionView): number {
 }
 
 async function readTransactionStateHistories(
-  { source, task, coverage, epochHistory }: Context,
+  { source, task, coverage, history }: Context,
   partitions: Partitions,
   mayHaveTransactions: boolean,
-): Promise<Evidence['histories']> {
+): Promise<Pick<Evidence, 'histories' | 'expiries'>> {
   const logs = partitions.filter((log) => isTransactionStateLog(log) && countOffsets(log) > 0);
   if (logs.length === 0 && mayHaveTransactions)
     coverage.skip(HISTORY_CHECKS, diagnosisMessage('diagnosis.skip.noTransactions'));
   if (logs.some((log) => countOffsets(log) > TAIL_OFFSETS))
     coverage.skip(HISTORY_CHECKS, diagnosisMessage('diagnosis.skip.history', { count: TAIL_OFFSETS }));
-  const histories = new Map<string, StateRecord[]>();
-  await coverage.readEach(HISTORY_CHECKS, logs, async (log) => {
-    for (const { transactionalId, partition, offset, value } of await sampleStateLog(source, log, task)) {
-      if (value === null) {
-        histories.delete(transactionalId);
-        continue;
-      }
-      const { partitions: _, ...state } = value;
-      const epochCause = epochHistory
-        ?.list(transactionalId)
-        .find(
-          ({ producerId, epoch }) => producerId === state.producerId && epoch === state.producerEpoch,
-        )?.cause;
-      const history = histories.get(transactionalId) ?? [];
-      history.push({ ...state, partition, offset, epochCause });
-      histories.set(transactionalId, history);
-    }
-    return log;
-  });
-  // The partitions are read concurrently, so the insertion order varies.
-  return new Map([...histories].sort(([a], [b]) => (a < b ? -1 : 1)));
+  const records = await coverage.readEach(HISTORY_CHECKS, logs, (log) => sampleStateLog(source, log, task));
+  return groupStateRecords(records.flat(), history?.epochHistory);
 }
 
 async function readLags(context: Context, partitions: Partitions): Promise<Evidence['lags']> {

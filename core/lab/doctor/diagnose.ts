@@ -10,13 +10,20 @@ import {
 } from '#core/lab-api/views/diagnosis-views.ts';
 import { collectEvidence, type DiagnosisOptions } from './collect-evidence.ts';
 import { Coverage } from './coverage.ts';
-import { findFencedProducers, findFencingLoops, findStuckInPrepare } from './rules/coordinator-rules.ts';
+import { explainError } from './errors/explain-error.ts';
+import { findFencingLoops, findStuckInPrepare } from './rules/coordinator-rules.ts';
 import { findCorruptFiles } from './rules/file-rules.ts';
 import {
   findBlockedLsos,
   findHangingTransactions,
   findPendingOffsets,
 } from './rules/open-transaction-rules.ts';
+import {
+  findExpiredIds,
+  findFencedProducers,
+  findProducerErrors,
+  listUnobservable,
+} from './rules/producer-rules.ts';
 import { createReplicaRule } from './rules/replica-rules.ts';
 import type { Rule } from './rules/rule.ts';
 import { findKeySkew, findLagWithoutRecords, findTinyBatches } from './rules/traffic-rules.ts';
@@ -31,6 +38,8 @@ const RULES: Record<FindingCode, Rule> = {
   'stuck-in-prepare': findStuckInPrepare,
   'fencing-loop': findFencingLoops,
   'producer-fenced': findFencedProducers,
+  'transactional-id-expired': findExpiredIds,
+  'producer-error': findProducerErrors,
   'pending-offsets': findPendingOffsets,
   'lag-without-records': findLagWithoutRecords,
   'key-skew': findKeySkew,
@@ -38,7 +47,11 @@ const RULES: Record<FindingCode, Rule> = {
 };
 
 const FINDINGS_PER_RULE_MAX = 200;
-const FENCING_PAST_MS = 30_000;
+/** IDs expire routinely on a healthy cluster, so only the latest are listed. */
+const EXPIRED_IDS_MAX = 10;
+/** The findings that report an event, not a state. */
+const EVENT_CODES: readonly FindingCode[] = ['producer-fenced', 'transactional-id-expired', 'producer-error'];
+const EVENT_PAST_MS = 30_000;
 
 /**
  * Runs all checks on a log source without changing it.
@@ -49,9 +62,12 @@ export async function diagnose(options: DiagnosisOptions): Promise<DiagnosisView
   const task = new Task(options);
   const coverage = new Coverage(task);
   const evidence = await collectEvidence({ ...options, task, coverage });
+  const { errorText } = options;
+  const explanation = errorText === undefined ? {} : { explanation: explainError(errorText, evidence) };
   const findings = FINDING_CODES.flatMap((code) => {
     const all = RULES[code](evidence).map((finding) => ({ code, ...finding }));
-    const listed = all.sort(compareSeverity).slice(0, FINDINGS_PER_RULE_MAX);
+    const countMax = code === 'transactional-id-expired' ? EXPIRED_IDS_MAX : FINDINGS_PER_RULE_MAX;
+    const listed = all.sort(compareSeverity).slice(0, countMax);
     if (listed.length < all.length)
       coverage.skip(
         [code],
@@ -67,14 +83,16 @@ export async function diagnose(options: DiagnosisOptions): Promise<DiagnosisView
     hasUnverifiedFiles: skipped.some(({ reason }) => reason.key === 'diagnosis.skip.unverified'),
     findings: findings.sort((a, b) => rankFinding(a, observedAtMs) - rankFinding(b, observedAtMs)),
     skipped,
+    unobservable: listUnobservable(evidence),
+    ...explanation,
   };
 }
 
 /**
- * Returns a finding's sort rank. An old fencing ranks as `info`, so that it is listed after current problems such as a
+ * Returns a finding's sort rank. An old fencing or rejection ranks as `info`, so that it is listed after current problems such as a
  * blocked LSO.
  */
 function rankFinding({ code, severity, sinceMs }: FindingView, observedAtMs: number): number {
-  const isPast = code === 'producer-fenced' && observedAtMs - (sinceMs ?? observedAtMs) >= FENCING_PAST_MS;
+  const isPast = EVENT_CODES.includes(code) && observedAtMs - (sinceMs ?? observedAtMs) >= EVENT_PAST_MS;
   return SEVERITIES.indexOf(isPast ? 'info' : severity);
 }

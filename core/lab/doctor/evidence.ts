@@ -4,8 +4,10 @@ import type { StoredTransaction } from '#core/inspect/transactions/transaction-l
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
 import type { ReplicationView } from '#core/inspect/views/log-views.ts';
 import type { CommandTarget } from '#core/lab-api/kafka-commands.ts';
+import type { SkippedChecks } from '#core/lab-api/views/diagnosis-views.ts';
 import type { LagCounts } from '#core/lab-api/views/group-views.ts';
 import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
+import type { ErrorName } from '#core/protocol/errors.ts';
 import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
 
 /** The input of the Doctor's rules: plain data read from a log source. Times are in ms since the Unix epoch. */
@@ -21,12 +23,57 @@ export interface Evidence {
   readonly transactions: readonly ClusterTransaction[] | null;
   /** True if part of the cluster was unreachable, so that `transactions` may be out of date. */
   readonly isStale: boolean;
-  /** The recent state records of each transactional ID, oldest first. */
+  /** The recent state records of each transactional ID since it last expired, oldest first. */
   readonly histories: ReadonlyMap<string, readonly StateRecord[]>;
+  /** The latest expiry of each transactional ID. The ID may be in use again. */
+  readonly expiries: ReadonlyMap<string, Expiry>;
+  /** Undefined if the source has no history. */
+  readonly requests: RequestHistory | undefined;
+  readonly topics: ReadonlySet<string>;
   readonly lags: readonly LagEvidence[];
   readonly samples: readonly TopicSample[];
   readonly corruptFiles: readonly CorruptFileEvidence[];
   readonly degradedPartitions: readonly DegradedPartition[];
+  /** The checks whose evidence is incomplete. */
+  readonly skipped: readonly SkippedChecks[];
+}
+
+/** The producers' requests that a source's history recorded. */
+export interface RequestHistory {
+  /** The requests that failed with an error that clients do not retry, oldest first. */
+  readonly rejections: readonly Rejection[];
+  /** False if only the lab's own producers were observed. */
+  readonly hasAllClients: boolean;
+  /** False if older requests were evicted. */
+  readonly isComplete: boolean;
+}
+
+/** A producer's request that failed with an error. */
+export interface Rejection {
+  readonly atMs: number;
+  readonly api: string;
+  readonly error: ErrorName;
+  /** The label of a lab process, or a client.id. */
+  readonly client: string | null;
+  readonly transactionalId: string | null;
+  /** −1 if the request has none, like the epoch. */
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  /** Set for Produce. */
+  readonly topic?: string | undefined;
+  /** True if fault injection returned the error. */
+  readonly isInjected: boolean;
+  /** The fencing that ended the request's epoch, and the client that caused it. */
+  readonly fencing: { readonly cause: 'new-instance' | 'timeout'; readonly by: string | null } | undefined;
+}
+
+/** A tombstone in `__transaction_state`. */
+export interface Expiry {
+  readonly partition: number;
+  readonly offset: number;
+  readonly atMs: number;
+  /** The ID's records before it, oldest first. Empty if they were compacted or not read. */
+  readonly records: readonly StateRecord[];
 }
 
 /** A partition that has no leader, or a replica outside its ISR. */
@@ -59,6 +106,8 @@ export interface OpenTransactionRecords {
 export interface StateRecord extends Omit<StoredTransaction, 'partitions'> {
   readonly partition: number;
   readonly offset: number;
+  /** The topics of the transaction's partitions. */
+  readonly topics: readonly string[];
   /** The reason why the record's epoch began, if the lab observed it. Logs do not store this. */
   readonly epochCause: EpochHistoryEntry['cause'] | undefined;
 }

@@ -23,7 +23,7 @@ export const abortMessage = defineMessages({
   'abort.notOngoing':
     '{transactionalId} is in state {state}. Only an Ongoing transaction can be aborted through its coordinator.',
   'abort.unknownId':
-    'Transactional ID {transactionalId} was not found. Check the ID, and that you have Describe permission for it.',
+    'Transactional ID {transactionalId} was not found. Check the ID and your Describe permission for it. An idle ID also expires after transactional.id.expiration.ms.',
 });
 
 export const abortMessagesKo: Translation<typeof abortMessage> = {
@@ -47,5 +47,6 @@ export const abortMessagesKo: Translation<typeof abortMessage> = {
     '{partition}에 일치하는 열린 트랜잭션이 없습니다. 이미 끝났을 수 있으니 파티션의 프로듀서를 다시 확인하세요.',
   'abort.notOngoing':
     '{transactionalId}의 상태는 {state}입니다. 코디네이터로는 Ongoing 상태의 트랜잭션만 중단할 수 있습니다.',
-  'abort.unknownId': '트랜잭션 ID를 찾을 수 없습니다: {transactionalId}. ID와 Describe 권한을 확인하세요.',
+  'abort.unknownId':
+    '트랜잭션 ID를 찾을 수 없습니다: {transactionalId}. ID와 Describe 권한을 확인하세요. 쓰지 않는 ID는 transactional.id.expiration.ms가 지나면 만료됩니다.',
 };

@@ -12,6 +12,8 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.title.stuck-in-prepare': 'Prepare 상태에 멈춘 트랜잭션',
   'diagnosis.title.fencing-loop': '서로 펜싱하는 인스턴스',
   'diagnosis.title.producer-fenced': '펜싱된 프로듀서',
+  'diagnosis.title.transactional-id-expired': '만료된 트랜잭션 ID',
+  'diagnosis.title.producer-error': '기타 프로듀서 오류',
   'diagnosis.title.pending-offsets': '커밋 대기 중인 트랜잭션 오프셋',
   'diagnosis.title.lag-without-records': '읽을 레코드가 없는 랙',
   'diagnosis.title.key-skew': '키 쏠림',
@@ -71,6 +73,23 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '{transactionalId}의 initTransactions()가 {age} 동안 {count}번 호출되었고, 호출할 때마다 이전 인스턴스가 펜싱됩니다.',
   'diagnosis.loop.advice':
     '두 인스턴스가 이 transactional.id를 함께 쓴다면 서로 다르게 지정하고, 아니라면 한 인스턴스가 계속 재시작하는지 확인하세요.',
+  'diagnosis.restart':
+    '트랜잭션이 열려 있지 않을 때 initTransactions()가 호출되어 {transactionalId}의 에포크가 {epoch}번으로 올랐습니다. 이전 인스턴스가 실행 중이었다면 펜싱되지만, 정상적인 재시작도 같은 기록을 남깁니다.',
+  'diagnosis.restart.topics':
+    '에포크 {epoch}에서 {transactionalId} ID를 넘겨받은 인스턴스는 {after}에 썼고 이전 인스턴스는 {before}에 썼습니다. 두 애플리케이션이 같은 ID를 쓰고 있을 수 있습니다.',
+  'diagnosis.takeover': '{client} 클라이언트가 에포크 {epoch}에서 {transactionalId} ID를 넘겨받았습니다.',
+  'diagnosis.takeover.anonymous': '다른 인스턴스나 관리 클라이언트가 {transactionalId} ID를 넘겨받았습니다.',
+  'diagnosis.timeout.observed': '{transactionalId}의 트랜잭션이 타임아웃되었습니다.',
+  'diagnosis.expired':
+    '{transactionalId} ID가 브로커의 transactional.id.expiration.ms보다 오래 쓰이지 않아 만료되었습니다.',
+  'diagnosis.expired.idle':
+    '{transactionalId} ID가 {age} 동안 트랜잭션이 없어 브로커의 transactional.id.expiration.ms에 따라 만료되었습니다.',
+  'diagnosis.expired.advice':
+    '이 ID를 계속 쓰던 프로듀서는 INVALID_PRODUCER_ID_MAPPING으로 실패하므로 애플리케이션이 프로듀서를 새로 만들어야 합니다. 예방하려면 트랜잭션을 더 자주 실행하거나 설정값을 늘리세요.',
+  'diagnosis.rejected': '{client}의 {api} 요청이 {error} 오류로 거부되었습니다.',
+  'diagnosis.rejected.topic': '{client}의 {topic} 토픽 쓰기가 {error} 오류로 거부되었습니다.',
+  'diagnosis.unnamedClient': 'client.id가 없는 클라이언트',
+  'diagnosis.sentences': '{first} {second}',
   'diagnosis.pending':
     '{producer}의 트랜잭션이 {groupId} 그룹의 {partition} 오프셋을 포함한 채 {age} 동안 열려 있습니다.',
   'diagnosis.pending.unread':
@@ -97,9 +116,65 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.corrupt.auxiliary':
     '이 파일에는 레코드가 없지만 Kafka가 시작할 때 사용할 수 있으므로, 디렉터리를 복사해 두고 파일을 먼저 재생성하거나 복원하세요.',
 
+  'diagnosis.status.confirmed': '확인됨',
+  'diagnosis.status.possible': '가능성 있음',
+  'diagnosis.status.unknown': '확인 불가',
+  'diagnosis.status.ruled-out': '해당 없음',
+  'diagnosis.noCauses': '이 오류의 원인을 더 좁힐 수 있는 검사는 없습니다.',
+  'diagnosis.unknownError':
+    'Kafka 오류를 찾지 못했습니다. 예외 클래스 이름, PRODUCER_FENCED 같은 오류 이름 또는 오류 코드를 포함하세요.',
+  'diagnosis.cause.injected': '장애 주입',
+  'diagnosis.cause.injected.found': '브로커가 아니라 장애 주입 규칙이 반환한 오류입니다.',
+  'diagnosis.cause.new-instance': 'transactional.id가 같은 다른 인스턴스',
+  'diagnosis.cause.timeout': '트랜잭션 타임아웃',
+  'diagnosis.cause.late-request': '트랜잭션 밖에서 도착한 요청',
+  'diagnosis.cause.late-request.found':
+    '요청이 도착했을 때 {transactionalId}에는 에포크 {epoch}의 열린 트랜잭션이 없었습니다.',
+  'diagnosis.cause.late-request.advice':
+    'Kafka는 지연되거나 재전송된 요청이 다음 트랜잭션에 섞이지 않도록 거부합니다. 트랜잭션을 중단한 뒤 다시 시도하고 네트워크 지연을 확인하세요.',
+  'diagnosis.cause.new-producer-id': '트랜잭션 ID의 PID 변경',
+  'diagnosis.cause.new-producer-id.found': '{transactionalId}의 PID가 바뀌었습니다({before} → {after}).',
+  'diagnosis.cause.new-producer-id.advice':
+    '만료된 ID를 다시 쓰거나 에포크가 소진되면 새 PID가 할당되므로, 이전 PID를 가진 프로듀서를 닫으세요.',
+  'diagnosis.cause.sequence-gap': '앞선 배치의 실패',
+  'diagnosis.cause.sequence-gap.advice':
+    '그 배치의 시퀀스 번호가 기록되지 않았으므로 프로듀서 로그에 처음 나온 오류부터 해결하세요.',
+  'diagnosis.cause.producer-state-lost': '파티션의 프로듀서 상태 유실',
+  'diagnosis.cause.producer-state-lost.advice':
+    '프로듀서가 producer.id.expiration.ms 동안 쓰지 않았는지, 토픽을 다시 만들었는지, 언클린 리더 선출로 로그가 잘렸는지 확인하세요.',
+  'diagnosis.cause.missing-topic': '존재하지 않는 토픽',
+  'diagnosis.cause.missing-topic.found': '이 소스에 {topic} 토픽이 없거나 Describe 권한이 없습니다.',
+  'diagnosis.cause.missing-topic.exists': '{topic} 토픽이 있습니다.',
+  'diagnosis.cause.missing-topic.unnamed': '붙여 넣은 내용에 토픽 이름이 없습니다.',
+  'diagnosis.cause.unreachable': '클라이언트와 브로커 사이의 연결 실패 또는 지연',
+  'diagnosis.cause.unreachable.advice':
+    '클라이언트에서 advertised.listeners의 모든 주소에 접속할 수 있는지, security.protocol이 맞는지, 브로커가 처리하는 속도보다 빠르게 보내고 있지 않은지 확인하세요.',
+
+  'diagnosis.reason.noSource': '검사한 소스가 없습니다.',
+  'diagnosis.reason.noRecords':
+    '__transaction_state에서 {transactionalId}의 레코드를 찾지 못했습니다. 다른 브로커나 클러스터의 ID이거나, 레코드가 컴팩션되었거나 읽은 범위 밖에 있을 수 있습니다.',
+  'diagnosis.reason.noIds': '이 소스에는 트랜잭션 ID가 없습니다.',
+  'diagnosis.reason.notRecorded': '이 소스의 코디네이터 기록에는 해당하는 일이 없습니다.',
+  'diagnosis.reason.olderRecords':
+    '코디네이터의 최근 기록에는 없지만, 그 이전 기록은 컴팩션되었거나 읽지 않았습니다.',
+  'diagnosis.reason.otherCause': '기록된 요청은 다른 원인으로 실패했습니다.',
+  'diagnosis.reason.noRequest':
+    '거부된 요청은 로그에 남지 않으며, 이 소스에는 이를 확인할 요청 기록이 없습니다.',
+  'diagnosis.reason.notNow': '지금은 이 문제가 없습니다. 이전에 잠시 발생했는지는 알 수 없습니다.',
+  'diagnosis.reason.needsCluster': '실행 중인 클러스터에서만 확인할 수 있습니다.',
+  'diagnosis.reason.brokerLog': '브로커의 서버 로그에서만 확인할 수 있습니다.',
+  'diagnosis.reason.clientLog': '클라이언트 로그에서만 확인할 수 있습니다.',
+
+  'diagnosis.unobservable.requests':
+    'Kafka는 거부한 요청을 저장하지 않으므로 애플리케이션이 받은 오류를 알 수 없고, 유휴 프로듀서의 펜싱은 재시작과 구별되지 않습니다.',
+  'diagnosis.unobservable.evicted': '오래된 요청은 기록에 남아 있지 않습니다.',
+  'diagnosis.unobservable.client':
+    'delivery.timeout.ms 초과, 버퍼 부족, 직렬화 실패처럼 클라이언트 안에서 생긴 오류는 브로커에 전달되지 않습니다.',
+
   'diagnosis.abortChanged': '미리 보기 이후 상태가 바뀌어 트랜잭션을 중단하지 않았습니다. 다시 진단하세요.',
   'diagnosis.link.firstRecord': '첫 레코드',
   'diagnosis.link.committedOffset': '커밋된 오프셋',
+  'diagnosis.link.tombstone': '툼스톤',
   'diagnosis.link.example': '예시',
 
   'diagnosis.skip.noTransactions': '이 소스에서는 트랜잭션 상태(__transaction_state)를 읽을 수 없습니다.',

@@ -7,6 +7,16 @@ import type { Evidence, StateRecord } from '../evidence.ts';
 /** A pure function that returns the findings of one check. */
 export type Rule = (evidence: Evidence) => readonly Omit<FindingView, 'code'>[];
 
+/** An event older than this is reported as information. */
+export const RECENT_MS = 3_600_000;
+/** Maximum number of records, topics or partitions that a finding names. */
+export const LISTED_ITEMS_MAX = 5;
+
+/** Joins the first names of a list with commas. */
+export function formatList(names: readonly string[]): string {
+  return (names.length > LISTED_ITEMS_MAX ? [...names.slice(0, LISTED_ITEMS_MAX), '…'] : names).join(', ');
+}
+
 const UNITS = [
   ['days', 86_400_000],
   ['hours', 3_600_000],

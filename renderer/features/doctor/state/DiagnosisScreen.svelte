@@ -78,6 +78,10 @@
         <dt><Chip glyph="notRun" label={text.t('findings.skipped')} isFlat /></dt>
         <dd>{formatTitles(codes, text)}: {text.format(reason)}</dd>
       {/each}
+      {#each result.unobservable as { reason }, i (i)}
+        <dt><Chip glyph="notRun" label={text.t('findings.unobservable')} isFlat /></dt>
+        <dd>{text.format(reason)}</dd>
+      {/each}
     </dl>
   </Panel>
 {:else if job.wasCancelled}

@@ -1,10 +1,12 @@
 <script lang="ts">
-  /** A finding with its explanation, links to its evidence and the equivalent Apache command. */
+  /** A finding or a cause of an error, with its explanation, links to its evidence and the equivalent Apache command. */
   import { partitionName } from '#core/base/topic-partition.ts';
-  import type { EvidenceLink, FindingView } from '#core/lab-api/views/diagnosis-views.ts';
+  import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+  import type { CauseView, EvidenceLink, FindingView } from '#core/lab-api/views/diagnosis-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatDateTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
@@ -12,15 +14,22 @@
   import SeverityIcon from './SeverityIcon.svelte';
 
   interface Props {
-    readonly finding: FindingView;
-    readonly onAbort: () => void;
+    readonly finding: FindingView | CauseView;
+    readonly onAbort?: () => void;
   }
 
   const { finding, onAbort }: Props = $props();
   const labWindow = useLabWindow();
   const text = useText();
-  const { severity, sinceMs, transactionalId, command } = $derived(finding);
-  const title = $derived(formatTitles([finding.code], text));
+  const { observation, advice, sinceMs, transactionalId } = $derived(finding);
+  const title = $derived('code' in finding ? formatTitles([finding.code], text) : text.format(finding.title));
+  const sentences = $derived(advice ? [observation, advice] : [observation]);
+  const GLYPHS = {
+    confirmed: 'fails',
+    possible: 'inconclusive',
+    unknown: 'notRun',
+    'ruled-out': 'holds',
+  } as const;
 
   function open({ topic, partition, offset }: EvidenceLink): Promise<void> {
     return offset === null
@@ -31,29 +40,37 @@
 
 <article aria-label={title}>
   <div class="row">
-    <h3><SeverityIcon {severity} />{text.t(`findings.severity.${severity}`)}: {title}</h3>
+    {#if 'code' in finding}
+      <h3>
+        <SeverityIcon severity={finding.severity} />{text.t(`findings.severity.${finding.severity}`)}: {title}
+      </h3>
+    {:else}
+      {@const label = text.format(diagnosisMessage(`diagnosis.status.${finding.status}`))}
+      <h3><Chip glyph={GLYPHS[finding.status]} {label} />{title}</h3>
+    {/if}
     {#if sinceMs !== undefined}
       <span class="faint">{text.t('findings.since', { time: formatDateTime(sinceMs) })}</span>
     {/if}
-    {#if finding.openTransaction && labWindow.source.isLive}
+    {#if 'code' in finding && onAbort && finding.openTransaction && labWindow.source.isLive}
       <Button size="small" onclick={onAbort}>{text.t('findings.abort')}</Button>
     {/if}
   </div>
-  <p><TermText text="{text.format(finding.observation)} {text.format(finding.advice)}" /></p>
+  <p><TermText text={sentences.map((sentence) => text.format(sentence)).join(' ')} /></p>
   <div class="row">
     {#each finding.evidence as link, i (i)}
       <button type="button" class="link" onclick={() => void open(link)}>
         {text.format(link.label)}: {partitionName(link)}{link.offset === null ? '' : ` @${link.offset}`}
       </button>
     {/each}
-    {#if transactionalId !== undefined}
+    <!-- Transactions does not list an expired ID. -->
+    {#if transactionalId !== undefined && finding.cause !== 'expired'}
       <button type="button" class="link" onclick={() => void labWindow.openTransaction(transactionalId)}>
         {text.t('findings.openTransaction', { transactionalId })}
       </button>
     {/if}
   </div>
-  {#if command !== null}
-    <CommandBlock {command} />
+  {#if 'command' in finding && finding.command !== null}
+    <CommandBlock command={finding.command} />
   {/if}
 </article>
 

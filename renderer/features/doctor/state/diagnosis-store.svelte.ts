@@ -3,6 +3,7 @@ import { comparePartitions, type TopicPartition } from '#core/base/topic-partiti
 import {
   compareSeverity,
   type DiagnosisView,
+  ERROR_TEXT_MAX,
   type FindingView,
 } from '#core/lab-api/views/diagnosis-views.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
@@ -13,10 +14,13 @@ const LOCAL_INTERVAL_MS = 2_000;
 const REMOTE_INTERVAL_MS = 15_000;
 /** Limits repeated diagnoses to about 1/20 of the elapsed time. */
 const IDLE_FACTOR = 20;
+const TYPING_PAUSE_MS = 300;
 
 /** The diagnosis of the selected source. Unlike a `LiveView`, it is polled, because findings also arise as time passes. */
 export class DiagnosisStore {
-  tab: 'state' | 'config' = $state('state');
+  tab: 'state' | 'error' | 'config' = $state('state');
+  /** The pasted error that each diagnosis explains. */
+  errorText = $state('');
   result: DiagnosisView | null = $state.raw(null);
   /** Unlike the job's own failure, this stays on screen during an automatic retry. */
   failure: LabFailure | null = $state.raw(null);
@@ -65,9 +69,10 @@ export class DiagnosisStore {
     this.isAutoRefresh = isAutoRefresh;
     if (!isAutoRefresh) this.failure = null;
     const version = this.#filesVersion;
+    const errorText = this.errorText.trim().slice(-ERROR_TEXT_MAX) || undefined;
     const startMs = performance.now();
     const result = await job.run((control) =>
-      session.call('doctor.diagnose', { ...source.ref, verifiesFiles }, control),
+      session.call('doctor.diagnose', { ...source.ref, verifiesFiles, errorText }, control),
     );
     if (this.#active !== job || job.wasCancelled) return;
     this.result = result;
@@ -81,6 +86,13 @@ export class DiagnosisStore {
       else this.#timer = setTimeout(update, intervalMs);
     };
     this.#timer = setTimeout(update, Math.max(intervalMs, (performance.now() - startMs) * IDLE_FACTOR));
+  }
+
+  /** Sets the error to explain, and diagnoses the source once the user has stopped typing. */
+  setErrorText(text: string): void {
+    this.errorText = text;
+    this.#stop();
+    this.#timer = setTimeout(() => void this.run(), TYPING_PAUSE_MS);
   }
 
   /** Discards the diagnosis and stops updating it. */

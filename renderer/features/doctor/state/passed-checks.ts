@@ -6,9 +6,9 @@ import {
 } from '#core/lab-api/views/diagnosis-views.ts';
 
 /** Returns the checks that ran and whose problem does not exist in the source. */
-export function listPassedChecks({ isLive, findings, skipped }: DiagnosisView): FindingCode[] {
+export function listPassedChecks({ isLive, findings, skipped, unobservable }: DiagnosisView): FindingCode[] {
   const found = findings.map(({ code }) => code);
-  const excluded = new Set([...found, ...skipped.flatMap(({ codes }) => codes)]);
+  const excluded = new Set([...found, ...[...skipped, ...unobservable].flatMap(({ codes }) => codes)]);
   // A partition is reported only under its most severe problem, but it also has the milder ones.
   const worst = isLive ? REPLICA_CODES.findIndex((code) => found.includes(code)) : 0;
   if (worst >= 0) for (const code of REPLICA_CODES.slice(worst)) excluded.add(code);

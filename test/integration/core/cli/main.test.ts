@@ -146,6 +146,21 @@ describe('inspect and doctor', () => {
     });
   });
 
+  it('doctor --error explains an error with or without a source', async () => {
+    const data = fixturePath('log-dirs/txn-basic/data');
+    const [narrowed, general, unknown] = await Promise.all([
+      runCli('doctor', data, '--error', 'ProducerFencedException in tx-timeout'),
+      runCli('doctor', '--json', '--error', '90'),
+      runCli('doctor', '--error', 'NullPointerException'),
+    ]);
+    expect(narrowed.out).toContain('Found: Transaction timeout [timeout]');
+    expect(JSON.parse(general.out).explanation).toMatchObject({
+      error: 'PRODUCER_FENCED',
+      causes: [{ status: 'unknown' }, { status: 'unknown' }],
+    });
+    expect(unknown.status).toBe(2);
+  });
+
   it('doctor --config gives no verdict for another client library', async () => {
     const { out } = await runCli('doctor', '--json', '--config', fixturePath('client-configs/python.txt'));
     expect(JSON.parse(out)).toMatchObject({

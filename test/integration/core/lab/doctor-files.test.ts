@@ -10,9 +10,9 @@ const FIXTURES = path.resolve('test/fixtures');
 
 async function start() {
   const { calls } = await SandboxLab.start();
-  return async (fixture: string) => {
+  return async (fixture: string, errorText?: string) => {
     const { id } = await calls['opened.open']({ path: path.join(FIXTURES, fixture) });
-    return calls['doctor.diagnose']({ source: id, verifiesFiles: true });
+    return calls['doctor.diagnose']({ source: id, verifiesFiles: true, errorText });
   };
 }
 
@@ -30,6 +30,23 @@ it.each(['txn-basic', 'txn-tv1'])('names the blocked LSO and both fenced produce
       'kafka-transactions.sh --bootstrap-server localhost:9092 describe-producers --topic orders --partition 2',
   });
   expect(formatDiagnosisText(diagnosis)).toContain('0 errors, 3 warnings');
+});
+
+it('narrows the causes of a pasted error to the producer that it names', async () => {
+  const diagnose = await start();
+  const explain = async (text: string, fixture = 'log-dirs/txn-tv1') =>
+    (await diagnose(fixture, `ProducerFencedException ${text}`)).explanation?.causes.map(
+      ({ status, cause }) => `${status} ${cause}`,
+    );
+  const unknown = ['unknown new-instance', 'unknown timeout'];
+  expect(await explain('')).toEqual(['confirmed new-instance', 'confirmed timeout']);
+  expect(await explain('in tx-zombie.')).toEqual(['confirmed new-instance', 'ruled-out timeout']);
+  expect(await explain('[transactionalId=tx-timeout]')).toEqual([
+    'confirmed timeout',
+    'ruled-out new-instance',
+  ]);
+  expect(await explain('[transactionalId=elsewhere]')).toEqual(unknown);
+  expect(await explain('', 'log-dirs/txn-basic/data/orders-2')).toEqual(unknown);
 });
 
 it('has no warnings for healthy directories', async () => {

@@ -8,6 +8,7 @@ import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import type { DiagnosisOptions } from '#core/lab/doctor/collect-evidence.ts';
 import { diagnose } from '#core/lab/doctor/diagnose.ts';
 import { planAbort } from '#core/lab/doctor/plan-abort.ts';
+import { readExpiry } from '#core/lab/doctor/read-expiry.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { withAdmin } from '#core/lab/lab-clients.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
@@ -41,6 +42,11 @@ function createDriver(lab: Lab) {
       return (await run(options)).findings.map(({ severity, code, cause = '' }) =>
         `${severity} ${code} ${cause}`.trim(),
       );
+    },
+    /** Returns the status and ID of each cause of a pasted error. */
+    async explain(errorText: string, options?: Partial<DiagnosisOptions>) {
+      const { explanation } = await run({ ...options, errorText });
+      return (explanation?.causes ?? []).map(({ status, cause }) => `${status} ${cause}`);
     },
     /** Starts a new instance of `pay-tx` and leaves a transaction open. Its record has an old event time. */
     async begin(config = {}) {
@@ -247,7 +253,7 @@ simulate(
     await (await begin()).abortTransaction();
     await begin();
     lab.cluster.control?.skipToTimeout('pay-tx');
-    expect(await list({ epochHistory: lab.epochHistory })).toEqual(['warning producer-fenced timeout']);
+    expect(await list({ history: lab })).toEqual(['warning producer-fenced timeout']);
   },
 );
 
@@ -313,3 +319,105 @@ simulate(
     await expect(run({ source: stalled, signal: abort.signal })).rejects.toThrow(TaskCancelledError);
   },
 );
+
+describe.each([1, 2] as const)('errors under transaction version %i', (version) => {
+  const FENCED = 'ProducerFencedException';
+
+  simulate(
+    'names both clients when an idle producer is fenced, and infers less from the records alone',
+    async ({ lab, begin, createProducer, explain, list, run }) => {
+      const staging = await begin({ 'client.id': 'staging' });
+      await staging.commitTransaction();
+      const production = createProducer({ 'client.id': 'production', 'transactional.id': 'pay-tx' });
+      await production.initTransactions();
+      expect(await list({ history: lab })).toEqual([]);
+      expect(await explain(FENCED)).toEqual(['possible new-instance', 'ruled-out timeout']);
+
+      await lab.createTopic('journal', 1);
+      production.beginTransaction();
+      await production.send({ ...RECORD, topic: 'journal' });
+      await production.commitTransaction();
+      expect(await list()).toEqual(['info producer-fenced new-instance']);
+
+      staging.beginTransaction();
+      await expect(staging.send(RECORD)).rejects.toThrow();
+      const { findings, unobservable } = await run({ history: lab });
+      expect(findings).toMatchObject([{ severity: 'warning', code: 'producer-fenced' }]);
+      expect(findings[0]?.observation.text).toMatch(
+        new RegExp(`^production took over pay-tx at epoch ${version}\\. .* of staging .*was rejected`),
+      );
+      expect(unobservable.flatMap(({ codes }) => codes)).toEqual([]);
+      expect((await run()).unobservable[0]?.codes).toContain('producer-error');
+      expect(await explain(FENCED, { history: lab })).toEqual([
+        'confirmed new-instance',
+        'ruled-out timeout',
+      ]);
+    },
+    version,
+  );
+
+  simulate(
+    'attributes an error to the timeout although the application has restarted',
+    async ({ lab, begin, explain, list, wait }) => {
+      const slow = await begin({ 'transaction.timeout.ms': '1000' });
+      await wait(12_000);
+      await (await begin()).commitTransaction();
+      await expect(slow.commitTransaction()).rejects.toThrow();
+      expect(await list({ history: lab })).toEqual(['warning producer-fenced timeout']);
+      expect(await explain(FENCED, { history: lab })).toEqual([
+        'confirmed timeout',
+        'ruled-out new-instance',
+      ]);
+      expect(await explain(FENCED)).toEqual(['confirmed timeout', 'ruled-out new-instance']);
+    },
+    version,
+  );
+
+  simulate(
+    'explains an expired ID, also after the application has created a new producer',
+    async ({ lab, begin, explain, list, wait }) => {
+      const idle = await begin();
+      await idle.commitTransaction();
+      await wait(3_000);
+      expect(await explain('49')).toEqual(['ruled-out expired', 'ruled-out new-producer-id']);
+      await lab.cluster.admin.releaseTransactionalId('pay-tx');
+      expect(await list()).toEqual(['info transactional-id-expired expired']);
+      expect(await list({ history: lab })).toEqual([]);
+      expect(await explain('49')).toEqual(['confirmed expired', 'ruled-out new-producer-id']);
+      const settings = { bootstrap: lab.cluster.bootstrap };
+      expect((await readExpiry(lab.platform, settings, 'pay-tx'))?.observation.text).toContain('after 3 s');
+      expect(await readExpiry(lab.platform, settings, 'other')).toBeUndefined();
+
+      idle.beginTransaction();
+      await expect(idle.send(RECORD)).rejects.toThrow();
+      await (await begin()).commitTransaction();
+      expect(await list({ history: lab })).toEqual(['warning transactional-id-expired expired']);
+      expect(await explain('InvalidPidMappingException')).toEqual([
+        'confirmed expired',
+        'possible new-producer-id',
+      ]);
+    },
+    version,
+  );
+});
+
+simulate(
+  'explains any other error that a producer does not retry',
+  async ({ lab, begin, createProducer, run }) => {
+    await expect(begin({ 'transaction.timeout.ms': '9000000' })).rejects.toThrow();
+    const large = createProducer({ 'max.request.size': '3000000' });
+    await expect(large.send({ ...RECORD, value: 'x'.repeat(2_000_000) })).rejects.toThrow();
+    expect((await run({ history: lab })).findings).toMatchObject([
+      { code: 'producer-error', error: 'INVALID_TRANSACTION_TIMEOUT', transactionalId: 'pay-tx' },
+      { code: 'producer-error', error: 'MESSAGE_TOO_LARGE', topic: 'payments' },
+    ]);
+    await lab.cluster.admin.deleteTopics(['payments']);
+    expect((await run({ history: lab })).findings).toHaveLength(1);
+  },
+);
+
+simulate('checks the causes of a client’s timeout against the cluster', async ({ explain }) => {
+  const timeout = (topic: string) => explain(`TimeoutException: Topic ${topic} not present in metadata`);
+  expect((await timeout('paymnets')).slice(0, 2)).toEqual(['confirmed missing-topic', 'unknown unreachable']);
+  expect(await timeout('payments')).toContain('ruled-out missing-topic');
+});

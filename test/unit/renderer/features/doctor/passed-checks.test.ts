@@ -15,8 +15,10 @@ it.each([
       isLive,
       findings: [{ code }],
       skipped: [],
+      unobservable: [{ codes: ['producer-error'] }],
     } as unknown as DiagnosisView);
     expect(REPLICA_CODES.filter((each) => passed.includes(each))).toEqual(expected);
+    expect(passed).not.toContain('producer-error');
     expect(passed).not.toContain(code);
   },
 );

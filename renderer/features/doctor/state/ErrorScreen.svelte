@@ -1,0 +1,96 @@
+<script lang="ts">
+  /** An editor for a pasted exception, and its possible causes as checked against the selected source. */
+  import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
+  import { ERRORS, kafkaMessage } from '#core/protocol/errors.ts';
+  import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
+  import { formatFailure } from '../../../i18n/format-errors.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Panel from '../../../ui/Panel.svelte';
+  import ScreenHeader from '../../../ui/ScreenHeader.svelte';
+  import { useDiagnosis } from './diagnosis-store.svelte.ts';
+  import FindingCard from './FindingCard.svelte';
+
+  const EXAMPLE = 'org.apache.kafka.common.errors.ProducerFencedException';
+  const diagnosis = useDiagnosis();
+  const text = useText();
+  const { result, failure, job } = $derived(diagnosis);
+  const explanation = $derived(result?.explanation);
+
+  diagnosis.watch();
+</script>
+
+<ScreenHeader title={text.t('findings.error.title')} subtitle={text.t('findings.error.subtitle')} />
+<textarea
+  class="mono"
+  rows="5"
+  spellcheck="false"
+  autocomplete="off"
+  aria-label={text.t('findings.error.input')}
+  placeholder={text.t('findings.error.input')}
+  value={diagnosis.errorText}
+  oninput={(event) => diagnosis.setErrorText(event.currentTarget.value)}
+></textarea>
+{#if !diagnosis.isAutoRefresh}
+  <JobProgressBar {job} label={text.t('findings.title')} />
+{/if}
+{#if diagnosis.errorText.trim() === ''}
+  <EmptyState
+    title={text.t('findings.error.empty')}
+    text={text.t('findings.error.empty.body')}
+    action={{ label: text.t('findings.error.example'), onSelect: () => diagnosis.setErrorText(EXAMPLE) }}
+  />
+{:else if failure}
+  <ErrorBlock isBar {...formatFailure(failure, text)} />
+{:else if job.wasCancelled}
+  <EmptyState title={text.t('findings.cancelled')} />
+{:else if explanation === null}
+  <EmptyState
+    title={text.t('findings.error.unknown')}
+    text={text.format(diagnosisMessage('diagnosis.unknownError'))}
+  />
+{:else if explanation}
+  {@const { error, transactionalIds, causes } = explanation}
+  {@const { code, exception } = ERRORS[error]}
+  <Panel title={error} subtitle={text.t('findings.error.code', { code, exception })} isFilled>
+    <div class="summary">
+      <p>{text.format(kafkaMessage(error, 'description'))} {text.format(kafkaMessage(error, 'hint'))}</p>
+      <p class="faint">
+        {#if causes.length === 0}
+          {text.format(diagnosisMessage('diagnosis.noCauses'))}
+        {:else if transactionalIds.length > 0}
+          {text.t('findings.error.scope', { ids: transactionalIds.join(', ') })}
+        {:else}
+          {text.t('findings.error.scope.all')}
+        {/if}
+      </p>
+    </div>
+    {#each causes as cause, i (i)}
+      <FindingCard finding={cause} />
+    {/each}
+  </Panel>
+{/if}
+
+<style>
+  textarea {
+    flex: none;
+    padding: 10px 12px;
+    border: 1px solid var(--line-control);
+    border-radius: var(--r-2);
+    background: var(--bg-well);
+    font-size: var(--fs-base);
+    resize: none;
+  }
+  textarea::placeholder {
+    color: var(--text-3);
+  }
+  .summary {
+    display: grid;
+    gap: 6px;
+    padding: 12px;
+    border-bottom: 1px solid var(--line);
+    overflow-wrap: anywhere;
+    user-select: text;
+  }
+</style>
