@@ -27,6 +27,7 @@
   import { setText } from './i18n/use-text.svelte.ts';
   import { recoverLostClick } from './ui/lost-click.ts';
   import Toast from './ui/overlays/Toast.svelte';
+  import PanelBoundary from './ui/PanelBoundary.svelte';
 
   const { diagnostics }: { readonly diagnostics: DiagnosticsStore } = $props();
   const labWindow = new LabWindow(untrack(() => diagnostics));
@@ -116,7 +117,7 @@
       {:else if screen}
         <!-- A lesson stays mounted when its temporary cluster becomes the source. -->
         {#key labWindow.area === 'scenarios' || source.id}
-          <screen.component {...screen.props} />
+          <PanelBoundary subject={screen.component}><screen.component {...screen.props} /></PanelBoundary>
         {/key}
       {/if}
     </div>
@@ -142,7 +143,7 @@
       tabindex="-1"
       style:width="{inspectorWidth}px"
     >
-      <Inspector {features} />
+      <PanelBoundary subject={selection.current ?? labWindow.area}><Inspector {features} /></PanelBoundary>
       <ResizeHandle
         label={text.t('panel.resizeInspector')}
         side="left"
@@ -158,7 +159,7 @@
       {#if labWindow.lacksTimeline}
         <p><b>{text.t('timeline.name')}</b> {text.t('source.lacksTimeline', { kind: source.kind })}</p>
       {:else}
-        <TimelineDock />
+        <PanelBoundary subject={source.id}><TimelineDock /></PanelBoundary>
       {/if}
     {/if}
   </div>

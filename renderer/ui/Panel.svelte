@@ -2,6 +2,7 @@
   /** A titled section with a toolbar and a scrollable body. */
   import type { Snippet } from 'svelte';
   import { useText } from '../i18n/use-text.svelte.ts';
+  import PanelBoundary from './PanelBoundary.svelte';
 
   interface Props {
     readonly title: string;
@@ -82,7 +83,7 @@
     {#if isLoading}
       <div class="loading" role="status" aria-label={text.t('ui.loading')}><i></i><i></i><i></i><i></i></div>
     {:else}
-      {@render children()}
+      <PanelBoundary>{@render children()}</PanelBoundary>
     {/if}
   </div>
 </section>

@@ -8,6 +8,8 @@ export const uiEn = {
 
   'stepper.step': 'Step {step} of {count}',
   'ui.close': 'Close',
+  'ui.panelFailed': 'This panel could not be displayed.',
+  'ui.retry': 'Retry',
   'ui.copy': 'Copy',
   'ui.copied': 'Copied',
   'ui.notKnown': 'unknown',

@@ -10,6 +10,8 @@ export const uiKo: Record<keyof typeof uiEn, string> = {
 
   'stepper.step': '{count}단계 중 {step}단계',
   'ui.close': '닫기',
+  'ui.panelFailed': '이 패널을 표시하지 못했습니다.',
+  'ui.retry': '다시 시도',
   'ui.copy': '복사',
   'ui.copied': '복사됨',
   'ui.notKnown': '알 수 없음',

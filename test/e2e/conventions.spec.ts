@@ -117,18 +117,34 @@ test('reports errors in the page and recovers from a failure to render', { tag: 
   expect(await saveDiagnostics(page)).toContain('Error: cannot parse …\n');
   await alert.getByRole('button', { name: 'Close' }).click();
 
-  // The fault starts with the click, because an earlier update of the page would otherwise trigger it.
-  await page.evaluate(() => {
-    const { cloneNode } = Node.prototype;
-    const failNextRender = () => {
-      Node.prototype.cloneNode = () => {
-        Node.prototype.cloneNode = cloneNode;
-        throw new Error('cannot render');
+  // The fault starts with the input, because an earlier update of the page would otherwise trigger it.
+  const failRenderAfter = (input: 'click' | 'keydown') =>
+    page.evaluate((type) => {
+      const { cloneNode } = Node.prototype;
+      const failNextRender = () => {
+        Node.prototype.cloneNode = () => {
+          Node.prototype.cloneNode = cloneNode;
+          throw new Error('cannot render');
+        };
       };
-    };
-    document.addEventListener('click', failNextRender, { capture: true, once: true });
-  });
-  await ui.area('Settings').click();
+      document.addEventListener(type, failNextRender, { capture: true, once: true });
+    }, input);
+
+  // An error in a screen leaves the rest of the window usable.
+  const panelError = page.getByRole('alert').filter({ hasText: 'This panel could not be displayed' });
+  for (const recovery of [panelError.getByRole('button', { name: 'Retry' }), ui.area('Logs')]) {
+    await ui.area('Snapshots').click();
+    await expect(ui.button('Export snapshot')).toBeVisible();
+    await failRenderAfter('click');
+    await ui.area('Settings').click();
+    await expect(panelError).toBeVisible();
+    await recovery.click();
+    await expect(panelError).toHaveCount(0);
+  }
+
+  // The list of shortcuts is outside every panel.
+  await failRenderAfter('keydown');
+  await page.keyboard.press('?');
   await expect(alert).toBeVisible();
   await expect(ui.area('Settings')).toHaveCount(0);
   expect(await saveDiagnostics(page)).toMatch(/^Fencepost .+Error: cannot render\n {2}at /s);
