@@ -14,6 +14,7 @@ import {
   recordTimestamp,
   SIZE_UP_TO_MAGIC,
 } from '#core/protocol/records/batch-reader.ts';
+import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
 import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_LOG_OVERHEAD, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
@@ -100,7 +101,7 @@ export async function* decodeSegment(
       if (scanner.ioError !== undefined) throw scanner.ioError;
       if (scanner.corruption !== null)
         throw new DecodeError(describeFailure(file, size, scanner.corruption), 0);
-      if (step === 'batch') yield await decodeBatch(scanner, segment, task);
+      if (step === 'batch') yield validateControlRecords(await decodeBatch(scanner, segment, task));
       position = scanner.position;
       await task?.yieldIfDue();
     }
@@ -112,6 +113,18 @@ export async function* decodeSegment(
   } finally {
     file.close();
   }
+}
+
+/**
+ * Returns the batch.
+ * @throws {DecodeError} If it has a malformed control record.
+ */
+function validateControlRecords(batch: LazyBatch): LazyBatch {
+  for (const { key, value } of batch.control ? batch.records() : []) {
+    const { name } = readControlKey(key);
+    if (name === 'COMMIT' || name === 'ABORT') readMarkerValue(value);
+  }
+  return batch;
 }
 
 /**

@@ -65,6 +65,18 @@ describe('export of records as CSV or JSON', () => {
     },
   );
 
+  it('stops at a control record with an invalid key', async () => {
+    mkdirSync(harness.path('control-0'));
+    const records = [{ timestamp: 1, key: Buffer.from([0xff, 0, 0, 1]), value: Buffer.alloc(6) }];
+    appendFileSync(
+      harness.path('control-0/00000000000000000000.log'),
+      buildBatch({ records, isControl: true }),
+    );
+    const reasons: string[] = [];
+    await exportCsvLines(harness.disk, ({ reason }) => reasons.push(reason.text), 'control-0');
+    expect(reasons).toEqual([expect.stringContaining('invalid control record key version')]);
+  });
+
   it('labels markers by type and encodes binary data as base64', async () => {
     const folder = harness.path('marked-0');
     mkdirSync(folder);
