@@ -4,6 +4,8 @@ export interface DiskStat {
   readonly size: number;
   /** In ms since the Unix epoch. */
   readonly modifiedMs: number;
+  /** The device and inode number, which hard links share. It is rounded on Windows, so other files may share it too. */
+  readonly fileId?: string;
   readonly isDirectory: boolean;
   /** True only for a regular file, not a directory, pipe, socket or device. */
   readonly isFile: boolean;

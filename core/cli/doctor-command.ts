@@ -13,7 +13,7 @@ import { LogSourceRegistry } from '#core/lab/opened/log-source-registry.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { type DiagnosisView, ERROR_TEXT_MAX } from '#core/lab-api/views/diagnosis-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { ARCHIVE_FILES } from '#core/snapshot/archive/manifest.ts';
+import { ARCHIVE_FILES } from '#core/snapshot/archive/entries.ts';
 import {
   CommandError,
   EXIT_INTERRUPTED,

@@ -21,7 +21,12 @@ import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { type WrittenArchive, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
-import { assertSafeOutputPath, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import {
+  assertNotSource,
+  assertSafeOutputPath,
+  isWithin,
+  UnsafeOutputPathError,
+} from '#core/snapshot/save/output-path.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
 import {
@@ -108,6 +113,7 @@ function checkDirectory(data: string, { partition }: ExportArguments, out: strin
   rejectSnapshotFile(disk, data);
   if (stat.isFile && partition === undefined)
     throw new NotALogError(verbatim(`--data ${data} is a file; specify the log directory that contains it`));
+  assertNotSource(disk, out, directory);
   const sourceDirectories = stat.isDirectory
     ? [directory, ...findPartitions(disk, directory).map((files) => files.directory)]
     : [];

@@ -43,6 +43,9 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   framesForgotten: ({ count }) => `the bytes of ${pluralize(count, 'request')} are no longer retained`,
   unfilteredRequests: ({ count, topic }) =>
     `${pluralize(count, 'request')} in the packet capture can contain records of unselected topics, such as ${topic}`,
+  mixedRequestsOmitted: ({ count }) =>
+    `${pluralize(count, 'request is', 'requests are')} omitted from the packet capture for also covering unselected topics`,
+  itemsSkipped: ({ file, count }) => `${file}: ${pluralize(count, 'item')} skipped as invalid or unsupported`,
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
   checksumsAgree: ({ files }) => `${pluralize(files, 'file checksum')} verified`,
@@ -50,9 +53,5 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
 
 /** Formats a log snapshot check for the terminal. The UI has its own localised messages. */
 export function formatSnapshotCheck({ check, params }: SnapshotCheck): string {
-  // A snapshot written by a newer version may contain unknown checks.
-  return (
-    (MESSAGES as { readonly [name: string]: ((params: Params) => string) | undefined })[check]?.(params) ??
-    check
-  );
+  return MESSAGES[check](params);
 }

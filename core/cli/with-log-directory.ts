@@ -3,7 +3,7 @@ import type { Task } from '#core/base/task.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
-import { ARCHIVE_FILES } from '#core/snapshot/archive/manifest.ts';
+import { ARCHIVE_FILES } from '#core/snapshot/archive/entries.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { CommandError, resolvePath } from './command.ts';
 

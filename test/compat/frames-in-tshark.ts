@@ -8,7 +8,7 @@
  */
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Task } from '#core/base/task.ts';
@@ -112,8 +112,8 @@ async function run(): Promise<number> {
   let count = 0;
   const undecoded = new Map<string, number>();
   const unknown = new Set<string>();
-  for (const line of readTimeline(readFileSync(join(out, 'timeline.ndjson'), 'utf8'))) {
-    if (line.type !== 'frame.exchanged' || line.packets == null) continue;
+  for await (const line of readTimeline(disk, out, new Task({ clock }))) {
+    if (line?.type !== 'frame.exchanged' || line.packets == null) continue;
     count++;
     const { api, apiKey, version, correlationId } = line.data;
     for (const side of ['request', 'response'] as const) {

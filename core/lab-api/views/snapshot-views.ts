@@ -78,8 +78,12 @@ export type SnapshotCheckName =
   | 'leftOut'
   /** `count`, `frames`: the bytes of these frames are no longer retained. */
   | 'framesForgotten'
-  /** `count`, `topic`: Produce or Fetch requests in the capture also cover topics that are not selected, such as this one. */
+  /** `count`, `topic`: Produce or Fetch requests in the capture also cover topics that are not selected, such as this one. Only in older snapshots. */
   | 'unfilteredRequests'
+  /** `count`: Produce or Fetch requests are omitted from the capture, because they also cover topics that are not selected. */
+  | 'mixedRequestsOmitted'
+  /** `file`, `count`: events, checks or results in this entry of an opened snapshot are invalid, unknown or beyond a limit. */
+  | 'itemsSkipped'
   /** The event journal no longer covers the start of the selected time range. */
   | 'timelineForgotten'
   /** There are no frames and no timeline: the source has only logs. */

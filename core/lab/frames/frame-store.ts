@@ -15,6 +15,8 @@ const FRAMES_MAX = 10_000;
 /** Limits of the exchanges that `pinNext` protects from eviction. */
 const PINNED_BYTES_MAX = 8 * 1024 * 1024;
 const PINNED_FRAMES_MAX = 2_000;
+/** The maximum number of faults per exchange. Only a crafted log snapshot has more. */
+const FAULTS_MAX = 100;
 const IDLE_BYTES_MAX = 1024 * 1024;
 /** Number of heartbeats and empty fetches that are retained. */
 export const IDLE_FRAMES_MAX = 1_000;
@@ -136,7 +138,8 @@ export class FrameStore {
     const stored = this.get(data.frame);
     if (stored === undefined) return;
     if (type === 'frame.exchanged') stored.completion = data;
-    else stored.faults = [...stored.faults, { action: data.action, phase: data.phase }];
+    else if (stored.faults.length < FAULTS_MAX)
+      stored.faults = [...stored.faults, { action: data.action, phase: data.phase }];
   }
 }
 

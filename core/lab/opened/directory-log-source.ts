@@ -117,6 +117,11 @@ export class DirectoryLogSource implements LogSource {
     return this.#listing.path;
   }
 
+  /** The path that the user opened: the `.fence` file of a log snapshot, otherwise `path`. */
+  get filePath(): string {
+    return this.#options.archive?.path ?? this.path;
+  }
+
   view(): LogSourceView {
     const { path, kind, partitions, files, isCleanlyStopped, clusterId, sizeBytes } = this.#listing;
     return {

@@ -11,8 +11,8 @@ import { RejectedWrites } from '../logs/rejected-writes.ts';
 /** The history as a log snapshot stores it. */
 interface StoredHistory {
   readonly lines: readonly TimelineLine[];
-  /** The request and response frames of the packet capture, by the number of each frame's last packet. */
-  readonly captured: ReadonlyMap<number, Buffer>;
+  /** The request and response frames of the packet capture, by the number of each frame's last packet. Consumed by the replay. */
+  readonly captured: Map<number, Buffer>;
   readonly isComplete: boolean;
 }
 
@@ -29,21 +29,27 @@ export async function restoreHistory(
     if (line.type !== 'frame.exchanged') continue;
     processes.set(line.data.clientId, line.process);
     const exchange = tryDecodeExchange(line, captured);
-    if (exchange !== undefined) frames.add(exchange, { findName: (id) => topics.get(id) });
+    // An unknown topic keeps its ID, so that a topic filter excludes its records.
+    if (exchange !== undefined) frames.add(exchange, { findName: (id) => topics.get(id) ?? id });
     await task.yieldIfDue();
   }
-  for (const line of lines) frames.record(line);
+  const listeners = [(event: AnyEvent) => frames.record(event)];
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
   const subscribe = (listener: (event: AnyEvent) => void) => {
-    for (const line of lines) listener(line);
+    listeners.push(listener);
     return () => undefined;
   };
   const epochHistory = new EpochHistory({ subscribe }, findProcessId);
+  const rejectedWrites = new RejectedWrites({ subscribe }, findProcessId, epochHistory);
+  for (const line of lines) {
+    for (const listener of listeners) listener(line);
+    await task.yieldIfDue();
+  }
   return {
     journal: { since: (seq) => lines.filter((line) => line.seq > seq), hasAllSince: () => isComplete },
     frames,
     epochHistory,
-    rejectedWrites: new RejectedWrites({ subscribe }, findProcessId, epochHistory),
+    rejectedWrites,
     findProcessId,
   };
 }
@@ -55,6 +61,8 @@ function tryDecodeExchange(
   const api = findApiByKey(data.apiKey);
   const requestFrame = captured.get(packets?.request ?? 0);
   const response = captured.get(packets?.response ?? 0) ?? null;
+  // Otherwise every event could refer to the same large frame.
+  for (const packet of [packets?.request, packets?.response]) captured.delete(packet ?? 0);
   if (api === undefined || requestFrame === undefined) return undefined;
   try {
     return {

@@ -17,7 +17,7 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
-import { isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import { requireCapability } from '../cluster/cluster.ts';
@@ -77,7 +77,13 @@ export class SnapshotService {
   }
 
   /** Returns the contents and size of an export without writing it. */
-  async plan(selection: SnapshotSelection, sourceId?: string): Promise<SnapshotPlanView> {
+  plan(selection: SnapshotSelection, sourceId?: string): Promise<SnapshotPlanView> {
+    return this.#createPlan(selection, sourceId).catch((error: unknown) => {
+      throw toSnapshotError(error, (reason) => reason);
+    });
+  }
+
+  async #createPlan(selection: SnapshotSelection, sourceId: string | undefined): Promise<SnapshotPlanView> {
     const source = await this.#getSource(sourceId);
     const selected = await resolveSelection(selection, source);
     const logs = await source.estimate(selected.partitionFilter);
@@ -172,7 +178,7 @@ export class SnapshotService {
         const contents = await openArchive({ disk, codecs: this.#host.codecs, path, task }, folder);
         const archiveId = this.#lab.opened.reserveId();
         const sizeBytes = disk.stat(path)?.size ?? 0;
-        const opened = new OpenedArchive(disk, folder, { archiveId, name, sizeBytes }, contents);
+        const opened = new OpenedArchive(disk, folder, { archiveId, name, sizeBytes, path }, contents);
         await this.#lab.opened.addArchive(opened);
         return opened.view;
       } catch (error) {
@@ -249,9 +255,11 @@ export class SnapshotService {
 
   #assertOutsideSources(path: string): void {
     const { opened, platform } = this.#lab;
-    for (const { path: directory } of opened.list())
+    for (const { id, path: directory } of opened.list()) {
+      assertNotSource(platform.disk, path, opened.get(id).filePath);
       if (platform.disk.exists(directory) && isWithin(platform.disk, path, directory))
         throw new UnsafeOutputPathError(labMessage('lab.outputInSource', { directory }));
+    }
   }
 }
 

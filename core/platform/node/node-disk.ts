@@ -148,6 +148,7 @@ export class NodeDisk implements Disk {
     return {
       size: stat.size,
       modifiedMs: stat.mtimeMs,
+      fileId: `${stat.dev}:${stat.ino}`,
       isDirectory: stat.isDirectory(),
       isFile: stat.isFile(),
     };

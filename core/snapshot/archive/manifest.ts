@@ -2,41 +2,38 @@
 import {
   array,
   boolean,
+  check,
+  finite,
+  type GenericSchema,
+  getDotPath,
   type InferOutput,
   literal,
+  maxEntries,
+  maxLength,
   maxValue,
   minValue,
   nullable,
   number,
   object,
   optional,
-  parse,
   picklist,
   pipe,
   record,
   regex,
   safeInteger,
+  safeParse,
   string,
-  union,
+  transform,
   unknown,
-  ValiError,
 } from 'valibot';
+import { partitionName } from '#core/base/topic-partition.ts';
 import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
 import type { LogSnapshot } from '../source/log-snapshot.ts';
-
-/** Entry names in a snapshot archive. */
-export const ARCHIVE_FILES = {
-  manifest: 'pack.json',
-  logs: 'logs',
-  timeline: 'timeline.ndjson',
-  frames: 'frames.pcap',
-  scenario: 'scenario.json',
-  scenarioResults: 'verdicts.ndjson',
-  readme: 'README.md',
-  checksums: 'SHA256SUMS',
-} as const;
+import { ARCHIVE_FILES } from './entries.ts';
+import { parseStoredChecks } from './stored-checks.ts';
+import { tryParseJson } from './text-entry.ts';
 
 const FORMAT = 'fencepost-evidence';
 const VERSION = 1;
@@ -51,101 +48,117 @@ export interface SnapshotManifest
 type CapturedField = 'partitions' | 'checks' | 'decided';
 
 const DATE_MS_MAX = 8_640_000_000_000_000;
+const NAME_LENGTH_MAX = 32_767;
+const LIST_ITEMS_MAX = 100_000;
+const COUNTS_MAX = 1_000;
+/** A validation message quotes the invalid value. */
+const DETAIL_LENGTH_MAX = 200;
 
 /** Epoch ms within the range of `Date`. */
 const timeSchema = pipe(number(), minValue(-DATE_MS_MAX), maxValue(DATE_MS_MAX));
 const offsetSchema = pipe(number(), safeInteger(), minValue(-1));
+const countSchema = pipe(number(), safeInteger(), minValue(0));
+const nameSchema = pipe(string(), maxLength(NAME_LENGTH_MAX));
+const namesSchema = pipe(array(nameSchema), maxLength(LIST_ITEMS_MAX));
+/** Counts by event type or API. */
+const countsSchema = pipe(record(nameSchema, countSchema), maxEntries(COUNTS_MAX));
+
+function uniqueArray<T>(item: GenericSchema<unknown, T>, toKey: (item: T) => string) {
+  return pipe(
+    array(item),
+    check((items) => new Set(items.map(toKey)).size === items.length, 'an item is listed twice'),
+  );
+}
 
 const partitionSchema = object({
   topic: pipe(string(), regex(/^[a-zA-Z0-9._-]{1,249}$/, 'a topic has a name that Kafka does not allow')),
-  partition: pipe(number(), safeInteger(), minValue(0)),
+  partition: countSchema,
   isInternal: boolean(),
   logStartOffset: offsetSchema,
   lastStableOffset: offsetSchema,
   highWatermark: offsetSchema,
   logEndOffset: offsetSchema,
-  sizeBytes: pipe(number(), safeInteger(), minValue(0)),
+  sizeBytes: countSchema,
 });
 
 const manifestSchema = object({
   format: literal(FORMAT),
   version: literal(VERSION),
-  writtenBy: string(),
+  writtenBy: nameSchema,
   createdAtMs: timeSchema,
   /** The kind of source; see `LogSnapshot.point`. */
   point: picklist(['turn', 'closed', 'crashed', 'fetched']),
-  clusterId: string(),
+  clusterId: nameSchema,
   selection: object({
-    topics: array(string()),
-    transactionalIds: array(string()),
-    fromMs: nullable(number()),
-    toMs: nullable(number()),
+    topics: namesSchema,
+    transactionalIds: namesSchema,
+    fromMs: nullable(pipe(number(), finite())),
+    toMs: nullable(pipe(number(), finite())),
     parts: optional(array(picklist(SNAPSHOT_ARCHIVE_PARTS))),
   }),
-  partitions: array(partitionSchema),
-  checks: array(
-    object({
-      check: string(),
-      outcome: picklist(['good', 'note', 'bad']),
-      params: record(string(), union([string(), number()])),
-    }),
+  partitions: uniqueArray(partitionSchema, partitionName),
+  checks: pipe(
+    array(unknown()),
+    transform((stored) => parseStoredChecks(ARCHIVE_FILES.manifest, stored)),
   ),
   // The prepared transactions. Absent in older snapshots.
   decided: optional(
     array(
       object({
-        transactionalId: string(),
-        producerId: number(),
-        epoch: number(),
+        transactionalId: nameSchema,
+        producerId: pipe(number(), finite()),
+        epoch: offsetSchema,
         outcome: picklist(['committed', 'aborted']),
-        partitions: array(string()),
+        partitions: namesSchema,
       }),
     ),
     [],
   ),
   timeline: object({
-    events: number(),
+    events: countSchema,
     firstMs: nullable(timeSchema),
     lastMs: nullable(timeSchema),
-    byType: record(string(), number()),
+    byType: countsSchema,
   }),
   frames: object({
-    count: number(),
-    packets: number(),
+    count: countSchema,
+    packets: countSchema,
     /** The port to pass to tshark's `-d tcp.port==`. */
-    brokerPort: number(),
-    byApi: record(string(), number()),
+    brokerPort: countSchema,
+    byApi: countsSchema,
   }),
   /** Scenario ID, or null if the snapshot has no scenario. */
-  scenario: nullable(string()),
+  scenario: nullable(nameSchema),
 });
 
 /** Format name and version written to every manifest. */
 export const MANIFEST_HEADER = { format: FORMAT, version: VERSION } as const;
 
 /**
- * Parses and validates a manifest.
+ * Parses and validates a manifest. Unknown and invalid checks are skipped and reported.
  * @throws {InvalidSnapshotError} If it is malformed or has an unsupported version.
  */
-export function parseManifest(text: string): SnapshotManifest {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-    const version = parse(object({ format: literal(FORMAT), version: unknown() }), value);
-    if (version.version !== VERSION) {
-      throw new InvalidSnapshotError(
-        snapshotMessage('snapshot.version', { version: JSON.stringify(version.version), supported: VERSION }),
-      );
-    }
-    return parse(manifestSchema, value) as SnapshotManifest;
-  } catch (error) {
-    if (error instanceof SyntaxError)
-      throw new InvalidSnapshotError(
-        snapshotMessage('snapshot.invalidJson', { name: ARCHIVE_FILES.manifest }),
-      );
-    if (!(error instanceof ValiError)) throw error;
+export function parseManifest(bytes: Buffer): SnapshotManifest {
+  const value = tryParseJson(bytes);
+  if (value === undefined)
+    throw new InvalidSnapshotError(snapshotMessage('snapshot.invalidJson', { name: ARCHIVE_FILES.manifest }));
+  const { version } = validate(object({ format: literal(FORMAT), version: unknown() }), value);
+  if (version !== VERSION) {
+    const shown = JSON.stringify(version).slice(0, DETAIL_LENGTH_MAX);
     throw new InvalidSnapshotError(
-      snapshotMessage('snapshot.invalidManifest', { name: ARCHIVE_FILES.manifest, detail: error.message }),
+      snapshotMessage('snapshot.version', { version: shown, supported: VERSION }),
     );
   }
+  return validate(manifestSchema, value);
+}
+
+function validate<T>(schema: GenericSchema<unknown, T>, value: unknown): T {
+  const result = safeParse(schema, value, { abortEarly: true });
+  if (result.success) return result.output;
+  const [issue] = result.issues;
+  const path = getDotPath(issue);
+  const detail = `${issue.message}${path === null ? '' : ` (${path})`}`.slice(0, DETAIL_LENGTH_MAX);
+  throw new InvalidSnapshotError(
+    snapshotMessage('snapshot.invalidManifest', { name: ARCHIVE_FILES.manifest, detail }),
+  );
 }

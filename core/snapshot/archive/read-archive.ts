@@ -1,15 +1,21 @@
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Task } from '#core/base/task.ts';
-import type { Json } from '#core/events/events.ts';
-import type { SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
-import { countPackets } from '../capture/packet-capture.ts';
+import type { SnapshotCheck, SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
+import { readPackets } from '../capture/packet-capture.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import type { ArchiveFile } from '../save/write-file.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
-import { readPrefix, sumSizeBytes } from '../source/log-snapshot.ts';
+import { sumSizeBytes } from '../source/log-snapshot.ts';
+import { foldName } from '../zip/entry-name.ts';
+import { zipMessage } from '../zip/zip-messages.ts';
 import { type ZipEntry, ZipReader } from '../zip/zip-reader.ts';
-import { ARCHIVE_FILES, parseManifest, type SnapshotManifest } from './manifest.ts';
+import { ARCHIVE_FILES, ENTRY_BYTES_MAX } from './entries.ts';
+import { parseManifest, type SnapshotManifest } from './manifest.ts';
+import { checkSkipped } from './stored-checks.ts';
+import { readScenario } from './stored-scenario.ts';
+import { readLines } from './text-entry.ts';
+import { readTimeline } from './timeline.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from './verify-logs.ts';
 
 /** Bounds memory: zip.js keeps several KiB per entry while the headers are validated. */
@@ -21,10 +27,11 @@ const EXTRACTED_BYTES_ALLOWED = 1024 * 1024 * 1024;
  * than this.
  */
 const EXPANSION_RATIO_MAX = 200;
-const TEXT_ENTRY_BYTES_MAX = 64 * 1024 * 1024;
+/** Extraction requires this multiple of its size to be free, so that it does not fill the disk. */
+const FREE_SPACE_FACTOR = 1.1;
 /** Typical file system block size, in bytes. */
 const BLOCK_SIZE = 4096;
-const NEWLINE = 0x0a;
+const CHECKSUM_LIMITS = { name: ARCHIVE_FILES.checksums, linesMax: ENTRIES_MAX, lineBytesMax: 2048 };
 const CHECKSUM_LINE = /^([0-9a-f]{64}) [ *](.+)$/;
 
 interface ArchiveSource extends ArchiveFile {
@@ -33,12 +40,13 @@ interface ArchiveSource extends ArchiveFile {
 }
 
 /**
- * Reads back a newly written archive, verifies its structure and each entry's size and CRC-32, and returns the number of
+ * Reads back a newly written archive, verifies its structure, its limits and each entry's size and CRC-32, and returns the number of
  * files. The SHA-256 digests were just computed from the same bytes, so they are only verified on extraction.
  * @throws {InvalidSnapshotError} If the archive is invalid.
  */
 export async function verifyArchive(archive: ArchiveSource): Promise<number> {
   return withArchive({ extractedBytesMax: Number.MAX_SAFE_INTEGER, ...archive }, async (reader, sums) => {
+    await readManifest(reader);
     for (const entry of reader.entries) {
       for await (const chunk of reader.read(entry)) {
         archive.task.advance(chunk.length);
@@ -61,10 +69,11 @@ export interface VerifiedArchive extends VerifiedLogs {
  */
 export async function openArchive(archive: ArchiveSource, folder: string): Promise<VerifiedArchive> {
   const { disk, task } = archive;
-  const manifest = await extractArchive(archive, folder);
-  await verifyHistory(disk, folder, { manifest, task });
-  const logs = await verifyExtractedLogs(disk, folder, { manifest, task });
-  return { ...logs, manifest, scenario: readScenario(disk, folder) };
+  const stored = await extractArchive(archive, folder);
+  const historyChecks = await verifyHistory(disk, folder, { manifest: stored, task });
+  const { scenario, checks } = await readScenario(disk, folder, task);
+  const manifest = { ...stored, checks: [...stored.checks, ...historyChecks, ...checks] };
+  return { ...(await verifyExtractedLogs(disk, folder, { manifest, task })), manifest, scenario };
 }
 
 /**
@@ -76,8 +85,8 @@ export async function extractArchive(archive: ArchiveSource, folder: string): Pr
   const { disk } = archive;
   try {
     return await withArchive(archive, async (reader, sums) => {
-      assertFreeSpace(disk, folder, reader.entries);
-      const manifest = parseManifest(await readTextEntry(reader, ARCHIVE_FILES.manifest));
+      assertFreeSpace(disk, folder, reader.entries, await countDirectories(reader.entries, archive.task));
+      const manifest = await readManifest(reader);
       disk.makeDirectory(`${folder}/${ARCHIVE_FILES.logs}`);
       for (const entry of reader.entries) await extractEntry(archive, reader, { entry, sums, folder });
       return manifest;
@@ -89,16 +98,38 @@ export async function extractArchive(archive: ArchiveSource, folder: string): Pr
 }
 
 /**
+ * Counts the directories that extraction creates.
+ * @throws {InvalidSnapshotError} If there are too many. A single entry name can imply hundreds.
+ */
+async function countDirectories(entries: readonly ZipEntry[], task: Task): Promise<number> {
+  const directories = new Set<string>();
+  for (const { name } of entries) {
+    for (let slash = name.indexOf('/'); slash > 0; slash = name.indexOf('/', slash + 1))
+      directories.add(name.slice(0, slash));
+    if (directories.size > ENTRIES_MAX)
+      throw new InvalidSnapshotError(zipMessage('zip.tooManyEntries', { max: ENTRIES_MAX }));
+    await task.yieldIfDue();
+  }
+  return directories.size;
+}
+
+/**
  * Checks that the declared entry sizes, rounded up to whole blocks, fit on the disk. False sizes are detected during
  * extraction.
  */
-function assertFreeSpace(disk: Disk, folder: string, entries: readonly ZipEntry[]): void {
+function assertFreeSpace(
+  disk: Disk,
+  folder: string,
+  entries: readonly ZipEntry[],
+  directoryCount: number,
+): void {
   const parent = folder.slice(0, folder.lastIndexOf('/')) || '/';
   const freeBytes = disk.statVolume(disk.exists(folder) ? folder : parent).usableBytes;
-  const neededBytes = entries.reduce(
-    (sum, { sizeBytes }) => sum + Math.ceil(sizeBytes / BLOCK_SIZE) * BLOCK_SIZE,
-    0,
+  const blocks = entries.reduce(
+    (sum, { sizeBytes }) => sum + Math.ceil(sizeBytes / BLOCK_SIZE),
+    directoryCount,
   );
+  const neededBytes = Math.ceil(blocks * BLOCK_SIZE * FREE_SPACE_FACTOR);
   if (neededBytes > freeBytes)
     throw new InvalidSnapshotError(
       snapshotMessage('snapshot.noSpace', { needed: neededBytes, free: freeBytes }),
@@ -121,7 +152,8 @@ async function withArchive<T>(
       if (!names.has(needed))
         throw new InvalidSnapshotError(snapshotMessage('snapshot.notASnapshot', { name: needed }));
     }
-    const sums = parseChecksums(await readTextEntry(reader, ARCHIVE_FILES.checksums), names);
+    assertEntrySizes(reader.entries);
+    const sums = await readChecksums(reader, names, task);
     task.beginPhase('verify', sumSizeBytes(reader.entries));
     return await use(reader, sums);
   } catch (error) {
@@ -133,12 +165,27 @@ async function withArchive<T>(
   }
 }
 
+/** @throws {InvalidSnapshotError} If an entry that is parsed exceeds its limit. */
+function assertEntrySizes(entries: readonly ZipEntry[]): void {
+  // Compare folded names, because macOS and Windows would read `Timeline.ndjson` as the timeline.
+  const limits = new Map(Object.entries(ENTRY_BYTES_MAX).map(([name, max]) => [foldName(name), max]));
+  for (const { name, sizeBytes: size } of entries) {
+    const max = name.includes('/') ? undefined : limits.get(foldName(name));
+    if (max !== undefined && size > max)
+      throw new InvalidSnapshotError(snapshotMessage('snapshot.entryTooLarge', { name, size, max }));
+  }
+}
+
 /** Parses `SHA256SUMS`, which must list every other entry exactly once. */
-function parseChecksums(text: string, names: ReadonlySet<string>): ReadonlyMap<string, string> {
+async function readChecksums(
+  reader: ZipReader,
+  names: ReadonlySet<string>,
+  task: Task,
+): Promise<ReadonlyMap<string, string>> {
   const sums = new Map<string, string>();
-  for (const line of text.split('\n')) {
-    if (line === '') continue;
-    const [, sum, name] = CHECKSUM_LINE.exec(line) ?? [];
+  for await (const line of readLines(readEntry(reader, ARCHIVE_FILES.checksums), CHECKSUM_LIMITS, task)) {
+    if (line?.length === 0) continue;
+    const [, sum, name] = CHECKSUM_LINE.exec(line?.toString('utf8') ?? '') ?? [];
     if (sum === undefined || name === undefined)
       throw new InvalidSnapshotError(
         snapshotMessage('snapshot.invalidChecksums', { name: ARCHIVE_FILES.checksums }),
@@ -188,63 +235,40 @@ async function extractEntry(
   disk.setModified(path, entry.modifiedMs);
 }
 
-async function readTextEntry(reader: ZipReader, name: string): Promise<string> {
+function readEntry(reader: ZipReader, name: string): AsyncIterable<Buffer> {
   const entry = reader.entries.find((candidate) => candidate.name === name);
   if (entry === undefined) throw new InvalidSnapshotError(snapshotMessage('snapshot.entryMissing', { name }));
-  if (entry.sizeBytes > TEXT_ENTRY_BYTES_MAX)
-    throw new InvalidSnapshotError(
-      snapshotMessage('snapshot.entryTooLarge', { name, size: entry.sizeBytes }),
-    );
+  return reader.read(entry);
+}
+
+async function readManifest(reader: ZipReader): Promise<SnapshotManifest> {
   const chunks: Buffer[] = [];
-  for await (const chunk of reader.read(entry)) chunks.push(Buffer.from(chunk));
-  return Buffer.concat(chunks).toString('utf8');
+  for await (const chunk of readEntry(reader, ARCHIVE_FILES.manifest)) chunks.push(Buffer.from(chunk));
+  return parseManifest(Buffer.concat(chunks));
 }
 
 /**
- * Reads the scenario and its results from an extracted snapshot. Returns null if there is none or its files are not
- * valid JSON.
- */
-function readScenario(disk: Disk, folder: string): SnapshotScenario | null {
-  const path = `${folder}/${ARCHIVE_FILES.scenario}`;
-  if (!disk.exists(path)) return null;
-  try {
-    const { id, definition } = JSON.parse(disk.readFile(path).toString('utf8')) as {
-      readonly id: string;
-      readonly definition: Json;
-    };
-    const lines = disk.readFile(`${folder}/${ARCHIVE_FILES.scenarioResults}`).toString('utf8').split('\n');
-    const verdicts = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Json);
-    return { id: String(id), definition: definition ?? null, verdicts };
-  } catch {
-    return null;
-  }
-}
-
-/**
- * Verifies the number of timeline events and captured packets in the snapshot extracted to `folder`.
- * @throws {InvalidSnapshotError} If a count differs from the manifest.
+ * Verifies the number of timeline events and captured packets in the snapshot extracted to `folder`, and returns a check if
+ * events are skipped.
+ * @throws {InvalidSnapshotError} If a count exceeds its limit or differs from the manifest.
  * @throws {TaskCancelledError} If cancelled. I/O errors propagate.
  */
 export async function verifyHistory(
   disk: Disk,
   folder: string,
   { manifest, task }: { readonly manifest: SnapshotManifest; readonly task: Task },
-): Promise<void> {
-  for (const [key, file, declared, count] of [
-    ['snapshot.eventCount', ARCHIVE_FILES.timeline, manifest.timeline.events, countLines],
-    ['snapshot.packetCount', ARCHIVE_FILES.frames, manifest.frames.packets, countPackets],
+): Promise<readonly SnapshotCheck[]> {
+  let [lines, skipped, packets] = [0, 0, 0];
+  for await (const event of readTimeline(disk, folder, task)) {
+    lines++;
+    if (event === null) skipped++;
+  }
+  for await (const _ of readPackets(disk, `${folder}/${ARCHIVE_FILES.frames}`, task)) packets++;
+  for (const [key, file, declared, found] of [
+    ['snapshot.eventCount', ARCHIVE_FILES.timeline, manifest.timeline.events, lines],
+    ['snapshot.packetCount', ARCHIVE_FILES.frames, manifest.frames.packets, packets],
   ] as const) {
-    const path = `${folder}/${file}`;
-    const found = disk.exists(path) ? await count(disk, path, task) : 0;
     if (found !== declared) throw new InvalidSnapshotError(snapshotMessage(key, { declared, file, found }));
   }
-}
-
-async function countLines(disk: Disk, path: string, task: Task): Promise<number> {
-  let lines = 0;
-  for (const chunk of readPrefix(disk, path, disk.stat(path)?.size ?? 0)) {
-    for (let at = chunk.indexOf(NEWLINE); at >= 0; at = chunk.indexOf(NEWLINE, at + 1)) lines++;
-    await task.yieldIfDue();
-  }
-  return lines;
+  return checkSkipped(ARCHIVE_FILES.timeline, skipped);
 }

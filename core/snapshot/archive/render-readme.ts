@@ -158,7 +158,7 @@ tshark -r frames.pcap -d tcp.port==${brokerPort},kafka
 \`\`\`
 
 The Kafka requests and responses are recorded; the TCP/IP headers are synthetic. Each \`frame.exchanged\` line in \`timeline.ndjson\`
-has the packet numbers, API key and correlation ID. A request that covers several topics may contain data of topics that were not selected.
+has the packet numbers, API key and correlation ID.
 
 `;
 }

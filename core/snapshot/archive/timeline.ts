@@ -5,6 +5,8 @@
  */
 
 import * as v from 'valibot';
+import type { Disk } from '#core/base/disk.ts';
+import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import {
@@ -21,6 +23,11 @@ import type { SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import type { FramePackets } from '../capture/packet-capture.ts';
 import { isCoordinatorTopic } from '../source/log-snapshot.ts';
 import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-selection.ts';
+import { ARCHIVE_FILES, ENTRY_BYTES_MAX, readExtracted } from './entries.ts';
+import { readLines, tryParseJson } from './text-entry.ts';
+
+/** The lab retains 20,000 events. */
+const LIMITS = { name: ARCHIVE_FILES.timeline, linesMax: 100_000, lineBytesMax: 1024 * 1024 };
 
 /** The fields of a line other than `type` and `data`. */
 const ENVELOPE = struct({
@@ -102,17 +109,31 @@ export function toTimelineLine(value: unknown): TimelineLine | undefined {
   return { ...envelope.output, ...body.output } as TimelineLine;
 }
 
-/** Parses a timeline, skipping lines that are not valid events. */
-export function* readTimeline(text: string): Generator<TimelineLine, void> {
-  for (const line of text.split('\n')) {
-    if (line === '') continue;
-    let value: unknown;
-    try {
-      value = JSON.parse(line);
-    } catch {
-      continue;
-    }
-    const event = toTimelineLine(value);
-    if (event !== undefined) yield event;
+/** Returns how many of the oldest lines must be omitted for a timeline to stay within the limits of `readTimeline`. */
+export function countExcessLines(lines: readonly Buffer[]): number {
+  let bytes = 0;
+  const lastTooLarge = lines.findLastIndex(({ length }) => {
+    bytes += length;
+    return bytes > ENTRY_BYTES_MAX[ARCHIVE_FILES.timeline];
+  });
+  return Math.max(lastTooLarge + 1, lines.length - LIMITS.linesMax);
+}
+
+/**
+ * Yields the events of the snapshot extracted to `folder`, and null for each line that is too long, invalid, of an unknown
+ * type or out of order.
+ * @throws {InvalidSnapshotError} If there are too many lines.
+ */
+export async function* readTimeline(
+  disk: Disk,
+  folder: string,
+  task: YieldingTask,
+): AsyncGenerator<TimelineLine | null, void> {
+  let lastSeq = 0;
+  for await (const line of readLines(readExtracted(disk, folder, LIMITS.name), LIMITS, task)) {
+    const event = toTimelineLine(line && tryParseJson(line));
+    const isValid = event !== undefined && event.seq > lastSeq;
+    if (isValid) lastSeq = event.seq;
+    yield isValid ? event : null;
   }
 }

@@ -23,7 +23,8 @@ import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import { snapshotMessage } from '../snapshot-messages.ts';
 import { createPartitionScanner } from '../source/export-planner.ts';
 import { createCorruptionChecks, createCorruptionChecksAfterCrash } from '../summary/corruption-checks.ts';
-import { ARCHIVE_FILES, type SnapshotManifest } from './manifest.ts';
+import { ARCHIVE_FILES } from './entries.ts';
+import type { SnapshotManifest } from './manifest.ts';
 
 /** Result of verifying a snapshot's logs. */
 export interface VerifiedLogs {
@@ -60,8 +61,9 @@ export async function verifyExtractedLogs(
   const highWatermarks = readOffsetCheckpoint(disk, `${directory}/${HIGH_WATERMARK_CHECKPOINT}`);
   const statusCounts = new Map<string, RecordStatusCounts>();
   const corruptions: SnapshotCheck[] = [];
+  const filesByName = new Map(partitions.map((files) => [partitionName(files), files]));
   for (const [name, entry] of declared) {
-    const files = partitions.find((found) => partitionName(found) === name);
+    const files = filesByName.get(name);
     if (files === undefined) continue;
     const { summary, offsetSummary, flushedSegmentCount } = await scan(files, (batch) =>
       task.advance(batch.size),
@@ -86,11 +88,12 @@ export async function verifyExtractedLogs(
     const messages = byParams.get(JSON.stringify(check.params));
     return messages === undefined ? check : { ...check, messages };
   });
-  return {
-    statusCounts,
-    checks,
-    corruptions: corruptions.filter((corruption) => !isInManifest(manifest.checks, corruption)),
-  };
+  const unlisted: SnapshotCheck[] = [];
+  for (const corruption of corruptions) {
+    if (!isInManifest(manifest.checks, corruption)) unlisted.push(corruption);
+    await task.yieldIfDue();
+  }
+  return { statusCounts, checks, corruptions: unlisted };
 }
 
 function findPartitionsOrEmpty(disk: Disk, directory: string): readonly PartitionFiles[] {

@@ -5,6 +5,7 @@ import type {
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { findApiByKey } from '#core/protocol/api-registry.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { type CapturedFrame, PacketCapture } from '../capture/packet-capture.ts';
@@ -13,10 +14,11 @@ import { type LogSnapshot, sumSizeBytes } from '../source/log-snapshot.ts';
 import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-selection.ts';
 import type { StoredEntry } from '../zip/stored-entry.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
-import { ARCHIVE_FILES, MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
+import { ARCHIVE_FILES } from './entries.ts';
+import { MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
-import { createExportScope, formatTimelineLine, isEventSelected } from './timeline.ts';
+import { countExcessLines, createExportScope, formatTimelineLine, isEventSelected } from './timeline.ts';
 
 const CHUNK_SIZE_MIN = 64 * 1024;
 
@@ -115,9 +117,9 @@ class ArchiveWriter {
       selection: contents.selection,
       partitions: hasPart(contents.selection, 'logs') ? contents.snapshot.partitions : [],
       checks: [
-        ...contents.snapshot.checks,
+        // These describe the logs, and a corruption check can quote their bytes.
+        ...(hasPart(contents.selection, 'logs') ? contents.snapshot.checks : []),
         ...contents.checks,
-        ...(hasPart(contents.selection, 'frames') ? checkEvictedFrames(history) : []),
         ...historyChecks,
       ],
       decided: hasPart(contents.selection, 'logs') ? contents.snapshot.decided : [],
@@ -158,26 +160,27 @@ class ArchiveWriter {
   }: ArchiveContents): Promise<Pick<SnapshotManifest, 'timeline' | 'frames' | 'checks'>> {
     const hasTimeline = hasPart(selection, 'timeline');
     const hasFrames = hasPart(selection, 'frames');
-    const { events, frames: recorded, checks } = selectHistory(history, selection);
+    const { events, frames: recorded, evictedCount, checks } = selectHistory(history, selection);
     const frames = hasFrames ? recorded : [];
     const capture = new PacketCapture(frames, {
       brokerPort: history?.brokerPort ?? 0,
       getClientPort: createPortLookup(history?.events ?? []),
     });
-    if (history !== null) {
-      const { findProcessId } = history;
-      const findPackets = (frame: number) => capture.packets.get(frame);
-      const scope = createExportScope(selection);
-      const lines = function* (): Generator<Buffer, void> {
-        for (const event of events)
-          yield Buffer.from(formatTimelineLine(event, scope, { findProcessId, findPackets }));
-      };
-      if (hasTimeline) await this.#addPart('timeline', lines());
-      if (hasFrames) await this.#addPart('frames', capture.contents());
-    }
-    const timelineEvents = hasTimeline ? events : [];
+    const timelineEvents =
+      history !== null && hasTimeline
+        ? await this.#writeTimeline(events, selection, {
+            findProcessId: history.findProcessId,
+            findPackets: (frame) => capture.packets.get(frame),
+          })
+        : [];
+    if (history !== null && hasFrames) await this.#addPart('frames', capture.contents());
+    const notes: SnapshotCheck[] = [];
+    if (hasTimeline && hasFrames && evictedCount > 0)
+      notes.push({ check: 'framesForgotten', outcome: 'note', params: { count: evictedCount } });
+    if (hasTimeline && timelineEvents.length < events.length)
+      notes.push({ check: 'timelineForgotten', outcome: 'note', params: {} });
     return {
-      checks,
+      checks: [...notes, ...checks],
       timeline: {
         events: timelineEvents.length,
         firstMs: timelineEvents[0]?.atMs ?? null,
@@ -188,11 +191,26 @@ class ArchiveWriter {
         count: frames.length,
         packets: capture.packetCount,
         brokerPort: history?.brokerPort ?? 0,
-        byApi: hasFrames
-          ? countBy(events.flatMap((event) => (event.type === 'frame.exchanged' ? [event.data.api] : [])))
-          : {},
+        byApi: countBy(frames.map(({ apiKey }) => findApiByKey(apiKey)?.name ?? String(apiKey))),
       },
     };
+  }
+
+  /** Writes the newest events that fit into a timeline, and returns them. */
+  async #writeTimeline(
+    events: readonly AnyEvent[],
+    selection: SnapshotSelection,
+    lookups: Parameters<typeof formatTimelineLine>[2],
+  ): Promise<readonly AnyEvent[]> {
+    const scope = createExportScope(selection);
+    const lines: Buffer[] = [];
+    for (const event of events) {
+      lines.push(Buffer.from(formatTimelineLine(event, scope, lookups)));
+      await this.#target.task.yieldIfDue();
+    }
+    const excess = countExcessLines(lines);
+    await this.#addPart('timeline', lines.slice(excess));
+    return events.slice(excess);
   }
 
   #addPart(part: 'timeline' | 'frames', chunks: Iterable<Buffer>): Promise<void> {
@@ -216,39 +234,29 @@ class ArchiveWriter {
   }
 }
 
-/** Returns the events that match a resolved selection, those of their frames that are still in memory, and checks of the frames. */
+/**
+ * Returns the events that match a resolved selection, the frames of their requests, the number of frames that are no longer
+ * in memory, and a check if frames are omitted.
+ */
 export function selectHistory(history: SnapshotHistory | null, selection: SnapshotSelection) {
   const findFrame = (event: AnyEvent) =>
     event.type === 'frame.exchanged' ? history?.findFrame(event.data.frame) : undefined;
   const events =
     history?.events.filter((event) => isEventSelected(event, selection, findFrame(event)?.topics ?? [])) ??
     [];
-  const frames = events.flatMap((event) => findFrame(event) ?? []);
-  return { events, frames, checks: checkUnfilteredRequests(frames, selection) };
+  const exchanges = events.filter(({ type }) => type === 'frame.exchanged');
+  const retained = [...new Set(exchanges.flatMap((event) => findFrame(event) ?? []))];
+  const isSelected = createTopicFilter(isFiltered(selection) ? selection.topics : null);
+  // A frame is exported whole or not at all, so one that can hold records of another topic is omitted.
+  const frames = retained.filter((frame) => !canHoldRecords(frame) || frame.topics.every(isSelected));
+  const count = hasPart(selection, 'frames') ? retained.length - frames.length : 0;
+  const checks: SnapshotCheck[] =
+    count === 0 ? [] : [{ check: 'mixedRequestsOmitted', outcome: 'note', params: { count } }];
+  return { events, frames, evictedCount: exchanges.length - retained.length, checks };
 }
 
-/** Reports the exported Produce and Fetch requests that also cover a topic outside a resolved selection. */
-function checkUnfilteredRequests(
-  frames: readonly RecordedFrame[],
-  selection: SnapshotSelection,
-): readonly SnapshotCheck[] {
-  if (!isFiltered(selection) || !hasPart(selection, 'frames')) return [];
-  const isSelected = createTopicFilter(selection.topics);
-  const excluded = frames
-    .filter(({ apiKey, isIdle }) => !isIdle && (apiKey === Produce.key || apiKey === Fetch.key))
-    .flatMap(({ topics }) => topics.find((topic) => !isSelected(topic)) ?? []);
-  const [topic] = excluded;
-  if (topic === undefined) return [];
-  return [{ check: 'unfilteredRequests', outcome: 'note', params: { count: excluded.length, topic } }];
-}
-
-/** Reports requests in the timeline whose frames have been evicted from memory. */
-function checkEvictedFrames({
-  timeline,
-  frames,
-}: Pick<SnapshotManifest, 'timeline' | 'frames'>): readonly SnapshotCheck[] {
-  const count = (timeline.byType['frame.exchanged'] ?? 0) - frames.count;
-  return count <= 0 ? [] : [{ check: 'framesForgotten', outcome: 'note', params: { count } }];
+function canHoldRecords({ apiKey, isIdle }: RecordedFrame): boolean {
+  return !isIdle && (apiKey === Produce.key || apiKey === Fetch.key);
 }
 
 /** Returns a lookup of client ports, built from the retained `connection.opened` events. */

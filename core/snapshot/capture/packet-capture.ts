@@ -1,5 +1,7 @@
 import type { Disk } from '#core/base/disk.ts';
-import type { Task } from '#core/base/task.ts';
+import type { YieldingTask } from '#core/base/task.ts';
+import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
+import { snapshotMessage } from '../snapshot-messages.ts';
 import { encodeTcpPacket, TCP_PAYLOAD_MAX } from './tcp-packet.ts';
 
 /** A request and its response, both without the size prefix. */
@@ -44,8 +46,15 @@ const PCAP_RECORD_HEADER_SIZE = 16;
 const EPHEMERAL_PORT_MIN = 49_152;
 const EPHEMERAL_PORT_COUNT = 16_384;
 const PORT_MAX = 65_535;
+/** A packet's time is an unsigned 32-bit number of seconds. A crafted log snapshot can exceed it. */
+const TIME_MS_MAX = 0xffff_ffff * 1000;
 /** SYN, SYN-ACK, ACK. */
 const HANDSHAKE_PACKETS = 3;
+/** The lab retains 13,000 exchanges, which need fewer than 70,000 packets. */
+const PACKETS_MAX = 200_000;
+/** Positions in a packet: its source and destination port, and its payload after the Ethernet, IP and TCP headers. */
+const PORTS_POSITION = 34;
+const PAYLOAD_POSITION = 54;
 
 /**
  * Builds `frames.pcap`, which tshark and Wireshark decode as Kafka with `-d tcp.port==P,kafka`.
@@ -98,7 +107,7 @@ export class PacketCapture {
     let stream = streams.get(connection);
     if (stream === undefined) {
       const preferredPort =
-        this.#getClientPort(connection) ?? EPHEMERAL_PORT_MIN + (connection % EPHEMERAL_PORT_COUNT);
+        this.#getClientPort(connection) ?? EPHEMERAL_PORT_MIN + Math.abs(connection % EPHEMERAL_PORT_COUNT);
       const clientPort = findFreePort(preferredPort, usedPorts);
       usedPorts.add(clientPort);
       stream = { clientPort, isOpen: false, sentByClient: 0, sentByBroker: 0 };
@@ -157,7 +166,7 @@ function sortTransmissions(frames: readonly CapturedFrame[]): readonly Transmiss
   const sent: Transmission[] = [];
   for (const frame of [...frames].sort((a, b) => a.frame - b.frame)) {
     const put = (side: Transmission['side'], wantedMs: number): void => {
-      const atMs = Math.max(wantedMs, lastMs.get(frame.connection) ?? 0);
+      const atMs = Math.min(Math.max(wantedMs, lastMs.get(frame.connection) ?? 0), TIME_MS_MAX);
       lastMs.set(frame.connection, atMs);
       sent.push({ atMs, frame, side });
     };
@@ -217,20 +226,23 @@ function findFreePort(preferredPort: number, usedPorts: ReadonlySet<number>): nu
   return preferredPort;
 }
 
-/** Returns the frames in a file written by `PacketCapture`, without their size prefixes, by the packet in which each ends. */
-export function extractFrames(capture: Buffer): ReadonlyMap<number, Buffer> {
+/**
+ * Returns the frames in a file written by `PacketCapture`, without their size prefixes, by the packet in which each ends.
+ * @throws {InvalidSnapshotError} If there are too many packets.
+ */
+export async function extractFrames(
+  disk: Disk,
+  path: string,
+  task: YieldingTask,
+): Promise<Map<number, Buffer>> {
   const frames = new Map<number, Buffer>();
   /** Partly received frames, by source and destination port. */
   const incomplete = new Map<string, { readonly chunks: Buffer[]; missingBytes: number }>();
-  for (
-    let position = PCAP_FILE_HEADER_SIZE, number = 1;
-    position + PCAP_RECORD_HEADER_SIZE <= capture.length;
-    number++
-  ) {
-    const start = position + PCAP_RECORD_HEADER_SIZE;
-    position = start + capture.readUInt32LE(position + 8);
-    const stream = capture.toString('hex', start + 34, start + 38);
-    const data = capture.subarray(start + 54, position);
+  let number = 0;
+  for await (const packet of readPackets(disk, path, task)) {
+    number++;
+    const stream = packet.toString('hex', PORTS_POSITION, PORTS_POSITION + 4);
+    const data = packet.subarray(PAYLOAD_POSITION);
     if (!incomplete.has(stream) && data.length < 4) continue;
     const frame = incomplete.get(stream) ?? { chunks: [], missingBytes: 4 + data.readInt32BE(0) };
     frame.chunks.push(data);
@@ -242,20 +254,32 @@ export function extractFrames(capture: Buffer): ReadonlyMap<number, Buffer> {
   return frames;
 }
 
-/** Counts the complete packets in a pcap file, stopping at a truncated one. I/O errors propagate. */
-export async function countPackets(disk: Disk, path: string, task: Task): Promise<number> {
+/**
+ * Yields the packets of a pcap file, up to the first that is truncated or longer than the capture length. A missing file has
+ * none.
+ * @throws {InvalidSnapshotError} If there are too many packets. I/O errors propagate.
+ */
+export async function* readPackets(
+  disk: Disk,
+  path: string,
+  task: YieldingTask,
+): AsyncGenerator<Buffer, void> {
+  if (!disk.stat(path)?.isFile) return;
   const file = disk.open(path, 'read');
   try {
     const size = file.size();
     const header = Buffer.alloc(PCAP_RECORD_HEADER_SIZE);
-    let count = 0;
-    for (let position = PCAP_FILE_HEADER_SIZE; position + PCAP_RECORD_HEADER_SIZE <= size; count++) {
-      file.read(position, header, 0, PCAP_RECORD_HEADER_SIZE);
-      position += PCAP_RECORD_HEADER_SIZE + header.readUInt32LE(8);
-      if (position > size) break;
+    for (let position = PCAP_FILE_HEADER_SIZE, count = 1; position + header.length <= size; count++) {
+      if (count > PACKETS_MAX)
+        throw new InvalidSnapshotError(snapshotMessage('snapshot.tooManyPackets', { max: PACKETS_MAX }));
+      position += file.read(position, header, 0, header.length);
+      const length = header.readUInt32LE(8);
+      if (length > SNAP_LENGTH || position + length > size) return;
+      const packet = Buffer.alloc(length);
+      position += file.read(position, packet, 0, length);
+      yield packet;
       await task.yieldIfDue();
     }
-    return count;
   } finally {
     file.close();
   }

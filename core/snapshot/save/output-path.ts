@@ -1,5 +1,5 @@
 import type { Disk } from '#core/base/disk.ts';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { MessageError } from '#core/base/message.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
@@ -57,6 +57,27 @@ export function assertOutsideKafkaDirectory(disk: Disk, path: string): void {
   for (const folder of listAncestors(resolveParentLinks(disk, path)))
     if (isKafkaDirectory(disk, folder))
       throw new UnsafeOutputPathError(snapshotMessage('snapshot.insideLogDirectory', { folder }));
+}
+
+/** Returns the temporary name under which an export is written. */
+export function toPartialPath(path: string): string {
+  return `${path}.partial`;
+}
+
+/**
+ * Checks that an export to `path` does not replace a source file under any of its names: a symbolic link, a hard link, or
+ * another spelling on a case-insensitive file system.
+ * @throws {UnsafeOutputPathError} If it would.
+ */
+export function assertNotSource(disk: Disk, path: string, source: string): void {
+  if ([path, toPartialPath(path)].some((written) => isSameFile(disk, written, source)))
+    throw new UnsafeOutputPathError(snapshotMessage('snapshot.replacesSource', { source }));
+}
+
+function isSameFile(disk: Disk, first: string, second: string): boolean {
+  const [a, b] = [first, second].map((path) => ignoreDiskError(() => disk.stat(path)));
+  if (!a?.isFile || !b?.isFile) return false;
+  return a.fileId === b.fileId && a.size === b.size && a.modifiedMs === b.modifiedMs;
 }
 
 /** Returns true if the path, with symlinks resolved, is `folder` or is inside it. */

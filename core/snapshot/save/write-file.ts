@@ -3,7 +3,7 @@ import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { type SnapshotFile, sumSizeBytes } from '../source/log-snapshot.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
-import { assertSafeOutputPath, type OutputKind } from './output-path.ts';
+import { assertSafeOutputPath, type OutputKind, toPartialPath } from './output-path.ts';
 
 /** A ZIP file to read or write, and the task that does so. */
 export interface ArchiveFile {
@@ -24,7 +24,7 @@ export async function writeAtomically<T>(
   write: (file: DiskFile) => Promise<T>,
 ): Promise<T> {
   assertSafeOutputPath(disk, path, kind);
-  const partial = `${path}.partial`;
+  const partial = toPartialPath(path);
   try {
     // Unlink an existing file, so that a link's target is not overwritten.
     if (disk.stat(partial)?.isFile === true) disk.remove(partial);

@@ -68,7 +68,7 @@ export class EntryNames {
  * Folds case and Unicode composition, as macOS and Windows do. Partition directories keep their case, because topic
  * names are case-sensitive; a collision between them is detected during extraction.
  */
-function foldName(name: string): string {
+export function foldName(name: string): string {
   const [directory = ''] = PARTITION_DIRECTORY.exec(name) ?? [];
   return (
     directory + name.slice(directory.length).normalize('NFKC').toUpperCase().toLowerCase().normalize('NFC')

@@ -25,7 +25,11 @@ export const snapshotsEn = {
     'Only the records before byte {position} of {file} are included, because the log is corrupt there: {reason}.',
   'snapshots.check.leftOut': '{file} is omitted from the snapshot: {reason}.',
   'snapshots.check.unfilteredRequests':
-    '{count, plural, one {# request also covers} other {# requests also cover}} topics that are not selected, such as {topic}. To exclude their records, turn off Requests.',
+    '{count, plural, one {# request also covers} other {# requests also cover}} topics that are not selected, such as {topic}.',
+  'snapshots.check.mixedRequestsOmitted':
+    '{count, plural, one {# request is omitted because it also covers} other {# requests are omitted because they also cover}} topics that are not selected.',
+  'snapshots.check.itemsSkipped':
+    '{file}: skipped {count, plural, one {# item} other {# items}} that this version cannot read. The snapshot may be from another version or may have been edited.',
   'snapshots.check.framesForgotten':
     'The bytes of {count, plural, one {# request} other {# requests}} are no longer retained and are omitted from the snapshot.',
   'snapshots.check.timelineForgotten':

@@ -25,7 +25,11 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '{file} 파일이 바이트 위치 {position}에서 손상되어 그 앞의 레코드만 포함됩니다. 원인: {reason}.',
   'snapshots.check.leftOut': '{file} 파일은 스냅샷에서 제외됩니다: {reason}.',
   'snapshots.check.unfilteredRequests':
-    '요청 {count, number}개에는 {topic} 등 선택하지 않은 토픽도 함께 담겨 있습니다. 해당 레코드를 제외하려면 요청 항목을 끄세요.',
+    '요청 {count, number}개에는 {topic} 등 선택하지 않은 토픽도 함께 담겨 있습니다.',
+  'snapshots.check.mixedRequestsOmitted':
+    '선택하지 않은 토픽이 함께 담긴 요청 {count, number}개는 스냅샷에서 제외됩니다.',
+  'snapshots.check.itemsSkipped':
+    '{file}에서 읽을 수 없는 항목 {count, number}개를 건너뛰었습니다. 다른 버전에서 만들었거나 수정된 스냅샷일 수 있습니다.',
   'snapshots.check.framesForgotten':
     '요청 {count, number}개는 원본 데이터가 남아 있지 않아 스냅샷에 포함되지 않습니다.',
   'snapshots.check.timelineForgotten': '오래된 타임라인 이벤트는 보관 한도를 넘어 삭제되었습니다.',

@@ -367,7 +367,7 @@ describe('the snapshot service', () => {
   });
 });
 
-it('reports the exported requests that also carry records of a topic that is not selected', async () => {
+it('omits and reports the requests that also carry records of a topic that is not selected', async () => {
   const { running, client } = await startLabWithClient();
   const producer = new KafkaProducer({
     platform: createNodePlatform(),
@@ -383,7 +383,7 @@ it('reports the exported requests that also carry records of a topic that is not
   await Promise.all([...sent, producer.flush()]);
 
   const selection = { ...EVERYTHING, topics: ['orders'] };
-  const note = { check: 'unfilteredRequests', outcome: 'note', params: { count: 1, topic: 'other' } };
+  const note = { check: 'mixedRequestsOmitted', outcome: 'note', params: { count: 1 } };
   expect((await client.call('snapshots.plan', selection)).checks).toContainEqual(note);
   const exported = await client.call('snapshots.export', { ...selection, path: null, scenario: null });
   expect(exported.checks).toContainEqual(note);
@@ -399,5 +399,5 @@ it('omits the follower fetches that return only topics that are not selected', a
   for (const value of ['first', 'second'])
     await running.lab.writeSeedRecords('other', [{ partition: 0, key: value, value }]);
   const { checks } = await client.call('snapshots.plan', { ...EVERYTHING, topics: ['orders'] });
-  expect(checks.map(({ check }) => check)).not.toContain('unfilteredRequests');
+  expect(checks.map(({ check }) => check)).not.toContain('mixedRequestsOmitted');
 });
