@@ -1,0 +1,132 @@
+import { linkSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import type { LabClient } from '#core/lab-api/client.ts';
+import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import {
+  createProducerSettings,
+  startLabWithClient,
+  waitForProcess,
+} from '../../../../support/lab/running-lab.ts';
+import { readEntries } from '../../../../support/snapshot/edit-archive.ts';
+
+const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+const TOPICS = ['orders', 'other'];
+const SCENARIO = { id: 'a-run', definition: {}, verdicts: [{ observed: 'MARK-scenario' }] };
+/** Every non-empty combination of parts. */
+const COMBINATIONS = Array.from({ length: 2 ** SNAPSHOT_ARCHIVE_PARTS.length - 1 }, (_, index) =>
+  SNAPSHOT_ARCHIVE_PARTS.filter((_part, bit) => (index + 1) & (1 << bit)),
+);
+
+const folder = mkdtempSync(join(tmpdir(), 'fencepost-export-'));
+const original = join(folder, 'original.fence');
+let running: RunningLab;
+let client: LabClient;
+let archiveId: string;
+
+function listMarkers(topic: string): readonly string[] {
+  return ['key', 'value', 'name', 'header'].map((field) => `MARK-${topic}-${field}`);
+}
+
+function createRecord(topic: string) {
+  const [key = '', value = '', name = '', header = ''] = listMarkers(topic);
+  return { key, value, headers: [{ key: name, value: header }] };
+}
+
+/** Writes a record with a lab producer, which reports previews of its records in events. */
+async function writeWithLabProducer(topic: string): Promise<void> {
+  const settings = createProducerSettings({ name: topic, topic, transactionalId: null });
+  const { id: process } = await client.call('producers.start', settings);
+  await waitForProcess(client, process, ({ state }) => state === 'running');
+  await client.call('producers.send', { process, count: 1, template: createRecord(topic) });
+  await client.call('producers.flush', { process });
+  const isPreview = ({ type, data }: AnyEvent) =>
+    type === 'producer.recordAppended' && data.value === createRecord(topic).value;
+  await vi.waitUntil(() => running.lab.journal.since(0).some(isPreview), { timeout: 60_000 });
+}
+
+/** Writes to both topics in one Produce request. */
+async function writeMixedRequest(): Promise<void> {
+  const producer = new KafkaProducer({
+    platform: createNodePlatform(),
+    config: { 'bootstrap.servers': `127.0.0.1:${running.lab.cluster.port}`, 'linger.ms': '60000' },
+  });
+  for (const topic of TOPICS) await producer.partitionsFor(topic);
+  const sent = TOPICS.map((topic) => producer.send({ topic, partition: 0, ...createRecord(topic) }));
+  await Promise.all([...sent, producer.flush()]).finally(() => producer.close());
+}
+
+function exportTo(path: string, selection: Partial<SnapshotSelection> & { readonly source?: string }) {
+  return client.call('snapshots.export', { ...EVERYTHING, ...selection, path, scenario: SCENARIO });
+}
+
+beforeAll(async () => {
+  ({ running, client } = await startLabWithClient());
+  for (const topic of TOPICS) {
+    await client.call('topics.create', { topic, partitions: 1 });
+    await writeWithLabProducer(topic);
+  }
+  await writeMixedRequest();
+  await exportTo(original, {});
+  ({ archiveId } = await client.call('snapshots.open', { path: original, upload: null }));
+});
+afterAll(async () => {
+  await running.stop();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+describe.each([
+  ['the lab', [], false],
+  ['one topic of the lab', ['orders'], false],
+  ['a snapshot', [], true],
+  ['one topic of a snapshot', ['orders'], true],
+])('an export of %s', (_, topics, isFromArchive) => {
+  it.each(COMBINATIONS.map((parts) => [parts]))(
+    'contains only the selected data with the parts %j',
+    async (parts) => {
+      const path = join(folder, 'selected.fence');
+      await exportTo(path, { topics, parts, ...(isFromArchive && { source: archiveId }) });
+      const text = Buffer.concat([...(await readEntries(path)).values()]).toString('latin1');
+      const hasRecords = parts.includes('logs') || parts.includes('frames');
+      const expected = [
+        ...(hasRecords ? (topics.length > 0 ? topics : TOPICS).flatMap(listMarkers) : []),
+        ...(parts.includes('scenario') ? ['MARK-scenario'] : []),
+      ];
+      expect(
+        [...TOPICS.flatMap(listMarkers), 'MARK-scenario'].filter((marker) => text.includes(marker)),
+      ).toEqual(expected);
+    },
+  );
+});
+
+describe('an export onto an open snapshot', () => {
+  async function expectRejected(path: string, source?: string): Promise<void> {
+    const before = readFileSync(original);
+    await expect(exportTo(path, { parts: ['timeline'], ...(source && { source }) })).rejects.toMatchObject({
+      failure: { code: 'UNSAFE_OUTPUT_PATH', message: expect.stringContaining('which is open read-only') },
+    });
+    expect(readFileSync(original)).toEqual(before);
+  }
+
+  it('is rejected, whichever source is exported', async () => {
+    await expectRejected(original, archiveId);
+    await expectRejected(original);
+  });
+
+  it('is rejected through a link to its directory', async () => {
+    const link = join(folder, 'link');
+    symlinkSync(folder, link, 'junction');
+    onTestFinished(() => rmSync(link, { recursive: true }));
+    await expectRejected(join(link, 'original.fence'), archiveId);
+  });
+
+  it('is rejected if the temporary file would replace it', async () => {
+    linkSync(original, join(folder, 'copy.fence.partial'));
+    await expectRejected(join(folder, 'copy.fence'), archiveId);
+  });
+});

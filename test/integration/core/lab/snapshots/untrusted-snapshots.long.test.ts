@@ -1,0 +1,149 @@
+/** `SNAPSHOT_SEEDS=7` replays one seed of the fuzz test, and `SNAPSHOT_SEEDS=1-1000` runs a range. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import type { LabClient } from '#core/lab-api/client.ts';
+import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
+import { SeededRandom } from '../../../../support/fakes/seeded-random.ts';
+import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
+import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { fixturePath } from '../../../../support/log-harness.ts';
+import {
+  type Entries,
+  getLines,
+  readEntries,
+  setLines,
+  writeEntries,
+} from '../../../../support/snapshot/edit-archive.ts';
+import { mutateArchive } from '../../../../support/snapshot/mutate-archive.ts';
+
+/** Lesson runs that a release without entry schemas exported. */
+const ORIGINALS = ['zombie-is-fenced', 'consume-process-produce', 'failover-retry'].map((name) =>
+  fixturePath(`snapshots/${name}.fence`),
+);
+const [firstSeed = 1, lastSeed = firstSeed] = (process.env['SNAPSHOT_SEEDS'] ?? '1-6').split('-').map(Number);
+const SEEDS = Array.from({ length: lastSeed - firstSeed + 1 }, (_, index) => firstSeed + index);
+const TIMELINE = 'timeline.ndjson';
+const MIB = 1024 * 1024;
+const DEEP_JSON = '['.repeat(50_000) + ']'.repeat(50_000);
+
+const folder = mkdtempSync(join(tmpdir(), 'fencepost-untrusted-'));
+let running: RunningLab;
+let client: LabClient;
+let originals: readonly Entries[];
+
+beforeAll(async () => {
+  ({ running, client } = await startLabWithClient());
+  originals = await Promise.all(ORIGINALS.map(readEntries));
+});
+afterAll(async () => {
+  await running.stop();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+function exerciseEntries(entries: Entries): Promise<ExerciseResult> {
+  const path = join(folder, 'crafted.fence');
+  writeEntries(path, entries);
+  return exerciseSource(client, path);
+}
+
+function exerciseEdited(edit: (entries: Entries) => void): Promise<ExerciseResult> {
+  const entries = new Map(originals[0]);
+  edit(entries);
+  return exerciseEntries(entries);
+}
+
+function editManifest(entries: Entries, changes: object): void {
+  const manifest: object = JSON.parse(String(entries.get('pack.json')));
+  entries.set('pack.json', Buffer.from(JSON.stringify({ ...manifest, ...changes })));
+}
+
+/** Returns the parameters of the checks that report skipped items. */
+function listSkipped({ openFailure, responses }: ExerciseResult): readonly object[] {
+  expect(openFailure).toBeNull();
+  const archive = responses[0]?.value as SnapshotArchiveView;
+  return archive.checks.filter(({ check }) => check === 'itemsSkipped').map(({ params }) => params);
+}
+
+it.each(ORIGINALS)('reads everything in the older snapshot %s', async (path) => {
+  const result = await exerciseSource(client, path);
+  expect(listSkipped(result)).toEqual([]);
+  expect(result.responses.map(({ call }) => call)).toEqual(
+    expect.arrayContaining(['requests.read', 'trace.read', 'snapshots.export']),
+  );
+});
+
+describe('an oversized snapshot', () => {
+  it.each([
+    ['pack.json', 16],
+    [TIMELINE, 64],
+    ['Timeline.ndjson', 64],
+    ['frames.pcap', 64],
+    ['scenario.json', 1],
+    ['verdicts.ndjson', 4],
+  ])('is rejected if %s exceeds %i MiB', async (name, mib) => {
+    const { openFailure } = await exerciseEdited((entries) => {
+      entries.delete(name.toLowerCase());
+      entries.set(name, Buffer.alloc(mib * MIB + 1, '\n'));
+    });
+    expect(openFailure?.message).toContain(`${name} is too large: ${mib * MIB + 1} bytes`);
+  });
+
+  it.each([
+    [TIMELINE, '\n', 'more than 100000 lines'],
+    ['verdicts.ndjson', '{}\n', 'more than 1000 lines'],
+    ['frames.pcap', '\0', 'more than 200000 packets'],
+    ['pack.json', '[', 'has too many values or levels'],
+  ])('is rejected if %s has too many items', async (name, fill, message) => {
+    const { openFailure } = await exerciseEdited((entries) => entries.set(name, Buffer.alloc(4 * MIB, fill)));
+    expect(openFailure?.message).toContain(message);
+  });
+});
+
+describe('a snapshot with invalid contents', () => {
+  it('skips and reports invalid, deep, long and repeated events', async () => {
+    const result = await exerciseEdited((entries) => {
+      const lines = getLines(entries, TIMELINE);
+      const empty = JSON.stringify({ seq: 1e9, atMs: 0, type: 'frame.exchanged', data: {} });
+      setLines(entries, TIMELINE, [...lines, empty, 'null', DEEP_JSON, 'x'.repeat(2 * MIB), lines[0] ?? '']);
+    });
+    expect(listSkipped(result)).toEqual([{ file: TIMELINE, count: 5 }]);
+  });
+
+  it('skips and reports unknown and incomplete checks', async () => {
+    const checks = ['<b>', 'constructor', 'cutTail'].map((check) => ({ check, outcome: 'bad', params: {} }));
+    const result = await exerciseEdited((entries) => editManifest(entries, { checks }));
+    expect(listSkipped(result)).toEqual([{ file: 'pack.json', count: 3 }]);
+  });
+
+  it('skips and reports a deeply nested scenario', async () => {
+    const scenario = Buffer.from(`{"id":"a","definition":${DEEP_JSON}}`);
+    const result = await exerciseEdited((entries) => entries.set('scenario.json', scenario));
+    expect(listSkipped(result)).toEqual([{ file: 'scenario.json', count: 1 }]);
+  });
+
+  it('reports a directory in place of an index when an export is planned', async () => {
+    const { failures } = await exerciseEdited((entries) => {
+      const index = [...entries.keys()].find((name) => /__transaction_state.+\.index$/.test(name)) ?? '';
+      entries.delete(index);
+      entries.set(`${index}/entry`, Buffer.alloc(0));
+    });
+    expect(failures.find(({ call }) => call === 'snapshots.plan')?.failure.code).toBe('NOT_A_LOG');
+  });
+
+  it('is rejected with the name of an invalid manifest field', async () => {
+    const { openFailure } = await exerciseEdited((entries) => editManifest(entries, { createdAtMs: 1e300 }));
+    expect(openFailure?.message).toContain('(createdAtMs)');
+  });
+});
+
+it.each(SEEDS)('handles every call on the mutated snapshot of seed %i', async (seed) => {
+  // Spreads the seed, because the first outputs of xorshift are similar for small seeds.
+  const random = new SeededRandom(Math.imul(seed, 0x9e3779b1));
+  const { openFailure } = await exerciseEntries(
+    mutateArchive(random, new Map(originals[seed % originals.length])),
+  );
+  expect(openFailure?.message ?? '').not.toContain('checksum');
+});
