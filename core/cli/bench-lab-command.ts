@@ -41,7 +41,7 @@ async function runExperiments(
   { only, json }: BenchLabOptions,
   signal: AbortSignal,
 ): Promise<number> {
-  const run = new Run(lab, 'experiment');
+  const run = new Run(lab);
   onAbort(signal, () => run.stop());
   const progressLine = new ProgressLine(process.stderr);
   try {

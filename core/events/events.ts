@@ -818,7 +818,7 @@ export const EVENTS = {
   'scenario.brokerReported': {
     payload: typedPayload(DIRECT_EVENTS),
     description:
-      "An event occurred in a scenario's separate broker process. It does not concern the lab's broker.",
+      "An event occurred in a scenario's separate broker process. Only log snapshots of earlier versions contain it.",
     rate: 'high',
   } satisfies EventDefinition<TypedPayload>,
 } as const;

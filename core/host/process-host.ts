@@ -10,7 +10,6 @@ import type {
   ProcessListener,
 } from '#core/lab/producers/launcher.ts';
 import { readProcessState } from '#core/platform/node/process-info.ts';
-import { BrokerHost } from './broker-host.ts';
 import { type ChildProgram, resolveChildProgram } from './entries.ts';
 import { splitLines } from './line-splitter.ts';
 import { Watchdog } from './watchdog.ts';
@@ -38,8 +37,6 @@ export class ProcessHost implements ProcessLauncher {
   readonly #program: ChildProgram;
   readonly #running = new Set<ForkedProcess>();
   readonly #watchdog = new Watchdog();
-  /** Launches additional brokers as child processes. */
-  readonly brokers = new BrokerHost(this.#watchdog);
   #isClosed = false;
 
   constructor(options: ProcessHostOptions = {}) {
@@ -72,17 +69,13 @@ export class ProcessHost implements ProcessLauncher {
     this.#isClosed = true;
     const exits = [...this.#running].map((forked) => forked.ended);
     for (const forked of this.#running) forked.kill();
-    await Promise.race([
-      Promise.all([...exits, this.brokers.close()]),
-      delay(CLOSE_TIMEOUT_MS, undefined, { ref: false }),
-    ]);
+    await Promise.race([Promise.all(exits), delay(CLOSE_TIMEOUT_MS, undefined, { ref: false })]);
     this.#watchdog.close();
     process.off('exit', this.#killAll);
   }
 
   readonly #killAll = (): void => {
     for (const forked of this.#running) forked.kill();
-    this.brokers.killAll();
   };
 }
 

@@ -88,7 +88,10 @@ async function startWithProcesses(
         ...launch,
         launcher,
         scanWorker,
-        brokers: launcher.brokers,
+        createClusterDirectory() {
+          const path = createTemporaryDirectory('broker');
+          return { path, remove: () => removeTemporaryDirectory(path) };
+        },
         machine: describeMachine(),
         installation,
         port,

@@ -261,7 +261,7 @@ export const labContract = {
 
   /** Lists a source's embedded brokers in order of node ID. */
   'broker.list': query(object(sourceRef)).returns<readonly BrokerView[]>(),
-  /** Shuts brokers down cleanly while clients keep running. Rejected during a scenario or an experiment. */
+  /** Shuts brokers down cleanly while clients keep running. */
   'broker.stop': command(brokerRef).returns<null>(),
   /** Like `broker.stop`, but skips all shutdown work, so that the next start runs recovery. */
   'broker.crash': command(brokerRef).returns<null>(),

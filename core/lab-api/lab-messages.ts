@@ -47,10 +47,8 @@ export const labMessage = defineMessages({
   'lab.processRunning': 'Producer {process} is still running.',
   'lab.processNotStarted': 'Producer {process} could not start ({reason}).',
   'lab.scenarioStalled': 'A request, response or record that the scenario was waiting for did not arrive.',
-  'lab.scenarioEvicted': "Traffic from other clients evicted the scenario's recorded requests and events.",
-  'lab.scenarioIdInUse': 'The scenario needs the transactional.id {transactionalId}, which is in use.',
-  'lab.scenarioTopicDeleted': 'The topic {topic} was deleted during the run.',
-  'lab.scenarioVersionChanged': 'The transaction version was changed during the run.',
+  'lab.noDiagram': 'Diagrams are available for the lab and its scenarios, but not for opened files.',
+  'lab.scenarioEvicted': 'The scenario caused more requests and events than the lab retains.',
   'lab.scenarioRunning': 'A scenario is already running.',
   'lab.noRun': 'The data of run {run} is no longer available.',
   'lab.noScenario': 'Scenario {id} does not exist.',
@@ -70,10 +68,9 @@ export const labMessage = defineMessages({
   'lab.noTransaction': 'No partition has records of producer ID {producerId} at epoch {epoch}.',
   'lab.processorLoop': 'Records written to {topic} would return to the processor’s input in an endless loop.',
   'lab.internalTopic': 'Topic {topic} is internal to Kafka. The broker creates it when needed.',
-  'lab.reservedTopic':
-    'Topic {topic} belongs to the demo, a scenario or an experiment, and will be deleted with it.',
+  'lab.reservedTopic': 'Topic {topic} belongs to the demo, and will be deleted with it.',
   'lab.reservedTransactionalId':
-    'The transactional.id {transactionalId} belongs to the demo or a scenario, whose producer it would fence.',
+    'The transactional.id {transactionalId} belongs to the demo, whose producer it would fence.',
   'lab.readOnly': 'The connection to {bootstrap} is read-only.',
   'lab.notConnected': 'No remote cluster is connected.',
   'lab.foreign.topicId':
@@ -114,7 +111,6 @@ export const labMessage = defineMessages({
   'hint.stopProducer': 'Close or kill it first.',
   'hint.closePrograms': 'Close some programs, then start the producer again.',
   'hint.runAgain': 'Stop any other clients, then run the scenario again.',
-  'hint.runFromCli': 'Run this scenario from the command line instead.',
   'hint.rerunScenario': 'Run the scenario again, then export it.',
   'hint.startBroker': 'Start the broker, then try again.',
   'hint.freeBrokerPort': 'Close any program that uses its port or data folder, then start it again.',

@@ -1,10 +1,10 @@
 /**
  * The part of the lab that owns a topic, transactional ID or producer process.
  *
- * Workspaces share one broker but none of these resources. Everything that the user or an external client creates belongs to
- * `sandbox`, the only workspace that is never cleaned up automatically.
+ * The demo and the sandbox share one broker but none of these resources. Everything that the user or an external client creates
+ * belongs to `sandbox`, which is never cleaned up automatically. `scenario` owns the processes on a temporary cluster.
  */
-export type Workspace = 'demo' | 'scenario' | 'experiment' | 'sandbox';
+export type Workspace = 'demo' | 'scenario' | 'sandbox';
 
 /** A topic or transactional ID with the workspace that owns it. */
 export type OwnedName = { readonly name: string; readonly workspace: Workspace };

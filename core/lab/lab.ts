@@ -12,8 +12,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { BrokerLauncher } from './brokers/broker-launcher.ts';
-import { areAllBrokersRunning, type Cluster, createTopicResolver } from './cluster/cluster.ts';
+import { type Cluster, createTopicResolver } from './cluster/cluster.ts';
 import { claimClusterDirectory, readBrokerCount } from './cluster/embedded/cluster-directories.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
@@ -46,7 +45,7 @@ import { ProcessManager } from './producers/process-manager.ts';
 import { followPolls } from './remote/follow-polls.ts';
 import { RemoteConnection } from './remote/remote-connection.ts';
 import type { LabContext } from './runs/lab-context.ts';
-import { startTemporaryLab } from './runs/temporary-lab.ts';
+import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
 import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
@@ -58,8 +57,8 @@ import { Workspaces } from './workspaces.ts';
 export interface LabOptions {
   readonly platform: Platform;
   readonly launcher: ProcessLauncher;
-  /** Launches additional broker processes. */
-  readonly brokers: BrokerLauncher;
+  /** Creates the data directory of a scenario's or an experiment's cluster. */
+  readonly createClusterDirectory: () => TemporaryDirectory;
   /** The data directory, in Kafka's layout. See `claimClusterDirectory`. */
   readonly directory: string;
   /** The first broker's port; 0 picks a free one. */
@@ -73,6 +72,8 @@ export interface LabOptions {
   /** Broker configs by Kafka name. */
   readonly brokerConfig?: { readonly [key: string]: string };
   readonly transactionVersion?: TransactionVersion | undefined;
+  /** Overrides the size limit of the captured requests and responses. */
+  readonly frameBytesMax?: number;
   /** Reports the progress of log recovery after an unclean shutdown, before `start` resolves. */
   readonly onRecovering?: ((recovering: EventPayload<'log.recovering'>) => void) | undefined;
   /** Host support for log snapshots, which are unavailable if this is omitted. */
@@ -101,7 +102,6 @@ export class Lab implements LabContext {
   readonly brokerCount: BrokerCount;
   /** Absent if the host cannot change the number of brokers. */
   readonly restart: LabOptions['restart'];
-  readonly brokers: BrokerLauncher;
   readonly startTemporaryLab: LabContext['startTemporaryLab'];
   readonly bus: EventBus;
   readonly journal: Journal;
@@ -156,7 +156,7 @@ export class Lab implements LabContext {
     const { platform, port, brokerCount = 1, transactionVersion } = options;
     const { directory, release } = claimClusterDirectory(platform.disk, options.directory, brokerCount);
     const bus = new EventBus(platform.clock);
-    const frames = new FrameStore();
+    const frames = new FrameStore(options.frameBytesMax);
     const journal = new Journal(bus, {
       accepts: (event) => isUserVisibleEvent(event) && !frames.isIdleEvent(event),
     });
@@ -182,8 +182,7 @@ export class Lab implements LabContext {
     // The coordinator may have resumed writing markers while the broker was starting.
     for (const event of journal.since(0)) lab.history.markerCauses.record(event);
     try {
-      lab.scenarios.restoreTransactionVersion(transactionVersion);
-      await lab.workspaces.clearTemporary();
+      await lab.workspaces.clear('demo');
     } catch (error) {
       await lab.stop();
       throw error;
@@ -196,7 +195,8 @@ export class Lab implements LabContext {
     { bus, journal, frames, cluster }: Pick<Lab, 'bus' | 'journal' | 'frames' | 'cluster'>,
     local?: Lab,
   ) {
-    const { platform, launcher, brokers, machine, installation, directory, snapshotPlatform } = options;
+    const { platform, launcher, createClusterDirectory, machine, installation, directory, snapshotPlatform } =
+      options;
     const { clock, disk } = platform;
     const { clientPlatform } = cluster;
     const findProcessId = (clientId: string | null): string | null => this.findProcessId(clientId);
@@ -212,10 +212,9 @@ export class Lab implements LabContext {
       local?.remote ??
       new RemoteConnection<Lab>(this, (...remote) => this.#createRemoteLab(options, ...remote));
     this.cluster = cluster;
-    this.brokers = brokers;
-    this.startTemporaryLab = (temporary) =>
-      startTemporaryLab(options, temporary, (overrides) =>
-        Lab.start({ platform, brokers, machine, installation, ...overrides }),
+    this.startTemporaryLab = async (temporary) =>
+      startTemporaryLab(launcher, createClusterDirectory(), temporary, (overrides) =>
+        Lab.start({ platform, createClusterDirectory, machine, installation, ...overrides }),
       );
     this.bus = bus;
     this.journal = journal;
@@ -317,10 +316,7 @@ export class Lab implements LabContext {
     await this.snapshots?.close();
     if (this.#local === undefined) {
       await this.remote.close();
-      await Promise.all([this.experiments.cancel(), this.scenarios.cancel()]);
-      await this.scenarios.removeTemporaryLab();
-      // Deleting a run's data needs the brokers. If one is down, the data is deleted when the lab next starts.
-      if (areAllBrokersRunning(this.cluster)) await this.scenarios.close();
+      await Promise.all([this.experiments.cancel(), this.scenarios.close()]);
       await this.#launcher.close();
       await this.opened.closeAll();
     }
@@ -385,10 +381,7 @@ export class Lab implements LabContext {
     return 'cluster' in source ? source : source.readHistory();
   }
 
-  /** Returns the retained events of a scenario run, or the lab's latest events if `runId` is null. */
-  recordedEvents(runId: number | null): RecordedEvents {
-    if (runId !== null)
-      return this.scenarios.findRecording(runId)?.read() ?? { events: [], isComplete: false };
+  recordedEvents(): RecordedEvents {
     const events = [...this.journal.since(0), ...this.#idleJournal.since(0)].sort((a, b) => a.seq - b.seq);
     return { events, isComplete: this.journal.hasAllSince(0) };
   }

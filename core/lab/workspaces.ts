@@ -20,12 +20,18 @@ import { ADMIN_CLIENT_ID, SEED_CLIENT_ID } from './lab-clients.ts';
 import type { ProcessManager } from './producers/process-manager.ts';
 import type { StateStore } from './state-store.ts';
 
-const TEMPORARY_WORKSPACES = ['demo', 'scenario', 'experiment'] as const;
-const WORKSPACES = [...TEMPORARY_WORKSPACES, 'sandbox'] as const;
+const WORKSPACES = ['demo', 'sandbox'] as const;
 const STATE_KEY = 'workspaces';
 
 const OWNERSHIP_CLAIM = v.object({
-  workspace: v.picklist(WORKSPACES),
+  workspace: v.union([
+    v.picklist(WORKSPACES),
+    // Earlier versions ran these on the lab's broker. Their leftovers are deleted with the demo's.
+    v.pipe(
+      v.picklist(['scenario', 'experiment']),
+      v.transform(() => 'demo' as const),
+    ),
+  ]),
   kind: v.picklist(['topicId', 'transactionalId', 'groupId']),
   id: v.string(),
   /** Set on a topic once another client has sent records to it. */
@@ -35,7 +41,7 @@ const OWNERSHIP_CLAIM = v.object({
 });
 
 type OwnershipClaim = v.InferOutput<typeof OWNERSHIP_CLAIM>;
-type TemporaryWorkspace = (typeof TEMPORARY_WORKSPACES)[number];
+type ClaimingWorkspace = OwnershipClaim['workspace'];
 type ProducerResources = Pick<ProducerSettings, 'topic' | 'transactionalId' | 'consumer' | 'acceptsWarnings'>;
 
 interface WorkspacesOptions {
@@ -87,20 +93,20 @@ export class Workspaces {
     });
   }
 
-  /** Creates an empty topic and returns its name, which has a numeric suffix if the requested name is taken. */
-  async createTopic(workspace: TemporaryWorkspace, topic: TopicSpec): Promise<string> {
+  /** Creates an empty topic for the demo and returns its name, which has a numeric suffix if the requested name is taken. */
+  async createDemoTopic(topic: TopicSpec): Promise<string> {
     const { metadata } = this.#options.cluster;
     const name = findFreeName(
       this.namePrefix + topic.name,
       (candidate) => metadata.isTopicNameTaken(candidate) || this.#retiredNames.has(candidate),
     );
     if (this.isShared) this.#retiredNames.add(name);
-    await this.createClaimedTopic(workspace, { ...topic, name });
+    await this.createClaimedTopic('demo', { ...topic, name });
     return name;
   }
 
   /** Creates a topic under exactly the given name, and claims it. */
-  async createClaimedTopic(workspace: Workspace, topic: TopicSpec): Promise<void> {
+  async createClaimedTopic(workspace: ClaimingWorkspace, topic: TopicSpec): Promise<void> {
     const { id } = await this.#options.cluster.admin.createTopic(topic);
     // A new partition has leader epoch 0.
     this.#claim({ workspace, kind: 'topicId', id, leaderEpochs: Array(topic.partitions).fill(0) });
@@ -117,28 +123,17 @@ export class Workspaces {
       );
   }
 
-  /** Reserves and returns an unused transactional ID: `wanted`, with a numeric suffix if that is taken. */
-  reserveTransactionalId(workspace: TemporaryWorkspace, wanted: string): string {
+  /** Reserves and returns an unused transactional ID for the demo: `wanted`, with a numeric suffix if that is taken. */
+  reserveDemoTransactionalId(wanted: string): string {
     const id = findFreeName(
       this.namePrefix + wanted,
       (candidate) => this.findTransactionalIdOwner(candidate) !== undefined,
     );
-    this.#claim({ workspace, kind: 'transactionalId', id });
+    this.#claim({ workspace: 'demo', kind: 'transactionalId', id });
     return id;
   }
 
-  /** Reserves and returns an unused group ID: `wanted`, with a numeric suffix if that is taken. */
-  async reserveGroupId(workspace: TemporaryWorkspace, wanted: string): Promise<string> {
-    const groups = await this.#options.cluster.admin.listGroups();
-    const id = findFreeName(
-      wanted,
-      (candidate) => groups.includes(candidate) || this.#findClaim('groupId', candidate) !== undefined,
-    );
-    this.#claim({ workspace, kind: 'groupId', id });
-    return id;
-  }
-
-  /** Marks a client inside the lab's process as one whose records may be deleted, and returns its ID. */
+  /** Marks a client inside the lab's process, so that it is not listed as an external client, and returns its ID. */
   registerClient(clientId: string): string {
     this.#clientIds.add(clientId);
     return clientId;
@@ -218,6 +213,8 @@ export class Workspaces {
 
   /** Checks a process with `checkProcess`, and claims its transactional ID and group if they are unused. */
   admit(workspace: Workspace, resources: ProducerResources): void {
+    // A scenario owns its whole cluster.
+    if (workspace === 'scenario') return;
     this.checkProcess(workspace, resources);
     const { transactionalId: id, consumer } = resources;
     if (id !== null) {
@@ -273,14 +270,9 @@ export class Workspaces {
     await cluster.admin.deleteTopics(topics.map(({ name }) => name));
   }
 
-  /** Clears every workspace except the sandbox. See `clear`. */
-  async clearTemporary(task?: Task): Promise<void> {
-    for (const workspace of TEMPORARY_WORKSPACES) await this.clear(workspace, task);
-  }
-
-  /** Clears the temporary workspaces and aborts the sandbox's open transactions. Its topics and groups remain. */
+  /** Clears the demo's workspace and aborts the sandbox's open transactions. Its topics and groups remain. */
   async leave(task: Task): Promise<void> {
-    await this.clearTemporary(task);
+    await this.clear('demo', task);
     await this.#releaseTransactionalIds(this.#claims, task);
   }
 
@@ -345,7 +337,7 @@ export class Workspaces {
   }
 
   /**
-   * Stores the leader epochs in which a temporary workspace writes. After a failover or a broker restart, the next start could not
+   * Stores the leader epochs in which the demo writes. After a failover or a broker restart, the next start could not
    * otherwise distinguish its records from those of a later broker run.
    */
   #recordLeaderEpochs({ request }: Exchange): void {
@@ -366,7 +358,7 @@ export class Workspaces {
     return isInternal || this.#options.processes.findProcessId(clientId) !== null;
   }
 
-  /** Returns whether a client belongs to the demo, a scenario or an experiment, or is a lab process that was removed. */
+  /** Returns whether a client belongs to the demo or a scenario, or is a lab process that was removed. */
   isTemporaryClient(clientId: string | null): boolean {
     const { processes } = this.#options;
     if (processes.findProcessId(clientId) === null) return clientId !== null && this.#clientIds.has(clientId);
@@ -376,7 +368,7 @@ export class Workspaces {
   }
 
   /**
-   * Returns whether another client wrote to a claimed topic. A temporary workspace never writes after its lab exits, so records from a
+   * Returns whether another client wrote to a claimed topic. The demo never writes after its lab exits, so records from a
    * later broker run (such as `fencepost broker`) count as external.
    */
   #hasExternalRecords({ kind, id, hasExternalWrites, leaderEpochs = [] }: OwnershipClaim): boolean {

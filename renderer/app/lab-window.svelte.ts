@@ -104,8 +104,7 @@ export class LabWindow {
   get workspace(): Workspace | null {
     if (this.source.openedId !== undefined) return null;
     if (this.area === 'lab') return this.labStore.mode;
-    if (this.area === 'scenarios') return 'scenario';
-    return this.area === 'experiments' ? 'experiment' : null;
+    return this.area === 'scenarios' ? 'scenario' : null;
   }
 
   /** The origin for displayed times: the start of the demo or scenario on screen, otherwise the start of the lab. */
@@ -132,6 +131,12 @@ export class LabWindow {
   /** The bootstrap address of the selected cluster, or a placeholder for files. */
   get bootstrap(): string {
     return (this.source.isLive && this.session.lab?.bootstrap) || 'localhost:9092';
+  }
+
+  /** The transaction.version of the selected cluster. Undefined for files. */
+  get transactionVersion(): TransactionVersion | undefined {
+    if (this.source.kind === 'run') return this.scenarios.shown?.transactionVersion;
+    return this.source.isLive ? this.session.lab?.transactionVersion : undefined;
   }
 
   /** The cluster that suggested Apache Kafka commands connect to. */
@@ -199,9 +204,8 @@ export class LabWindow {
     this.labStore.mode = mode;
   }
 
-  /** Selects a request by its number. Requests to a scenario's own broker have negative numbers and are not captured. */
+  /** Selects a request by its number. */
   selectFrame(number: number): void {
-    if (number < 0) return;
     void this.attempt(async () => {
       const frame =
         this.timeline.findFrame(number) ??
@@ -242,6 +246,7 @@ export class LabWindow {
       findTransaction: (id) => this.transactions.find(id),
       fallbackVersion:
         this.transactions.records.value.at(-1)?.value?.clientTransactionVersion ??
+        this.transactionVersion ??
         this.session.lab?.transactionVersion,
     });
     if (target === null) return;

@@ -4,15 +4,17 @@
  *
  *   npx tsx test/bench/broker-start.ts [--rounds 5]
  */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { BrokerHost } from '#core/host/broker-host.ts';
 import { getBuiltPath } from '#core/host/entries.ts';
-import { Watchdog } from '#core/host/watchdog.ts';
-import type { BrokerDirectory } from '#core/lab/brokers/broker-launcher.ts';
+import {
+  createTemporaryDirectory,
+  removeTemporaryDirectory,
+} from '#core/platform/node/temporary-directory.ts';
 import { print, quantile } from './window/report.ts';
 
 interface RoundResult {
@@ -23,14 +25,32 @@ interface RoundResult {
 /** The time between startup and the memory measurement. */
 const IDLE_WAIT_MS = 3000;
 
-async function measureRound(directory: BrokerDirectory): Promise<RoundResult> {
+/** Starts the built broker, because compiling the sources would dominate the result. */
+async function measureRound(): Promise<RoundResult> {
+  const directory = createTemporaryDirectory('bench');
   const startedMs = performance.now();
-  const { osPid } = await directory.start({ port: 0, transactionVersion: 2 });
-  const readyMs = performance.now() - startedMs;
-  await delay(IDLE_WAIT_MS);
-  const idleRssMiB = readRssMiB(osPid);
-  await directory.remove();
-  return { readyMs, idleRssMiB };
+  const child = spawn(
+    process.execPath,
+    [getBuiltPath('cli.cjs'), 'broker', '--port', '0', '--data', directory],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  );
+  const exited = once(child, 'exit');
+  try {
+    // The broker's only output is its `ready` line.
+    const isReady = await Promise.race([
+      once(child.stdout, 'data').then(() => true),
+      exited.then(() => false),
+    ]);
+    if (!isReady) throw new Error('The broker did not start.');
+    const readyMs = performance.now() - startedMs;
+    await delay(IDLE_WAIT_MS);
+    return { readyMs, idleRssMiB: readRssMiB(child.pid ?? -1) };
+  } finally {
+    child.kill('SIGKILL');
+    await exited.finally(() => removeTemporaryDirectory(directory));
+  }
 }
 
 /** Returns the resident set size of an OS process, in MiB. */
@@ -54,18 +74,8 @@ function printRow(title: string, values: readonly number[]): void {
 }
 
 const { values: args } = parseArgs({ options: { rounds: { type: 'string', default: '5' } } });
-// Starts the built broker, because compiling the sources would dominate the result.
-process.env['FENCEPOST_BUNDLES'] ??= getBuiltPath('');
 const results: RoundResult[] = [];
-const watchdog = new Watchdog();
-const brokers = new BrokerHost(watchdog);
-try {
-  await watchdog.ensureStarted();
-  for (let i = 0; i < Number(args.rounds); i++) results.push(await measureRound(brokers.createDirectory()));
-} finally {
-  await brokers.close();
-  watchdog.close();
-}
+for (let i = 0; i < Number(args.rounds); i++) results.push(await measureRound());
 print(`${os.cpus().length} × ${os.cpus()[0]?.model ?? 'unknown'}, Node ${process.versions.node}`);
 print(`Median (minimum to maximum) of ${results.length} rounds:`);
 printRow(

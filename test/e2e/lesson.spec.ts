@@ -190,6 +190,6 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await lesson.skipToResult();
   await ui.button('Details').click();
   await Promise.all([page.waitForEvent('download'), ui.button('Export snapshot').click()]);
-  await lesson.start('at-least-once');
+  await page.getByRole('button', { name: 'Back to all scenarios' }).click();
   await expect(source).toContainText('This lab');
 });

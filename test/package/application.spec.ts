@@ -3,7 +3,6 @@ import os from 'node:os';
 import path from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { text as codecsText } from '#core/lab/scenarios/batching/codecs/text.ts';
-import { text as coordinatorText } from '#core/lab/scenarios/transactions/coordinator-survives/text.ts';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';
 import { SourceMenu } from '../e2e/pages/source-menu.ts';
@@ -60,14 +59,6 @@ test('produces with gzip, snappy, lz4 and zstd', async ({ start }) => {
   await lesson.skipToResult();
   // Shown only if the broker acknowledged every record of each codec.
   await expect(lesson.headline).toHaveText(codecsText.en.result);
-});
-
-test('starts and kills a second broker, which runs from the bundled CLI', async ({ start }) => {
-  const { ui } = await start();
-  const lesson = new LessonPage(ui.page);
-  await lesson.start('coordinator-survives');
-  await lesson.skipToResult();
-  await expect(lesson.headline).toHaveText(coordinatorText.en.result);
 });
 
 test("opens and scans Kafka's partition directory from the command line", async ({ start }) => {

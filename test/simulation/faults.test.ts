@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { SimClock } from '../support/fakes/sim-clock.ts';
 import { getBroker } from '../support/lab/embedded-broker.ts';
@@ -90,11 +89,11 @@ describe('faults', () => {
     expect(await countOffsets()).toBe(2);
   });
 
-  test("the user's rules never apply to scenarios or the lab's own clients", async () => {
+  test("the user's rules never apply to the demo or the lab's own clients", async () => {
     const { sim, lab, settle } = await start();
     lab.faults.add({ match: {}, action: { kind: 'delay', delayMs: 1 }, when: { kind: 'always' } });
     await settle(lab.createTopic('other', 1));
-    for (const id of ['known-retry', 'readers-side-by-side']) await sim.run(id, KAFKA_4_TV2);
+    await sim.settle(lab.demo.act({ kind: 'start', producer: 'A' }));
     const applied = lab.journal.since(0).filter((event) => event.type === 'fault.applied');
     expect(applied.filter(({ data }) => data.action === 'delay' && data.clientId !== 'app')).toEqual([]);
   });

@@ -1,9 +1,10 @@
 /** Checks that the diagrams of the lessons show their claims, and only at the step that teaches them. */
 
 import { expect, test } from 'vitest';
-import { buildSequenceView } from '#core/lab/diagrams/sequence/sequence-view.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import {
   getEventRange,
@@ -16,18 +17,17 @@ import { SimLab } from '../support/lab/sim-lab.ts';
 async function drawLesson(id: string, edits: LessonSettings = {}) {
   const sim = await SimLab.start();
   const run = await sim.run(id, KAFKA_4_TV2, edits);
-  const { epochHistory, startedAtMs } = sim.lab;
-  const context = { epochHistory, startedAtMs, findProcessId: () => null };
+  const calls = createLabHandlers(sim.lab);
   return (kind: 'predict' | 'result') =>
     Promise.all(
       listPages(run)
         .filter((page) => page.kind === kind)
         .flatMap((page) =>
           listPanels(run).map((panel) => {
-            const scope = { ...panel, ...getEventRange(run, page, panel.id), runId: run.runId };
-            return buildSequenceView(sim.lab.recordedEvents(run.runId), scope, context, {
-              yieldIfDue: () => undefined,
-            });
+            const scope = { ...panel, ...getEventRange(run, page, panel.id) };
+            return sim.settle(
+              Promise.resolve(calls['diagrams.sequence']({ ...scope, source: toRunSourceId(run.runId) })),
+            );
           }),
         ),
     );
@@ -121,7 +121,7 @@ test.each([
 });
 
 /** These need real time or OS processes, so `lesson.spec.ts` runs them. */
-const NOT_SIMULATED = ['idempotence-cost', 'coordinator-survives', 'zombie-is-fenced'];
+const NOT_SIMULATED = ['idempotence-cost', 'zombie-is-fenced'];
 const CHOICES = CATALOGUE.filter(({ id }) => !NOT_SIMULATED.includes(id)).flatMap(
   ({ id, variants, lesson }) =>
     Object.entries(lesson.parameters ?? {}).flatMap(([name, { value, options }]) =>

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
@@ -23,33 +23,34 @@ async function runTrial(
   const lesson = { diagram: 'lanes', settings: scripted } as const;
   const runner = new ScenarioRunner(sim.lab, [{ ...atLeastOnce, steps: ['first', 'second'], lesson, run }]);
   const view = await sim.settle(runner.start({ scenario: atLeastOnce.id, settings }).ended);
-  return { view, recording: runner.findRecording(view.runId) };
+  onTestFinished(() => sim.settle(runner.close()));
+  return { view, getLanes: (step: string) => runner.getLanes(view.runId, step) };
 }
 
 describe("a run's recording", () => {
-  test('is independent of the journal and later traffic, and lasts until the next run', async () => {
+  test('is the source of its diagrams until the next run, and ends before its cluster stops', async () => {
     const sim = await SimLab.start();
-    const { runId, topics } = await sim.run(atLeastOnce.id, KAFKA_4_TV2);
-    const recorded = sim.lab.recordedEvents(runId);
-    expect(recorded.events.filter(({ type }) => type === 'fault.applied')).toHaveLength(2);
-    sim.lab.journal.clear();
-    await sim.settle(sim.lab.writeSeedRecords(topics[0] ?? '', RECORDS));
-    expect(sim.lab.recordedEvents(runId)).toEqual(recorded);
+    const calls = createLabHandlers(sim.lab);
+    const run = await sim.run(atLeastOnce.id, KAFKA_4_TV2);
+    const { events } = sim.getRunLab(run).recordedEvents();
+    expect(events.filter(({ type }) => type === 'fault.applied')).toHaveLength(2);
+    expect(
+      events.find(({ type, data }) => type === 'broker.stateChanged' && data.state === 'stopping')?.seq,
+    ).toBeGreaterThan(run.endSeq);
+    const scope = { source: toRunSourceId(run.runId), clientIds: [], topics: [], untilSeq: run.endSeq };
+    expect((await calls['diagrams.sequence'](scope)).logs).toHaveLength(2);
     await sim.run(atLeastOnce.id, KAFKA_4_TV2);
-    expect(sim.lab.recordedEvents(runId)).toEqual({ events: [], isComplete: false });
+    expect(() => calls['diagrams.sequence'](scope)).toThrow('is not open');
   });
 
-  test('has the lanes as of each step, and no appends to other topics', async () => {
-    const { recording } = await runTrial(async (context) => {
+  test('has the lanes as of each step', async () => {
+    const { getLanes } = await runTrial(async (context) => {
       const topic = await context.createTopic('t');
-      await context.lab.workspaces.createTopic('demo', { name: 'other', partitions: 1, overrides: {} });
-      await context.lab.writeSeedRecords('other', RECORDS);
       for (const step of ['first', 'second'])
         await context.step(step, () => context.lab.writeSeedRecords(topic, RECORDS));
     });
-    const getDelivered = (step: string) => recording?.getLanes(step)[0]?.consumers[0]?.delivered;
+    const getDelivered = (step: string) => getLanes(step)[0]?.consumers[0]?.delivered;
     expect([getDelivered('first'), getDelivered('second')]).toEqual([[0], [0, 1]]);
-    expect(recording?.read().events.filter(({ type }) => type === 'log.appended')).toHaveLength(2);
   });
 });
 
@@ -73,14 +74,14 @@ describe('a run with edited settings', () => {
   });
 
   test('ends when its script stalls, and keeps the unfinished step', async () => {
-    const { view, recording } = await runTrial((context) =>
+    const { view, getLanes } = await runTrial((context) =>
       context.step('first', async () => {
         await context.lab.writeSeedRecords(await context.createTopic('t'), RECORDS);
         await new Promise(() => undefined);
       }),
     );
     expect(view).toMatchObject({ state: 'failed', error: null, positions: [{ step: 'first' }] });
-    expect(recording?.getLanes('first')).toMatchObject([{ highWatermark: 1 }]);
+    expect(getLanes('first')).toMatchObject([{ highWatermark: 1 }]);
   });
 
   test("waits for the coordinator's check after a short transaction timeout", async () => {
@@ -107,7 +108,7 @@ describe('a run with edited settings', () => {
     const settings = { 'max.in.flight.requests.per.connection': '1' };
     const { runId, positions } = await sim.run('order-kept', KAFKA_4_TV2, settings);
     const untilSeq = positions.findLast(({ step }) => step === 'send')?.untilSeq ?? 0;
-    const { events } = sim.lab.recordedEvents(runId);
+    const { events } = sim.getRunLab({ runId }).recordedEvents();
     expect(events.filter(({ type, seq }) => type === 'log.appended' && seq <= untilSeq)).toHaveLength(3);
   });
 
@@ -158,28 +159,26 @@ describe('a run with edited settings', () => {
 });
 
 describe('a run on a temporary cluster', () => {
-  /** Starts a three-broker run of `run`, and records the directory of its cluster. */
+  /** Starts a three-broker run of `run`. */
   async function startOnCluster(run: Scenario['run']) {
     const sim = await SimLab.start();
-    const createDirectory = vi.spyOn(sim.lab.brokers, 'createDirectory');
     const runner = new ScenarioRunner(sim.lab, [{ ...atLeastOnce, brokerCount: 3, run }]);
     const { ended } = runner.start({ scenario: atLeastOnce.id });
-    const listRemaining = () =>
-      createDirectory.mock.results.filter(({ value }) => sim.lab.platform.disk.exists(value.directory));
-    return { sim, runner, ended, listRemaining };
+    onTestFinished(() => sim.settle(runner.close()));
+    return { sim, runner, ended };
   }
 
   test("keeps its recording and results, and leaves the user's lab untouched", async () => {
-    const { sim, runner, ended, listRemaining } = await startOnCluster(async (context) => {
+    const { sim, runner, ended } = await startOnCluster(async (context) => {
       const topic = await context.createTopic('t', { partitions: 3 });
       await context.lab.writeSeedRecords(topic, [{ partition: 2, key: 'k', value: 'v' }]);
     });
     const { runId, state } = await sim.settle(ended);
     expect(state).toBe('done');
-    expect(listRemaining()).toHaveLength(1);
-    const appends = runner
-      .findRecording(runId)
-      ?.read()
+    expect(sim.listClusterDirectories()).toHaveLength(1);
+    const appends = sim
+      .getRunLab({ runId }, runner)
+      .recordedEvents()
       .events.filter(({ type }) => type === 'log.appended');
     expect(appends).toMatchObject([{ nodeId: 3 }]);
     expect(runner.getExport(runId).selection).toMatchObject({ source: toRunSourceId(runId) });
@@ -207,7 +206,7 @@ describe('a run on a temporary cluster', () => {
     });
     expect(JSON.stringify(await sim.settle(Promise.resolve(page)))).toContain('"E"');
     // In both topics, the first copy of record D was lost in the failover.
-    const scope = { runId, clientIds: [], topics: [topic], untilSeq: null };
+    const scope = { source, clientIds: [], topics: [topic], untilSeq: null };
     const { items, truncations } = await calls['diagrams.sequence'](scope);
     expect(truncations.filter((each) => topics.includes(each.topic))).toHaveLength(2);
     const lost = items
@@ -247,14 +246,14 @@ describe('a run on a temporary cluster', () => {
   });
 
   test("removes its cluster, and its experiment's, when it is cancelled", async () => {
-    const { sim, runner, ended, listRemaining } = await startOnCluster((context) =>
+    const { sim, runner, ended } = await startOnCluster((context) =>
       context.measure(
-        (run) => run.withBrokers(3, ({ task }) => task.race(new Promise<void>(() => undefined))),
+        (run) => run.withCluster({}, ({ task }) => task.race(new Promise<void>(() => undefined))),
         null,
       ),
     );
-    await sim.waitFor(() => expect(listRemaining()).toHaveLength(2));
+    await sim.waitFor(() => expect(sim.listClusterDirectories()).toHaveLength(2));
     await sim.settle(runner.cancel());
-    expect([(await ended).state, listRemaining()]).toEqual(['cancelled', []]);
+    expect([(await ended).state, sim.listClusterDirectories()]).toEqual(['cancelled', []]);
   });
 });

@@ -33,7 +33,6 @@ test('the lanes receive records as soon as the successor of a paused leader has 
   await waitForCount(1);
   for (let count = 2; count < 8; count++) {
     const diagram = await calls['diagrams.replicas']({
-      runId: null,
       clientIds: [],
       topics: [PARTITION.topic],
       untilSeq: null,

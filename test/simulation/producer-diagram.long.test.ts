@@ -19,12 +19,13 @@ type Config = Record<string, string>;
 
 async function start(config: Config, { partitions = 1, release = '4.3', topicConfig = {} as Config } = {}) {
   const sim = await SimLab.start();
-  const run = new Run(sim.lab, 'scenario');
-  const topic = await sim.settle(run.createTopic('orders', partitions, topicConfig));
+  const run = new Run(sim.lab);
+  const topic = 'orders';
+  await sim.lab.cluster.admin.createTopic({ name: topic, partitions, overrides: topicConfig });
   const { process, ready } = await sim.settle(run.startProducer({ name: 'orders', topic, config, release }));
   await sim.settle(ready);
   const draw = (untilSeq: number | null = null) => {
-    const scope = { runId: null, clientIds: [process.clientId], topics: [], untilSeq };
+    const scope = { clientIds: [process.clientId], topics: [], untilSeq };
     return requireNonNull(buildProducerDiagram({ events: sim.lab.journal.since(0) }, scope), 'a diagram');
   };
   const read = (partition: number) =>

@@ -15,7 +15,6 @@ import { describeLastWrite } from '../../renderer/features/sandbox/status/last-w
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
 
 const QUERY: InputOf<'diagrams.replicas'> = {
-  runId: null,
   clientIds: [],
   topics: ['payments'],
   untilSeq: null,
@@ -182,7 +181,7 @@ test('shows no ACK for a timed-out request that a resumed leader appends', async
   await sim.settle(control.resume(leader));
   await sim.settle(sent);
   // The simulated network discards the timed-out request, so the retry is moved to its connection.
-  const recorded = lab.recordedEvents(null);
+  const recorded = lab.recordedEvents();
   const connection = recorded.events.find((event) => event.type === 'frame.received')?.data.connection;
   const events = recorded.events.map((event) =>
     event.type.startsWith('frame.') && 'api' in event.data && event.data.api === 'Produce'
@@ -217,7 +216,7 @@ test.each([
     await sim.settle(sent);
     await sim.settle(control.resume(leader));
     // A real socket keeps the timed-out request until the broker resumes. The simulated network discards it.
-    const recorded = lab.recordedEvents(null);
+    const recorded = lab.recordedEvents();
     const produces = recorded.events
       .filter((event) => event.type === 'frame.received' || event.type === 'frame.exchanged')
       .filter(({ data }) => data.api === 'Produce');
@@ -320,7 +319,7 @@ test('bounds its columns, and reports what evicted events would have shown as un
   );
   expect(formatLane(complete, successor)).toBe('first LEO 1');
 
-  const events = lab.recordedEvents(null).events.filter((event) => event.seq > seq);
+  const events = lab.recordedEvents().events.filter((event) => event.seq > seq);
   const drawFrom = (kept: typeof events, live?: typeof lab.cluster) =>
     buildReplicaView({ events: kept, isComplete: false }, QUERY, live, { yieldIfDue: () => undefined });
   const recorded = requireNonNull(await drawFrom(events), 'diagram');

@@ -2,7 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { KAFKA_4_TV1, KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
+import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
+import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
 import { expectSuccessfulRun, SCENARIO_RUNS } from '../support/lab/scenario-runs.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
@@ -31,8 +35,13 @@ test('a simulated run is reproducible', async () => {
 
 test('a scenario producer reports each stage of its batches', async () => {
   const sim = await SimLab.start();
-  await sim.run('buffer-memory', KAFKA_4_TV2);
-  expect(sim.lab.journal.since(0).map(({ type }) => type)).toEqual(
+  const run = await sim.run('buffer-memory', KAFKA_4_TV2);
+  expect(
+    sim
+      .getRunLab(run)
+      .journal.since(0)
+      .map(({ type }) => type),
+  ).toEqual(
     expect.arrayContaining([
       'producer.batchCreated',
       'producer.batchClosed',
@@ -43,7 +52,42 @@ test('a scenario producer reports each stage of its batches', async () => {
   );
 });
 
-test("scenarios clean up their resources and do not affect the user's transaction, topic or clock", async () => {
+test("the demo keeps the user's protocol while a scenario runs with another", async () => {
+  const sim = await SimLab.start();
+  const { lab } = sim;
+  const calls = createLabHandlers(lab);
+  await calls['lab.setTransactionVersion']({ transactionVersion: 1 });
+  let scenarioVersion: number | undefined;
+  const run: Scenario['run'] = (context) => {
+    scenarioVersion = context.lab.cluster.metadata.transactionVersion();
+    return new Promise(() => undefined);
+  };
+  const runner = new ScenarioRunner(lab, [{ ...atLeastOnce, run }]);
+  runner.start({ scenario: atLeastOnce.id, variant: KAFKA_4_TV2 });
+  await sim.waitFor(() => expect(scenarioVersion).toBe(2));
+
+  await sim.settle(lab.demo.act({ kind: 'start', producer: 'A' }));
+
+  const listEndTxnVersions = () =>
+    lab.frames.list().flatMap(({ api, version }) => (api === EndTxn ? [version] : []));
+  await sim.waitFor(() => expect(listEndTxnVersions()).not.toEqual([]));
+  // EndTxn v5 is the TV2 protocol.
+  expect(new Set(listEndTxnVersions())).toEqual(new Set([4]));
+  expect(await calls['lab.describe'](null)).toMatchObject({ transactionVersion: 1 });
+  await sim.settle(runner.close());
+});
+
+test("a scenario runs while the user's broker is down", async () => {
+  const sim = await SimLab.start();
+  const calls = createLabHandlers(sim.lab);
+  await calls['scenarios.run']({ scenario: 'at-least-once', variant: null, settings: {} });
+  await sim.settle(Promise.resolve(calls['broker.crash'](null)));
+  await sim.waitFor(() => expect(sim.lab.scenarios.list().current).toBeNull());
+  const runs = sim.lab.scenarios.list().scenarios.flatMap(({ lastRuns }) => lastRuns);
+  expect(runs).toMatchObject([{ outcomes: [{ result: 'passed' }] }]);
+});
+
+test("scenarios do not affect the user's transaction, topic or clock", async () => {
   const sim = await SimLab.start();
   const { lab } = sim;
   const topic = 'c34-orders';
@@ -56,7 +100,6 @@ test("scenarios clean up their resources and do not affect the user's transactio
   for (const id of ['coordinator-of-an-id', 'transaction-times-out', 'consume-process-produce']) {
     expect((await sim.run(id, KAFKA_4_TV1)).outcomes).toMatchObject([{ result: 'passed' }]);
   }
-  await sim.settle(lab.scenarios.close());
 
   expect(lab.cluster.metadata.transaction('my-transactional-id')?.state).toBe('Ongoing');
   expect(getPartitionLog(lab, topic, 0).logEndOffset).toBe(1);

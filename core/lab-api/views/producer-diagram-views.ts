@@ -83,8 +83,6 @@ export type ProducerDiagramView = {
   readonly batches: readonly ProducerBatchView[];
   /** The latest `send()`, if it is blocked on buffer memory or has timed out. */
   readonly blockedSend: { readonly sinceMs: number; readonly hasFailed: boolean } | null;
-  /** False if the run used a separate broker process, whose requests and logs cannot be opened. */
-  readonly hasBytes: boolean;
   /** True if some batches were not recorded, so that the counts of batches and requests are too low. */
   readonly isPartial: boolean;
 };

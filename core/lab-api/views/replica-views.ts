@@ -94,8 +94,6 @@ export type ReplicaDiagramView = {
    * False if the partition is older than the recorded events, so that cells and counts cover only its end.
    */
   readonly isComplete: boolean;
-  /** Whether the UI can open the bytes of requests and batches. */
-  readonly hasBytes: boolean;
   /** Includes those after the drawn position, because the inspector reads the final log. */
   readonly truncations: readonly Truncation[];
 };

@@ -139,10 +139,11 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly outcomes: readonly ClaimOutcome[];
   /** Recorded values that fill the placeholders in the scenario's text. */
   readonly textParams: { readonly [name: string]: number | string };
-  /** False once the run's data has been deleted. Its topics, processes and links are then empty. */
+  /**
+   * Whether `toRunSourceId` selects the run's stopped cluster as a source: from the end of the run until the cluster is deleted.
+   * After that, the run's topics, processes and links are empty.
+   */
   readonly hasData: boolean;
-  /** Set if the run had a temporary cluster. After the run, and while `hasData` is true, `toRunSourceId` selects it as a source. */
-  readonly usesTemporaryCluster?: true;
   /** The topics to display for this run. */
   readonly topics: readonly string[];
   readonly processes: readonly string[];
@@ -159,6 +160,8 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly resultStep?: string | undefined;
   readonly charts: readonly LessonChart[];
   readonly positions: readonly StepPosition[];
+  /** The sequence number of the last event before the cluster was stopped, or 0 until then. */
+  readonly endSeq: number;
   /** The error that stopped the run, or null. */
   readonly failure: string | null;
   /** `failure` in translatable form. Null if there is none, or if the run stopped only because of the user's edited settings. */

@@ -209,8 +209,6 @@ export type SequenceView = {
   readonly items: readonly SequenceItem[];
   /** False if earlier events were evicted or exceed the diagram's item limit. */
   readonly isComplete: boolean;
-  /** Whether the UI can open the bytes of requests and batches. False if a scenario ran its own broker process. */
-  readonly hasBytes: boolean;
   /** Includes those after the drawn position, because the inspector reads the final log. */
   readonly truncations: readonly Truncation[];
   /** The frames that can be released or dropped. */

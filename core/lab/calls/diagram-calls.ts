@@ -1,5 +1,7 @@
 import { Task } from '#core/base/task.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
 import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
 import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
@@ -8,30 +10,35 @@ import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers that build diagrams from recorded events. */
 export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
-  const findLiveCluster = ({ runId, untilSeq }: DiagramScope) =>
-    runId === null && untilSeq === null ? lab.cluster : undefined;
-  const getRunLab = (runId: number | null) =>
-    (runId === null ? undefined : lab.scenarios.findRecording(runId)?.lab) ?? lab;
+  const findLiveCluster = ({ source, untilSeq }: DiagramScope) =>
+    source === undefined && untilSeq === null ? lab.cluster : undefined;
+  const resolveLab = ({ source }: DiagramScope) => {
+    const resolved = lab.resolveSource(source);
+    if ('cluster' in resolved) return resolved;
+    throw labError('BAD_INPUT', labMessage('lab.noDiagram'));
+  };
   return {
     'diagrams.replicas': (query) =>
       buildReplicaView(
-        lab.recordedEvents(query.runId),
+        resolveLab(query).recordedEvents(),
         query,
         findLiveCluster(query),
         new Task({ clock: lab.clock }),
       ),
-    'diagrams.producer': (scope) => buildProducerDiagram(lab.recordedEvents(scope.runId), scope),
-    'diagrams.sequence': (query) =>
-      buildSequenceView(
-        lab.recordedEvents(query.runId),
+    'diagrams.producer': (scope) => buildProducerDiagram(resolveLab(scope).recordedEvents(), scope),
+    'diagrams.sequence': (query) => {
+      const recorded = resolveLab(query);
+      return buildSequenceView(
+        recorded.recordedEvents(),
         query,
         {
-          findProcessId: (clientId) => getRunLab(query.runId).processes.findProcessId(clientId),
-          epochHistory: getRunLab(query.runId).epochHistory,
+          findProcessId: (clientId) => recorded.processes.findProcessId(clientId),
+          epochHistory: recorded.epochHistory,
           startedAtMs: lab.startedAtMs,
           live: findLiveCluster(query),
         },
         new Task({ clock: lab.clock }),
-      ),
+      );
+    },
   };
 }

@@ -12,23 +12,22 @@ const WINDOW_SETTINGS_KEY = 'windowSettings';
 
 /** Returns the handlers of the `lab.*` and `broker.*` calls. */
 export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
-  const requireIdleControl = (): BrokerControl => {
-    lab.scenarios.assertIdle();
-    lab.experiments.assertIdle();
-    return requireCapability(lab.cluster, 'control');
-  };
+  const requireControl = (): BrokerControl => requireCapability(lab.cluster, 'control');
   return {
     'broker.list': () => lab.cluster.control?.brokers() ?? [],
-    'broker.stop': (broker) => requireIdleControl().stop('clean', broker?.nodeId),
-    'broker.crash': (broker) => requireIdleControl().stop('crash', broker?.nodeId),
-    'broker.start': (broker) => requireCapability(lab.cluster, 'control').start(broker?.nodeId),
-    'broker.pause': ({ nodeId }) => requireIdleControl().pause(nodeId),
-    'broker.resume': ({ nodeId }) => requireCapability(lab.cluster, 'control').resume(nodeId),
+    'broker.stop': (broker) => requireControl().stop('clean', broker?.nodeId),
+    'broker.crash': (broker) => requireControl().stop('crash', broker?.nodeId),
+    'broker.start': (broker) => requireControl().start(broker?.nodeId),
+    'broker.pause': ({ nodeId }) => requireControl().pause(nodeId),
+    'broker.resume': ({ nodeId }) => requireControl().resume(nodeId),
     'lab.describe': () => toLabView(lab),
     'lab.ownership': () => lab.workspaces.describe(),
     'lab.reset': (options) => lab.reset(options),
     'lab.setBrokerCount': ({ brokerCount }) => {
-      requireIdleControl();
+      // The new lab would not continue a run.
+      lab.scenarios.assertIdle();
+      lab.experiments.assertIdle();
+      requireControl();
       return requireNonNull(lab.restart, "the host's restart function")(brokerCount);
     },
     'lab.updateWindowSettings': (changes) => {
@@ -38,8 +37,7 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
       });
     },
     'lab.setTransactionVersion': ({ transactionVersion }) => {
-      lab.scenarios.assertIdle();
-      requireCapability(lab.cluster, 'control').setTransactionVersion(transactionVersion);
+      requireControl().setTransactionVersion(transactionVersion);
       return toLabView(lab);
     },
   };

@@ -11,10 +11,7 @@ export function createRunCalls({
   bus,
   cluster,
 }: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'experiments'> {
-  const requireEmbeddedBroker = (): void => {
-    requireCapability(cluster, 'control');
-    requireRunningBroker(cluster);
-  };
+  const requireLocalLab = (): void => void requireCapability(cluster, 'control');
   return {
     'demo.describe': () => readWithSequence(bus, () => demo.describe()),
     'demo.checkpoint': ({ step }) => demo.findCheckpoint(step),
@@ -30,7 +27,7 @@ export function createRunCalls({
     'scenarios.list': () => withSequence(bus, scenarios.list()),
     'scenarios.text': () => COURSE_TEXT,
     'scenarios.run': ({ scenario, variant, settings }) => {
-      requireEmbeddedBroker();
+      requireLocalLab();
       experiments.assertIdle();
       const { scenarioRun } = scenarios.start({
         scenario,
@@ -40,18 +37,18 @@ export function createRunCalls({
       return scenarioRun.view();
     },
     'scenarios.runAll': () => {
-      requireEmbeddedBroker();
+      requireLocalLab();
       experiments.assertIdle();
       scenarios.startAll();
     },
-    'scenarios.lanes': ({ runId, step }) => scenarios.findRecording(runId)?.getLanes(step) ?? [],
+    'scenarios.lanes': ({ runId, step }) => scenarios.getLanes(runId, step),
     'scenarios.snapshotInput': ({ runId }) => scenarios.getExport(runId),
     'scenarios.cancel': () => scenarios.cancel(),
 
     'experiments.describe': () => withSequence(bus, experiments.describe()),
     'experiments.run': ({ experiment }) => {
-      requireEmbeddedBroker();
-      // Scenarios also run loads in the experiment workspace, and each would distort the other's timings.
+      requireLocalLab();
+      // Scenarios also run benchmarks, and each would distort the other's timings.
       scenarios.assertIdle();
       experiments.start(experiment);
     },

@@ -221,11 +221,6 @@ export function listPausedBrokers({ control }: Cluster): readonly BrokerView[] {
   return control?.brokers().filter(({ state }) => state === 'paused') ?? [];
 }
 
-/** Returns false while any embedded broker is paused or down. */
-export function areAllBrokersRunning({ control }: Cluster): boolean {
-  return control?.brokers().every(({ state }) => state === 'running') ?? true;
-}
-
 /** Returns false while every embedded broker is paused or down. */
 function isBrokerRunning({ control }: Cluster): boolean {
   return control === undefined || control.state() === 'running';

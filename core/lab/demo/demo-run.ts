@@ -68,7 +68,7 @@ export class DemoRun {
     this.run = run;
     this.startedAtMs = startedAtMs;
     this.topic = topic;
-    this.transactionalId = run.reserveTransactionalId(`demo-${SERVICE}`);
+    this.transactionalId = run.lab.workspaces.reserveDemoTransactionalId(`demo-${SERVICE}`);
     this.#recorder = new DemoRecorder(this.topic, this.transactionalId, (clientId) =>
       this.#producers.find(({ process }) => process.clientId === clientId),
     );
@@ -150,7 +150,7 @@ export class DemoRun {
       // Keeps records that are sent together in one batch.
       config: { 'linger.ms': '20' },
     };
-    const { process, ready } = await this.run.startProducer(settings);
+    const { process, ready } = await this.run.startProducer(settings, 'demo');
     const producer = { role, process, initCount: 0, ...INITIAL_STATE };
     this.#producers.push(producer);
     this.#track(producer, role === 'A' ? ready.then(() => this.#leaveOpen(process)) : ready);

@@ -24,7 +24,7 @@ export class Demo {
 
   constructor(lab: LabContext) {
     this.#lab = lab;
-    this.#runner = new Runner(lab, 'demo');
+    this.#runner = new Runner(lab);
   }
 
   /** Returns the current state. The first call creates the demo topic. @throws {LabError} READ_ONLY */
@@ -77,8 +77,12 @@ export class Demo {
     const run = this.#runner.begin();
     this.#demoRun = undefined;
     this.#checkpoints = [];
-    await run.clearWorkspace();
-    const demoRun = new DemoRun(run, lab.clock.nowMs(), await run.createTopic('demo-orders', 2));
+    await lab.workspaces.clear('demo');
+    run.task.throwIfCancelled();
+    const startedAtMs = lab.clock.nowMs();
+    const topic = await lab.workspaces.createDemoTopic({ name: 'demo-orders', partitions: 2, overrides: {} });
+    run.task.throwIfCancelled();
+    const demoRun = new DemoRun(run, startedAtMs, topic);
     this.#demoRun = demoRun;
     await lab.writeSeedRecords(demoRun.topic, SEED_ORDERS);
     lab.bus.publish('demo.changed', {});

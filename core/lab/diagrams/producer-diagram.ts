@@ -21,7 +21,7 @@ const NO_TOTALS = { reservedBytes: 0, appendedRecords: 0, waitingRecords: 0, sen
  * position before the first record, the diagram has that producer's limits and empty partitions.
  */
 export function buildProducerDiagram(
-  { events, isSeparateBroker }: Pick<RecordedEvents, 'events' | 'isSeparateBroker'>,
+  { events }: Pick<RecordedEvents, 'events'>,
   scope: DiagramScope,
 ): ProducerDiagramView | null {
   const isAtOrBeforePosition = ({ seq }: AnyEvent) => scope.untilSeq === null || seq <= scope.untilSeq;
@@ -56,7 +56,6 @@ export function buildProducerDiagram(
     reasons: countReasons(batches),
     batches: batches.slice(-BATCHES_MAX).map((batch) => ({ ...batch, records: [] })),
     blockedSend: replay.blockedSend,
-    hasBytes: !isSeparateBroker,
     isPartial:
       batches.length <
       Math.max(isAtOrBeforePosition(anchor) ? anchor.data.batch : 0, batches.at(-1)?.batch ?? 0),

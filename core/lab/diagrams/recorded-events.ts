@@ -10,8 +10,6 @@ export interface RecordedEvents {
   readonly events: readonly AnyEvent[];
   /** False if older events were evicted. */
   readonly isComplete: boolean;
-  /** True if the broker events come from a broker other than the lab's. */
-  readonly isSeparateBroker?: boolean;
 }
 
 /**

@@ -67,7 +67,7 @@ export class ExperimentRunner {
   #failure: ExperimentsView['failure'] = null;
 
   constructor(lab: LabContext, machine: MachineView) {
-    this.#runner = new Runner(lab, 'experiment');
+    this.#runner = new Runner(lab);
     this.#machine = machine;
   }
 

@@ -22,7 +22,7 @@ interface BenchmarkOptions {
   readonly experiment: string;
   readonly contenders: readonly BenchmarkVariantPlan[];
   readonly partitions: number;
-  /** Defaults to 1, whatever the lab's own broker count. */
+  /** Defaults to 1. */
   readonly brokers?: BrokerCount;
   /** Defaults to 1. */
   readonly replicationFactor?: number;
@@ -64,13 +64,15 @@ interface Variant {
   readonly measure: (load: Load) => Promise<RunMetrics>;
 }
 
-/** Starts a process and a topic for each variant, awaits `use`, and removes them again. */
+/** Starts a temporary cluster with a process and a topic for each variant, awaits `use`, and removes them again. */
 export function withVariants<T>(
   run: Run,
   options: VariantOptions,
   use: (variants: readonly Variant[]) => Promise<T>,
 ): Promise<T> {
-  return run.withBrokers(options.brokers ?? 1, (clusterRun) => runVariants(clusterRun, options, use));
+  return run.withCluster({ brokerCount: options.brokers }, (clusterRun) =>
+    runVariants(clusterRun, options, use),
+  );
 }
 
 async function runVariants<T>(
@@ -84,7 +86,8 @@ async function runVariants<T>(
   const starts = contenders.map(async (plan): Promise<Variant> => {
     const { id, config, release } = plan;
     const name = `${experiment}-${id}`;
-    const topic = await run.createTopic(`experiment-${name}`, partitions, {}, replicas);
+    const topic = `experiment-${name}`;
+    await run.lab.cluster.admin.createTopic({ name: topic, partitions, overrides: {}, replicas });
     const { process, ready } = await run.startProducer({
       name,
       topic,
@@ -104,7 +107,6 @@ async function runVariants<T>(
   } finally {
     removeFault?.();
     await Promise.allSettled(starts);
-    await run.clearWorkspace();
   }
 }
 

@@ -1,4 +1,3 @@
-import type { Cancel } from '#core/base/clock.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { RequestView } from '#core/lab-api/views/request-views.ts';
@@ -12,9 +11,6 @@ import { isIdleExchange } from './idle-exchange.ts';
 const BYTES_MAX = 32 * 1024 * 1024;
 /** The maximum number of stored frames. A byte limit alone is not enough, because each frame has a memory overhead. */
 const FRAMES_MAX = 10_000;
-/** Limits of the exchanges that `pinNext` protects from eviction. */
-const PINNED_BYTES_MAX = 8 * 1024 * 1024;
-const PINNED_FRAMES_MAX = 2_000;
 /** The maximum number of faults per exchange. Only a crafted log snapshot has more. */
 const FAULTS_MAX = 100;
 const IDLE_BYTES_MAX = 1024 * 1024;
@@ -55,8 +51,6 @@ export class FrameStore {
   readonly #bytesMax: number;
   readonly #active: FramePool;
   readonly #idle = new FramePool(IDLE_BYTES_MAX, IDLE_FRAMES_MAX);
-  readonly #pinned = new FramePool(PINNED_BYTES_MAX, PINNED_FRAMES_MAX);
-  #isPinning = false;
 
   constructor(bytesMax = BYTES_MAX) {
     this.#bytesMax = bytesMax;
@@ -64,19 +58,7 @@ export class FrameStore {
   }
 
   get(frame: number): StoredFrame | undefined {
-    return this.#active.frames.get(frame) ?? this.#idle.frames.get(frame) ?? this.#pinned.frames.get(frame);
-  }
-
-  /**
-   * Pins the next non-idle exchanges, up to a limit, so that `get` returns them even after eviction. Releases those pinned earlier.
-   * @returns A function that stops pinning further exchanges.
-   */
-  pinNext(): Cancel {
-    this.#pinned.clear();
-    this.#isPinning = true;
-    return () => {
-      this.#isPinning = false;
-    };
+    return this.#active.frames.get(frame) ?? this.#idle.frames.get(frame);
   }
 
   /** Returns the exchanges that have not been evicted, the last to arrive first. */
@@ -97,7 +79,6 @@ export class FrameStore {
   clear(): void {
     this.#active.clear();
     this.#idle.clear();
-    this.#pinned.clear();
   }
 
   /** Stores an exchange, or replaces a held one that has completed. Ignores the lab's own consumers, and an exchange that is too large to store. */
@@ -129,7 +110,6 @@ export class FrameStore {
       completion: null,
     };
     (isIdle ? this.#idle : this.#active).add(stored);
-    if (this.#isPinning && !isIdle && this.#pinned.hasRoomFor(stored)) this.#pinned.add(stored);
   }
 
   /** Attaches a fault or completion event to its stored exchange, so that it remains available after the journal evicts it. */
@@ -153,10 +133,6 @@ class FramePool {
   constructor(bytesMax: number, framesMax: number) {
     this.#bytesMax = bytesMax;
     this.#framesMax = framesMax;
-  }
-
-  hasRoomFor(stored: StoredFrame): boolean {
-    return this.frames.size < this.#framesMax && this.#bytes + countBytes(stored) <= this.#bytesMax;
   }
 
   add(added: StoredFrame): void {

@@ -26,8 +26,6 @@ export interface ProcessManagerOptions {
 
 interface StartOptions {
   readonly workspace: Workspace;
-  /** `bootstrap.servers` of a broker other than the lab's. */
-  readonly externalBootstrap?: string | undefined;
 }
 
 /** A launched process whose producer may still be initialising. */
@@ -96,17 +94,12 @@ export class ProcessManager {
    *
    * @throws {LabError} TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
    */
-  async start(
-    settings: ProducerSettings,
-    { workspace, externalBootstrap }: StartOptions,
-  ): Promise<StartedProcess> {
-    const { clock, bus, findFrame, admit } = this.#options;
+  async start(settings: ProducerSettings, { workspace }: StartOptions): Promise<StartedProcess> {
+    const { clock, bus, connection, findFrame, admit } = this.#options;
     this.#checkCapacity();
-    if (externalBootstrap === undefined) admit(workspace, settings);
+    admit(workspace, settings);
     const id = this.#nextId(workspace);
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
-    const connection =
-      externalBootstrap === undefined ? this.#options.connection : { bootstrap: externalBootstrap };
     const process = new LabProcess({ id, workspace, clientId, connection, settings, clock, bus, findFrame });
     this.#processes.set(id, process);
     this.#idByClientId.set(clientId, id);

@@ -3,7 +3,6 @@ import type { Platform } from '#core/base/platform.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Delivery, Isolation } from '../consumers/lab-consumer.ts';
 import type { RecordedEvents } from '../diagrams/recorded-events.ts';
@@ -18,8 +17,12 @@ import type { Workspaces } from '../workspaces.ts';
 
 /** The cluster of a temporary lab. */
 export interface TemporaryLabOptions {
-  readonly brokerCount: BrokerCount;
-  readonly transactionVersion: TransactionVersion;
+  /** Defaults to 1. */
+  readonly brokerCount?: BrokerCount | undefined;
+  /** Defaults to the latest. */
+  readonly transactionVersion?: TransactionVersion;
+  /** See `LabOptions`. */
+  readonly frameBytesMax?: number;
 }
 
 /** A lab that exists for one run. */
@@ -36,8 +39,6 @@ export interface LabContext extends SourceHistory {
   readonly platform: Platform;
   readonly clock: Clock;
   readonly cluster: Cluster;
-  /** Launches additional brokers that a scenario can kill. */
-  readonly brokers: BrokerLauncher;
   /** The cluster's logs, annotated with the lab's history. */
   readonly logs: ClusterLogs;
   readonly bus: EventBus;
@@ -54,7 +55,7 @@ export interface LabContext extends SourceHistory {
   /** Writes records with a non-idempotent, non-transactional producer. */
   writeSeedRecords(topic: string, records: readonly PartitionedRecord[]): Promise<void>;
   /** Returns the lab's latest events. */
-  recordedEvents(runId: null): RecordedEvents;
+  recordedEvents(): RecordedEvents;
   /** Starts reading a topic with the lab's consumers. */
   watch(topic: string): void;
   delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined;

@@ -4,11 +4,10 @@ import { type Cancel, sleep } from '#core/base/clock.ts';
 import { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import { Task } from '#core/base/task.ts';
-import type { BrokerCount, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import type { TopicSpec } from '../cluster/cluster.ts';
 import type { StartedProcess } from '../producers/process-manager.ts';
-import type { LabContext, TemporaryLab } from './lab-context.ts';
+import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
 
 const POLL_MS = 5;
 /** The default timeout of `waitFor`, which only a stuck run reaches. */
@@ -23,8 +22,6 @@ const PRODUCER_DEFAULTS = {
   config: {},
 };
 
-type RunWorkspace = Exclude<Workspace, 'sandbox'>;
-
 /** The settings of a run's producer that differ from the defaults. */
 export type RunProducerSettings = Pick<ProducerSettings, 'name' | 'topic'> & Partial<ProducerSettings>;
 
@@ -37,27 +34,26 @@ export type RunResult =
   | { readonly state: 'failed'; readonly error: unknown };
 
 /**
- * One run in a temporary workspace. Stopping it kills its processes and removes its faults; its data remains until the
- * workspace is cleared. A stopped run throws `TaskCancelledError` instead of creating anything.
+ * One run in a lab. Stopping it kills its processes and removes its faults, but leaves its data. A stopped run throws
+ * `TaskCancelledError` instead of starting anything.
  */
 export class Run {
   readonly lab: LabContext;
   /** Cancelled when the run stops. */
   readonly task: Task;
-  readonly #workspace: RunWorkspace;
   readonly #abort = new AbortController();
   readonly #scope = new Scope();
+  /** The results of `withCluster`. */
+  readonly #clusterUses: Promise<unknown>[] = [];
 
-  constructor(lab: LabContext, workspace: RunWorkspace) {
+  constructor(lab: LabContext) {
     this.lab = lab;
     this.task = new Task({ clock: lab.clock, signal: this.#abort.signal });
-    this.#workspace = workspace;
   }
 
-  /** Clears the workspace, awaits `body` and stops the run. Errors are reported in the result. */
+  /** Awaits `body` and stops the run. Errors are reported in the result. */
   async execute(body: () => Promise<void>): Promise<RunResult> {
     try {
-      await this.clearWorkspace();
       this.task.throwIfCancelled();
       await body();
       return { state: 'done' };
@@ -82,65 +78,44 @@ export class Run {
   }
 
   /**
-   * Calls `body` with a run on exactly `brokerCount` brokers. That is this run if one broker is needed and the lab has one. Otherwise
-   * it is a run in a temporary lab, which is stopped before the returned promise settles.
+   * Calls `body` with a run in a new temporary lab. That lab, and any that `body` started, are stopped before the returned
+   * promise settles.
    * @param body Must settle promptly once its run has stopped.
-   * @param keep Takes over the stopped temporary lab, and must remove it later. If omitted, the lab is removed at once.
+   * @param keep Takes over the temporary lab, and must remove it later. If omitted, or if this run has stopped, the lab is removed at once.
    */
-  async withBrokers<T>(
-    brokerCount: BrokerCount,
+  withCluster<T>(
+    options: TemporaryLabOptions,
     body: (run: Run) => Promise<T>,
     keep?: (temporary: TemporaryLab) => void,
   ): Promise<T> {
-    const { control, metadata } = this.lab.cluster;
-    if (brokerCount === 1 && control?.brokers().length === 1) return body(this);
-    this.task.throwIfCancelled();
-    const transactionVersion = metadata.transactionVersion();
-    const temporary = await this.lab.startTemporaryLab({ brokerCount, transactionVersion });
-    const run = new Run(temporary.lab, this.#workspace);
-    try {
-      this.onStop(() => run.stop());
-      return await body(run);
-    } finally {
-      run.stop();
-      keep?.(temporary);
-      await (keep ? temporary.stop() : temporary.remove());
-    }
+    const use = async (): Promise<T> => {
+      this.task.throwIfCancelled();
+      const temporary = await this.lab.startTemporaryLab(options);
+      const run = new Run(temporary.lab);
+      try {
+        this.onStop(() => run.stop());
+        return await body(run);
+      } finally {
+        run.stop();
+        await Promise.allSettled(run.#clusterUses);
+        const isKept = keep !== undefined && !this.#abort.signal.aborted;
+        if (isKept) keep(temporary);
+        await (isKept ? temporary.stop() : temporary.remove());
+      }
+    };
+    const result = use();
+    this.#clusterUses.push(result);
+    return result;
   }
 
-  /** Deletes the processes, topics and IDs of this and earlier runs in the workspace. */
-  clearWorkspace(): Promise<void> {
-    return this.lab.workspaces.clear(this.#workspace);
-  }
-
-  /** Creates an empty topic and returns its name, which has a suffix if `name` is taken. */
-  async createTopic(
-    name: string,
-    partitions: number,
-    overrides: ProducerSettings['config'] = {},
-    replicas?: TopicSpec['replicas'],
-  ): Promise<string> {
-    this.task.throwIfCancelled();
-    return this.lab.workspaces.createTopic(this.#workspace, { name, partitions, overrides, replicas });
-  }
-
-  /** Reserves and returns a transactional ID, which has a suffix if `name` is taken. */
-  reserveTransactionalId(name: string): string {
-    this.task.throwIfCancelled();
-    return this.lab.workspaces.reserveTransactionalId(this.#workspace, name);
-  }
-
-  /**
-   * Starts a producer process without waiting for its initialisation.
-   * @param externalBootstrap The `bootstrap.servers` of a broker other than the lab's.
-   */
-  async startProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<StartedProcess> {
+  /** Starts a producer process without waiting for its initialisation. */
+  async startProducer(
+    settings: RunProducerSettings,
+    workspace: Workspace = 'scenario',
+  ): Promise<StartedProcess> {
     this.task.throwIfCancelled();
     const { processes } = this.lab;
-    const started = await processes.start(
-      { ...PRODUCER_DEFAULTS, ...settings },
-      { workspace: this.#workspace, externalBootstrap },
-    );
+    const started = await processes.start({ ...PRODUCER_DEFAULTS, ...settings }, { workspace });
     if (this.#abort.signal.aborted) {
       started.ready.catch(() => undefined);
       await processes.remove(started.process);
@@ -163,22 +138,20 @@ export class Run {
   }
 }
 
-/** Keeps at most one run active in a workspace, and serialises the operations on it. */
+/** Keeps at most one run active, and serialises the operations on it. */
 export class Runner {
   readonly #lab: LabContext;
-  readonly #workspace: RunWorkspace;
   #run: Run | undefined;
   readonly #queue = new SerialQueue();
 
-  constructor(lab: LabContext, workspace: RunWorkspace) {
+  constructor(lab: LabContext) {
     this.#lab = lab;
-    this.#workspace = workspace;
   }
 
   /** Stops the current run and returns a new one. */
   begin(): Run {
     this.#run?.stop();
-    this.#run = new Run(this.#lab, this.#workspace);
+    this.#run = new Run(this.#lab);
     return this.#run;
   }
 

@@ -1,4 +1,3 @@
-import type { BrokerLauncher } from '../brokers/broker-launcher.ts';
 import type { ProcessLauncher } from '../producers/launcher.ts';
 import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
 
@@ -14,6 +13,13 @@ const CLUSTER_CONFIG = {
   'transaction.state.log.num.partitions': '1',
 };
 
+/** An empty directory for the data of a temporary lab. */
+export interface TemporaryDirectory {
+  readonly path: string;
+  /** Deletes the directory and its contents. Idempotent. */
+  remove(): void;
+}
+
 /** The options in which a temporary lab differs from the user's. */
 interface LabOverrides extends TemporaryLabOptions {
   readonly launcher: ProcessLauncher;
@@ -22,13 +28,13 @@ interface LabOverrides extends TemporaryLabOptions {
   readonly brokerConfig: { readonly [key: string]: string };
 }
 
-/** Starts a lab on free ports and a temporary directory. It has its own bus, history and processes. */
+/** Starts a lab on free ports and in `home`, which it takes over. It has its own bus, history and processes. */
 export async function startTemporaryLab(
-  { launcher, brokers }: { readonly launcher: ProcessLauncher; readonly brokers: BrokerLauncher },
+  launcher: ProcessLauncher,
+  home: TemporaryDirectory,
   options: TemporaryLabOptions,
   start: (overrides: LabOverrides) => Promise<LabContext & { stop(): Promise<void> }>,
 ): Promise<TemporaryLab> {
-  const home = brokers.createDirectory();
   const lab = await start({
     ...options,
     // Closing the shared launcher would kill the processes of the user's lab.
@@ -37,16 +43,15 @@ export async function startTemporaryLab(
       launch: (listener) => launcher.launch(listener),
       close: async () => undefined,
     },
-    directory: home.directory,
+    directory: home.path,
     port: 0,
-    brokerConfig: options.brokerCount > 1 ? CLUSTER_CONFIG : {},
-  }).catch(async (error: unknown) => {
-    await home.remove();
+    brokerConfig: options.brokerCount === 3 ? CLUSTER_CONFIG : {},
+  }).catch((error: unknown) => {
+    home.remove();
     throw error;
   });
   const stop = async (mode: 'clean' | 'crash'): Promise<void> => {
     await Promise.all(lab.processes.all().map((process) => process.kill()));
-    // Close the cluster first, because a lab with running brokers deletes its scenario data when it stops.
     await lab.cluster.close(mode).finally(() => lab.stop());
   };
   return {

@@ -64,10 +64,7 @@ export class BatchingExample {
     const events = this.#context.events(this.#startMark);
     return this.processes.flatMap(
       ({ clientId }) =>
-        buildProducerDiagram(
-          { events },
-          { runId: null, clientIds: [clientId], topics: [], untilSeq: null },
-        ) ?? [],
+        buildProducerDiagram({ events }, { clientIds: [clientId], topics: [], untilSeq: null }) ?? [],
     );
   }
 

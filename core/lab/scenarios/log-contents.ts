@@ -5,7 +5,6 @@ import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { getClientBootstrap } from '../cluster/cluster.ts';
 import type { Isolation } from '../consumers/lab-consumer.ts';
 import { formatValue, type ScenarioContext } from './runner/scenario-context.ts';
 
@@ -109,10 +108,8 @@ export async function consumeToEnd(
   context: ScenarioContext,
   topic: string,
   isolation: Isolation,
-  bootstrap: string = getClientBootstrap(context.lab.cluster),
 ): Promise<ConsumedTopic> {
   const consumer = context.createConsumer({
-    'bootstrap.servers': bootstrap,
     'client.id': getConsumerClientId(isolation),
     'isolation.level': isolation,
     'enable.auto.commit': 'false',

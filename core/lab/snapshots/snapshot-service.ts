@@ -235,7 +235,7 @@ export class SnapshotService {
       requireCapability(cluster, 'files').snapshot(partitionFilter);
     return {
       getHistory: () => ({
-        events: source.recordedEvents(null).events,
+        events: source.recordedEvents().events,
         findFrame: (frame) => frames.get(frame),
         findProcessId: (clientId) => processes.findProcessId(clientId),
         brokerPort: cluster.port,

@@ -1,11 +1,10 @@
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import type { LaneView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { LabStore } from '../../features/lab/lab-store.svelte.ts';
 import type { LogsStore } from '../../features/logs/logs-store.svelte.ts';
 import { isLoadedAround } from '../../features/logs/paging/batch-slices.ts';
 import type { SourceStore } from '../../features/sources/source-store.svelte.ts';
-import type { LabSession } from '../connection/lab-session.svelte.ts';
 import { type BatchWithPartition, isSameTransaction } from './same-transaction.ts';
 import type { SelectedItem, SelectionStore } from './selection-store.svelte.ts';
 
@@ -15,28 +14,29 @@ const CONTEXT_RECORDS = 30;
 type BatchRef = Extract<SelectedItem, { kind: 'batch' }>;
 
 interface Stores {
-  readonly session: LabSession;
   readonly source: SourceStore;
   readonly selection: SelectionStore;
   readonly labStore: LabStore;
   readonly logs: LogsStore;
+  readonly transactionVersion: TransactionVersion | undefined;
 }
 
 /** Resolves the selected batch from the loaded lanes and log table, or fetches it from the lab. */
 export class SelectedBatchStore {
-  readonly #session: LabSession;
   readonly #source: SourceStore;
   readonly #selection: SelectionStore;
   readonly #labStore: LabStore;
   readonly #logs: LogsStore;
+  readonly #getTransactionVersion: () => TransactionVersion | undefined;
   /** The last known copy of the selected batch, retained after the lanes and table evict it. */
   #cached: BatchWithPartition | null = $state.raw(null);
   /** Key of the last batch that was requested but not found. */
   #missing: string | null = $state(null);
 
-  constructor({ session, source, selection, labStore, logs }: Stores) {
+  constructor(stores: Stores) {
+    const { source, selection, labStore, logs } = stores;
+    this.#getTransactionVersion = () => stores.transactionVersion;
     this.#source = source;
-    this.#session = session;
     this.#selection = selection;
     this.#labStore = labStore;
     this.#logs = logs;
@@ -73,9 +73,8 @@ export class SelectedBatchStore {
   isLinked(partitionRef: TopicPartition, batch: BatchView): boolean {
     const selected = this.batch;
     if (selected === null || this.isSelected(partitionRef, batch)) return false;
-    // Assume transaction version 2 only for a live cluster. The version of opened files is unknown, so one epoch may
-    // span several transactions.
-    const isVersion2 = this.#source.isLive && this.#session.lab?.transactionVersion === 2;
+    // The version of opened files is unknown, so one epoch may span several transactions.
+    const isVersion2 = this.#getTransactionVersion() === 2;
     return isSameTransaction(selected, { ...partitionRef, batch }, isVersion2);
   }
 

@@ -1,4 +1,4 @@
-import { createContext, untrack } from 'svelte';
+import { createContext, onDestroy, untrack } from 'svelte';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import { createAdaptiveView, type LiveView } from '../../app/connection/live-view.svelte.ts';
 import { refreshFailures } from '../../app/connection/refresh-failures.ts';
@@ -31,6 +31,8 @@ export class DiagramsStore {
         refreshFailures.delete(view);
       };
     });
+    // A lesson's cluster is deleted when the next lesson starts, so a load that is still pending may fail.
+    onDestroy(() => view.clear());
     return view;
   }
 

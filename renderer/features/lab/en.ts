@@ -94,7 +94,6 @@ export const labEn = {
 
   'workspace.demo': 'demo',
   'workspace.scenario': 'scenario',
-  'workspace.experiment': 'experiment',
   'workspace.sandbox': 'sandbox',
 
   'processStatus.starting': '{process} has not finished initialising its producer.',

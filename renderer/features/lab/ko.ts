@@ -90,7 +90,6 @@ export const labKo: Record<keyof typeof labEn, string> = {
 
   'workspace.demo': '데모',
   'workspace.scenario': '시나리오',
-  'workspace.experiment': '실험',
   'workspace.sandbox': '자유 실습',
 
   'processStatus.starting': '{process}의 프로듀서 초기화가 아직 끝나지 않았습니다.',

@@ -86,7 +86,7 @@
 
 {#if shown}
   <ReplicaDiagram
-    {...{ scope: { runId: null, clientIds: [], topics: [topic.name], untilSeq: null } }}
+    {...{ scope: { clientIds: [], topics: [topic.name], untilSeq: null } }}
     partition={shown.partition}
     minIsr={topic.replication?.minIsr}
     {chooser}

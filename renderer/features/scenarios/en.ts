@@ -68,8 +68,6 @@ export const scenariosEn = {
   'lesson.running': 'Running on the broker…',
   'lesson.setup.title': 'In this lesson',
   'lesson.setup.note':
-    'The scenario first runs to its end. You then step through its recording at your own pace.',
-  'lesson.setup.temporaryNote':
     'The scenario runs on a temporary cluster of its own. You then step through its recording at your own pace.',
   'lesson.setup.producer': 'Producer {label}',
   'lesson.setup.topic': 'Topic {name}',

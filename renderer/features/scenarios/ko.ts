@@ -67,9 +67,7 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.sandbox': '자유 실습에서 열기',
   'lesson.running': '브로커에서 실행 중…',
   'lesson.setup.title': '이번 레슨에서 할 일',
-  'lesson.setup.note': '시나리오를 끝까지 실행한 뒤, 그 기록을 한 단계씩 살펴봅니다.',
-  'lesson.setup.temporaryNote':
-    '시나리오를 별도의 임시 클러스터에서 실행한 뒤, 그 기록을 한 단계씩 살펴봅니다.',
+  'lesson.setup.note': '시나리오를 별도의 임시 클러스터에서 실행한 뒤, 그 기록을 한 단계씩 살펴봅니다.',
   'lesson.setup.producer': '프로듀서 {label}',
   'lesson.setup.topic': '토픽 {name}',
   'lesson.setup.defaults': '기본 설정',

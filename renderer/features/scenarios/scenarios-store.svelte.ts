@@ -78,9 +78,7 @@ export class ScenariosStore {
   });
 
   /** The shown run if it can be exported: it has ended and its data still exists. */
-  readonly exportableRun: ScenarioRunView | null = $derived(
-    this.shown?.hasData === true && this.shown.endedAtMs !== null ? this.shown : null,
-  );
+  readonly exportableRun: ScenarioRunView | null = $derived(this.shown?.hasData ? this.shown : null);
 
   readonly #matchingClaims = $derived(new Set(this.search(this.query).flatMap(({ claims }) => claims)));
 

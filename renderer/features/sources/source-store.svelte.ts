@@ -105,8 +105,7 @@ export class SourceStore {
 
   /** Selects the temporary cluster of an ended run, or the lab if there is no such cluster. */
   selectRun(run: ScenarioRunView | null): void {
-    if (run?.usesTemporaryCluster && run.hasData && run.endedAtMs !== null)
-      this.#select(toRunSourceId(run.runId), run.endedAtMs);
+    if (run?.hasData && run.endedAtMs !== null) this.#select(toRunSourceId(run.runId), run.endedAtMs);
     else this.select(undefined);
   }
 

@@ -60,7 +60,7 @@ function listOnlineActions(context: ModelContext): ModelAction[] {
       weight: ledger.consumers.every((consumer) => consumer.isolation !== isolation) && 3,
       run: () => addConsumer(context, isolation),
     })),
-    // A scenario also switches the protocol, and the ledger does not model a request that spans a switch.
+    // The ledger does not model a request that spans a switch.
     { name: 'switch the protocol', weight: !isHeld && 2, run: () => switchProtocol(context) },
     { name: 'run a scenario', weight: !isHeld && 1, run: () => runScenario(context) },
     ...(['commit', 'abort', 'fence'] as const).map((ending) => ({

@@ -9,12 +9,12 @@ import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 
-/** The calls that take a source. The compiler requires a new one to be added to `SOURCE_CALLS`. */
+/** The calls that read opened files. The compiler requires a new one to be added to `SOURCE_CALLS`. */
 type SourceCallName = Exclude<
   {
     [N in CallName]: N extends `opened.${string}` ? N : 'source' extends keyof InputOf<N> ? N : never;
   }[CallName],
-  'opened.open' | 'opened.openSample' | 'opened.close'
+  'opened.open' | 'opened.openSample' | 'opened.close' | `diagrams.${string}`
 >;
 
 /** The outcome of `exerciseSource`. */

@@ -32,10 +32,8 @@ export class SandboxLab {
     const lab = await Lab.start({
       platform,
       launcher: new WorkerLauncher(platform),
-      brokers: {
-        createDirectory: () => {
-          throw new Error('Additional brokers are not supported.');
-        },
+      createClusterDirectory: () => {
+        throw new Error('Temporary clusters are not supported.');
       },
       machine: describeMachine(),
       installation: describeInstallation(),

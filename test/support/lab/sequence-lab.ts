@@ -83,7 +83,6 @@ export class SequenceLab {
     query?: Partial<InputOf<'diagrams.sequence'>>,
   ): Promise<SequenceView> {
     return this.calls['diagrams.sequence']({
-      runId: null,
       clientIds: [clientId],
       topics: [],
       untilSeq: null,

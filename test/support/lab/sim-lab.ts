@@ -2,9 +2,12 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
 import { describeInstallation } from '#core/host/installation.ts';
 import { describeMachine } from '#core/host/start-lab.ts';
 import { Lab } from '#core/lab/lab.ts';
+import type { LabContext } from '#core/lab/runs/lab-context.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
@@ -22,6 +25,7 @@ const STEP_MS = 5;
 export class SimLab {
   readonly lab: Lab;
   readonly #clock: SimClock;
+  readonly #clusterDirectories: readonly string[];
 
   /** Starts a lab that is stopped, and whose directory is deleted, when the current test ends. */
   static async start(
@@ -31,18 +35,14 @@ export class SimLab {
     const clock = new SimClock();
     const random = new SeededRandom(1);
     const platform = { clock, disk: new NodeDisk(), network: new SimNetwork(clock), random };
+    const clusterDirectories: string[] = [];
     const starting = Lab.start({
       platform,
       launcher: new WorkerLauncher(platform),
-      brokers: {
-        createDirectory: () => {
-          const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
-          return {
-            directory: temporary,
-            start: () => Promise.reject(new Error('There are no broker processes here.')),
-            remove: async () => fs.rmSync(temporary, { recursive: true, force: true }),
-          };
-        },
+      createClusterDirectory() {
+        const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
+        clusterDirectories.push(temporary);
+        return { path: temporary, remove: () => fs.rmSync(temporary, { recursive: true, force: true }) };
       },
       machine: describeMachine(),
       installation: describeInstallation(),
@@ -55,10 +55,11 @@ export class SimLab {
       await advanceUntilSettled(clock, lab.stop(), STEP_MS);
       fs.rmSync(directory, { recursive: true, force: true });
     });
-    return new SimLab(lab, clock);
+    return new SimLab(lab, clock, clusterDirectories);
   }
 
-  private constructor(lab: Lab, clock: SimClock) {
+  private constructor(lab: Lab, clock: SimClock, clusterDirectories: readonly string[]) {
+    this.#clusterDirectories = clusterDirectories;
     this.lab = lab;
     this.#clock = clock;
   }
@@ -80,6 +81,16 @@ export class SimLab {
   /** Advances simulated time until the promise settles. */
   settle<T>(promise: Promise<T>): Promise<T> {
     return advanceUntilSettled(this.#clock, promise, STEP_MS);
+  }
+
+  /** Returns the directories of the temporary clusters that have not been deleted. */
+  listClusterDirectories(): readonly string[] {
+    return this.#clusterDirectories.filter((directory) => fs.existsSync(directory));
+  }
+
+  /** Returns the temporary lab of the latest scenario run. */
+  getRunLab({ runId }: Pick<ScenarioRunView, 'runId'>, runner = this.lab.scenarios): LabContext {
+    return requireNonNull(runner.findTemporaryLab(toRunSourceId(runId)), `the lab of run ${runId}`);
   }
 
   /** Runs a scenario to completion, optionally with edited settings. */

@@ -19,7 +19,7 @@ const COORDINATOR_ROLES = ['transactionCoordinator', 'groupCoordinator'] as cons
  * @returns Null if the partition does not exist at that position, or the cluster has one broker.
  */
 export async function buildReplicaView(
-  { events, isComplete, isSeparateBroker }: RecordedEvents,
+  { events, isComplete }: RecordedEvents,
   query: InputOf<'diagrams.replicas'>,
   live: LiveCluster | undefined,
   task: YieldingTask,
@@ -70,7 +70,6 @@ export async function buildReplicaView(
     requiredAcks: [...replay.requiredAcks],
     rejection: replay.rejection,
     isComplete: replay.isComplete,
-    hasBytes: !isSeparateBroker,
     truncations: truncations.all,
   };
 }

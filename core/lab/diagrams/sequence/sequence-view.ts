@@ -40,7 +40,7 @@ interface SequenceContext {
  * that the broker is not blocked.
  */
 export async function buildSequenceView(
-  { events, isComplete, isSeparateBroker }: RecordedEvents,
+  { events, isComplete }: RecordedEvents,
   query: InputOf<'diagrams.sequence'>,
   { findProcessId, epochHistory, startedAtMs, live }: SequenceContext,
   task: YieldingTask,
@@ -91,11 +91,10 @@ export async function buildSequenceView(
       ...role,
       nodeIds: cluster.listBrokers(role.role),
     })),
-    startedAtMs: (query.runId !== null && isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
+    startedAtMs: (query.source !== undefined && isComplete ? all[0]?.atMs : undefined) ?? startedAtMs,
     // Reorder only scenario recordings. In a live diagram, rows would move whenever a late producer report arrived.
-    items: query.runId === null ? items : orderPipelinedResponses(items, reports),
+    items: query.source === undefined ? items : orderPipelinedResponses(items, reports),
     isComplete: items.length === folded.length && isComplete,
-    hasBytes: !isSeparateBroker,
     truncations: truncations.all,
     heldFrames: exchanges.heldFrames,
     openTransaction:

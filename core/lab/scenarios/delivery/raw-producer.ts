@@ -22,9 +22,8 @@ export interface RawProducer {
 export async function startRawProducer(
   context: ScenarioContext,
   topic: string,
-  name = 'raw-producer',
+  clientId = 'raw-producer',
 ): Promise<RawProducer> {
-  const clientId = context.lab.workspaces.registerClient(name);
   const init = { transactionalId: null, transactionTimeoutMs: TIMEOUT_MS };
   const { producerId, producerEpoch } = await context.sendRequest(InitProducerId, INIT_VERSION, init, {
     clientId,

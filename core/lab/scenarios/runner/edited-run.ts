@@ -11,6 +11,7 @@ import {
   type TopicTotals,
 } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { LogTruncations } from '../../diagrams/log-truncations.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
@@ -51,15 +52,13 @@ export function resolveEdits(
 
 /**
  * Rejects once an edited run stops advancing, because its script may wait for something that the user's settings prevent.
- * @param windowBus The bus on which steps are reported. A temporary cluster has another one.
- * @param prefix The prefix of the run's topic names.
+ * @param windowBus The bus on which steps are reported.
  * @throws {ScenarioFailure} If the run stalls.
  * @throws {TaskCancelledError} When the run stops.
  */
 export async function rejectOnStall(
   run: Run,
   windowBus: EventBus,
-  prefix: string,
   { settings, configEdits }: { readonly settings: LessonSettings; readonly configEdits: LessonSettings },
 ): Promise<never> {
   const { bus, clock, processes } = run.lab;
@@ -72,15 +71,14 @@ export async function rejectOnStall(
   const limitMs = STALL_TIMEOUT_MS + Math.max(0, ...delaysMs);
   let idleMs = 0;
   const onEvent = ({ type, data }: AnyEvent): void => {
-    if (type === 'scenario.changed' || (type === 'log.appended' && data.topic.startsWith(prefix))) idleMs = 0;
+    if (type === 'scenario.changed' || (type === 'log.appended' && !isInternalTopic(data.topic))) idleMs = 0;
   };
-  for (const source of new Set([bus, windowBus])) run.onStop(source.subscribe(onEvent));
+  for (const source of [bus, windowBus]) run.onStop(source.subscribe(onEvent));
   while (idleMs < limitMs) {
     await sleep(clock, POLL_MS);
     run.task.throwIfCancelled();
     // Do not count process start-up as a stall, because it can be arbitrarily slow on a busy machine.
-    if (!processes.all().some(({ workspace, state }) => workspace === 'scenario' && state === 'starting'))
-      idleMs += POLL_MS;
+    if (!processes.all().some(({ state }) => state === 'starting')) idleMs += POLL_MS;
   }
   const [unawaited] =
     delays.find(([key, value]) => key in configEdits && Number(value) > AWAITED_DELAY_MAX_MS) ?? [];

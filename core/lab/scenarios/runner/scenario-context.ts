@@ -19,7 +19,6 @@ import type {
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
-import type { BrokerDirectory } from '../../brokers/broker-launcher.ts';
 import {
   type ClusterPartition,
   getClientBootstrap,
@@ -31,11 +30,11 @@ import type { LabProcess } from '../../producers/lab-process.ts';
 import type { StartedProcess } from '../../producers/process-manager.ts';
 import { assignReplicas } from '../../runs/assign-replicas.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
-import { type Probe, Run, type RunProducerSettings } from '../../runs/runner.ts';
+import type { Probe, Run, RunProducerSettings } from '../../runs/runner.ts';
 import { sendRawRequest } from '../raw-request.ts';
 import { EditedRunComplete } from './edited-run.ts';
-import type { RunRecording } from './run-recording.ts';
 import { ScenarioFailure, type ScenarioOutline, type ScenarioRun } from './scenario-run.ts';
+import { captureLanes } from './step-lanes.ts';
 
 type Config = { readonly [key: string]: string };
 
@@ -81,14 +80,8 @@ interface TopicOptions {
 interface ScenarioContextOptions {
   readonly run: Run;
   readonly scenario: ScenarioOutline;
-  /**
-   * The prefix of the run's topic names. Unique per run, so that clients left over from an earlier run cannot write to
-   * its topics.
-   */
-  readonly prefix: string;
   readonly variant: ScenarioVariant;
   readonly scenarioRun: ScenarioRun;
-  readonly recording: RunRecording;
 }
 
 /**
@@ -101,7 +94,6 @@ export class ScenarioContext {
   readonly #run: Run;
   readonly #faults: FaultInjector;
   readonly #options: ScenarioContextOptions;
-  readonly #experiments = new Map<Run, Promise<unknown>>();
 
   constructor(options: ScenarioContextOptions) {
     this.lab = options.run.lab;
@@ -173,22 +165,12 @@ export class ScenarioContext {
   }
 
   /**
-   * Runs an experiment in the experiment workspace, which keeps its processes and topics out of the scenario's. Edited
-   * producer configs do not reach an experiment, so a run that has any ends here.
+   * Runs an experiment, which starts a cluster of its own. Edited producer configs do not reach an experiment, so a run that
+   * has any ends here.
    */
   measure<O, R>(experiment: (run: Run, options: O) => Promise<R>, options: NoInfer<O>): Promise<R> {
     if (this.hasConfigEdits) this.endIfEdited();
-    const run = new Run(this.lab, 'experiment');
-    this.#run.onStop(() => run.stop());
-    const result = experiment(run, options);
-    this.#experiments.set(run, result);
-    return result;
-  }
-
-  /** Cancels the experiments, and resolves when they have removed their processes and clusters. Called by the runner. */
-  async stopExperiments(): Promise<void> {
-    for (const run of this.#experiments.keys()) run.stop();
-    await Promise.allSettled(this.#experiments.values());
+    return experiment(this.#run, options);
   }
 
   /**
@@ -205,10 +187,11 @@ export class ScenarioContext {
 
   /** Records the event position and lanes at the end of a step. The runner also calls it for a step that failed. */
   async recordStepEnd(step: string): Promise<void> {
-    const { scenario, scenarioRun, recording } = this.#options;
+    const { scenario, scenarioRun } = this.#options;
     // Inserted first, so that a position from `setStepPosition` overrides it.
     scenarioRun.positions.unshift({ step, panel: null, untilSeq: this.mark() });
-    if (scenario.lesson.diagram === 'lanes') await recording.captureLanes(step, scenarioRun.topics);
+    if (scenario.lesson.diagram === 'lanes')
+      scenarioRun.lanesByStep.set(step, await captureLanes(this.#run, scenarioRun.topics));
   }
 
   /** Places the lesson's question before the next step. The run does not wait for the user. */
@@ -260,43 +243,35 @@ export class ScenarioContext {
     name: string,
     { partitions = 1, config = {}, replicas }: TopicOptions = {},
   ): Promise<string> {
-    const { prefix, scenario, scenarioRun } = this.#options;
-    const assignment = replicas ?? assignReplicas(partitions, scenario.brokerCount ?? 1);
-    const resolved = await this.#run.createTopic(`${prefix}-${name}`, partitions, config, assignment);
-    this.lab.watch(resolved);
-    scenarioRun.addTopic(resolved, partitions);
-    return resolved;
-  }
-
-  /** Reserves and returns an unused transactional ID for this run. */
-  reserveTransactionalId(name: string): string {
-    return this.#run.reserveTransactionalId(`${this.#options.prefix}-${name}`);
-  }
-
-  /** Reserves exactly this transactional ID. @throws {LabError} If it is in use, because the run would fence its producer. */
-  reserveExactId(transactionalId: string): void {
-    if (this.#run.reserveTransactionalId(transactionalId) === transactionalId) return;
-    throw labError('FAILED', labMessage('lab.scenarioIdInUse', { transactionalId }), 'hint.runFromCli');
-  }
-
-  /** Reserves and returns an unused group ID for this run. */
-  async reserveGroupId(name: string): Promise<string> {
+    const { scenario, scenarioRun } = this.#options;
     this.#run.task.throwIfCancelled();
-    return this.lab.workspaces.reserveGroupId('scenario', `${this.#options.prefix}-${name}`);
+    const topic = this.addPrefix(name);
+    await this.lab.cluster.admin.createTopic({
+      name: topic,
+      partitions,
+      overrides: config,
+      replicas: replicas ?? assignReplicas(partitions, scenario.brokerCount ?? 1),
+    });
+    this.lab.watch(topic);
+    scenarioRun.addTopic(topic, partitions);
+    return topic;
   }
 
-  /**
-   * Starts a producer process with the variant's client profile and waits until it is initialised.
-   * @param externalBootstrap The `bootstrap.servers` of a broker other than the lab's.
-   */
-  async startReadyProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<LabProcess> {
-    const { process, ready } = await this.startProducer(settings, externalBootstrap);
+  /** Returns the name of a topic, transactional ID or group with the scenario's first claim as its prefix, such as `c17-shop`. */
+  addPrefix(name: string): string {
+    const { id, claims } = this.#options.scenario;
+    return `${(claims[0] ?? id).toLowerCase()}-${name}`;
+  }
+
+  /** Starts a producer process with the variant's client profile and waits until it is initialised. */
+  async startReadyProducer(settings: RunProducerSettings): Promise<LabProcess> {
+    const { process, ready } = await this.startProducer(settings);
     await ready;
     return process;
   }
 
   /** Like `startReadyProducer`, but does not wait for initialisation. Use it when initialisation may fail. */
-  async startProducer(settings: RunProducerSettings, externalBootstrap?: string): Promise<StartedProcess> {
+  async startProducer(settings: RunProducerSettings): Promise<StartedProcess> {
     const { scenarioRun } = this.#options;
     const { 'transaction.timeout.ms': timeoutMs, ...edits } = this.configEdits;
     const resolved = {
@@ -305,7 +280,7 @@ export class ScenarioContext {
       ...(timeoutMs === undefined ? {} : { transactionTimeoutMs: Number(timeoutMs) }),
       config: { ...settings.config, ...edits },
     };
-    const started = await this.#run.startProducer(resolved, externalBootstrap);
+    const started = await this.#run.startProducer(resolved);
     scenarioRun.clientIds.add(started.process.clientId);
     scenarioRun.addProcess(started.process.id, started.process.settings);
     return started;
@@ -341,7 +316,7 @@ export class ScenarioContext {
     return producer;
   }
 
-  /** Creates a consumer in the lab's own process. It connects to the lab's broker unless `config` specifies another. */
+  /** Creates a consumer in the lab's own process. */
   createConsumer(config: Config): KafkaConsumer {
     const { platform, cluster, workspaces } = this.lab;
     const clientId = workspaces.registerClient(config['client.id'] ?? 'scenario-consumer');
@@ -361,11 +336,11 @@ export class ScenarioContext {
     return consumer;
   }
 
-  createAdmin(bootstrap: string = this.lab.cluster.bootstrap): KafkaAdmin {
+  createAdmin(): KafkaAdmin {
     const admin = new KafkaAdmin({
       platform: this.lab.platform,
       config: {
-        'bootstrap.servers': bootstrap,
+        'bootstrap.servers': this.lab.cluster.bootstrap,
         'client.id': this.lab.workspaces.registerClient('scenario-admin'),
       },
     });
@@ -373,29 +348,22 @@ export class ScenarioContext {
     return admin;
   }
 
-  /** Sends one request with an explicit version, by default to the lab's broker. */
+  /** Sends one request with an explicit version to the first broker. */
   sendRequest<A extends ApiDefinition>(
     api: A,
     version: number,
     body: EncodableRequest<A>,
-    { clientId = 'scenario-admin', port = this.lab.cluster.port } = {},
+    { clientId = 'scenario-admin' } = {},
   ): Promise<ResponseData<A>> {
     this.#run.task.throwIfCancelled();
     this.lab.workspaces.registerClient(clientId);
     this.#options.scenarioRun.clientIds.add(clientId);
-    return sendRawRequest(this.lab.platform, { api, version, body, port, clientId });
-  }
-
-  /** Creates a data directory for an additional broker. The directory and its broker are removed when the run ends. */
-  createBrokerDirectory(): BrokerDirectory {
-    const directory = this.lab.brokers.createDirectory();
-    this.#run.onStop(() => void directory.remove());
-    return directory;
+    return sendRawRequest(this.lab.platform, { api, version, body, port: this.lab.cluster.port, clientId });
   }
 
   /**
    * Activates a fault rule and returns its ID. The rule must name a client ID or match only brokers, so that it cannot affect the
-   * user's own clients.
+   * consumers of the lanes.
    */
   addFault(
     rule: FaultRule & { readonly match: { readonly clientId: string } | { readonly fromBroker: true } },
@@ -422,15 +390,13 @@ export class ScenarioContext {
     return this.lab.cluster.metadata.partitions(topic);
   }
 
-  /** Returns a partition's log end offset. @throws {LabError} If its topic was deleted. */
+  /** Returns a partition's log end offset. */
   endOffset(topic: string, partition = 0): number {
     const found = this.lab.cluster.metadata.partition({ topic, partition });
-    if (found === undefined)
-      throw labError('FAILED', labMessage('lab.scenarioTopicDeleted', { topic }), 'hint.runAgain');
-    return found.logEndOffset;
+    return requireNonNull(found, `partition ${partition} of ${topic}`).logEndOffset;
   }
 
-  /** Returns the stored batches of a partition. @throws {LabError} If its topic was deleted. */
+  /** Returns the stored batches of a partition. */
   batches(topic: string, partition: number, fromOffset = 0): readonly RecordBatch[] {
     if (fromOffset >= this.endOffset(topic, partition)) return [];
     return requireCapability(this.lab.cluster, 'files').readBatches({ topic, partition }, fromOffset);

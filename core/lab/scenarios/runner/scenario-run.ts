@@ -3,7 +3,8 @@ import type { Mutable } from '#core/base/mutable.ts';
 import type { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { BrokerCount, LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
+import type { BrokerCount, LabFailure, LaneView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type {
   LessonChart,
   LessonOutline,
@@ -11,7 +12,6 @@ import type {
   LessonSettings,
   LessonSetup,
   StepPosition,
-  TopicTotals,
 } from '#core/lab-api/views/lesson-views.ts';
 import {
   type Chapter,
@@ -41,7 +41,7 @@ export interface ScenarioOutline {
   /** The step IDs, in order. Each has a description in the scenario's localised text. */
   readonly steps: readonly string[];
   readonly lesson: LessonOutline;
-  /** The number of brokers that the script needs. Defaults to 1. See `Run.withBrokers`. */
+  /** The number of brokers that the script needs. Defaults to 1. */
   readonly brokerCount?: BrokerCount;
   /** Default result sources of the checks in every variant, such as an emulated older client. */
   readonly resultSources?: readonly ResultSource[];
@@ -81,7 +81,10 @@ export class ScenarioRun {
   /** The last event that each step's diagram shows. A later entry for the same step and panel replaces an earlier one. */
   readonly positions: StepPosition[] = [];
   resultStep: string | undefined;
-  usesTemporaryCluster = false;
+  /** The lanes at the end of each step, if the lesson draws lanes. */
+  readonly lanesByStep = new Map<string, readonly LaneView[]>();
+  /** Set when the script ends. Undefined if the cluster did not start. */
+  recording: Pick<ScenarioRunView, 'endSeq' | 'totals'> | undefined;
   readonly #charts: LessonChart[] = [];
   readonly #options: ScenarioRunOptions;
   readonly #startedAtMs: number;
@@ -95,7 +98,6 @@ export class ScenarioRun {
   #diagnosticMessage: string | null = null;
   #displayedError: LabFailure | null = null;
   #unawaitedSetting: string | undefined;
-  #writeCountsByTopic: readonly TopicTotals[] = [];
 
   constructor(options: ScenarioRunOptions) {
     this.#options = options;
@@ -116,6 +118,10 @@ export class ScenarioRun {
   /** The settings that the user changed, or null if the run follows the script. */
   get edits(): LessonSettings | null {
     return this.#options.edits;
+  }
+
+  get sourceId(): string {
+    return toRunSourceId(this.#options.runId);
   }
 
   get topics(): readonly string[] {
@@ -196,8 +202,7 @@ export class ScenarioRun {
   }
 
   /** Records how the run ended. */
-  end(result: RunResult, totals: readonly TopicTotals[] = []): void {
-    this.#writeCountsByTopic = totals;
+  end(result: RunResult): void {
     this.#endedAtMs = this.#options.clock.nowMs();
     for (const step of this.#steps) {
       if (step.state !== 'running') continue;
@@ -237,19 +242,19 @@ export class ScenarioRun {
           ? scenario.claims.map((claim) => this.#decideClaimOutcome(claim))
           : [],
       textParams: { ...this.textParams },
-      hasData: this.#state !== 'cancelled',
-      ...(this.usesTemporaryCluster && { usesTemporaryCluster: true }),
+      hasData: this.hasEnded && this.#state !== 'cancelled' && this.recording !== undefined,
       topics: this.topics,
       processes: [...this.#processes.keys()],
       sources: RESULT_SOURCES.filter((source) => this.sources.has(source)),
       clientIds: [...this.clientIds],
       edits,
       setup: { topics: [...this.#topics], producers: [...this.#processes.values()] },
-      totals: this.#writeCountsByTopic,
+      totals: this.recording?.totals ?? [],
       panels: [...this.panels],
       charts: [...this.#charts],
       resultStep: edits === null ? this.resultStep : undefined,
       positions: [...this.positions],
+      endSeq: this.recording?.endSeq ?? 0,
       failure: this.#diagnosticMessage,
       error: this.#displayedError,
       unawaitedSetting: this.#unawaitedSetting,

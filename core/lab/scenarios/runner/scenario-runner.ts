@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { isDiskError } from '#core/base/disk-error.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import { CLAIM_OUTCOME } from '#core/lab-api/stored-run.ts';
-import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type {
   ClaimOutcome,
@@ -14,20 +14,18 @@ import type {
   ScenarioView,
 } from '#core/lab-api/views/scenario-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
-import { requireCapability } from '../../cluster/cluster.ts';
 import type { LabContext, TemporaryLab } from '../../runs/lab-context.ts';
 import { type Run, Runner } from '../../runs/runner.ts';
 import { CATALOGUE } from '../catalogue.ts';
 import { countWrites, EditedRunComplete, rejectOnStall, resolveEdits } from './edited-run.ts';
-import { RunRecording } from './run-recording.ts';
 import type { Scenario } from './scenario.ts';
 import { ScenarioContext } from './scenario-context.ts';
 import { type ScenarioOutline, ScenarioRun } from './scenario-run.ts';
 
 const PROGRESS_KEY = 'scenarios.progress';
 const PROGRESS_SCHEMA = v.record(v.string(), v.array(CLAIM_OUTCOME));
-/** Holds the user's transaction version while a run uses a different one. */
-const USER_VERSION_KEY = 'scenarios.userTransactionVersion';
+/** Holds every request of a run. The largest run fills a producer's 32 MiB buffer twice. */
+const FRAME_BYTES_MAX = 72 * 1024 * 1024;
 /** The key in `#lastRuns` of the latest run with edited settings. */
 const EDITED_RUN_KEY = 'edited';
 
@@ -46,8 +44,8 @@ interface RunningScenario {
 }
 
 /**
- * Runs guided scenarios, one at a time because a run sets the broker's transaction version, and stores the course progress.
- * A run's topics, processes and IDs, or the files and history of its temporary lab, remain until the next run starts or the lab stops.
+ * Runs guided scenarios one at a time, each in a temporary lab, and stores the course progress. A run's lab remains readable until
+ * the next run starts or the user's lab stops.
  */
 export class ScenarioRunner {
   readonly #lab: LabContext;
@@ -56,29 +54,15 @@ export class ScenarioRunner {
   readonly #lastRuns = new Map<string, ScenarioRunView>();
   #progress: { readonly [variantKey: string]: readonly ClaimOutcome[] };
   #running: ScenarioRun | undefined;
-  #recorded: { readonly runId: number; readonly recording: RunRecording } | undefined;
-  #temporary: (TemporaryLab & { readonly sourceId: string }) | undefined;
+  #latest: { readonly scenarioRun: ScenarioRun; readonly temporary: TemporaryLab } | undefined;
   #nextRunId = 1;
   #queue: ScenarioRunRequest[] = [];
-  /**
-   * The number of runs per topic prefix. Ensures that no two runs share a topic, even if the earlier one still has
-   * pending writes.
-   */
-  readonly #runCountByPrefix = new Map<string, number>();
 
   constructor(lab: LabContext, catalogue: readonly Scenario[] = CATALOGUE) {
     this.#lab = lab;
-    this.#runner = new Runner(lab, 'scenario');
+    this.#runner = new Runner(lab);
     this.#catalogue = catalogue;
     this.#progress = lab.state.read(PROGRESS_KEY, PROGRESS_SCHEMA) ?? {};
-  }
-
-  /** Undoes a run's change of the transaction version, also after a crash. `userVersion` overrides the saved one. */
-  restoreTransactionVersion(userVersion?: TransactionVersion): void {
-    const saved = this.#lab.state.read(USER_VERSION_KEY, v.picklist([0, 1, 2]));
-    if (saved === undefined) return;
-    requireCapability(this.#lab.cluster, 'control').setTransactionVersion(userVersion ?? saved);
-    this.#lab.state.write(USER_VERSION_KEY, null);
   }
 
   list(): ScenariosView {
@@ -141,21 +125,15 @@ export class ScenarioRunner {
     this.#startNext();
   }
 
-  /** Returns a run's recording. Only the latest run has one. */
-  findRecording(runId: number): RunRecording | undefined {
-    return this.#recorded?.runId === runId ? this.#recorded.recording : undefined;
+  /** Returns the lanes as they were at the end of a step. Only the latest run has any. */
+  getLanes(runId: number, step: string): readonly LaneView[] {
+    const scenarioRun = this.#latest?.scenarioRun;
+    return (scenarioRun?.sourceId === toRunSourceId(runId) && scenarioRun.lanesByStep.get(step)) || [];
   }
 
   /** Returns the stopped temporary lab of the latest run, if `sourceId` is its ID. */
   findTemporaryLab(sourceId: string): LabContext | undefined {
-    return this.#temporary?.sourceId === sourceId ? this.#temporary.lab : undefined;
-  }
-
-  /** Deletes the temporary lab of the latest run, if it had one. Needs no running broker. */
-  async removeTemporaryLab(): Promise<void> {
-    const temporary = this.#temporary;
-    this.#temporary = undefined;
-    await temporary?.remove();
+    return this.#latest?.scenarioRun.sourceId === sourceId ? this.#latest.temporary.lab : undefined;
   }
 
   /** Cancels the current run and all queued runs. Resolves when the current run has ended. */
@@ -164,13 +142,13 @@ export class ScenarioRunner {
     await this.#runner.cancel();
   }
 
-  /** Cancels any run and deletes the scenario data. After an I/O error, deletion is retried when the lab next starts. */
+  /** Cancels any run and deletes the temporary lab. */
   async close(): Promise<void> {
     await this.cancel();
-    await this.#deleteData().catch(ignoreDiskError);
+    await this.#deleteData();
   }
 
-  /** Cancels any run and deletes the scenario data, and optionally the results and course progress. */
+  /** Like `close`, and optionally deletes the results and course progress. */
   async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
     await this.close();
     if (!includeProgress) return;
@@ -191,35 +169,24 @@ export class ScenarioRunner {
     run: Run,
     scenarioRun: ScenarioRun,
   ): Promise<ScenarioRunView> {
-    this.#dropDataReferences();
     const result = await run.execute(async () => {
-      await this.removeTemporaryLab();
-      await run.withBrokers(
-        scenario.brokerCount ?? 1,
+      await this.#deleteData();
+      await run.withCluster(
+        {
+          brokerCount: scenario.brokerCount,
+          transactionVersion: variant.transactionVersion,
+          frameBytesMax: FRAME_BYTES_MAX,
+        },
         (clusterRun) => this.#runScript(scenario, variant, clusterRun, scenarioRun),
         (temporary) => {
-          this.#temporary = { ...temporary, sourceId: toRunSourceId(scenarioRun.view().runId) };
+          this.#latest = { scenarioRun, temporary };
         },
       );
     });
-    const events = this.#recorded?.recording.read().events ?? [];
-    // A topic on a scenario's separate broker is known only through its panel.
-    const topics = new Set([...scenarioRun.topics, ...scenarioRun.panels.flatMap((panel) => panel.topics)]);
-    scenarioRun.end(
-      result,
-      [...topics].map((topic) => countWrites(events, topic)),
-    );
+    scenarioRun.end(result);
     const view = scenarioRun.view();
-    try {
-      if (view.state === 'cancelled') await this.#deleteData();
-      else if (view.edits === null) this.#save(view);
-      else this.#lastRuns.set(EDITED_RUN_KEY, view);
-    } catch (error) {
-      // Ignore disk errors: the result is still shown, and the next run retries saving the progress and deleting the data.
-      ignoreDiskError(error);
-    } finally {
-      this.#running = undefined;
-    }
+    this.#running = undefined;
+    if (view.state !== 'cancelled') this.#save(view);
     this.#publishChange(scenarioRun);
     this.#startNext();
     return view;
@@ -231,63 +198,39 @@ export class ScenarioRunner {
     run: Run,
     scenarioRun: ScenarioRun,
   ): Promise<void> {
-    const { lab } = run;
-    scenarioRun.usesTemporaryCluster = lab !== this.#lab;
-    const { metadata } = lab.cluster;
-    const hasOtherVersion = (): boolean => metadata.transactionVersion() !== variant.transactionVersion;
-    const prefix = this.#createTopicPrefix(scenario);
-    const recording = new RunRecording(run, prefix);
-    this.#recorded = { runId: scenarioRun.view().runId, recording };
-    const context = new ScenarioContext({ run, scenario, prefix, variant, scenarioRun, recording });
+    const context = new ScenarioContext({ run, scenario, variant, scenarioRun });
     try {
-      if (hasOtherVersion()) {
-        lab.state.write(USER_VERSION_KEY, metadata.transactionVersion());
-        requireCapability(lab.cluster, 'control').setTransactionVersion(variant.transactionVersion);
-      }
       const scriptAndWatchdog = [scenario.run(context)];
-      if (context.hasConfigEdits) scriptAndWatchdog.push(rejectOnStall(run, this.#lab.bus, prefix, context));
+      if (context.hasConfigEdits) scriptAndWatchdog.push(rejectOnStall(run, this.#lab.bus, context));
       // A fault or a paused process can block a cancelled scenario indefinitely, so it is not awaited.
       await run.task.race(Promise.race(scriptAndWatchdog));
-      if (hasOtherVersion()) {
-        throw labError('FAILED', labMessage('lab.scenarioVersionChanged'), 'hint.runAgain');
-      }
     } catch (error) {
       if (error instanceof EditedRunComplete) return;
       const lastStep = scenarioRun.view().steps.findLast(({ state }) => state !== 'waiting');
       if (lastStep !== undefined) await context.recordStepEnd(lastStep.id);
       throw error;
     } finally {
-      this.restoreTransactionVersion(hasOtherVersion() ? metadata.transactionVersion() : undefined);
-      await context.stopExperiments();
+      const { events } = run.lab.recordedEvents();
+      const totals = scenarioRun.topics.map((topic) => countWrites(events, topic));
+      scenarioRun.recording = { endSeq: context.mark(), totals };
     }
   }
 
-  /** Returns a unique topic prefix: `c17` for the first run, then `c17-2`, `c17-3`, … */
-  #createTopicPrefix({ id, claims }: Scenario): string {
-    const prefix = (claims[0] ?? id).toLowerCase();
-    const runs = (this.#runCountByPrefix.get(prefix) ?? 0) + 1;
-    this.#runCountByPrefix.set(prefix, runs);
-    return runs === 1 ? prefix : `${prefix}-${runs}`;
-  }
-
   #save(view: ScenarioRunView): void {
-    const key = toVariantKey(view.scenario, view);
+    const key = view.edits === null ? toVariantKey(view.scenario, view) : EDITED_RUN_KEY;
     this.#lastRuns.set(key, view);
+    if (view.edits !== null) return;
     this.#progress = { ...this.#progress, [key]: view.outcomes };
-    this.#lab.state.write(PROGRESS_KEY, this.#progress);
-  }
-
-  #dropDataReferences(): void {
-    this.#recorded = undefined;
-    for (const [key, view] of this.#lastRuns)
-      if (view.hasData) this.#lastRuns.set(key, withoutDataReferences(view));
+    // After a disk error the result is still shown, and the next run saves the progress again.
+    ignoreDiskError(() => this.#lab.state.write(PROGRESS_KEY, this.#progress));
   }
 
   async #deleteData(): Promise<void> {
-    this.#dropDataReferences();
-    await this.removeTemporaryLab();
-    await this.#lab.workspaces.clear('scenario');
-    await this.#lab.workspaces.clear('experiment');
+    for (const [key, view] of this.#lastRuns)
+      if (view.hasData) this.#lastRuns.set(key, withoutDataReferences(view));
+    const temporary = this.#latest?.temporary;
+    this.#latest = undefined;
+    await temporary?.remove();
   }
 
   #getScenario(id: string): Scenario {
@@ -329,10 +272,6 @@ function withoutDataReferences(view: ScenarioRunView): ScenarioRunView {
   return { ...view, steps, hasData: false, topics: [], processes: [] };
 }
 
-function ignoreDiskError(error: unknown): void {
-  if (!isDiskError(error)) throw error;
-}
-
 function toVariantKey(scenario: string, { profile, transactionVersion }: ScenarioVariant): string {
   return `${scenario} ${profile} ${transactionVersion}`;
 }
@@ -351,7 +290,7 @@ function resolveVariant(scenario: Scenario, requested: ScenarioVariant | undefin
 
 /** The topics, time range, definition and results of a scenario run, for inclusion in a log snapshot. */
 interface ScenarioExport {
-  readonly selection: SnapshotSelection & { readonly source?: string };
+  readonly selection: SnapshotSelection & { readonly source: string };
   readonly scenario: SnapshotScenario;
 }
 
@@ -370,7 +309,7 @@ function toScenarioExport(
       transactionalIds: [],
       fromMs: run.startedAtMs,
       toMs: run.endedAtMs,
-      ...(run.usesTemporaryCluster && { source: toRunSourceId(run.runId) }),
+      source: toRunSourceId(run.runId),
     },
     scenario: {
       id,

@@ -20,9 +20,6 @@ import {
 } from '../log-contents.ts';
 import type { JournalFrame, ScenarioContext } from '../runner/scenario-context.ts';
 
-/** Limits reads of __transaction_state, which can be large. A scenario has just written the records it checks. */
-const RECENT_OFFSET_COUNT = 1_000;
-
 /** Returns the transactional ID of a transactional producer. */
 export function getTransactionalId({ settings }: LabProcess): string {
   return requireNonNull(settings.transactionalId, 'a transactional ID');
@@ -33,29 +30,24 @@ export function getStatePartition(context: ScenarioContext, transactionalId: str
   return coordinatorPartition(transactionalId, context.partitions(TRANSACTION_STATE).length);
 }
 
-/** Returns an ID's recent records in one partition of __transaction_state, oldest first. */
+/** Returns an ID's records in one partition of __transaction_state, oldest first. */
 export function readStateRecords(
   context: ScenarioContext,
   partition: number,
   transactionalId: string,
 ): readonly TransactionRecordView[] {
   return context
-    .batches(
-      TRANSACTION_STATE,
-      partition,
-      context.endOffset(TRANSACTION_STATE, partition) - RECENT_OFFSET_COUNT,
-    )
+    .batches(TRANSACTION_STATE, partition)
     .flatMap((batch) => [...decodeTransactionBatch(partition, batch, openRecords(batch))])
     .filter((record) => record.transactionalId === transactionalId);
 }
 
-/** Returns an ID's records in __transaction_state, oldest first. Records up to a tombstone belong to an earlier run and are skipped. */
+/** Returns an ID's records in __transaction_state, oldest first. */
 export function listStateRecords(
   context: ScenarioContext,
   transactionalId: string,
 ): readonly TransactionRecordView[] {
-  const records = readStateRecords(context, getStatePartition(context, transactionalId), transactionalId);
-  return records.slice(records.findLastIndex(({ value }) => value === null) + 1);
+  return readStateRecords(context, getStatePartition(context, transactionalId), transactionalId);
 }
 
 /** Formats a sequence of states, such as `Empty Ongoing PrepareCommit`. A tombstone appears as `null`. */
@@ -133,9 +125,7 @@ export const SECOND_ID_PARAMETER = { secondId: { value: 'shop', options: ['shop'
 /** Returns the transactional ID that `SECOND_ID_PARAMETER` selects. */
 export function chooseSecondId(context: ScenarioContext, first: LabProcess): string {
   const name = context.getParameter('secondId');
-  return name === SECOND_ID_PARAMETER.secondId.value
-    ? getTransactionalId(first)
-    : context.reserveTransactionalId(name);
+  return name === SECOND_ID_PARAMETER.secondId.value ? getTransactionalId(first) : context.addPrefix(name);
 }
 
 /** Starts a second instance and checks that its initTransactions() aborts the two records that `first` left open. */

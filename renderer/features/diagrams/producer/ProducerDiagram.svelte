@@ -26,21 +26,15 @@
 
   /**
    * Selects a request in the inspector. If the request has not completed (`frame` is null), selects the producer
-   * instead. A temporary cluster keeps no details of its producers.
+   * instead.
    */
   function selectRequest(frame: number | null): void {
-    if (!view?.hasBytes) return;
-    if (frame !== null) void labWindow.selectFrame(frame);
-    else if (labWindow.source.isLive)
-      labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
-    else {
-      labWindow.selection.clear();
-      labWindow.toasts.add({ glyph: 'waiting', title: '', titleKey: 'batches.notInspectable' });
-    }
+    if (frame !== null) labWindow.selectFrame(frame);
+    else if (view) labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
   }
 
   function selectBatch({ partition, baseOffset, frame }: ProducerBatchView, recordIndex = 0): void {
-    if (!view?.hasBytes || baseOffset === null) selectRequest(frame);
+    if (!view || baseOffset === null) selectRequest(frame);
     else
       labWindow.selection.selectBatch({ topic: view.topic, partition }, baseOffset, baseOffset + recordIndex);
   }
@@ -130,9 +124,6 @@
     {/snippet}
     {#snippet note()}
       {text.t('batches.totals', { sentRecords, waitingRecords })}
-      {#if !view.hasBytes}
-        {text.t('sequence.noBytes')}
-      {/if}
       {#if view.isPartial}
         {text.t('batches.partial')}
       {/if}

@@ -43,7 +43,7 @@
 
   /** Opens a request, or a batch that the leader's log has and still had when the scenario ended. */
   const select: SelectMark = (mark) => {
-    if (!view?.hasBytes) return;
+    if (!view) return;
     if ('frame' in mark) labWindow.selectFrame(mark.frame);
     else if (
       mark.isOnLeader &&

@@ -42,7 +42,7 @@
 
   /** Opens a batch or, if the log has lost it, the request that wrote it. */
   function selectWrite(write: Write, frame?: number, offset?: number): void {
-    if (!view?.hasBytes) return;
+    if (!view) return;
     if (!isWriteLost(write, view.truncations)) selection.selectBatch(write, write.baseOffset, offset);
     else if (frame !== undefined) labWindow.selectFrame(frame);
     else {
@@ -57,7 +57,7 @@
   }
 
   function select({ key, item }: PlacedItem): void {
-    if (!view || (item.kind !== 'fold' && !view.hasBytes)) return;
+    if (!view) return;
     clickedKey = key;
     if (item.kind === 'fold') {
       expanded = [...expanded, item.range].slice(-EXPANDED_RANGES_MAX);
@@ -89,7 +89,6 @@
 
 {#snippet note()}
   {view?.isComplete === false ? text.t('sequence.evicted') : ''}
-  {view?.hasBytes === false ? text.t('sequence.noBytes') : ''}
   {view?.omittedClients ? text.t('sequence.omittedClients', { count: view.omittedClients }) : ''}
   {showsPolling ? '' : text.t('sequence.pollingHidden')}
   <button type="button" class="link" onclick={togglePolling}>

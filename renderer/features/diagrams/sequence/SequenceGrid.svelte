@@ -40,7 +40,7 @@
   let viewportHeight = $state(0);
 
   const isLive = $derived(
-    scope.runId === null && scope.untilSeq === null && session.lab?.broker.state === 'running',
+    scope.source === undefined && scope.untilSeq === null && session.lab?.broker.state === 'running',
   );
   const heads = $derived(describeLifelines(view, text.t));
   const items = $derived(placeItems(view));
@@ -95,7 +95,7 @@
 
   /** Formats elapsed time like the request list does, or in seconds for a lesson, whose run is short. */
   function formatTime(ms: number): string {
-    return scope.runId === null
+    return scope.source === undefined
       ? formatRunTime(ms)
       : text.t('sequence.time', { seconds: formatSeconds(ms, 2) });
   }

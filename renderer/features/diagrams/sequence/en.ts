@@ -95,8 +95,6 @@ export const sequenceEn = {
   'sequence.log': 'Log',
   'sequence.offset': '{count, plural, one {offset} other {offsets}} {offsets}',
   'sequence.cellEpoch': 'epoch {epoch}',
-  'sequence.noBytes':
-    'This scenario ran its broker in a separate OS process, so its requests and logs cannot be opened.',
   'sequence.noAppends': 'No appends recorded',
   'sequence.omittedLogs': '{count, plural, one {# more partition} other {# more partitions}}',
   'sequence.duplicate.certain': 'duplicate',

@@ -95,8 +95,6 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.log': '로그',
   'sequence.offset': '{count, plural, other {오프셋}} {offsets}',
   'sequence.cellEpoch': '에포크 {epoch}',
-  'sequence.noBytes':
-    '이 시나리오는 브로커를 별도의 OS 프로세스로 실행했으므로 요청과 로그를 열 수 없습니다.',
   'sequence.noAppends': '로그에 추가된 내역 없음',
   'sequence.omittedLogs': '그 외 파티션 {count, number}개',
   'sequence.duplicate.certain': '중복',

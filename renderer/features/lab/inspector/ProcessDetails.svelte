@@ -22,11 +22,11 @@
   const labWindow = useLabWindow();
   const { labStore, demo } = labWindow;
   const text = useText();
-  const process = $derived(
-    demo.checkpoint?.processes.find((item) => item.id === id) ?? labStore.findProcess(id),
-  );
+  // A lesson's cluster reuses the demo's process IDs.
+  const checkpoint = $derived(labWindow.source.isLive ? demo.checkpoint : null);
+  const process = $derived(checkpoint?.processes.find((item) => item.id === id) ?? labStore.findProcess(id));
   const transactions = $derived(
-    demo.checkpoint?.transaction ? [demo.checkpoint.transaction] : labWindow.transactions.list.value,
+    checkpoint?.transaction ? [checkpoint.transaction] : labWindow.transactions.list.value,
   );
 </script>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** One panel's diagram, showing the events up to the current lesson page. */
+  import { toRunSourceId } from '#core/lab-api/run-source.ts';
   import type { LessonDiagram, LessonPanel } from '#core/lab-api/views/lesson-views.ts';
   import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -35,7 +36,7 @@
   const shown = $derived(getShownDiagram(diagram, tab));
   const { untilSeq, afterSeq } = $derived(getEventRange(run, page, panel.id));
   const { clientIds, topics } = $derived(panel);
-  const scope = $derived({ runId: run.runId, clientIds, topics, untilSeq });
+  const scope = $derived({ source: toRunSourceId(run.runId), clientIds, topics, untilSeq });
   const recorded = useDiagrams().watch(
     () => scope,
     async () =>

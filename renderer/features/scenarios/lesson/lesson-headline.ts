@@ -35,11 +35,7 @@ export function formatHeadline(source: LessonSource, page: LessonPage): Headline
       detail: step?.state === 'inconclusive' ? formatEarlyEnd(source) : text.t('lesson.customRun.note'),
     };
   if (kind === 'predict') return { title: formatScript(run, messages.question?.prompt) };
-  if (step === undefined)
-    return {
-      title,
-      detail: text.t(run.usesTemporaryCluster ? 'lesson.setup.temporaryNote' : 'lesson.setup.note'),
-    };
+  if (step === undefined) return { title, detail: text.t('lesson.setup.note') };
   if (step.state === 'done') return { title: formatScript(run, messages.steps[step.id]) };
   return {
     title,

@@ -49,9 +49,7 @@ export function getEventRange(run: ScenarioRunView, { kind, step }: LessonPage, 
   return {
     // With edited settings, more events can follow the script's last step, so the result page shows all of them.
     untilSeq:
-      kind === 'result' && run.edits !== null
-        ? Number.MAX_SAFE_INTEGER
-        : (findPosition(run, shownStep, panel) ?? 0),
+      kind === 'result' && run.edits !== null ? run.endSeq : (findPosition(run, shownStep, panel) ?? 0),
     afterSeq: kind === 'step' ? (findPosition(run, previous?.id, panel) ?? null) : null,
   };
 }

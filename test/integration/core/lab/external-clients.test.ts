@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 async function setUp() {
@@ -58,8 +57,8 @@ test('keeps the latest 50 disconnected clients', async () => {
   await sim.waitFor(async () => expect(await list()).toMatchObject(expected));
 });
 
-test('omits the clients of the lab and its scenarios', async () => {
+test("omits the lab's own clients", async () => {
   const { sim, list } = await setUp();
-  expect(await sim.run('consume-process-produce', KAFKA_4_TV2)).toMatchObject({ state: 'done' });
+  await sim.settle(sim.lab.demo.act({ kind: 'start', producer: 'A' }));
   expect(await list()).toEqual([]);
 });

@@ -45,7 +45,6 @@ test('marks the duplicate of a request that a resumed broker appends in every di
 
   for (const clientIds of [[producer.clientId], [other.clientId], []]) {
     const { logs } = await calls['diagrams.sequence']({
-      runId: null,
       clientIds,
       topics: ['orders'],
       untilSeq: null,

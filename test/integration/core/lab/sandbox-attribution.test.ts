@@ -3,17 +3,17 @@ import type { LabEvent } from '#core/events/event-bus.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { SandboxLab } from '../../../support/lab/sandbox-lab.ts';
 
-it('hides the late writes of a removed experiment process from the sandbox', async () => {
+it('hides the late writes of a removed demo process from the sandbox', async () => {
   const sandbox = await SandboxLab.start();
   const { lab, calls } = sandbox;
-  const topic = await lab.workspaces.createTopic('experiment', {
+  const topic = await lab.workspaces.createDemoTopic({
     name: 'load',
     partitions: 1,
     overrides: {},
   });
-  await sandbox.openTransaction('experiment', topic, 'load');
+  await sandbox.openTransaction('demo', topic, 'load');
   const clientIds = [...lab.processes.all().map(({ clientId }) => clientId), 'external'];
-  await lab.workspaces.clear('experiment');
+  await lab.workspaces.clear('demo');
 
   for (const [partition, clientId] of clientIds.entries()) {
     const write: Partial<LabEvent<'produce.rejected'>['data']> = {

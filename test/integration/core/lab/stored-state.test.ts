@@ -17,7 +17,7 @@ describe('a corrupt state file', () => {
     const sandbox = await SandboxLab.start();
     const { lab } = sandbox;
     await lab.createTopic('mine', 1);
-    await lab.workspaces.createTopic('demo', { name: 'claimed', partitions: 1, overrides: {} });
+    await lab.workspaces.createDemoTopic({ name: 'claimed', partitions: 1, overrides: {} });
     for (const topic of ['mine', 'claimed'])
       await lab.writeSeedRecords(topic, [{ partition: 0, key: 'k', value: 'v' }]);
     await lab.stop();
@@ -33,19 +33,16 @@ describe('a corrupt state file', () => {
     expect(fs.readFileSync(corruptSettings?.backup ?? '', 'utf8')).toBe(contents);
   });
 
-  it.each([
-    'connections',
-    'recentPaths',
-    'windowSettings',
-    'scenarios.progress',
-    'scenarios.userTransactionVersion',
-  ])('is reported once, at start-up, if %s has the wrong shape', async (key) => {
-    const sandbox = await SandboxLab.start();
-    sandbox.lab.state.write(key, 'wrong');
-    const second = await sandbox.restart();
-    expect((await second.calls['lab.describe'](null)).corruptSettings).not.toBeNull();
-    expect((await (await second.restart()).calls['lab.describe'](null)).corruptSettings).toBeNull();
-  });
+  it.each(['connections', 'recentPaths', 'windowSettings', 'scenarios.progress'])(
+    'is reported once, at start-up, if %s has the wrong shape',
+    async (key) => {
+      const sandbox = await SandboxLab.start();
+      sandbox.lab.state.write(key, 'wrong');
+      const second = await sandbox.restart();
+      expect((await second.calls['lab.describe'](null)).corruptSettings).not.toBeNull();
+      expect((await (await second.restart()).calls['lab.describe'](null)).corruptSettings).toBeNull();
+    },
+  );
 });
 
 describe('recent paths', () => {

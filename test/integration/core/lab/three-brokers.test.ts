@@ -70,7 +70,7 @@ describe('a lab with three brokers', () => {
       [1, 2, 3],
       [3, 2, 1],
     ];
-    await lab.workspaces.createTopic('demo', { name: 'orders', partitions: 2, replicas, overrides: {} });
+    await lab.workspaces.createDemoTopic({ name: 'orders', partitions: 2, replicas, overrides: {} });
     // Partition 0 reaches a higher leader epoch than partition 1 has after the next start.
     for (const nodeId of [1, 2, 1, 2]) {
       await sim.settle(Promise.resolve(control?.stop('crash', nodeId).then(() => control.start(nodeId))));
@@ -169,7 +169,7 @@ describe('a lab with three brokers', () => {
     calls['scenarios.run']({ scenario: 'at-least-once', variant: null, settings: {} });
     await sim.waitFor(() => expect(lab.scenarios.list().current).toBeNull());
     const runs = lab.scenarios.list().scenarios.flatMap(({ lastRuns }) => lastRuns);
-    expect(runs).toMatchObject([{ usesTemporaryCluster: true, outcomes: [{ result: 'passed' }] }]);
+    expect(runs).toMatchObject([{ outcomes: [{ result: 'passed' }] }]);
   });
 
   test('the Doctor lists every degraded partition of a topic, with the ISRs of the first three', async () => {

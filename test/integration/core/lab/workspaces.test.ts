@@ -15,12 +15,12 @@ describe('workspaces', () => {
     const sandbox = await SandboxLab.start();
     const { lab } = sandbox;
     await sandbox.openTransaction('sandbox', 'Temporary', 'shared');
-    const topic = await lab.workspaces.createTopic('scenario', TOPIC);
-    const id = lab.workspaces.reserveTransactionalId('scenario', 'shared');
+    const topic = await lab.workspaces.createDemoTopic(TOPIC);
+    const id = lab.workspaces.reserveDemoTransactionalId('shared');
     expect([topic, id]).toEqual(['temporary-2', 'shared-2']);
-    await sandbox.openTransaction('scenario', topic, id);
+    await sandbox.openTransaction('demo', topic, id);
 
-    await lab.workspaces.clear('scenario');
+    await lab.workspaces.clear('demo');
 
     expect(lab.workspaces.describe()).toEqual({
       topics: [{ name: 'Temporary', workspace: 'sandbox' }],
@@ -32,28 +32,24 @@ describe('workspaces', () => {
     ]);
   });
 
-  it.each(['demo', 'scenario', 'experiment'] as const)(
-    'keeps a %s topic that another client wrote to',
-    async (workspace) => {
-      const sandbox = await SandboxLab.start();
-      const { lab } = sandbox;
-      const topic = await lab.workspaces.createTopic(workspace, TOPIC);
-      await sandbox.openTransaction(workspace, topic, 'blocking');
-      await sendExternally(lab.cluster.port, topic);
-      expect(lab.workspaces.findOwner(topic)).toBe(workspace);
+  it('keeps a demo topic that another client wrote to', async () => {
+    const sandbox = await SandboxLab.start();
+    const { lab } = sandbox;
+    const topic = await lab.workspaces.createDemoTopic(TOPIC);
+    await sandbox.openTransaction('demo', topic, 'blocking');
+    await sendExternally(lab.cluster.port, topic);
+    expect(lab.workspaces.findOwner(topic)).toBe('demo');
 
-      const restarted = (await sandbox.restart()).lab;
+    const restarted = (await sandbox.restart()).lab;
 
-      expect(restarted.workspaces.describe().topics).toEqual([{ name: topic, workspace: 'sandbox' }]);
-      expect(getPartitionLog(restarted, topic, 0).lastStableOffset).toBe(3);
-    },
-  );
+    expect(restarted.workspaces.describe().topics).toEqual([{ name: topic, workspace: 'sandbox' }]);
+    expect(getPartitionLog(restarted, topic, 0).lastStableOffset).toBe(3);
+  });
 
   it('keeps only the topics that received records while the lab was not running', async () => {
     const sandbox = await SandboxLab.start();
     const { platform, bus, directory, workspaces } = sandbox.lab;
-    for (const name of ['written', 'grown', 'aborted'])
-      await workspaces.createTopic('demo', { ...TOPIC, name });
+    for (const name of ['written', 'grown', 'aborted']) await workspaces.createDemoTopic({ ...TOPIC, name });
     await sandbox.openTransaction('demo', 'aborted', 'leftover');
     await sandbox.lab.stop();
     const broker = await Broker.start({ platform, bus, directory, port: 0, config: {} });
@@ -68,17 +64,17 @@ describe('workspaces', () => {
 
   it('keeps a topic that the user recreated under a claimed name', async () => {
     const { lab } = await SandboxLab.start();
-    await lab.workspaces.createTopic('scenario', TOPIC);
+    await lab.workspaces.createDemoTopic(TOPIC);
     getBroker(lab).controller.deleteTopics([TOPIC.name]);
     await lab.createTopic(TOPIC.name, 1);
-    await lab.workspaces.clear('scenario');
+    await lab.workspaces.clear('demo');
     expect(lab.topicNames()).toEqual([TOPIC.name]);
   });
 
   it('rejects a sandbox producer that uses the topic or ID of another workspace', async () => {
     const { lab, calls } = await SandboxLab.start();
-    const topic = await lab.workspaces.createTopic('demo', TOPIC);
-    const transactionalId = lab.workspaces.reserveTransactionalId('demo', 'reserved');
+    const topic = await lab.workspaces.createDemoTopic(TOPIC);
+    const transactionalId = lab.workspaces.reserveDemoTransactionalId('reserved');
     for (const foreign of [{ topic }, { transactionalId }]) {
       await expect(calls['producers.start'](createProducerSettings(foreign))).rejects.toMatchObject({
         failure: { code: 'OTHER_WORKSPACE' },
@@ -106,11 +102,7 @@ describe('workspaces', () => {
   it('removes temporary data at start and keeps the open transaction of the user', async () => {
     const first = await SandboxLab.start();
     await first.openTransaction('sandbox', 'payments', 'mine');
-    await first.openTransaction(
-      'scenario',
-      await first.lab.workspaces.createTopic('scenario', TOPIC),
-      'leftover',
-    );
+    await first.openTransaction('demo', await first.lab.workspaces.createDemoTopic(TOPIC), 'leftover');
 
     const second = await first.restart();
 
@@ -120,7 +112,15 @@ describe('workspaces', () => {
     expect(await second.waitForMarkerCauses('payments', 1)).toEqual(['timeout']);
   });
 
-  it('deletes only reserved groups on clear, and all groups on reset', async () => {
+  it('removes the topic of a scenario that an earlier version left behind', async () => {
+    const sandbox = await SandboxLab.start();
+    const { id } = await sandbox.lab.cluster.admin.createTopic(TOPIC);
+    sandbox.lab.state.write('workspaces', [{ workspace: 'scenario', kind: 'topicId', id }]);
+    const { lab } = await sandbox.restart();
+    expect([lab.topicNames(), lab.state.corruption]).toEqual([[], null]);
+  });
+
+  it('keeps the groups of the user on clear, and deletes them on reset', async () => {
     const { lab } = await SandboxLab.start();
     const listGroups = (): string[] =>
       getBroker(lab)
@@ -134,9 +134,9 @@ describe('workspaces', () => {
       await consumer.close();
     };
     await commitOffset('billing');
-    await commitOffset(await lab.workspaces.reserveGroupId('scenario', 'billing'));
+    await lab.workspaces.createDemoTopic(TOPIC);
 
-    await lab.workspaces.clear('scenario');
+    await lab.workspaces.clear('demo');
     expect(listGroups()).toEqual(['billing']);
     await lab.reset({ includeProgress: false });
     await commitOffset('after-reset');

@@ -32,7 +32,7 @@ async function run(context: ScenarioContext): Promise<void> {
     idempotent: await context.createTopic('plain'),
     transaction: await context.createTopic('orders'),
   };
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   const crashes = Number(context.getParameter('crashes'));
   const idempotent = await context.step('idempotent', async () => {
     const process = await context.startReadyProducer({ name: 'producer', topic: topics.idempotent });

@@ -24,7 +24,7 @@ export const producerIdLife: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   const mark = context.mark();
   const [nonTransactional, transactional] = await context.step('start', async () => {
     const started = await Promise.all([

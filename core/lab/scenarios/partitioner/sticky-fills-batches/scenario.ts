@@ -1,6 +1,9 @@
 import type { EventPayload } from '#core/events/events.ts';
+import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { AcknowledgedRecord } from '../../../producers/producer-messages.ts';
+import { assignReplicas } from '../../../runs/assign-replicas.ts';
 import { send, sendLoad } from '../../../runs/producer-actions.ts';
+import type { Run } from '../../../runs/runner.ts';
 import { createBar } from '../../benchmark-helpers.ts';
 import {
   BATCH_SETTINGS,
@@ -175,22 +178,34 @@ function checkFlushedBatches(context: ScenarioContext, closed: readonly ClosedBa
   context.check('moves', { expected: '≥ 2', observed: partitions.size, ok: partitions.size >= 2 });
 }
 
-async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
-  const topic = await context.createTopic('spread', { partitions: PARTITIONS });
-  const process = await context.startReadyProducer({
+/** Sends many small batches, and returns the number of acknowledged records and the number stored in each partition. */
+async function measureDistribution(run: Run, { profile }: ScenarioVariant) {
+  const { admin, metadata } = run.lab.cluster;
+  const topic = 'spread';
+  const replicas = assignReplicas(PARTITIONS, PARTITIONS);
+  await admin.createTopic({ name: topic, partitions: PARTITIONS, overrides: {}, replicas });
+  const { process, ready } = await run.startProducer({
     name: 'spread',
+    profile,
     topic,
     // Disable adaptive partitioning, which weights partitions by queue length and so makes the result depend on timing.
     config: { 'batch.size': String(SMALL_BATCH_SIZE), 'partitioner.adaptive.partitioning.enable': 'false' },
     reportsBatches: false,
   });
+  await run.task.race(ready);
   // A short queue keeps records from reaching delivery.timeout.ms on an overloaded machine.
-  const { acknowledged } = await sendLoad(process, {
-    count: DISTRIBUTION_RECORD_COUNT,
-    valueSize: 50,
-    inFlightMax: 200,
-  });
-  const counts = context.partitions(topic).map(({ logEndOffset }) => logEndOffset);
+  const load = { count: DISTRIBUTION_RECORD_COUNT, valueSize: 50, inFlightMax: 200 };
+  const { acknowledged } = await run.task.race(sendLoad(process, load));
+  return { acknowledged, counts: metadata.partitions(topic).map(({ logEndOffset }) => logEndOffset) };
+}
+
+async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
+  // On the lesson's cluster, this load would evict the events that the diagrams show.
+  const { acknowledged, counts } = await context.measure(
+    (run, variant: ScenarioVariant) =>
+      run.withCluster({ brokerCount: PARTITIONS }, (other) => measureDistribution(other, variant)),
+    context.variant,
+  );
   const share = DISTRIBUTION_RECORD_COUNT / PARTITIONS;
   const deviation = Math.max(...counts.map((count) => Math.abs(count - share) / share));
   context.textParams['counts'] = counts.join(' + ');

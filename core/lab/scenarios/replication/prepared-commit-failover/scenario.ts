@@ -40,7 +40,7 @@ export const preparedCommitFailover: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const isCommit = context.getParameter('decision') === 'COMMIT';
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   const coordinators = await listCoordinators(context, transactionalId);
   const [coordinator = -1, successor] = coordinators;
   // The third broker leads the topic, so that only the coordinator moves.

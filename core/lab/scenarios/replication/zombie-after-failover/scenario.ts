@@ -35,7 +35,7 @@ export const zombieAfterFailover: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   // One broker is both leader and coordinator, so that one failure moves both roles.
   const replicas = await listCoordinators(context, transactionalId);
   const [killed = -1, successor = -1] = replicas;

@@ -31,7 +31,7 @@ async function run(context: ScenarioContext): Promise<void> {
     context.startReadyProducer({
       name: 'producer',
       topic,
-      transactionalId: context.reserveTransactionalId('begin'),
+      transactionalId: context.addPrefix('begin'),
     }),
   );
   context.askQuestion();

@@ -45,13 +45,13 @@ interface Application {
 async function run(context: ScenarioContext): Promise<void> {
   const input = await context.createTopic('input');
   const output = await context.createTopic('output');
-  const transactionalId = context.reserveTransactionalId('pipeline');
+  const transactionalId = context.addPrefix('pipeline');
   const recordsPerRound = Number(context.getParameter('recordsPerRound'));
   const application = {
     input,
     recordsPerRound,
     output,
-    groupId: await context.reserveGroupId('pipeline'),
+    groupId: context.addPrefix('pipeline'),
     transactionalId,
   };
   Object.assign(context.textParams, { id: transactionalId, input, output });
@@ -59,7 +59,7 @@ async function run(context: ScenarioContext): Promise<void> {
     input,
     recordsPerRound,
     output: await context.createTopic('plain'),
-    groupId: await context.reserveGroupId('pipeline-non-transactional'),
+    groupId: context.addPrefix('pipeline-non-transactional'),
     transactionalId: null,
   };
   const { process, nonTransactionalProcess } = await context.step('firstRound', async () => {

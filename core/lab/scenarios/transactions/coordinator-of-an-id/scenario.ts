@@ -48,11 +48,7 @@ export const coordinatorOfAnId: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  // Use the ID without the run's prefix, which would change its hash from one run to the next.
-  const transactionalId = context.lab.workspaces.reserveTransactionalId(
-    'scenario',
-    context.getParameter('id'),
-  );
+  const transactionalId = context.getParameter('id');
   const process = await context.step('find', () => checkFindCoordinator(context, topic, transactionalId));
   context.addPanel('same', { clients: [process] });
   context.addPanel('other', { clients: [OTHER_CLIENT_ID] });
@@ -92,7 +88,6 @@ async function checkFindCoordinator(
 async function checkKnownHashes(context: ScenarioContext): Promise<void> {
   const count = context.partitions(TRANSACTION_STATE).length;
   for (const { check, transactionalId, hash: knownHash } of KNOWN_HASHES) {
-    context.reserveExactId(transactionalId);
     const producer = context.createProducer({
       'client.id': OTHER_CLIENT_ID,
       'transactional.id': transactionalId,

@@ -1,17 +1,15 @@
 import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-alter-configs.ts';
 import { TOPIC_RESOURCE_TYPE } from '#core/protocol/request-resources.ts';
-import type { LaunchedBroker } from '../../../brokers/broker-launcher.ts';
+import { type BrokerControl, requireCapability } from '../../../cluster/cluster.ts';
 import type { LabProcess } from '../../../producers/lab-process.ts';
 import { awaitOutcome, runTransaction } from '../../../runs/producer-actions.ts';
 import { consumeKeys } from '../../log-contents.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { DataDirectoryReader } from '../data-directory-reader.ts';
-import { RecordedBroker } from '../recorded-broker.ts';
 import { createOrders } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
-const TOPIC = 'c43-orders';
 /** The transactional IDs that are in PrepareCommit and Ongoing when the broker is killed. */
 const PREPARED_ID = 'shop-a';
 const OPEN_ID = 'shop-b';
@@ -37,72 +35,64 @@ export const coordinatorSurvives: Scenario = {
   run,
 };
 
-/** The scenario's dedicated broker and its two producers. */
+/** The scenario's broker, its topic and its two producers. */
 interface Setup {
   readonly disk: DataDirectoryReader;
-  readonly broker: RecordedBroker;
+  readonly broker: BrokerControl;
+  readonly topic: string;
   readonly prepared: LabProcess;
   readonly open: LabProcess;
 }
 
 async function run(context: ScenarioContext): Promise<void> {
-  const broker = new RecordedBroker(context);
-  const step = <T>(id: string, action: () => Promise<T>): Promise<T> =>
-    context.step(id, async () => {
-      const value = await action();
-      await broker.flushEvents();
-      return value;
-    });
-  const setup = await step('life', () => commitNormally(context, broker));
-  await step('open', () => runTransaction(setup.open, createOrders(0, 'o-2'), 'open'));
-  await step('halfWay', () => blockMarker(context, setup));
+  const setup = await context.step('life', () => commitNormally(context));
+  await context.step('open', () => runTransaction(setup.open, createOrders(0, 'o-2'), 'open'));
+  await context.step('halfWay', () => blockMarker(context, setup));
   await context.step('kill', () => kill(context, setup));
   context.askQuestion();
-  await step('restart', () => restart(context, setup));
+  await context.step('restart', () => restart(context, setup));
   context.endIfEdited();
-  await step('resume', () => commitOpenTransaction(context, setup));
-  await step('read', () => commitNextAndConsume(context, setup));
+  await context.step('resume', () => commitOpenTransaction(context, setup));
+  await context.step('read', () => commitNextAndConsume(context, setup));
   context.setResultStep('restart');
 }
 
-/** Starts the broker and producers and commits one transaction without faults. */
-async function commitNormally(context: ScenarioContext, broker: RecordedBroker): Promise<Setup> {
-  const disk = new DataDirectoryReader(context.lab.platform.disk, broker.directory);
-  await broker.start();
-  const { bootstrap } = broker;
-  await context.createAdmin(bootstrap).createTopics([{ name: TOPIC, partitions: 1, replicationFactor: 1 }]);
+/** Starts the producers and commits one transaction without faults. */
+async function commitNormally(context: ScenarioContext): Promise<Setup> {
+  const { platform, cluster } = context.lab;
+  const disk = new DataDirectoryReader(platform.disk, cluster.logs.path);
+  const topic = await context.createTopic('orders');
   const [prepared, open] = await Promise.all([
-    context.startReadyProducer({ name: 'producer', topic: TOPIC, transactionalId: PREPARED_ID }, bootstrap),
-    context.startReadyProducer({ name: 'producer', topic: TOPIC, transactionalId: OPEN_ID }, bootstrap),
+    context.startReadyProducer({ name: 'producer', topic, transactionalId: PREPARED_ID }),
+    context.startReadyProducer({ name: 'producer', topic, transactionalId: OPEN_ID }),
   ]);
-  context.addPanel('broker', { clients: [prepared, open], topics: [TOPIC] });
+  context.addPanel('broker', { clients: [prepared, open], topics: [topic] });
   await runTransaction(prepared, createOrders(0, 'o-1'), 'commit');
   await waitForStates(context, disk, PREPARED_ID, COMMIT_STATES);
-  context.textParams['osPid'] = broker.process.osPid;
   context.check('life', {
     expected: COMMIT_STATES,
     observed: await disk.readStates(PREPARED_ID),
     process: prepared,
   });
-  return { disk, broker, prepared, open };
+  return { disk, broker: requireCapability(cluster, 'control'), topic, prepared, open };
 }
 
 /**
  * Leaves a transaction in PrepareCommit without its marker. As in Kafka, a marker that is
  * rejected as too large is not retried until the coordinator restarts.
  */
-async function blockMarker(context: ScenarioContext, { disk, broker, prepared }: Setup): Promise<void> {
+async function blockMarker(context: ScenarioContext, { disk, topic, prepared }: Setup): Promise<void> {
   await runTransaction(prepared, createOrders(0, 'o-3'), 'open');
-  await setMaxMessageBytes(context, broker.process, 'set');
+  await setMaxMessageBytes(context, topic, 'set');
   const kind = context.getParameter('marker') === 'COMMIT' ? 'commit' : 'abort';
   const endResult = await awaitOutcome(prepared.command({ kind }));
-  await setMaxMessageBytes(context, broker.process, 'delete');
+  await setMaxMessageBytes(context, topic, 'delete');
   context.check('answered', { expected: 'NONE', observed: endResult, process: prepared });
-  context.check('noMarker', { expected: 'o-1 COMMIT o-2 o-3', observed: await disk.readContents(TOPIC) });
+  context.check('noMarker', { expected: 'o-1 COMMIT o-2 o-3', observed: await disk.readContents(topic) });
 }
 
 async function kill(context: ScenarioContext, { disk, broker }: Setup): Promise<void> {
-  await broker.kill();
+  await broker.stop('crash');
   context.check('decidedOnDisk', {
     expected: `${COMMIT_STATES} Ongoing PrepareCommit`,
     observed: await disk.readStates(PREPARED_ID),
@@ -111,17 +101,17 @@ async function kill(context: ScenarioContext, { disk, broker }: Setup): Promise<
 }
 
 /** Restarts the broker, whose coordinator completes the prepared commit on its own. */
-async function restart(context: ScenarioContext, { broker, disk }: Setup): Promise<void> {
+async function restart(context: ScenarioContext, { broker, disk, topic }: Setup): Promise<void> {
   await broker.start();
   const end = context.getParameter('marker') === 'COMMIT' ? 'Commit' : 'Abort';
   const expectedStates = `${COMMIT_STATES} Ongoing Prepare${end} Complete${end}`;
   await waitForStates(context, disk, PREPARED_ID, expectedStates);
   context.setCorrectAnswer('committed');
-  context.textParams['log'] = await disk.readContents(TOPIC);
+  context.textParams['log'] = await disk.readContents(topic);
   context.check('decidedAfter', { expected: expectedStates, observed: await disk.readStates(PREPARED_ID) });
   context.check('markerAfter', {
     expected: 'o-1 COMMIT o-2 o-3 COMMIT',
-    observed: await disk.readContents(TOPIC),
+    observed: await disk.readContents(topic),
   });
 }
 
@@ -134,7 +124,7 @@ async function commitOpenTransaction(context: ScenarioContext, { disk, open }: S
 
 async function commitNextAndConsume(
   context: ScenarioContext,
-  { broker, prepared, disk }: Setup,
+  { topic, prepared, disk }: Setup,
 ): Promise<void> {
   const next = await awaitOutcome(runTransaction(prepared, createOrders(0, 'o-4'), 'commit'));
   context.check('next', { expected: 'NONE', observed: next, process: prepared });
@@ -143,7 +133,7 @@ async function commitNextAndConsume(
     async () => (await disk.readStates(PREPARED_ID)).endsWith('CompleteCommit'),
     'The last commit did not complete.',
   );
-  const keys = await consumeKeys(context, TOPIC, 'read_committed', broker.bootstrap);
+  const keys = await consumeKeys(context, topic, 'read_committed');
   context.check('committed', { expected: 'o-1 o-2 o-3 o-4', observed: keys });
 }
 
@@ -162,11 +152,11 @@ async function waitForStates(
 
 async function setMaxMessageBytes(
   context: ScenarioContext,
-  { port }: LaunchedBroker,
+  topic: string,
   operation: keyof typeof OPERATIONS,
 ): Promise<void> {
   const value = operation === 'set' ? TOO_SMALL_FOR_MARKERS : null;
   const configs = [{ name: 'max.message.bytes', configOperation: OPERATIONS[operation], value }];
-  const resources = [{ resourceType: TOPIC_RESOURCE_TYPE, resourceName: TOPIC, configs }];
-  await context.sendRequest(IncrementalAlterConfigs, 1, { resources, validateOnly: false }, { port });
+  const resources = [{ resourceType: TOPIC_RESOURCE_TYPE, resourceName: topic, configs }];
+  await context.sendRequest(IncrementalAlterConfigs, 1, { resources, validateOnly: false });
 }

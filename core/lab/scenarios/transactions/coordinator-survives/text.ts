@@ -11,12 +11,12 @@ const en = {
   },
   title: 'The coordinator is killed during a commit',
   intro:
-    'A separate broker process is killed while one transaction is Ongoing and another is in PrepareCommit. It is then restarted.',
+    'The broker is killed while one transaction is Ongoing and another is in PrepareCommit. It is then restarted.',
   result: 'Both transactions survive the broker crash.',
   cause:
     'The coordinator reloads __transaction_state, completes the prepared commit and keeps the other transaction open.',
   keywords: ['__transaction_state', 'transaction log', 'coordinator recovery', 'broker crash', 'kill -9'],
-  panels: { broker: { title: 'A separate broker process' } },
+  panels: { broker: { title: 'Two producers and their coordinator' } },
   parameters: { marker: 'Blocked marker' },
   observation: 'After the restart, the log contains {log}.',
   stepLabels: {
@@ -32,7 +32,7 @@ const en = {
     life: 'A normal commit logs Ongoing, PrepareCommit and CompleteCommit.',
     open: 'Another producer writes o-2 and leaves its transaction open.',
     halfWay: 'The commit of o-3 is prepared, but max.message.bytes=1 blocks its marker.',
-    kill: 'The broker (OS process {osPid}) is killed with kill -9.',
+    kill: 'The broker is killed without a shutdown. Only its files remain.',
     restart: 'The restarted coordinator reads PrepareCommit and writes the missing marker.',
     resume: 'The open transaction was recovered too, so its producer can commit.',
     read: 'o-4 commits normally, and read_committed receives all four records.',
@@ -80,13 +80,12 @@ const ko: typeof en = {
     },
   },
   title: '커밋 도중 코디네이터 강제 종료',
-  intro:
-    '한 트랜잭션은 Ongoing, 다른 하나는 PrepareCommit일 때 별도 프로세스의 브로커를 강제 종료하고 재시작합니다.',
+  intro: '한 트랜잭션은 Ongoing, 다른 하나는 PrepareCommit일 때 브로커를 강제 종료하고 재시작합니다.',
   result: '브로커가 강제 종료되어도 두 트랜잭션 모두 복구됩니다.',
   cause:
     '코디네이터가 __transaction_state를 다시 읽어, PrepareCommit은 완료하고 Ongoing은 그대로 유지합니다.',
   keywords: ['트랜잭션 로그', '코디네이터 복구', '브로커 장애', '강제 종료'],
-  panels: { broker: { title: '별도 프로세스의 브로커' } },
+  panels: { broker: { title: '두 프로듀서와 코디네이터' } },
   parameters: { marker: '차단할 마커' },
   observation: '재시작 후 로그의 내용은 {log}입니다.',
   stepLabels: {
@@ -102,7 +101,7 @@ const ko: typeof en = {
     life: '정상 커밋에서는 Ongoing, PrepareCommit, CompleteCommit이 차례로 기록됩니다.',
     open: '다른 프로듀서가 o-2를 쓰고 트랜잭션을 끝내지 않습니다.',
     halfWay: 'o-3은 PrepareCommit까지 기록하고, max.message.bytes를 줄여 마커를 막습니다.',
-    kill: '브로커(OS 프로세스 {osPid})를 kill -9로 종료합니다.',
+    kill: '브로커를 종료 절차 없이 강제 종료합니다. 파일에 기록된 내용만 남습니다.',
     restart: '재시작한 코디네이터가 PrepareCommit을 읽고 빠진 마커를 씁니다.',
     resume: '진행 중이던 트랜잭션도 복구되었으므로 프로듀서가 커밋할 수 있습니다.',
     read: 'o-4도 정상 커밋되고, read_committed는 레코드 4개를 모두 받습니다.',

@@ -96,7 +96,7 @@ async function delayFirstEndTxn(context: ScenarioContext, protocol: (typeof PROT
     name: 'producer',
     topic,
     profile: protocol.profile,
-    transactionalId: context.reserveTransactionalId(name),
+    transactionalId: context.addPrefix(name),
     config: { 'request.timeout.ms': '2000' },
   });
   const isCommit = context.getParameter('delayed') === 'COMMIT';

@@ -39,7 +39,7 @@ export const epochsOfASession: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const keys = Array.from({ length: Number(context.getParameter('transactions')) }, (_, i) => `o-${i + 1}`);
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   context.textParams['id'] = transactionalId;
   const process = await context.step('init', () =>
     context.startReadyProducer({ name: 'producer', topic, transactionalId }),

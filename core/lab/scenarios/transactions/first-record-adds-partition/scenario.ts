@@ -39,7 +39,7 @@ interface Session {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: 2 });
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   const session = await context.step('begin', () => begin(context, topic, transactionalId));
   context.addPanel('transaction', { clients: [session.process], topics: [topic] });
   context.askQuestion();
@@ -138,7 +138,7 @@ async function addSecondPartition(
 
 /** Checks that transaction.timeout.ms defaults to one minute. */
 async function checkDefaultTimeout(context: ScenarioContext): Promise<void> {
-  const transactionalId = context.reserveTransactionalId('one-minute');
+  const transactionalId = context.addPrefix('one-minute');
   const producer = context.createProducer({ 'transactional.id': transactionalId });
   await producer.initTransactions();
   await producer.close();

@@ -30,7 +30,7 @@ export const killedMidTransaction: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   context.textParams['id'] = transactionalId;
   const killed = await context.step('kill', () => kill(context, topic, transactionalId));
   context.askQuestion();

@@ -37,7 +37,7 @@ export const markersTakeOffsets: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: ORDERS_BY_PARTITION.length });
-  const transactionalId = context.reserveTransactionalId('markers');
+  const transactionalId = context.addPrefix('markers');
   const process = await context.step('write', async () => {
     const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
     const orders = ORDERS_BY_PARTITION.slice(0, Number(context.getParameter('partitions'))).flat();

@@ -38,7 +38,7 @@ export const olderEpochIsRejected: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   const older = await context.step('first', () => startFirstInstance(context, topic, transactionalId));
   await context.step('commit', () => writeOrdersInTransaction(context, older, ['o-1']));
   await context.step('second', () => startSecondInstance(context, older, chooseSecondId(context, older)));

@@ -43,7 +43,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions });
   const createRecords = (first: number) =>
     context.partitions(topic).flatMap((_, partition) => createOrders(partition, `o-${first + partition}`));
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   const process = await context.step('open', async () => {
     const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
     await runTransaction(started, createRecords(1), 'open');

@@ -55,7 +55,7 @@ async function startAndCommit(context: ScenarioContext, topic: string): Promise<
     context.startReadyProducer({
       name,
       topic,
-      transactionalId: context.reserveTransactionalId(name),
+      transactionalId: context.addPrefix(name),
     });
   const [first, second] = await Promise.all([start('first'), start('second')]);
   context.addPanel('partition', { clients: [first, second], topics: [topic] });

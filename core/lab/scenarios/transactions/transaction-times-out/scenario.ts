@@ -30,7 +30,7 @@ export const transactionTimesOut: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('times-out');
+  const transactionalId = context.addPrefix('times-out');
   const process = await context.step('open', async () => {
     const started = await context.startReadyProducer({
       name: 'producer',
@@ -48,10 +48,7 @@ async function run(context: ScenarioContext): Promise<void> {
   context.setResultStep('wait');
 }
 
-/**
- * Waits for the coordinator's periodic timeout check. Advancing the lab's clock would also time out the user's transactions, and
- * forcing the abort would prove nothing.
- */
+/** Waits for the coordinator's periodic timeout check, because forcing the abort would prove nothing. */
 async function waitForTimeout(
   context: ScenarioContext,
   process: LabProcess,

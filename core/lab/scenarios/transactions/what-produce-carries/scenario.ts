@@ -29,7 +29,7 @@ export const whatProduceCarries: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId(context.getParameter('id'));
+  const transactionalId = context.addPrefix(context.getParameter('id'));
   context.askQuestion();
   const sent = await context.step('produce', () => produce(context, topic, transactionalId));
   await context.step('frame', () => checkRequest(context, sent, transactionalId));

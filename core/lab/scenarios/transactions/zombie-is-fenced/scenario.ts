@@ -40,7 +40,7 @@ export const zombieIsFenced: Scenario = {
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.reserveTransactionalId('shop');
+  const transactionalId = context.addPrefix('shop');
   context.textParams['id'] = transactionalId;
   const zombie = await context.step('freeze', () => pauseMidTransaction(context, topic, transactionalId));
   context.askQuestion();
@@ -84,7 +84,7 @@ async function checkOldRequestVersions(
 ): Promise<void> {
   const { producerId = -1, producerEpoch = -1 } = zombie.reportedState ?? {};
   const stale = { transactionalId: getTransactionalId(zombie), producerId, producerEpoch };
-  const client = { clientId: context.lab.workspaces.registerClient('before-2.7') };
+  const client = { clientId: 'before-2.7' };
   const ended = await context.sendRequest(
     EndTxn,
     LEGACY_END_TXN_VERSION,

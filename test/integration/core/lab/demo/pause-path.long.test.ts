@@ -183,7 +183,7 @@ describe('a system without SIGSTOP', () => {
     const lab = await Lab.start({
       platform: createNodePlatform(),
       launcher,
-      brokers: launcher.brokers,
+      createClusterDirectory: () => expect.unreachable(),
       directory,
       port: 0,
       machine: describeMachine(),

@@ -36,9 +36,7 @@ describe('a producer benchmark', () => {
   test('runs each variant once per round, excludes the warm-up, and cleans up', async () => {
     const { lab } = running;
     const labels: string[] = [];
-    const [roundRobin, sticky] = await runBenchmark(new Run(lab, 'experiment'), OPTIONS, (label) =>
-      labels.push(label),
-    );
+    const [roundRobin, sticky] = await runBenchmark(new Run(lab), OPTIONS, (label) => labels.push(label));
     for (const variant of [roundRobin, sticky]) {
       expect(variant?.runs).toHaveLength(2);
       expect(variant?.summary.acknowledged).toEqual({ median: 300, min: 300, max: 300 });
@@ -55,7 +53,7 @@ describe('a producer benchmark', () => {
 
   test('removes its processes and topics when it is aborted', async () => {
     const { lab } = running;
-    const run = new Run(lab, 'experiment');
+    const run = new Run(lab);
     const load = { ...LOAD, ratePerSecond: 1, count: 10_000, warmupCount: 0 };
     const measured = runBenchmark(run, { ...OPTIONS, load }, () => setTimeout(() => run.stop(), 100));
     await expect(measured).rejects.toThrow(TaskCancelledError);
@@ -68,7 +66,7 @@ test('measures the cost of idempotence in paired runs that differ only in enable
   const { lab } = running;
   const load = { pairs: 3, runsPerPair: 2, warmupCount: 50, count: 300 };
   const { idempotent, plain, pairs, costPercent, cpuPercent } = await measureIdempotenceCost(
-    new Run(lab, 'experiment'),
+    new Run(lab),
     load,
   );
   expect([idempotent.config, plain.config]).toEqual([

@@ -110,7 +110,7 @@ test('the password reaches the broker, but no response, event, command line or f
   await client.call('snapshots.export', { ...SELECTION, topics: [topic], path: archive, scenario: null });
   const { directory } = await client.call('snapshots.open', { path: archive, upload: null });
 
-  const visible = [await queryAll(client, topic), local.recordedEvents(null), remote.recordedEvents(null)];
+  const visible = [await queryAll(client, topic), local.recordedEvents(), remote.recordedEvents()];
   const files = [local.directory, path.dirname(directory)]
     .flatMap((root) => fs.readdirSync(root, { recursive: true }).map((name) => path.join(root, String(name))))
     .filter((file) => fs.statSync(file).isFile())

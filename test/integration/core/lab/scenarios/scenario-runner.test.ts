@@ -1,16 +1,17 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { TaskCancelledError } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { ProcessManager } from '#core/lab/producers/process-manager.ts';
 import { text } from '#core/lab/scenarios/delivery/at-least-once/text.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
 import type { ScenarioContext } from '#core/lab/scenarios/runner/scenario-context.ts';
 import { ScenarioFailure } from '#core/lab/scenarios/runner/scenario-run.ts';
 import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
-import { getBroker } from '../../../../support/lab/embedded-broker.ts';
 
 const NEVER = new Promise<never>(() => undefined);
 
@@ -19,6 +20,13 @@ beforeAll(async () => {
   running = await startLab({ port: 0 });
 });
 afterAll(() => running.stop());
+
+/** Creates a runner whose temporary lab is deleted when the test ends. */
+function createRunner(catalogue: readonly Scenario[]): ScenarioRunner {
+  const runner = new ScenarioRunner(running.lab, catalogue);
+  onTestFinished(() => runner.close());
+  return runner;
+}
 
 /** Creates a scenario with a single step. */
 function createScenario(run: Scenario['run'], extra: Partial<Scenario> = {}): Scenario {
@@ -56,9 +64,7 @@ async function waitUntil(condition: () => boolean): Promise<void> {
 
 describe('the scenario runner', () => {
   test('runs one scenario at a time and keeps the latest run of each variant', async () => {
-    const runner = new ScenarioRunner(running.lab, [
-      createScenario((context) => runSingleStep(context, 'expected')),
-    ]);
+    const runner = createRunner([createScenario((context) => runSingleStep(context, 'expected'))]);
     const { ended } = runner.start({ scenario: 'made-up' });
     expect(catchErrorCode(() => runner.start({ scenario: 'made-up' }))).toBe('SCENARIO_BUSY');
     expect(catchErrorCode(() => runner.assertIdle())).toBe('SCENARIO_BUSY');
@@ -71,13 +77,13 @@ describe('the scenario runner', () => {
   });
 
   test('rejects an unknown scenario and an unknown variant', () => {
-    const runner = new ScenarioRunner(running.lab, [createScenario(() => NEVER)]);
+    const runner = createRunner([createScenario(() => NEVER)]);
     expect(catchErrorCode(() => runner.start({ scenario: 'nothing' }))).toBe('NO_SUCH_SCENARIO');
     const variant = KAFKA_4_TV1;
     expect(catchErrorCode(() => runner.start({ scenario: 'made-up', variant }))).toBe('NO_SUCH_VARIANT');
   });
 
-  test('runs every variant of every scenario in sequence and restores the transaction version', async () => {
+  test('runs every variant of every scenario in sequence, each with its transaction version', async () => {
     const versions: number[] = [];
     const definition = createScenario(
       async (context) => {
@@ -89,7 +95,7 @@ describe('the scenario runner', () => {
     const failing = createScenario(() => Promise.reject(new ScenarioFailure('it did not come')), {
       id: 'failing',
     });
-    const runner = new ScenarioRunner(running.lab, [definition, failing]);
+    const runner = createRunner([definition, failing]);
     runner.startAll();
     expect(runner.list().waitingRuns).toBe(2);
     await waitUntil(() => runner.list().current === null);
@@ -99,10 +105,12 @@ describe('the scenario runner', () => {
     expect(states).toEqual([['done', 'done'], ['failed']]);
   });
 
-  test('removes processes, hooks and queued runs on cancellation', async () => {
+  test('removes the cluster, processes and queued runs on cancellation', async () => {
     let process: LabProcess | undefined;
     let isHeld = false;
+    let directory = '';
     const definition = createScenario(async (context) => {
+      directory = context.lab.cluster.logs.path;
       const topic = await context.createTopic('t');
       process = await context.startReadyProducer({ name: 'held', topic });
       const id = context.addFault({
@@ -115,38 +123,31 @@ describe('the scenario runner', () => {
       });
       await context.step('only', () => process?.command({ kind: 'send', count: 1, records: null }));
     });
-    const runner = new ScenarioRunner(running.lab, [definition, createScenario(() => NEVER, { id: 'next' })]);
+    const runner = createRunner([definition, createScenario(() => NEVER, { id: 'next' })]);
     runner.startAll();
     await waitUntil(() => isHeld);
     const current = runner.list().current;
     await runner.cancel();
     expect(current).toMatchObject({ state: 'running' });
     expect(runner.list()).toMatchObject({ current: null, waitingRuns: 0 });
-    expect(getBroker(running.lab).interceptor.hasHooks).toBe(false);
+    expect(running.lab.platform.disk.exists(directory)).toBe(false);
     await waitUntil(() => process?.state === 'dead');
-    await waitUntil(() => running.lab.processes.all().length === 0);
     expect(runner.list().scenarios[0]?.lastRuns).toEqual([]);
   });
 
-  test("removes the previous run's processes when a new run replaces it", async () => {
-    const definition = createScenario(async (context) => {
-      await context.startReadyProducer({ name: 'one', topic: await context.createTopic('t') });
-      await runSingleStep(context, 'expected');
-    });
-    const runner = new ScenarioRunner(running.lab, [definition]);
-    const first = await runner.start({ scenario: 'made-up' }).ended;
-    const ids = (): readonly string[] => running.lab.processes.all().map(({ id }) => id);
-    expect(ids()).toEqual(first.processes);
-    const second = await runner.start({ scenario: 'made-up' }).ended;
-    await waitUntil(() => ids().length === 1);
-    expect(ids()).toEqual(second.processes);
+  test('fails a run whose cluster cannot start, and offers no data for it', async () => {
+    vi.spyOn(running.lab, 'startTemporaryLab').mockRejectedValueOnce(new Error('no space'));
+    const runner = createRunner([createScenario((context) => runSingleStep(context, 'expected'))]);
+    const run = () => runner.start({ scenario: 'made-up' }).ended;
+    expect(await run()).toMatchObject({ state: 'failed', failure: 'Error: no space', hasData: false });
+    expect(await run()).toMatchObject({ state: 'done', hasData: true });
   });
 
   test('fails a run whose scenario throws synchronously', async () => {
     const thrown = createScenario(() => {
       throw new Error('at once');
     });
-    const runner = new ScenarioRunner(running.lab, [
+    const runner = createRunner([
       thrown,
       createScenario((context) => runSingleStep(context, 'x'), { id: 'next' }),
     ]);
@@ -159,7 +160,7 @@ describe('the scenario runner', () => {
   });
 
   test('cancels a run in the tick in which it was started', async () => {
-    const runner = new ScenarioRunner(running.lab, [createScenario(() => NEVER)]);
+    const runner = createRunner([createScenario(() => NEVER)]);
     const { ended } = runner.start({ scenario: 'made-up' });
     await runner.cancel();
     expect(await ended).toMatchObject({ state: 'cancelled' });
@@ -167,50 +168,39 @@ describe('the scenario runner', () => {
 
   test('prevents a cancelled run from creating topics, processes or hooks', async () => {
     const contexts: ScenarioContext[] = [];
-    const definition = createScenario(async (context) => {
-      contexts.push(context);
-      const topic = await context.createTopic('t');
-      if (contexts.length === 1) return NEVER;
-      await running.lab.writeSeedRecords(topic, [{ partition: 0, key: 'k', value: 'second' }]);
-      await context.step('only', async () => {
-        const cancelledContext = contexts[0] as ScenarioContext;
-        await expect(cancelledContext.createTopic('t')).rejects.toThrow(TaskCancelledError);
-        expect(() =>
-          cancelledContext.addFault({ match: { clientId: 'late' }, action: { kind: 'hold' } }),
-        ).toThrow(TaskCancelledError);
-        await expect(cancelledContext.startReadyProducer({ name: 'late', topic })).rejects.toThrow(
-          TaskCancelledError,
-        );
-        context.check('x', {
-          expected: '1',
-          observed: String(context.endOffset(topic)),
-        });
-      });
-    });
-    const runner = new ScenarioRunner(running.lab, [definition]);
-    const first = runner.start({ scenario: 'made-up' });
+    const runner = createRunner([
+      createScenario((context) => {
+        contexts.push(context);
+        return NEVER;
+      }),
+    ]);
+    runner.start({ scenario: 'made-up' });
     await waitUntil(() => contexts.length === 1);
     await runner.cancel();
-    const { topics: cancelled } = await first.ended;
-    expect(running.lab.topicNames()).not.toContain(cancelled[0]);
-    const second = await runner.start({ scenario: 'made-up' }).ended;
-    expect(second).toMatchObject({ failure: null, outcomes: [{ ok: true }] });
-    expect(second.topics).not.toEqual(cancelled);
-    expect(running.lab.processes.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
+    const context = contexts[0] as ScenarioContext;
+    await expect(context.createTopic('t')).rejects.toThrow(TaskCancelledError);
+    expect(() => context.addFault({ match: { clientId: 'late' }, action: { kind: 'hold' } })).toThrow(
+      TaskCancelledError,
+    );
+    await expect(context.startReadyProducer({ name: 'late', topic: 't' })).rejects.toThrow(
+      TaskCancelledError,
+    );
   });
 
   test('removes a process that was still starting when the run was cancelled', async () => {
     let launching: Promise<unknown> | undefined;
+    let processes: ProcessManager | undefined;
     const definition = createScenario(async (context) => {
+      processes = context.lab.processes;
       launching = context.startProducer({ name: 'late', topic: await context.createTopic('t') });
       void runner.cancel();
       await launching;
     });
-    const runner = new ScenarioRunner(running.lab, [definition]);
+    const runner = createRunner([definition]);
     const { ended } = runner.start({ scenario: 'made-up' });
     expect(await ended).toMatchObject({ state: 'cancelled' });
     await expect(launching).rejects.toThrow(TaskCancelledError);
-    expect(running.lab.processes.all().filter(({ settings }) => settings.name === 'late')).toEqual([]);
+    expect(processes?.all()).toEqual([]);
   });
 
   test("deletes the previous run's data and links but keeps its result", async () => {
@@ -224,11 +214,12 @@ describe('the scenario runner', () => {
         }),
       { variants: [KAFKA_4_TV2, KAFKA_4_TV1] },
     );
-    const runner = new ScenarioRunner(running.lab, [definition]);
+    const runner = createRunner([definition]);
     const run = (variant: ScenarioVariant) => runner.start({ scenario: 'made-up', variant }).ended;
     const old = await run(KAFKA_4_TV2);
     const latest = await run(KAFKA_4_TV1);
-    expect(running.lab.topicNames().filter((name) => name.startsWith('c17'))).toEqual(latest.topics);
+    expect(runner.findTemporaryLab(toRunSourceId(old.runId))).toBeUndefined();
+    expect(latest.topics).toEqual(['c17-t']);
     expect(runner.list().scenarios[0]?.lastRuns).toMatchObject([
       { hasData: false, topics: [], steps: [{ checks: [{ refs: [] }] }], outcomes: old.outcomes },
       latest,
@@ -237,48 +228,23 @@ describe('the scenario runner', () => {
   });
 
   test('stores the course progress until it is reset', async () => {
-    const load = () =>
-      new ScenarioRunner(running.lab, [createScenario((context) => runSingleStep(context, 'wrong'))]);
+    const load = () => createRunner([createScenario((context) => runSingleStep(context, 'wrong'))]);
     const { outcomes } = await load().start({ scenario: 'made-up' }).ended;
     expect(load().list().scenarios[0]?.progress).toEqual([{ variant: KAFKA_4_TV2, outcomes }]);
     await load().reset({ includeProgress: true });
     expect(load().list().scenarios[0]?.progress).toEqual([{ variant: KAFKA_4_TV2, outcomes: [] }]);
   });
 
-  test('ignores records that an earlier lab session wrote under the same transactional ID', async () => {
-    for (let start = 0; start < 2; start++) {
-      const { ended } = new ScenarioRunner(running.lab).start({
-        scenario: 'begin-is-local',
-      });
-      expect((await ended).outcomes).toMatchObject([{ result: 'passed' }]);
-    }
-  });
-
-  test('restores the transaction version after an interrupted run, which is inconclusive', async () => {
-    const interrupted = createScenario(
-      (context) => {
-        new ScenarioRunner(running.lab).restoreTransactionVersion();
-        return runSingleStep(context, 'wrong');
-      },
-      { variants: [KAFKA_4_TV1] },
-    );
-    const { ended } = new ScenarioRunner(running.lab, [interrupted]).start({
-      scenario: 'made-up',
-    });
-    expect((await ended).outcomes).toMatchObject([{ result: 'inconclusive' }]);
-    expect(running.lab.cluster.metadata.transactionVersion()).toBe(2);
-  });
-
   test("applies faults only to the run's client", async () => {
     const definition = createScenario(async (context) => {
       const topic = await context.createTopic('t');
       context.addFault({ match: { clientId: 'scenario-client' }, action: { kind: 'hold' } });
-      await running.lab.writeSeedRecords(topic, [{ partition: 0, key: 'k', value: 'v' }]);
+      await context.lab.writeSeedRecords(topic, [{ partition: 0, key: 'k', value: 'v' }]);
       expect(await context.createAdmin().describeTopics([topic])).toMatchObject([
-        { partitions: [{ leader: getBroker(running.lab).nodeId }] },
+        { partitions: [{ leader: 1 }] },
       ]);
     });
-    const { ended } = new ScenarioRunner(running.lab, [definition]).start({
+    const { ended } = createRunner([definition]).start({
       scenario: 'made-up',
     });
     expect((await ended).failure).toBeNull();
@@ -287,7 +253,7 @@ describe('the scenario runner', () => {
   test('cancels the current run when the lab stops', async () => {
     const other = await startLab({ port: 0 });
     const { ended } = other.lab.scenarios.start({ scenario: 'at-least-once' });
-    await waitUntil(() => other.lab.processes.all().length > 0);
+    await waitUntil(() => other.lab.scenarios.list().current?.processes[0] !== undefined);
     await other.stop();
     expect(await ended).toMatchObject({ state: 'cancelled' });
   });
@@ -295,7 +261,7 @@ describe('the scenario runner', () => {
 
 describe('exporting a scenario run', () => {
   test('includes its topics, time range and results', async () => {
-    const runner = new ScenarioRunner(running.lab, [
+    const runner = createRunner([
       createScenario(async (context) => {
         await context.createTopic('kept');
         await runSingleStep(context, 'expected');
@@ -308,6 +274,7 @@ describe('exporting a scenario run', () => {
       transactionalIds: [],
       fromMs: view.startedAtMs,
       toMs: view.endedAtMs,
+      source: toRunSourceId(view.runId),
     });
     expect(stored.verdicts).toEqual([
       {
@@ -334,9 +301,7 @@ describe('exporting a scenario run', () => {
   });
 
   test('rejects a run that a newer run has replaced', async () => {
-    const runner = new ScenarioRunner(running.lab, [
-      createScenario((context) => runSingleStep(context, 'expected')),
-    ]);
+    const runner = createRunner([createScenario((context) => runSingleStep(context, 'expected'))]);
     const first = await runner.start({ scenario: 'made-up' }).ended;
     await runner.start({ scenario: 'made-up' }).ended;
     expect(catchErrorCode(() => runner.getExport(first.runId))).toBe('NO_SUCH_RUN');

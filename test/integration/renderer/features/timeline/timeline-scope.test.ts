@@ -19,14 +19,14 @@ it('omits timeline rows of other workspaces and of cleared resources', async () 
   };
   await sandbox.openTransaction('sandbox', 'payments', 'mine');
   await sandbox.openTransaction(
-    'scenario',
-    await lab.workspaces.createTopic('scenario', { name: 'other', partitions: 1, overrides: {} }),
+    'demo',
+    await lab.workspaces.createDemoTopic({ name: 'other', partitions: 1, overrides: {} }),
     'other',
   );
   const sandboxRows = ['process A', 'frames', 'id mine', 'partition payments-0'];
 
   expect(await listRows('sandbox')).toEqual(sandboxRows);
   expect(await listRows(null)).toHaveLength(7);
-  await lab.workspaces.clear('scenario');
+  await lab.workspaces.clear('demo');
   expect(await listRows(null)).toEqual(sandboxRows);
 });

@@ -41,18 +41,6 @@ describe('FrameStore', () => {
     expect(frames.get(8)).toBeUndefined();
   });
 
-  it('keeps the first pinned exchanges within its limits, until pinning starts again', () => {
-    const frames = new FrameStore(100);
-    const listKept = (numbers: readonly number[]) => numbers.filter((frame) => frames.get(frame));
-    frames.add(createExchange(1, 60), TOPICS);
-    frames.pinNext();
-    for (let frame = 2; frame <= 2_003; frame++) frames.add(createExchange(frame, 60), TOPICS);
-    expect(listKept([1, 2, 2_001, 2_002, 2_003])).toEqual([2, 2_001, 2_003]);
-    frames.pinNext()();
-    for (const frame of [2_004, 2_005]) frames.add(createExchange(frame, 60), TOPICS);
-    expect(listKept([2, 2_004, 2_005])).toEqual([2_005]);
-  });
-
   it('keeps the other exchanges when one is too large to store', () => {
     const frames = new FrameStore(100);
     frames.add(createExchange(1, 10), TOPICS);

@@ -45,7 +45,7 @@ async function createRun(
     { step: 'lostAck', panel: 'left', untilSeq: 15 },
     { step: 'lostAck', panel: null, untilSeq: 20 },
   );
-  run.end({ state: 'done' }, [
+  const totals = [
     {
       topic: 't',
       records: 1,
@@ -56,7 +56,9 @@ async function createRun(
       openRecords: 0,
       truncatedRecords: 0,
     },
-  ]);
+  ];
+  run.recording = { endSeq: 30, totals };
+  run.end({ state: 'done' });
   return run.view();
 }
 
@@ -66,15 +68,6 @@ function listHeadlines(run: ScenarioRunView): readonly string[] {
 }
 
 describe('lesson pages', () => {
-  test('mention a temporary cluster at the set-up only if the run has one', async () => {
-    const run = await createRun('passed');
-    const text = createTranslator(() => 'en');
-    const [setup = expect.unreachable()] = listPages(run);
-    const format = (view: ScenarioRunView) => formatHeadline({ run: view, messages, text }, setup).detail;
-    expect(format(run)).not.toContain('temporary cluster');
-    expect(format({ ...run, usesTemporaryCluster: true })).toContain('temporary cluster');
-  });
-
   test("hide later events at the question, and prefer a panel's own position", async () => {
     const run = await createRun('passed');
     const pages = listPages(run);
