@@ -35,7 +35,16 @@ const MESSAGE_KEYS: { readonly [code: string]: keyof typeof diskMessage.template
   EMFILE: 'disk.tooManyFiles',
   ENFILE: 'disk.tooManyFiles',
   EIO: 'disk.io',
+  // Fencepost's own codes, for files that it does not read.
+  ESYMLINK: 'disk.link',
+  ESPECIAL: 'disk.specialFile',
+  ETOOLARGE: 'disk.tooLarge',
 };
+
+/** Creates an error that callers handle like one from the operating system. */
+export function createDiskError(code: string, path: string): Error {
+  return Object.assign(new Error(`${code}: ${path}`), { code, path });
+}
 
 /** Returns the first error in a `cause` chain that means that storage is full, read-only, failing or out of handles. */
 export function findStorageError(error: unknown): (Error & { readonly code: string }) | undefined {

@@ -9,6 +9,13 @@ export interface DiskStat {
   readonly isDirectory: boolean;
   /** True only for a regular file, not a directory, pipe, socket or device. */
   readonly isFile: boolean;
+  /** True for a symbolic link that was not followed. */
+  readonly isLink?: boolean;
+}
+
+/** Whether a symbolic link in the last component of a path, or among a directory's entries, is followed. Defaults to true. */
+export interface LinkOptions {
+  readonly followsLinks: boolean;
 }
 
 /**
@@ -30,7 +37,7 @@ export interface DiskFile {
   close(): void;
 }
 
-/** A directory entry. Symbolic links are followed. */
+/** A directory entry. A symbolic link that is not followed is neither a file nor a directory. */
 export interface DiskEntry {
   readonly name: string;
   readonly isDirectory: boolean;
@@ -45,8 +52,8 @@ export interface DiskEntry {
  * promise API, and a synchronous append makes validation and write atomic.
  */
 export interface Disk {
-  /** Opens a file. `read` requires it to exist; `write` creates it if missing and does not truncate it. */
-  open(path: string, mode: 'read' | 'write'): DiskFile;
+  /** Opens a file. `read` requires an existing regular file; `write` creates it if missing and does not truncate it. */
+  open(path: string, mode: 'read' | 'write', options?: LinkOptions): DiskFile;
   readFile(path: string): Buffer;
   /**
    * Replaces a file atomically, even across a crash: writes a temporary file, fsyncs it, renames it and fsyncs the
@@ -54,14 +61,14 @@ export interface Disk {
    */
   replace(path: string, contents: string | Uint8Array): void;
   exists(path: string): boolean;
-  /** Returns undefined if the path does not exist. Follows symbolic links. */
-  stat(path: string): DiskStat | undefined;
+  /** Returns undefined if the path does not exist. */
+  stat(path: string, options?: LinkOptions): DiskStat | undefined;
   /**
    * Returns the absolute path with symbolic links resolved. If the path does not exist, resolves its existing prefix.
    */
   realPath(path: string): string;
   /** Returns the entries of a directory, sorted by name. */
-  list(path: string): readonly DiskEntry[];
+  list(path: string, options?: LinkOptions): readonly DiskEntry[];
   makeDirectory(path: string): void;
   rename(from: string, to: string): void;
   /** Sets the modification time, in ms since the Unix epoch. */

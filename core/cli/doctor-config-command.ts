@@ -53,7 +53,10 @@ export function runConfigDoctor(file: string, args: ConfigDoctorArguments): numb
 
 function readText(file: string): string {
   try {
-    if (statSync(file).size > FILE_BYTES_MAX)
+    const stat = statSync(file);
+    // A pipe could block, and a device could be endless.
+    if (!stat.isFile()) throw new Error('it is not a regular file; pass the file that has the settings');
+    if (stat.size > FILE_BYTES_MAX)
       throw new Error('the file is larger than 1 MiB; pass only the part with the settings');
     return readFileSync(file, 'utf8');
   } catch (error) {

@@ -16,6 +16,7 @@ import {
   statUserPath,
   UnreadableError,
 } from '#core/inspect/read/partition-files.ts';
+import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -115,7 +116,10 @@ function checkDirectory(data: string, { partition }: ExportArguments, out: strin
     throw new NotALogError(verbatim(`--data ${data} is a file; specify the log directory that contains it`));
   assertNotSource(disk, out, directory);
   const sourceDirectories = stat.isDirectory
-    ? [directory, ...findPartitions(disk, directory).map((files) => files.directory)]
+    ? [
+        directory,
+        ...findPartitions(createSourceDisk(disk, directory), directory).map((files) => files.directory),
+      ]
     : [];
   if (sourceDirectories.some((folder) => isWithin(disk, out, folder)))
     throw new UnsafeOutputPathError(verbatim(`it is inside --data ${data}, which must not be modified`));
@@ -246,7 +250,9 @@ async function exportPartition(
   { input, out, task, progress }: ExportContext,
 ): Promise<number> {
   const files = await input.loadPartition(parsePartitionName(args.partition ?? '') as TopicPartition);
-  if (args.segment === undefined) assertPartitionReadable(disk, files);
+  if (files.fault?.isSkipped)
+    throw new NotALogError(verbatim(`${files.directory}: ${files.fault.reason.text}`));
+  if (args.segment === undefined) assertPartitionReadable(input.disk, files);
   const segment = files.segments.find(
     ({ baseOffset }) => String(baseOffset) === String(Number(args.segment)),
   );
@@ -258,7 +264,7 @@ async function exportPartition(
   const chunks =
     segment === undefined
       ? exportRecords({
-          disk,
+          disk: input.disk,
           files,
           format,
           fromOffset: 0,
@@ -270,7 +276,7 @@ async function exportPartition(
             corruption = message;
           },
         })
-      : readPrefix(disk, segment.path, segment.size);
+      : readPrefix(input.disk, segment.path, segment.size);
   const kind = segment === undefined ? format : 'log';
   const sizeBytes = await writeFile(disk, out, { chunks, kind, task });
   progress.clear();

@@ -1,5 +1,6 @@
 /** The sources of `fencepost export`: a log directory that is not in use, or a cluster. */
 
+import type { Disk } from '#core/base/disk.ts';
 import { verbatim } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
@@ -8,6 +9,7 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import { findOffsetByTimestamp, type TimestampLookupResult } from '#core/inspect/pages/index-lookup.ts';
 import { findPartitions, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import type { ExportSource } from '#core/lab/snapshots/export-source.ts';
 import { createRemoteExport, downloadPartitions } from '#core/lab/snapshots/remote-export.ts';
@@ -20,6 +22,8 @@ import { resolvePath } from './command.ts';
 
 /** An opened log directory or cluster to export from. */
 export interface ExportInput extends Pick<ExportSource, 'topics' | 'findTopics' | 'checks' | 'snapshot'> {
+  /** The disk from which to read the files of `loadPartition`. */
+  readonly disk: Disk;
   readonly partitions: readonly TopicPartition[];
   /** Returns a partition's first record at or after a time. */
   findRecordFrom(partition: TopicPartition, timestampMs: number): Promise<TimestampLookupResult | undefined>;
@@ -29,8 +33,9 @@ export interface ExportInput extends Pick<ExportSource, 'topics' | 'findTopics' 
 }
 
 /** Opens the log directory at `data`, which may be relative. @throws {NotALogError} If it contains no logs. */
-export function openDirectoryInput({ disk, clock }: Platform, data: string, task: Task): ExportInput {
+export function openDirectoryInput(platform: Platform, data: string, task: Task): ExportInput {
   const directory = resolvePath(data);
+  const disk = createSourceDisk(platform.disk, directory);
   const partitions = findPartitions(disk, directory);
   const getFiles = (partition: TopicPartition): PartitionFiles => {
     const files = partitions.find((each) => partitionName(each) === partitionName(partition));
@@ -39,6 +44,7 @@ export function openDirectoryInput({ disk, clock }: Platform, data: string, task
     return files;
   };
   return {
+    disk,
     partitions,
     topics: new Set(partitions.map(({ topic }) => topic)),
     findTopics: (id) => findTransactionTopics(disk, partitions, id, task),
@@ -49,7 +55,7 @@ export function openDirectoryInput({ disk, clock }: Platform, data: string, task
         codecs: new NodeArchiveCodecs(),
         directory,
         partitionFilter,
-        nowMs: clock.nowMs(),
+        nowMs: platform.clock.nowMs(),
         task,
       }),
     findRecordFrom(partition, timestamp) {
@@ -83,6 +89,7 @@ export async function openClusterInput(
   };
   return {
     ...createRemoteExport(context),
+    disk: platform.disk,
     partitions: await logs.listPartitions(task),
     findRecordFrom: async (partition, timestampMs) =>
       (await logs.openPartition(partition)).findOffsetByTimestamp(timestampMs, task),

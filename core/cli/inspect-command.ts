@@ -4,6 +4,7 @@
  * counts and the cause of each gap instead.
  */
 
+import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { groupBy } from '#core/base/group-by.ts';
@@ -21,6 +22,7 @@ import {
 import { inspect, type SelectPartitions, searchFiles } from '#core/inspect/inspect.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
 import { baseName, NotALogError, statUserPath, UnreadableError } from '#core/inspect/read/partition-files.ts';
+import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import {
   renderPartitionSummary,
   renderSummaryTotals,
@@ -40,7 +42,7 @@ import { ReadProgress } from './progress-line.ts';
 import { StandardOutput } from './standard-output.ts';
 import { withLogDirectory } from './with-log-directory.ts';
 
-const { disk, clock } = createNodePlatform();
+const { disk: hostDisk, clock } = createNodePlatform();
 
 /** The time between yields to the event loop. It can be long, because only the progress line needs updating. */
 const TIME_SLICE_MS = 50;
@@ -60,6 +62,7 @@ export interface InspectOptions {
 }
 
 interface PrintContext extends InspectOptions {
+  readonly disk: Disk;
   readonly output: StandardOutput;
   readonly progress: ReadProgress;
   readonly task: Task;
@@ -73,7 +76,6 @@ export async function runInspect(target: string, options: InspectOptions): Promi
   const output = new StandardOutput();
   const progress = new ReadProgress('inspect', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
   const task = new Task({ clock, sliceMs: TIME_SLICE_MS, onProgress: progress.show });
-  const context = { ...options, output, progress, task };
   if (target === '')
     throw new UsageError(
       'the path is empty; specify a log directory, a partition directory or a file in one',
@@ -81,7 +83,9 @@ export async function runInspect(target: string, options: InspectOptions): Promi
   if (options.search === '') throw new UsageError('--search needs the text to find');
   let isCorrupt = false;
   try {
-    await withLogDirectory(disk, resolvePath(target), task, async (path) => {
+    await withLogDirectory(hostDisk, resolvePath(target), task, async (path) => {
+      const disk = createSourceDisk(hostDisk, path);
+      const context = { ...options, disk, output, progress, task };
       const auxiliaryFile = identifyAuxiliaryFile(path);
       if (options.search !== undefined) await printSearch(path, options.search, context);
       else if (options.summary) await printOffsetSummary(path, context);
@@ -112,7 +116,7 @@ function selectTopic<T extends TopicPartition>(all: readonly T[], topic: string 
 async function printSearch(
   path: string,
   text: string,
-  { json, topic, output, progress, task }: PrintContext,
+  { disk, json, topic, output, progress, task }: PrintContext,
 ): Promise<void> {
   const select: SelectPartitions = (all) => sortUserTopicsFirst(selectTopic(all, topic));
   const view = await searchFiles(disk, { path, select, text, matchesMax: SEARCH_MATCHES_MAX }, task);
@@ -129,7 +133,7 @@ async function printSearch(
 async function summarize(
   path: string,
   depth: 'contents' | 'records',
-  { topic, progress, task }: PrintContext,
+  { disk, topic, progress, task }: PrintContext,
 ) {
   const summary = await computeOffsetSummary(
     { disk, clock },
@@ -142,7 +146,7 @@ async function summarize(
 
 /** Prints the records of the selected partitions. Returns true if any file is corrupt. */
 async function printPartitions(target: string, context: PrintContext): Promise<boolean> {
-  const { json, topic, output, progress, task } = context;
+  const { disk, json, topic, output, progress, task } = context;
   if (!json) output.print(`${renderTopicOverview(await summarize(target, 'contents', context))}\n\n`);
   const select: SelectPartitions = (all) => selectTopic(json ? all : sortUserTopicsFirst(all), topic);
   let isCorrupt = false;
@@ -187,7 +191,7 @@ async function printOffsetSummary(target: string, context: PrintContext): Promis
 /** Prints the entries of an index, producer snapshot or checkpoint file. Returns true if it is corrupt. */
 async function printAuxiliaryFile(
   auxiliaryFile: AuxiliaryFile,
-  { json, output }: PrintContext,
+  { disk, json, output }: PrintContext,
 ): Promise<boolean> {
   const { name: file, kind } = auxiliaryFile;
   const entries = readAuxiliaryEntries(disk, auxiliaryFile);

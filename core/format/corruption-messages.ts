@@ -68,7 +68,6 @@ export const corruptionMessage = defineMessages({
   'lab.side.indexTooLarge': 'an index of {size} bytes exceeds the limit of {most}',
   'lab.side.indexCut': 'the index shrank below {size} bytes while it was being read',
   'lab.side.snapshotTooLarge': 'a producer snapshot of {size} bytes exceeds the limit of {most}',
-  'lab.side.textTooLarge': 'a text file of {size} bytes exceeds the limit of {most}',
   'lab.side.noOffset':
     'the file name does not begin with an offset: Kafka throws a NumberFormatException and does not start',
   'lab.side.notTwentyDigits': 'the file name does not have {digits} digits: Kafka ignores the file',

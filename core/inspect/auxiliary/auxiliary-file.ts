@@ -12,7 +12,7 @@ import {
 } from '#core/format/file-names.ts';
 import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { AuxiliaryFileError } from '../dump/dump-context.ts';
-import { describeNonFile, tryListDirectory } from '../read/file-access.ts';
+import { describeNonFile, readText, tryListDirectory } from '../read/file-access.ts';
 import {
   type AuxiliaryEntries,
   readCheckpointEntries,
@@ -29,7 +29,8 @@ const OFFSET_CHECKPOINTS = [
   'replication-offset-checkpoint',
   'cleaner-offset-checkpoint',
 ];
-const TEXT_SIZE_MAX = 67108864;
+/** The other files of a log directory that are read. */
+const DIRECTORY_FILES = ['meta.properties', '.kafka_cleanshutdown', '.lock'];
 
 type AuxiliaryFileKind =
   | 'index'
@@ -81,7 +82,7 @@ export function* readAuxiliaryEntries(
   const needsLog = auxiliary.kind === 'index' && !skipLogComparison && disk.exists(logPath);
   const log = needsLog ? ignoreDiskError(() => disk.open(logPath, 'read')) : undefined;
   try {
-    return yield* readEntriesByKind(auxiliary, file, log);
+    return yield* readEntriesByKind(disk, auxiliary, file, log);
   } catch (error) {
     if (error instanceof AuxiliaryFileError) return error.description;
     throw error;
@@ -92,7 +93,8 @@ export function* readAuxiliaryEntries(
 }
 
 function readEntriesByKind(
-  { kind, baseOffset }: AuxiliaryFile,
+  disk: Disk,
+  { path, kind, baseOffset }: AuxiliaryFile,
   file: DiskFile,
   log: DiskFile | undefined,
 ): AuxiliaryEntries {
@@ -106,20 +108,12 @@ function readEntriesByKind(
     case 'snapshot':
       return readProducerSnapshotEntries(file);
     case 'leader-epoch-checkpoint':
-      return readCheckpointEntries(parseEpochCheckpoint(readText(file)));
+      return readCheckpointEntries(parseEpochCheckpoint(readText(disk, path)));
     case 'offset-checkpoint':
-      return readCheckpointEntries(parseOffsetCheckpoint(readText(file)));
+      return readCheckpointEntries(parseOffsetCheckpoint(readText(disk, path)));
     case 'partition.metadata':
-      return readMetadataEntries(readText(file));
+      return readMetadataEntries(readText(disk, path));
   }
-}
-
-function readText(file: DiskFile): string {
-  const size = file.size();
-  if (size > TEXT_SIZE_MAX)
-    throw new AuxiliaryFileError(corruptionMessage('lab.side.textTooLarge', { size, most: TEXT_SIZE_MAX }));
-  const bytes = Buffer.alloc(size);
-  return bytes.toString('utf8', 0, file.read(0, bytes, 0, size));
 }
 
 /**
@@ -157,7 +151,10 @@ export function describeInvalidEntry(
   { name, isFile }: DiskEntry,
 ): Message | undefined {
   if (isFile) return describeInvalidName(name);
-  const hasKafkaName = identifyAuxiliaryFile(name) !== undefined || matchSegmentFileName(name) !== undefined;
+  const hasKafkaName =
+    DIRECTORY_FILES.includes(name) ||
+    identifyAuxiliaryFile(name) !== undefined ||
+    matchSegmentFileName(name) !== undefined;
   return hasKafkaName
     ? corruptionMessage('lab.side.cannotRead', { reason: describeNonFile(disk, `${directory}/${name}`) })
     : undefined;

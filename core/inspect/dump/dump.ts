@@ -8,12 +8,14 @@
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
+import { createSourceDisk } from '../read/source-disk.ts';
 import { dumpProducerSnapshot, dumpTransactionIndex } from './auxiliary-dump.ts';
 import {
   DumpFailure,
   type DumpFile,
   type DumpOptions,
   type DumpOutput,
+  getPath,
   NotAFileError,
 } from './dump-context.ts';
 import { DumpErrors } from './dump-errors.ts';
@@ -47,7 +49,14 @@ export async function dump(
     try {
       const dumpFile = DUMPERS.find(([suffix]) => file.name.endsWith(suffix))?.[1];
       if (dumpFile === undefined) output.printError(`Ignoring unknown file ${file.shown}`);
-      else await dumpFile({ disk, source: file, options, output, errors });
+      else
+        await dumpFile({
+          disk: createSourceDisk(disk, getPath(file)),
+          source: file,
+          options,
+          output,
+          errors,
+        });
     } catch (error) {
       output.endLine();
       if (error instanceof NotAFileError || isDiskError(error)) {

@@ -1,12 +1,12 @@
 /** Lists the partitions and files at an opened path. Reads only file metadata and small text files. */
 
 import type { Disk } from '#core/base/disk.ts';
+import { findFirstIndex } from '#core/base/find-first-index.ts';
 import type { Task } from '#core/base/task.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
-import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { describeInvalidEntry, identifyAuxiliaryFile } from '../auxiliary/auxiliary-file.ts';
-import { describeNonFile, tryReadText, tryStat } from '../read/file-access.ts';
+import { tryReadText, tryStat } from '../read/file-access.ts';
 import {
   baseName,
   dirName,
@@ -19,14 +19,13 @@ import {
   statUserPath,
   sumSegmentBytes,
   toSingleSegmentPartition,
+  toSkippedPartition,
 } from '../read/partition-files.ts';
 import { pathMessage } from '../read/path-messages.ts';
 import { reportUnreadableSegments } from '../scan/corruption.ts';
 import { createInvalidEntryCorruption } from '../summary/validate-auxiliary-files.ts';
 import type { CorruptionView } from '../views/corruption-views.ts';
 import type { SegmentView, SourceFileKind, SourceFileView } from '../views/log-views.ts';
-
-const TEXT_SIZE_MAX = 1 << 16;
 
 type SegmentFileView = SegmentView['files'][number];
 
@@ -101,18 +100,16 @@ async function listLogDirectory(disk: Disk, path: string, task: Task): Promise<P
   const partitions: ListedPartition[] = [];
   const files: SourceFileView[] = [];
   for (const { name, isDirectory, isFile } of listUserDirectory(disk, path)) {
-    if (isFile) {
-      const file = describeFile(disk, `${path}/${name}`, name);
-      if (file !== undefined) files.push(file);
-      continue;
-    }
-    const topicPartition = parsePartitionName(name);
+    // A link or special file is listed too, so that its validation reports it.
+    const file = describeFile(disk, `${path}/${name}`, name);
+    if (file !== undefined) files.push(file);
+    const topicPartition = isFile ? undefined : parsePartitionName(name);
     const listed =
       topicPartition === undefined
         ? undefined
         : isDirectory
           ? listPartition(disk, `${path}/${name}`, topicPartition, checkpoints)
-          : listIgnoredEntry(disk, `${path}/${name}`, topicPartition);
+          : listSkippedEntry(disk, `${path}/${name}`, topicPartition);
     if (listed !== undefined) partitions.push(listed);
     await task.yieldIfDue();
   }
@@ -201,29 +198,16 @@ function listPartition(
   return listed.files.segments.length === 0 && listed.files.fault === undefined ? undefined : listed;
 }
 
-/**
- * Lists an entry that is named like a partition but is not a directory, such as a dangling symlink. Kafka ignores it.
- */
-function listIgnoredEntry(
+/** Lists an entry that is named like a partition but is not a directory, such as a symbolic link. */
+function listSkippedEntry(
   disk: Disk,
   directory: string,
   topicPartition: { readonly topic: string; readonly partition: number },
 ): ListedPartition {
-  const cause = describeNonFile(disk, directory);
-  const fault = {
-    kind: 'unreadable',
-    reason: corruptionMessage('lab.side.cannotRead', { reason: cause }),
-    cause,
-  } as const;
-  const files = { ...topicPartition, directory, segments: [], checkpointedLogStart: 0, fault };
-  const corruptions = reportUnreadableSegments(files).map(
-    (corruption): CorruptionView => ({
-      ...corruption,
-      cleanStart: 'passed-over',
-      uncleanStart: 'passed-over',
-    }),
-  );
-  return { files, filesBySegment: new Map(), highWatermark: undefined, corruptions, signature: cause.text };
+  const files = toSkippedPartition(disk, directory, topicPartition);
+  const corruptions = reportUnreadableSegments(files);
+  const signature = corruptions.map(({ reason }) => reason).join();
+  return { files, filesBySegment: new Map(), highWatermark: undefined, corruptions, signature };
 }
 
 /** Adds a partition's auxiliary files from one directory listing. Also adds its segments if `files` has none. */
@@ -241,7 +225,7 @@ function addAuxiliaryFiles(
   const baseOffsets = segments.map(({ baseOffset }) => baseOffset);
   const filesBySegment = new Map(baseOffsets.map((base) => [base, [] as SegmentFileView[]]));
   for (const [base, views] of found.byBase) {
-    const owner = filesBySegment.has(base) ? base : baseOffsets.findLast((candidate) => candidate <= base);
+    const owner = baseOffsets[findFirstIndex(baseOffsets, (candidate) => candidate > base) - 1];
     if (owner !== undefined) filesBySegment.get(owner)?.push(...views);
   }
   for (const views of filesBySegment.values()) views.push(...found.shared);
@@ -282,6 +266,6 @@ function groupFiles(disk: Disk, directory: string, { entries }: PartitionDirecto
 
 /** Returns the `cluster.id` of a `meta.properties` file, even if the rest is invalid. Returns null if it is unreadable. */
 function tryReadClusterId(disk: Disk, path: string): string | null {
-  const text = tryReadText(disk, path, TEXT_SIZE_MAX) ?? '';
+  const text = tryReadText(disk, path) ?? '';
   return /^cluster\.id=(.+)$/m.exec(text)?.[1]?.trim() ?? null;
 }

@@ -19,8 +19,6 @@ import { findLogPosition, findSegmentPosition } from './index-lookup.ts';
 import type { ListedPartition } from './listing.ts';
 import { walkBatches } from './walk-batches.ts';
 
-const TEXT_SIZE_MAX = 1 << 20;
-
 type OpenTransaction = PartitionView['openTransactions'][number];
 
 /** The result of reading the tail of the active segment. */
@@ -205,5 +203,5 @@ function loadLatestProducerSnapshot(
 /** Returns the latest leader epoch in the partition's checkpoint, or −1 if there is none. */
 function readLatestLeaderEpoch(disk: Disk, files: PartitionFiles): number {
   const path = `${files.directory}/${LEADER_EPOCH_FILE}`;
-  return parseEpochCheckpoint(tryReadText(disk, path, TEXT_SIZE_MAX) ?? '').entries.at(-1)?.epoch ?? -1;
+  return parseEpochCheckpoint(tryReadText(disk, path) ?? '').entries.at(-1)?.epoch ?? -1;
 }

@@ -2,9 +2,11 @@
 
 import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
 import { describeDiskError, ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { diskMessage } from '#core/base/disk-messages.ts';
 import type { Message } from '#core/base/message.ts';
 import { pathMessage } from './path-messages.ts';
 import type { LogFile } from './preallocation.ts';
+import { readTextBytes } from './source-disk.ts';
 
 /**
  * The character that replaces invalid UTF-8 in a directory listing. The file cannot be opened under the resulting name.
@@ -19,12 +21,13 @@ export function hasNonUtf8Name(path: string): boolean {
 /** Minimum size reported for an unreadable file, so that scanners attempt a read instead of reporting truncation. */
 const UNREADABLE_SIZE_MIN = 64;
 
-/** Explains why a directory entry is not a regular file. Kafka ignores such entries. */
+/** Explains why a directory entry is not read as a regular file. */
 export function describeNonFile(disk: Disk, path: string): Message {
   try {
     const stat = disk.stat(path);
     if (stat === undefined) return describeUnresolvedEntry(path);
-    return pathMessage(stat.isDirectory ? 'path.directory' : 'path.specialFile');
+    if (stat.isDirectory) return pathMessage('path.directory');
+    return diskMessage(stat.isLink ? 'disk.link' : 'disk.specialFile');
   } catch (error) {
     if (isDiskError(error)) return describeDiskError(error);
     throw error;
@@ -60,11 +63,14 @@ export function tryListDirectory(disk: Disk, directory: string): readonly DiskEn
   return ignoreDiskError(() => disk.list(directory)) ?? [];
 }
 
-/** Reads a text file. Returns undefined if it is missing, unreadable, empty or larger than `sizeMax` bytes. */
-export function tryReadText(disk: Disk, path: string, sizeMax: number): string | undefined {
-  const stat = tryStat(disk, path);
-  if (stat === undefined || !stat.isFile || stat.size === 0 || stat.size > sizeMax) return undefined;
-  return ignoreDiskError(() => disk.readFile(path).toString('utf8'));
+/** Reads a text file. I/O errors propagate, including ETOOLARGE. */
+export function readText(disk: Disk, path: string): string {
+  return readTextBytes(disk.open(path, 'read')).toString('utf8');
+}
+
+/** Like `readText`, but returns undefined if the file is missing, unreadable or too large. */
+export function tryReadText(disk: Disk, path: string): string | undefined {
+  return tryStat(disk, path)?.isFile ? ignoreDiskError(() => readText(disk, path)) : undefined;
 }
 
 /**

@@ -3,6 +3,7 @@
 import { findClusterDirectory } from '#core/base/broker-directory.ts';
 import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { diskMessage } from '#core/base/disk-messages.ts';
 import { type Message, MessageError } from '#core/base/message.ts';
 import {
   comparePartitions,
@@ -20,6 +21,7 @@ import {
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import {
+  describeNonFile,
   describeUnresolvedEntry,
   findOpenError,
   hasNonUtf8Name,
@@ -84,7 +86,7 @@ export function statUserPath(disk: Disk, path: string): DiskStat {
       throw new UnreadableError(path, describeUnresolvedEntry(path));
     throw new NotALogError(pathMessage('path.missing', { path }));
   }
-  if (!stat.isFile && !stat.isDirectory) throw new UnreadableError(path, pathMessage('path.specialFile'));
+  if (!stat.isFile && !stat.isDirectory) throw new UnreadableError(path, diskMessage('disk.specialFile'));
   return stat;
 }
 
@@ -122,6 +124,22 @@ function readPartitionFiles(
   if (segments.length === 0 && fault === undefined) return undefined;
   const files = { ...topicPartition, directory, segments, checkpointedLogStart: logStart };
   return fault === undefined ? files : { ...files, fault };
+}
+
+/** Returns an empty partition that reports an entry that is named like a partition but is not a directory, such as a link. */
+export function toSkippedPartition(
+  disk: Disk,
+  directory: string,
+  topicPartition: TopicPartition,
+): PartitionFiles {
+  const reason = corruptionMessage('lab.side.cannotRead', { reason: describeNonFile(disk, directory) });
+  return {
+    ...topicPartition,
+    directory,
+    segments: [],
+    checkpointedLogStart: 0,
+    fault: { kind: 'unreadable', reason, isSkipped: true },
+  };
 }
 
 /**
@@ -163,13 +181,13 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
   }
   const starts = readLogStarts(disk, trimmed);
   const partitions: PartitionFiles[] = [];
-  for (const { name, isDirectory } of entries) {
-    const topicPartition = isDirectory ? parsePartitionName(name) : undefined;
+  for (const { name, isDirectory, isFile } of entries) {
+    const topicPartition = isFile ? undefined : parsePartitionName(name);
     if (topicPartition === undefined) continue;
-    const files = readPartitionFiles(disk, `${trimmed}/${name}`, {
-      topicPartition,
-      logStart: starts.get(name),
-    });
+    const directory = `${trimmed}/${name}`;
+    const files = isDirectory
+      ? readPartitionFiles(disk, directory, { topicPartition, logStart: starts.get(name) })
+      : toSkippedPartition(disk, directory, topicPartition);
     if (files !== undefined) partitions.push(files);
     yield;
   }
@@ -247,6 +265,8 @@ export interface PartitionDirectoryProblem {
   readonly reason: Message;
   /** The file system error, if the directory is unreadable. */
   readonly cause?: Message;
+  /** True if the entry is not a directory. Exports omit it instead of failing. */
+  readonly isSkipped?: true;
 }
 
 export interface PartitionDirectoryListing {
@@ -298,14 +318,12 @@ function detectMissingLog(entries: readonly DiskEntry[]): PartitionDirectoryProb
   return { kind: 'no-log', reason };
 }
 
-const CHECKPOINT_SIZE_MAX = 1 << 26;
-
 /**
  * Reads an offset checkpoint file into a map keyed by partition name. Malformed lines are skipped, and a missing or
  * unreadable file gives an empty map.
  */
 export function readOffsetCheckpoint(disk: Disk, path: string): ReadonlyMap<string, number> {
-  const { entries } = parseOffsetCheckpoint(tryReadText(disk, path, CHECKPOINT_SIZE_MAX) ?? '');
+  const { entries } = parseOffsetCheckpoint(tryReadText(disk, path) ?? '');
   return new Map(
     entries.filter(({ offset }) => offset >= 0n).map((entry) => [partitionName(entry), Number(entry.offset)]),
   );

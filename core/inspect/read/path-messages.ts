@@ -4,7 +4,6 @@ import { defineMessages } from '#core/base/message.ts';
 export const pathMessage = defineMessages({
   'path.unreadable': '{path} cannot be read: {reason}',
   'path.brokenLink': 'it is a broken symbolic link; restore its target or remove the link',
-  'path.specialFile': 'it is a pipe, socket or device, not a regular file; move it elsewhere',
   'path.directory': 'it is a directory, not a regular file; move it elsewhere',
   'path.nonUtf8Name': 'its name is not UTF-8; rename it',
   'path.missing': '{path} does not exist. Specify a log directory, a partition directory or a segment file.',

@@ -17,7 +17,8 @@ export interface LogFile extends Pick<DiskFile, 'path' | 'read' | 'size' | 'clos
 /** Returns true if an active segment is probably preallocated: its size is round and the shutdown was not clean. */
 export function looksPreallocated(disk: Disk, directory: string, sizeBytes: number): boolean {
   const isRound = sizeBytes % 1024 === 0 || sizeBytes % 1000 === 0;
-  return isRound && sizeBytes >= SEGMENT_BYTES_MIN && !disk.exists(`${directory}/../.kafka_cleanshutdown`);
+  const marker = directory.replace(/[^/]*$/, '.kafka_cleanshutdown');
+  return isRound && sizeBytes >= SEGMENT_BYTES_MIN && !disk.exists(marker);
 }
 
 /** Checks whether only unused space follows `from`. Yields the size of each chunk read, so that the caller can pause. */

@@ -129,7 +129,15 @@ export function reportUnreadableSegments({
   });
   if (fault === undefined) return unreadable;
   const location = { file: baseName(directory), segment: -1, isNewest: true, next: null };
-  return [toCorruptionView(createFileCorruption(fault.kind, fault.reason), location)];
+  const view = toCorruptionView(createFileCorruption(fault.kind, fault.reason), location);
+  if (!fault.isSkipped) return [view];
+  const effect = getSkippedEntryEffect(fault.reason);
+  return [{ ...view, cleanStart: effect, uncleanStart: effect }];
+}
+
+/** Returns how Kafka handles a directory entry that was not read. Unlike the inspector, it follows symbolic links. */
+export function getSkippedEntryEffect({ params: { reason } }: Message): StartUpEffect {
+  return typeof reason === 'object' && reason.key === 'disk.link' ? 'follows-link' : 'passed-over';
 }
 
 /** Creates a corruption that applies to a whole file instead of a byte position. */

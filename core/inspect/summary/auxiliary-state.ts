@@ -19,6 +19,9 @@ import type { PartitionFiles } from '../read/partition-files.ts';
 /** Maximum number of aborted transactions loaded per partition. */
 export const ABORTED_RANGES_MAX = 100_000;
 
+/** About 180,000 producers. The entries are decoded without yielding, so a larger producer snapshot is ignored. */
+const LOADED_SNAPSHOT_BYTES_MAX = 8 * 1024 * 1024;
+
 /** An entry of a transaction index. */
 export interface AbortedRange {
   /** Base offset of the segment that the index belongs to. */
@@ -47,12 +50,13 @@ export function readAbortedRanges(disk: Disk, files: PartitionFiles): readonly A
   return ranges;
 }
 
-/** Returns the entries of a producer snapshot, or undefined if it is missing or corrupt. */
+/** Returns the entries of a producer snapshot, or undefined if it is missing, corrupt or too large. */
 export function tryReadProducerSnapshot(
   disk: Disk,
   path: string,
 ): readonly RawProducerSnapshotEntry[] | undefined {
   return tryReadFile(disk, path, (file) => {
+    if (file.size() > LOADED_SNAPSHOT_BYTES_MAX) return undefined;
     const bytes = readProducerSnapshotBytes(file);
     return validateProducerSnapshot(bytes) === undefined ? [...parseProducerSnapshot(bytes)] : undefined;
   });

@@ -9,6 +9,7 @@ import {
   readOffsetCheckpoint,
   sumSegmentBytes,
 } from '../read/partition-files.ts';
+import { createSourceDisk } from '../read/source-disk.ts';
 import { isTransactionStateLog, readTransactionalIds } from '../transactions/transaction-log.ts';
 import type { OffsetSummaryView, PartitionSummaryView } from '../views/summary-views.ts';
 import { addCounts, ZERO_COUNTS } from './offset-counter.ts';
@@ -84,10 +85,12 @@ function applyLiveSizes(
  * @throws {TaskCancelledError}
  */
 export async function computeOffsetSummary(
-  { disk, clock }: { readonly disk: Disk; readonly clock: Clock },
+  { disk: hostDisk, clock }: { readonly disk: Disk; readonly clock: Clock },
   options: OffsetSummaryOptions,
   task: Task,
 ): Promise<OffsetSummaryView> {
+  // Only a running broker's own files are trusted.
+  const disk = options.liveOffsets === undefined ? createSourceDisk(hostDisk, options.path) : hostDisk;
   const startedAtMs = clock.monotonicMs();
   const all = findScannedPartitions(disk, options);
   const found = selectPartitions(all, options);

@@ -16,14 +16,13 @@ import {
   identifyAuxiliaryFile,
   readAuxiliaryEntries,
 } from '../auxiliary/auxiliary-file.ts';
-import { tryListDirectory, tryReadText } from '../read/file-access.ts';
+import { findOpenError, tryListDirectory, tryReadText } from '../read/file-access.ts';
 import { baseName, dirName, type PartitionFiles } from '../read/partition-files.ts';
-import { stringifyParams } from '../scan/corruption.ts';
+import { getSkippedEntryEffect, stringifyParams } from '../scan/corruption.ts';
 import type { CorruptionView } from '../views/corruption-views.ts';
 import type { StartUpEffect } from '../views/startup-messages.ts';
 
 const ENTRIES_PER_YIELD = 256;
-const TEXT_SIZE_MAX = 1 << 20;
 const CLEAN_SHUTDOWN_FILE = '.kafka_cleanshutdown';
 const INDEX_KINDS = ['index', 'timeindex'] as const;
 /** Reason reported for a missing file. A broker rebuilds missing indexes. */
@@ -150,7 +149,7 @@ function checkMissingMetadata(
   directory: string,
   names: ReadonlySet<string>,
 ): readonly CorruptionView[] {
-  const properties = tryReadText(disk, `${dirName(directory)}/meta.properties`, TEXT_SIZE_MAX) ?? '';
+  const properties = tryReadText(disk, `${dirName(directory)}/meta.properties`) ?? '';
   if (names.size === 0 || names.has('partition.metadata') || !/^[ \t]*version[ \t=:]+1\s*$/m.test(properties))
     return [];
   const file = { name: 'partition.metadata', kind: 'partition.metadata', baseOffset: 0n } as const;
@@ -191,7 +190,7 @@ export function detectLostTail(
 }
 
 /**
- * Returns the reason why an auxiliary file is corrupt, or null if it is valid or not an auxiliary file.
+ * Returns the reason why a file outside a partition is skipped or corrupt, or null if it is valid or of an unknown kind.
  * @throws {TaskCancelledError}
  */
 export async function validateAuxiliaryFile(
@@ -199,6 +198,8 @@ export async function validateAuxiliaryFile(
   path: string,
   task: YieldingTask,
 ): Promise<Message | null> {
+  const openError = findOpenError(disk, path);
+  if (openError !== undefined) return corruptionMessage('lab.side.cannotRead', { reason: openError });
   const file = identifyAuxiliaryFile(path);
   return file === undefined ? null : findCorruption(disk, file, { task, skipLogComparison: false });
 }
@@ -222,7 +223,9 @@ async function findCorruption(
 
 /** Creates the corruption view for a directory entry with an invalid name or file type. */
 export function createInvalidEntryCorruption(name: string, reason: Message): CorruptionView {
-  const start: StartUpEffect = hasKey(reason, 'lab.side.noOffset') ? 'does-not-start' : 'passed-over';
+  const start: StartUpEffect = hasKey(reason, 'lab.side.noOffset')
+    ? 'does-not-start'
+    : getSkippedEntryEffect(reason);
   const corruption = createAuxiliaryCorruption({ name, kind: 'index', baseOffset: 0n }, reason);
   return { ...corruption, segment: -1, cleanStart: start, uncleanStart: start };
 }

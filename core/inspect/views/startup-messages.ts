@@ -19,6 +19,7 @@ const EFFECTS = {
   'producers-forgotten':
     'loses the producer state; if a transaction is open, its records are delivered as if committed',
   'passed-over': 'ignores it',
+  'follows-link': 'follows the link',
   'set-aside': 'renames the partition directory to …-stray and creates an empty one',
 };
 

@@ -1,4 +1,3 @@
-import type { Disk } from '#core/base/disk.ts';
 import { onAbort, type Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
@@ -44,7 +43,6 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened'> {
 /** Returns the handlers that read any log source. */
 export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
   const { bus } = lab;
-  const { disk } = lab.platform;
   const read = createSourceReader(lab);
   const loadSchemas = createSchemaCache(lab.clock);
   const openDecoded = async (source: LogSource, partition: TopicPartition) => {
@@ -84,23 +82,24 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
           (await reader.findOffsetByTimestamp(input.timestampMs, task)) ?? { offset: null, timestampMs: -1 }
         );
       }),
-    'logs.batchBytes': (input) => read(input, (source, task) => readBatchBytes(disk, source, input, task)),
+    'logs.batchBytes': (input) => read(input, (source, task) => readBatchBytes(source, input, task)),
     'logs.fileBytes': ({ topic, partition, file, position, ...input }) =>
       read(input, async (source, task) => {
         const files = requireFiles(source);
         const { directory } = topic === null ? files : await files.findPartition({ topic, partition });
         const path = `${directory}/${file}`;
         const kind = detectFileKind(file);
-        if (kind === undefined || disk.stat(path)?.isDirectory !== false)
+        if (kind === undefined || files.disk.stat(path)?.isDirectory !== false)
           throw labError('NO_SUCH_FILE', labMessage('lab.noFile', { file }), 'hint.deleted');
         const baseOffset = parseSegmentFileName(file)?.baseOffset ?? 0;
         return withUserErrors(path, () =>
-          readFileHexView(disk, { path, kind, baseOffset, position, topic }, task),
+          readFileHexView(files.disk, { path, kind, baseOffset, position, topic }, task),
         );
       }),
     'logs.nextBatch': (input) =>
       read(input, async (source, task) => {
-        const files = await requireFiles(source).findPartition(input);
+        const { disk, findPartition } = requireFiles(source);
+        const files = await findPartition(input);
         // Rejects a position in a segment that no longer exists.
         getSegmentPath(files, input.segment);
         const from = { segment: input.segment, position: input.position + 1 };
@@ -134,13 +133,13 @@ function requireFiles({ files, path }: LogSource): LogFiles {
  * base offset in a live log, where compaction can move batches.
  */
 async function readBatchBytes(
-  disk: Disk,
   source: LogSource,
   input: InputOf<'logs.batchBytes'>,
   task: Task,
 ): Promise<ByteView> {
   const readFile = async ({ segment, position }: LogPosition): Promise<ByteView> => {
-    const path = getSegmentPath(await requireFiles(source).findPartition(input), segment);
+    const { disk, findPartition } = requireFiles(source);
+    const path = getSegmentPath(await findPartition(input), segment);
     return readFileHexView(
       disk,
       { path, kind: 'log', baseOffset: segment, position: Math.max(0, position), topic: input.topic },

@@ -11,10 +11,11 @@ import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handler that builds transaction traces. */
 export function createTraceCalls(lab: Lab): NamespaceHandlers<'trace'> {
-  const { disk, clock } = lab.platform;
+  const { clock } = lab.platform;
   return {
     'trace.read': async ({ source, target }, control) => {
       const read = async (task: Task): Promise<TransactionTraceView> => {
+        const { disk } = lab.getSource(source).files ?? lab.platform;
         if (source === undefined && lab.cluster.fetcher)
           return readRemoteTrace(lab.cluster, { disk, task }, target);
         const logs = await captureSourceLogs(lab, source, task.yieldIfDue);

@@ -16,8 +16,6 @@ import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
 import { toGroupView } from './group-views.ts';
 
-const METADATA_BYTES_MAX = 1024;
-
 /** The replayed state of one `__consumer_offsets` partition. */
 interface Shard {
   readonly groups: GroupTable;
@@ -59,7 +57,7 @@ export async function readStoredGroups(
 async function readTopicNames(disk: Disk, partitions: readonly PartitionFiles[], task: YieldingTask) {
   const names = new Map<string | undefined, string>();
   for (const { topic, directory } of partitions) {
-    const text = tryReadText(disk, `${directory}/${PARTITION_METADATA_FILE}`, METADATA_BYTES_MAX);
+    const text = tryReadText(disk, `${directory}/${PARTITION_METADATA_FILE}`);
     names.set(parsePartitionMetadata(text ?? '')?.topicId, topic);
     await task.yieldIfDue();
   }

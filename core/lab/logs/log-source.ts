@@ -1,3 +1,4 @@
+import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
@@ -44,6 +45,8 @@ export interface LoadedDirectory extends Pick<LogSourceView, 'isCleanlyStopped' 
 
 /** Access to the files of a log source, which hex views and offset summaries require. */
 export interface LogFiles {
+  /** The disk from which to read them. For an opened source, it is confined by `createSourceDisk`. */
+  readonly disk: Disk;
   /** The directory of the files that belong to no partition. */
   readonly directory: string;
   findPartition(partition: TopicPartition): Promise<PartitionFiles>;

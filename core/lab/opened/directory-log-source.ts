@@ -3,7 +3,6 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
 import { Task, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import { findCorruptAuxiliaryFiles } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
 import { type ListedPartition, listPath, type PathListing } from '#core/inspect/pages/listing.ts';
@@ -12,6 +11,7 @@ import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect
 import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
 import { walkBatches } from '#core/inspect/pages/walk-batches.ts';
 import { baseName, dirName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { validateAuxiliaryFile } from '#core/inspect/summary/validate-auxiliary-files.ts';
 import { isTransactionStateLog, readTransactionalIds } from '#core/inspect/transactions/transaction-log.ts';
@@ -83,6 +83,7 @@ export class DirectoryLogSource implements LogSource {
   #listing: PathListing;
   #fileCorruptions: ReadonlyMap<string, Message> = new Map();
   #loading: Promise<void> = Promise.resolve();
+  #validating: Promise<void> = Promise.resolve();
   #exists = true;
   /** The transactional IDs loaded so far, by producer ID. */
   #transactionalIds: ReadonlyMap<number, string> = new Map();
@@ -108,9 +109,11 @@ export class DirectoryLogSource implements LogSource {
    * @throws {NotALogError} If it contains no Kafka files.
    */
   static async open(options: DirectoryLogSourceOptions, path: string): Promise<DirectoryLogSource> {
-    const { disk, clock, archive } = options;
-    if (archive?.view.partitions.length === 0) return new DirectoryLogSource(options, { ...NO_LOGS, path });
-    return new DirectoryLogSource(options, await listPath(disk, path, new Task({ clock })));
+    const { clock, archive } = options;
+    const disk = createSourceDisk(options.disk, path);
+    if (archive?.view.partitions.length === 0)
+      return new DirectoryLogSource({ ...options, disk }, { ...NO_LOGS, path });
+    return new DirectoryLogSource({ ...options, disk }, await listPath(disk, path, new Task({ clock })));
   }
 
   get path(): string {
@@ -142,21 +145,24 @@ export class DirectoryLogSource implements LogSource {
     };
   }
 
-  /** Validates the files that are outside any partition directory. */
+  /** Validates the files that are outside any partition directory, in the background, because an index can be large. */
   #validateFiles(): void {
-    const { kind, path, files, partitions } = this.#listing;
+    const { files } = this.#listing;
     if (files.length === 0) return;
-    if (kind === 'file' && partitions.length === 0) void this.#validateFile(path).catch(() => undefined);
-    if (kind !== 'log-directory') return;
-    const corruptions = findCorruptAuxiliaryFiles(this.#options.disk, path);
-    this.#fileCorruptions = new Map(corruptions.map(({ file, damage: reason }) => [file, reason]));
-  }
-
-  /** Validates a single auxiliary file. Yields periodically, because an index can be large. */
-  async #validateFile(path: string): Promise<void> {
-    const corruption = await this.#run((task) => validateAuxiliaryFile(this.#options.disk, path, task));
-    this.#fileCorruptions = new Map(corruption === null ? [] : [[baseName(path), corruption]]);
-    this.#options.onChange('survey');
+    const validate = async (task: Task): Promise<void> => {
+      const { disk, directory } = this.files;
+      const corruptions = new Map<string, Message>();
+      for (const { name } of files) {
+        const corruption = await validateAuxiliaryFile(disk, `${directory}/${name}`, task);
+        if (corruption !== null) corruptions.set(name, corruption);
+        await task.yieldIfDue();
+        if (files !== this.#listing.files) return;
+      }
+      const hasChanged = corruptions.size + this.#fileCorruptions.size > 0;
+      this.#fileCorruptions = corruptions;
+      if (hasChanged) this.#options.onChange('survey');
+    };
+    this.#validating = this.#run(validate).catch(() => undefined);
   }
 
   /**
@@ -187,7 +193,7 @@ export class DirectoryLogSource implements LogSource {
   }
 
   async loadDirectory(): Promise<LoadedDirectory> {
-    await this.#loading;
+    await Promise.all([this.#loading, this.#validating]);
     const { disk, archive } = this.#options;
     // The cached state outlives the files, so check that the path can still be listed.
     if (archive?.view.partitions.length !== 0) await this.#run((task) => listPath(disk, this.path, task));
@@ -284,6 +290,7 @@ export class DirectoryLogSource implements LogSource {
 
   get files(): LogFiles {
     return {
+      disk: this.#options.disk,
       directory: this.#listing.kind === 'file' ? dirName(this.path) : this.path,
       findPartition: async (partition) => this.#select(partition).files,
       summarize: (start) => this.#summarize(start),

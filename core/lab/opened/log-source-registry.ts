@@ -7,6 +7,7 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import { findNestedLogDirectories } from '#core/inspect/read/nested-log-directory.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { pathMessage } from '#core/inspect/read/path-messages.ts';
+import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -69,7 +70,7 @@ export class LogSourceRegistry {
           if (!(error instanceof NotALogError)) throw error;
           const { disk, clock } = this.#options;
           const [first, ...others] = await findNestedLogDirectories(
-            disk,
+            createSourceDisk(disk, normalizedPath),
             normalizedPath,
             new Task({ clock }),
           );

@@ -9,6 +9,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { trackProgress, writeFile, writeZip } from '#core/snapshot/save/write-file.ts';
+import { assertFileReadable, checkSkippedEntries } from '#core/snapshot/source/assert-readable.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
 import { type Cluster, requireCapability } from '../cluster/cluster.ts';
@@ -65,12 +66,21 @@ export async function exportLogPart(
     );
   };
   if (source !== undefined) {
-    const files = await requireFound(lab.getSource(source).files).findPartition({ topic, partition });
-    if (part.kind !== 'partition') return exportFromFiles(disk, files, { ...request, part });
-    const names = disk.list(files.directory).flatMap((entry) => (entry.isFile ? [entry.name] : []));
-    return zip(
-      names.flatMap((file) => referenceFileIfExists(disk, `${files.directory}/${file}`, `${name}/${file}`)),
+    const { disk: sourceDisk, findPartition } = requireFound(lab.getSource(source).files);
+    const files = await findPartition({ topic, partition });
+    const skipped = checkSkippedEntries(sourceDisk, files);
+    if (part.kind !== 'partition') {
+      const checks = await exportFromFiles({ sourceDisk, disk }, files, { ...request, part });
+      return part.kind === 'records' ? [...skipped, ...checks] : checks;
+    }
+    const entries = sourceDisk.list(files.directory).filter(({ isFile }) => isFile);
+    for (const entry of entries) assertFileReadable(sourceDisk, files.directory, entry);
+    await zip(
+      entries.flatMap(({ name: file }) =>
+        referenceFileIfExists(sourceDisk, `${files.directory}/${file}`, `${name}/${file}`),
+      ),
     );
+    return skipped;
   }
   const { platform, cluster } = lab;
   const { fetcher } = cluster;
@@ -85,15 +95,18 @@ export async function exportLogPart(
     ? { ...fetched, partitions: fetched.logs }
     : await requireCapability(cluster, 'files').capture();
   try {
-    return await exportFromFiles(disk, requireFound(partitions.find(isSelected)), { ...request, part });
+    return await exportFromFiles({ sourceDisk: disk, disk }, requireFound(partitions.find(isSelected)), {
+      ...request,
+      part,
+    });
   } finally {
     release();
   }
 }
 
-/** Exports a segment or a record range. */
+/** Exports a segment or a record range from `sourceDisk` to `disk`. */
 async function exportFromFiles(
-  disk: Disk,
+  { sourceDisk, disk }: { readonly sourceDisk: Disk; readonly disk: Disk },
   files: CapturedPartition,
   {
     part,
@@ -111,7 +124,7 @@ async function exportFromFiles(
     }
     task.beginPhase('logs', segment.size);
     await writeFile(disk, path, {
-      chunks: trackProgress(readPrefix(disk, segment.path, segment.size), task),
+      chunks: trackProgress(readPrefix(sourceDisk, segment.path, segment.size), task),
       kind: 'log',
       task,
     });
@@ -119,7 +132,7 @@ async function exportFromFiles(
   }
   const checks: SnapshotCheck[] = [];
   const chunks = exportRecords({
-    disk,
+    disk: sourceDisk,
     files,
     format: part.format,
     fromOffset: Math.max(part.fromOffset, files.checkpointedLogStart),

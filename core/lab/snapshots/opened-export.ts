@@ -15,11 +15,12 @@ const BROKER_PORT = 9092;
 
 /** Prepares the export of an opened directory, or of a part of an opened log snapshot. */
 export async function createOpenedExport(
-  { disk, clock }: Platform,
+  { clock }: Platform,
   codecs: ArchiveCodecs,
   source: DirectoryLogSource,
 ): Promise<ExportSource> {
   const { partitionFiles, path: directory, signal } = source;
+  const { disk } = source.files;
   const history = await source.readHistory();
   const { archive } = source.view();
   const origin = archive && isFromRunningCluster(archive) ? archive : undefined;

@@ -31,5 +31,5 @@ export async function captureSourceLogs(
   const { path, kind } = resolved.view();
   // A transaction's other partitions and its coordinator's log are in the enclosing log directory.
   const directory = { 'log-directory': path, partition: dirName(path), file: dirName(dirName(path)) }[kind];
-  return captureDirectory(lab.platform.disk, { directory, yieldIfDue });
+  return captureDirectory(resolved.files.disk, { directory, yieldIfDue });
 }

@@ -10,6 +10,7 @@ import {
   constants,
   openSync,
   readFileSync,
+  readSync,
   realpathSync,
   statSync,
   truncateSync,
@@ -17,6 +18,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
+import { openRegularFile } from './open-regular-file.ts';
 import { isProcessAlive, readProcessStartTime } from './process-info.ts';
 import { removeFile } from './remove.ts';
 
@@ -24,6 +26,8 @@ const GUARD_POLL_MS = 5;
 const GUARD_STALE_MS = 2_000;
 /** Attempts to create the guard file. They take about 5 s, long enough for a guard file left by a crash to become stale. */
 const GUARD_ATTEMPTS_MAX = 1_000;
+/** More than a process ID and its start time need. */
+const CONTENTS_BYTES_MAX = 256;
 const UNKNOWN_START_TIME = '-';
 /** libuv's flag to open a file without sharing on Windows. Node accepts it but does not export it. */
 const UV_FS_O_EXLOCK = 0x1000_0000;
@@ -92,7 +96,7 @@ function createLockHandle(path: string): { release(): void } {
 }
 
 function findLiveHolder(path: string): number | undefined {
-  const contents = readIfPresent(path);
+  const contents = readIfPresent(path, readLockFile);
   if (contents === undefined) return undefined;
   const kafkaPid = findKernelLockHolder(path);
   if (kafkaPid !== undefined) return kafkaPid;
@@ -155,9 +159,20 @@ function acquireGuard(guard: string): void {
   throw Object.assign(new Error(message), { code: 'EBUSY' });
 }
 
-function readIfPresent(path: string): string | undefined {
+/** Reads the start of a lock file, which is untrusted in an opened directory. */
+function readLockFile(path: string): Buffer {
+  const fd = openRegularFile(path);
   try {
-    return readFileSync(path, 'utf8');
+    const bytes = Buffer.alloc(CONTENTS_BYTES_MAX);
+    return bytes.subarray(0, readSync(fd, bytes));
+  } finally {
+    closeSync(fd);
+  }
+}
+
+function readIfPresent(path: string, read: (path: string) => Buffer = readFileSync): string | undefined {
+  try {
+    return read(path).toString('utf8');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'EACCES') return undefined;

@@ -1,6 +1,5 @@
 import {
   closeSync,
-  constants,
   type Dirent,
   existsSync,
   fdatasync,
@@ -8,6 +7,7 @@ import {
   fsync,
   fsyncSync,
   ftruncateSync,
+  lstatSync,
   openSync,
   readdirSync,
   readFileSync,
@@ -23,14 +23,12 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
-import type { Disk, DiskEntry, DiskFile, DiskStat } from '#core/base/disk.ts';
+import type { Disk, DiskEntry, DiskFile, DiskStat, LinkOptions } from '#core/base/disk.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { acquireLock, findLockHolder } from './lock-file.ts';
 import { makeDirectory } from './make-directory.ts';
+import { openRegularFile } from './open-regular-file.ts';
 import { removeFile, removeRecursively } from './remove.ts';
-
-/** O_NONBLOCK prevents `open` from blocking on a named pipe in a user's directory. Windows has no such flag. */
-const READ_ONLY = constants.O_RDONLY | (constants.O_NONBLOCK ?? 0);
 
 /** Windows reports these while another process, typically a virus scanner, has the file open. */
 const FILE_IN_USE_CODES = new Set(['EPERM', 'EBUSY', 'EACCES']);
@@ -110,8 +108,8 @@ class NodeDiskFile implements DiskFile {
 export class NodeDisk implements Disk {
   #noRetriesUntilMs = 0;
 
-  open(path: string, mode: 'read' | 'write'): DiskFile {
-    return new NodeDiskFile(path, mode === 'read' ? openSync(path, READ_ONLY) : openForWriting(path));
+  open(path: string, mode: 'read' | 'write', options?: LinkOptions): DiskFile {
+    return new NodeDiskFile(path, mode === 'read' ? openRegularFile(path, options) : openForWriting(path));
   }
 
   readFile(path: string): Buffer {
@@ -142,8 +140,8 @@ export class NodeDisk implements Disk {
     return existsSync(path);
   }
 
-  stat(path: string): DiskStat | undefined {
-    const stat = statSync(path, { throwIfNoEntry: false });
+  stat(path: string, options?: LinkOptions): DiskStat | undefined {
+    const stat = (options?.followsLinks === false ? lstatSync : statSync)(path, { throwIfNoEntry: false });
     if (stat === undefined) return undefined;
     return {
       size: stat.size,
@@ -151,6 +149,7 @@ export class NodeDisk implements Disk {
       fileId: `${stat.dev}:${stat.ino}`,
       isDirectory: stat.isDirectory(),
       isFile: stat.isFile(),
+      isLink: stat.isSymbolicLink(),
     };
   }
 
@@ -165,9 +164,9 @@ export class NodeDisk implements Disk {
     }
   }
 
-  list(path: string): readonly DiskEntry[] {
+  list(path: string, options?: LinkOptions): readonly DiskEntry[] {
     return readdirSync(path, { withFileTypes: true })
-      .map((entry) => toDiskEntry(path, entry))
+      .map((entry) => toDiskEntry(path, entry, options))
       .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 
@@ -229,13 +228,11 @@ export class NodeDisk implements Disk {
   }
 }
 
-/**
- * Converts a directory entry, following symbolic links. A dangling or inaccessible link is neither a file nor a
- * directory.
- */
-function toDiskEntry(folder: string, entry: Dirent): DiskEntry {
+/** Converts a directory entry. A dangling or inaccessible link is neither a file nor a directory. */
+function toDiskEntry(folder: string, entry: Dirent, options?: LinkOptions): DiskEntry {
   const { name } = entry;
-  if (!entry.isSymbolicLink()) return { name, isDirectory: entry.isDirectory(), isFile: entry.isFile() };
+  if (!entry.isSymbolicLink() || options?.followsLinks === false)
+    return { name, isDirectory: entry.isDirectory(), isFile: entry.isFile() };
   try {
     const target = statSync(`${folder}/${name}`);
     return { name, isDirectory: target.isDirectory(), isFile: target.isFile() };

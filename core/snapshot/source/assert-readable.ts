@@ -5,7 +5,7 @@
 import type { Disk, DiskEntry } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { matchSegmentFileName } from '#core/format/file-names.ts';
+import { matchSegmentFileName, SWAP_SUFFIX } from '#core/format/file-names.ts';
 import { describeInvalidName, identifyAuxiliaryFile } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { describeNonFile, findOpenError, tryListDirectory } from '#core/inspect/read/file-access.ts';
 import { baseName, type PartitionFiles, UnreadableError } from '#core/inspect/read/partition-files.ts';
@@ -37,12 +37,15 @@ export function assertPartitionReadable(disk: Disk, { directory, fault }: Partit
   }
   for (const entry of tryListDirectory(disk, directory)) {
     const isKafkaFile =
-      matchSegmentFileName(entry.name) !== undefined || identifyAuxiliaryFile(entry.name) !== undefined;
+      entry.name.endsWith(SWAP_SUFFIX) ||
+      matchSegmentFileName(entry.name) !== undefined ||
+      identifyAuxiliaryFile(entry.name) !== undefined;
     if (isKafkaFile) assertFileReadable(disk, directory, entry);
   }
 }
 
-function assertFileReadable(disk: Disk, directory: string, { name, isFile }: DiskEntry): void {
+/** @throws {NotALogError} If the entry is not a readable regular file. */
+export function assertFileReadable(disk: Disk, directory: string, { name, isFile }: DiskEntry): void {
   const path = `${directory}/${name}`;
   const reason = isFile ? findOpenError(disk, path) : describeNonFile(disk, path);
   if (reason !== undefined) throw new UnreadableError(path, reason);
@@ -58,6 +61,19 @@ export function checkExcludedFiles(disk: Disk, files: PartitionFiles): readonly 
   return files.fault === undefined
     ? fileChecks
     : [createExclusionCheck(baseName(files.directory), files.fault.reason), ...fileChecks];
+}
+
+/** Reports the links and special files in a partition directory, which are never read. I/O errors propagate. */
+export function checkSkippedEntries(disk: Disk, files: PartitionFiles): readonly SnapshotCheck[] {
+  return disk
+    .list(files.directory)
+    .filter(({ isFile, isDirectory }) => !isFile && !isDirectory)
+    .map(({ name }) =>
+      createExclusionCheck(
+        `${partitionName(files)}/${name}`,
+        describeNonFile(disk, `${files.directory}/${name}`),
+      ),
+    );
 }
 
 /** Reports a file that a snapshot omits. */

@@ -21,6 +21,7 @@ import {
   type PartitionFiles,
   sumSegmentBytes,
 } from '#core/inspect/read/partition-files.ts';
+import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import { HIGH_WATERMARK_CHECKPOINT, RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { CLEAN_SHUTDOWN_FILE, LOCK_FILE } from '#core/log/directory/log-directory.ts';
@@ -33,7 +34,6 @@ import {
 } from '#core/log/directory/meta-properties.ts';
 import { formatPartitionMetadata, readTopicId } from '#core/log/directory/partition-metadata.ts';
 import { importClusterState } from '#core/log/kraft/import-state.ts';
-import { decodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { uuidFromBytes } from '#core/protocol/uuid.ts';
@@ -297,7 +297,7 @@ function collectFilesAfterCrash(
     if (parsed === undefined || parsed.temporary !== '' || parsed.kind === 'log') return [];
     if (parsed.kind !== 'snapshot') return flushedBaseOffsets.has(parsed.baseOffset) ? copyUnchanged() : [];
     const isKept =
-      baseOffsets.includes(parsed.baseOffset) && decodeProducerSnapshot(disk.readFile(path)) !== undefined;
+      baseOffsets.includes(parsed.baseOffset) && tryReadProducerSnapshot(disk, path) !== undefined;
     return isKept ? copyUnchanged() : [];
   });
   return [...logs, ...auxiliaryFiles];

@@ -198,6 +198,7 @@ export const logsEn = {
   'corruption.effect.end-uncertain':
     'Kafka may compute a wrong log end offset, and consumers that seek into this segment may fail or silently skip records',
   'corruption.effect.older-snapshot': 'Kafka loads an older producer snapshot and replays the log from there',
+  'corruption.effect.follows-link': 'Kafka follows the link',
   'corruption.effect.passed-over': 'Kafka ignores the file',
   'corruption.effect.set-aside':
     'Kafka renames the partition directory with a “-stray” suffix and creates an empty one',

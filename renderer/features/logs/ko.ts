@@ -196,6 +196,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'corruption.effect.end-uncertain':
     '브로커가 로그 끝 오프셋을 잘못 계산할 수 있고, 이 세그먼트 중간부터 읽는 컨슈머가 오류 없이 레코드를 놓치거나 읽기에 실패할 수 있습니다',
   'corruption.effect.older-snapshot': '브로커가 이전 프로듀서 스냅샷과 그 이후의 로그로 상태를 복구합니다',
+  'corruption.effect.follows-link': '브로커는 링크를 따라갑니다',
   'corruption.effect.passed-over': '브로커가 이 파일을 무시합니다',
   'corruption.effect.set-aside': '브로커가 파티션 디렉터리 이름을 …-stray로 바꾸고 빈 파티션을 만듭니다',
   'corruption.showBytes': '바이트 보기',

@@ -66,7 +66,6 @@ export const corruptionMessagesKo: Translation<typeof corruptionMessage> = {
   'lab.side.indexTooLarge': '인덱스({size}바이트)가 최대 크기인 {most}바이트를 초과합니다',
   'lab.side.indexCut': '읽는 도중 인덱스가 {size}바이트 미만으로 줄었습니다',
   'lab.side.snapshotTooLarge': '프로듀서 스냅샷({size}바이트)이 최대 크기인 {most}바이트를 초과합니다',
-  'lab.side.textTooLarge': '텍스트 파일({size}바이트)이 최대 크기인 {most}바이트를 초과합니다',
   'lab.side.noOffset':
     '파일 이름이 오프셋으로 시작하지 않습니다. NumberFormatException이 발생하여 Kafka가 시작되지 않습니다',
   'lab.side.notTwentyDigits': '파일 이름이 {digits}자리 숫자가 아니므로 Kafka가 무시합니다',

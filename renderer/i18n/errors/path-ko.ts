@@ -5,7 +5,6 @@ import type { pathMessage } from '#core/inspect/read/path-messages.ts';
 export const pathMessagesKo: Translation<typeof pathMessage> = {
   'path.unreadable': '{path} 경로를 읽을 수 없습니다: {reason}',
   'path.brokenLink': '깨진 심볼릭 링크입니다. 대상을 복원하거나 링크를 삭제하세요.',
-  'path.specialFile': '일반 파일이 아닌 파이프, 소켓 또는 장치입니다. 다른 곳으로 옮기세요.',
   'path.directory': '일반 파일이 아닌 디렉터리입니다. 다른 곳으로 옮기세요.',
   'path.nonUtf8Name': '이름이 UTF-8이 아닙니다. 이름을 변경하세요.',
   'path.missing': '{path} 경로가 없습니다. 로그 디렉터리, 파티션 디렉터리 또는 세그먼트 파일을 지정하세요.',

@@ -1,4 +1,4 @@
-import type { Disk, DiskEntry, DiskFile } from '#core/base/disk.ts';
+import type { Disk, DiskEntry, DiskFile, LinkOptions } from '#core/base/disk.ts';
 
 /** A disk operation that can be made to fail. */
 export type DiskOperation =
@@ -30,9 +30,9 @@ export class FailingDisk implements Disk {
     if (code !== undefined) throw Object.assign(new Error(`${code}: ${operation} ${path}`), { code });
   }
 
-  open(path: string, mode: 'read' | 'write'): DiskFile {
+  open(path: string, mode: 'read' | 'write', options?: LinkOptions): DiskFile {
     this.check('open', path);
-    return new FailingFile(this, this.#disk.open(path, mode));
+    return new FailingFile(this, this.#disk.open(path, mode, options));
   }
   readFile(path: string): Buffer {
     this.check('open', path);
@@ -46,16 +46,16 @@ export class FailingDisk implements Disk {
   exists(path: string): boolean {
     return this.#disk.exists(path);
   }
-  stat(path: string): ReturnType<Disk['stat']> {
+  stat(path: string, options?: LinkOptions): ReturnType<Disk['stat']> {
     this.check('stat', path);
-    return this.#disk.stat(path);
+    return this.#disk.stat(path, options);
   }
   realPath(path: string): string {
     return this.#disk.realPath(path);
   }
-  list(path: string): readonly DiskEntry[] {
+  list(path: string, options?: LinkOptions): readonly DiskEntry[] {
     this.check('list', path);
-    return this.#disk.list(path);
+    return this.#disk.list(path, options);
   }
   makeDirectory(path: string): void {
     this.#disk.makeDirectory(path);

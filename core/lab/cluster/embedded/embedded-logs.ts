@@ -63,6 +63,7 @@ export function createEmbeddedLogs(router: BrokerRouter, disk: Disk, directory: 
       return views.sort(comparePartitions);
     },
     files: {
+      disk,
       directory,
       findPartition: async (partition) => toPartitionFiles(getLog(partition)),
       summarize(start) {

@@ -5,12 +5,14 @@ import fs from 'node:fs';
 import os from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { diskMessage } from '#core/base/disk-messages.ts';
 import { Task } from '#core/base/task.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { type ListedPartition, listPath } from '#core/inspect/pages/listing.ts';
 import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
+import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import { renderPartitionSummary } from '#core/inspect/render-offset-summary.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
@@ -27,6 +29,7 @@ const { clock, disk: nodeDisk } = createNodePlatform();
 const DENIED = 'it cannot be read: permission denied; check the owner and permissions';
 const DANGLING_LINK =
   'it cannot be read: it is a broken symbolic link; restore its target or remove the link';
+const LINK = `it cannot be read: ${diskMessage('disk.link').text}`;
 
 let parent: string;
 /** A log directory with `rolled-0` and two more partitions. */
@@ -53,7 +56,7 @@ function injectError(code: string, operation: DiskOperation, end: string): void 
 
 async function inspectAll(path = directory): Promise<readonly PartitionReport[]> {
   const all: PartitionReport[] = [];
-  for await (const report of inspect(disk, path)) all.push(report);
+  for await (const report of inspect(createSourceDisk(disk, path), path)) all.push(report);
   return all;
 }
 
@@ -68,7 +71,7 @@ async function readSummaryCorruptions(): Promise<readonly CorruptionView[]> {
 }
 
 async function listRolledPartition(path = directory): Promise<ListedPartition> {
-  const { partitions } = await listPath(disk, path, new Task({ clock }));
+  const { partitions } = await listPath(createSourceDisk(disk, path), path, new Task({ clock }));
   return partitions.find(({ files }) => files.topic === 'rolled') as ListedPartition;
 }
 
@@ -175,20 +178,16 @@ test('reports every segment of a directory that can be listed but not entered', 
 describe('directory entries that are not regular files', () => {
   const SPECIAL = 'it cannot be read: it is a pipe, socket or device, not a regular file; move it elsewhere';
   test.for<[string, (path: string) => void, string]>([
-    ['a dangling link', (path) => fs.symlinkSync('/nowhere/at/all', path), DANGLING_LINK],
-    [
-      'a circular link',
-      (path) => fs.symlinkSync(path, path),
-      'it cannot be read: it is a circular symbolic link; fix or remove the link',
-    ],
+    ['a dangling link', (path) => fs.symlinkSync('/nowhere/at/all', path), LINK],
+    ['a circular link', (path) => fs.symlinkSync(path, path), LINK],
     [
       'a folder',
       (path) => fs.mkdirSync(path),
       'it cannot be read: it is a directory, not a regular file; move it elsewhere',
     ],
     ['a pipe', (path) => execFileSync('mkfifo', [path]), SPECIAL],
-    ['a link to a device', (path) => fs.symlinkSync('/dev/zero', path), SPECIAL],
-  ])('reports %s and skips it as Kafka does', async ([, make, corruption], context) => {
+    ['a link to a device', (path) => fs.symlinkSync('/dev/zero', path), LINK],
+  ])('reports %s and skips it', async ([, make, corruption], context) => {
     requireFeature(context, 'specialFiles');
     const index = middle.replace('.log', '.timeindex');
     for (const name of [middle, index]) {
@@ -206,19 +205,22 @@ describe('directory entries that are not regular files', () => {
           file: middle,
           kind: 'side-file',
           reason: corruption,
-          cleanStart: 'passed-over',
+          cleanStart: corruption === LINK ? 'follows-link' : 'passed-over',
         }),
       );
   });
 
-  test('follows valid symbolic links to a partition and a segment', async (context) => {
+  test('follows a link to a partition only if the link is the opened path', async (context) => {
     requireFeature(context, 'symlinks');
     fs.renameSync(`${directory}/rolled-0`, `${parent}/moved`);
     fs.symlinkSync(`${parent}/moved`, `${directory}/rolled-0`);
-    fs.renameSync(`${parent}/moved/${middle}`, `${parent}/segment`);
-    fs.symlinkSync(`${parent}/segment`, `${parent}/moved/${middle}`);
-    const report = await inspectTopic('rolled');
-    expect(report).toMatchObject({ damage: null, segments: logs.map((name) => Number(name.slice(0, 20))) });
+    expect(await inspectTopic('rolled')).toMatchObject({
+      damage: expect.stringContaining(LINK),
+      segments: [],
+    });
+    expect(await inspectAll(`${directory}/rolled-0`)).toMatchObject([
+      { damage: null, segments: logs.map((name) => Number(name.slice(0, 20))) },
+    ]);
   });
 });
 

@@ -1,26 +1,180 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+/** Opens hostile log directories and makes every call on them. `DIRECTORY_SEEDS=1-1000` selects the generated cases. */
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
-import { exerciseSource } from '../../../../support/lab/exercise-source.ts';
+import type { CallName } from '#core/lab-api/contract.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { BatchBuilder, NO_PRODUCER } from '#core/protocol/records/batch-builder.ts';
+import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
+import { createMutatedDirectory } from '../../../../support/lab/mutate-directory.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { requireFeature } from '../../../../support/system/system-features.ts';
+
+const TEMPLATE = fileURLToPath(new URL('../../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
+const SEGMENT = '00000000000000000000';
+const SECRET = 'a private file';
+const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['DIRECTORY_SEEDS'] ?? '1-8')
+  .split('-')
+  .map(Number);
+/** Cases overlap, because each waits for its background check to start. */
+const SEEDS_PER_TEST = 4;
 
 let running: RunningLab;
 let client: LabClient;
+let parent: string;
+let directory: string;
+let privateDirectory: string;
+/** The private files that the lab's process has opened. */
+let privateReads: string[];
+
 beforeAll(async () => {
   ({ running, client } = await startLabWithClient());
 });
 afterAll(() => running.stop());
 
-describe('an intact log directory', () => {
-  it('responds to every call that a source supports', async () => {
-    const { id, path } = await client.call('opened.openSample', null);
-    await client.call('opened.close', { id });
-    const { openFailure, failures, exports } = await exerciseSource(client, path);
-    expect(openFailure).toBeNull();
-    // A transactional ID's current epoch need not have any records.
-    expect(failures.filter(({ failure }) => failure.code !== 'NO_SUCH_TRANSACTION')).toEqual([]);
-    expect(new Set(exports.map(({ name }) => name.split('.')[1]))).toEqual(
-      new Set(['fence', 'zip', 'log', 'csv', 'json']),
+beforeEach(() => {
+  parent = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'untrusted-')));
+  directory = path.join(parent, 'logs');
+  privateDirectory = path.join(parent, 'private');
+  fs.mkdirSync(privateDirectory);
+  const builder = new BatchBuilder();
+  builder.append({ timestamp: 1, key: null, value: Buffer.from(SECRET), headers: [] });
+  fs.writeFileSync(path.join(privateDirectory, `${SEGMENT}.log`), builder.close(NO_PRODUCER));
+  privateReads = [];
+  const { open } = NodeDisk.prototype;
+  vi.spyOn(NodeDisk.prototype, 'open').mockImplementation(function (this: NodeDisk, file, ...rest) {
+    const opened = open.call(this, file, ...rest);
+    if (fs.realpathSync(file).startsWith(privateDirectory)) privateReads.push(file);
+    return opened;
+  });
+});
+afterEach(() => {
+  vi.mocked(NodeDisk.prototype.open).mockClear().mockRestore();
+  fs.rmSync(parent, { recursive: true, force: true });
+});
+
+/** Copies one partition and the top-level files of a cleanly shut down directory. */
+function copyTemplate(): void {
+  const filter = (from: string): boolean => !/-\d+$/.test(from) || from.endsWith('orders-0');
+  fs.cpSync(TEMPLATE, directory, { recursive: true, filter });
+  fs.writeFileSync(path.join(directory, '.kafka_cleanshutdown'), '');
+}
+
+/** Removes an entry of the directory and returns its path. */
+function vacate(name: string): string {
+  const file = path.join(directory, name);
+  fs.rmSync(file, { force: true });
+  return file;
+}
+
+async function exerciseWithoutLeak(source: string): Promise<ExerciseResult> {
+  const result = await exerciseSource(client, source);
+  expect(privateReads).toEqual([]);
+  // The scan process reads files too, so its results are checked as well.
+  const text = JSON.stringify([result.responses, result.failures]);
+  for (const encoding of ['utf8', 'hex'] as const)
+    expect(text.includes(Buffer.from(SECRET).toString(encoding))).toBe(false);
+  return result;
+}
+
+/** Returns the responses and failures of one call as text. */
+function formatOutcomes({ responses, failures }: ExerciseResult, name: CallName): string {
+  return JSON.stringify([...responses, ...failures].filter(({ call }) => call === name));
+}
+
+it('responds to every call on an intact directory', async () => {
+  copyTemplate();
+  const { openFailure, failures, exports } = await exerciseSource(client, directory);
+  expect(openFailure).toBeNull();
+  expect(failures).toEqual([]);
+  expect(new Set(exports.map(({ name }) => name.split('.')[1]))).toEqual(
+    new Set(['fence', 'zip', 'log', 'csv', 'json']),
+  );
+});
+
+describe('links and special files', () => {
+  beforeEach((context) => {
+    requireFeature(context, 'specialFiles');
+    copyTemplate();
+  });
+
+  it('reads no linked file of a partition, and reports each', async () => {
+    const names = ['index', 'timeindex', 'txnindex', 'snapshot'].map((kind) => `${SEGMENT}.${kind}`);
+    names.push('00000000000000009999.log', 'leader-epoch-checkpoint', 'partition.metadata');
+    for (const name of [...names, 'notes.txt'])
+      fs.symlinkSync(path.join(privateDirectory, `${SEGMENT}.log`), vacate(`orders-0/${name}`));
+    const result = await exerciseWithoutLeak(directory);
+    for (const call of ['logs.partitions', 'doctor.diagnose', 'snapshots.export', 'snapshots.save'] as const)
+      expect(formatOutcomes(result, call)).toContain('it is a symbolic link');
+    for (const name of names) expect(formatOutcomes(result, 'logs.summary')).toContain(`"file":"${name}"`);
+    expect(formatOutcomes(result, 'snapshots.save')).toContain('orders-0/notes.txt');
+  });
+
+  it('reads no linked top-level file, and reports it', async () => {
+    for (const name of ['meta.properties', 'replication-offset-checkpoint', '.lock'])
+      fs.symlinkSync(path.join(privateDirectory, `${SEGMENT}.log`), vacate(name));
+    const result = await exerciseWithoutLeak(directory);
+    for (const call of ['opened.list', 'doctor.diagnose', 'snapshots.export'] as const)
+      expect(formatOutcomes(result, call)).toMatch(/meta\.properties.*it is a symbolic link/);
+  });
+
+  it('omits a linked partition directory, and reads it when the link itself is opened', async () => {
+    fs.symlinkSync(privateDirectory, vacate('linked-0'));
+    const result = await exerciseWithoutLeak(directory);
+    expect(formatOutcomes(result, 'logs.partitions')).toContain('"cleanStart":"follows-link"');
+    expect(formatOutcomes(result, 'snapshots.export')).toMatch(
+      /"leftOut".*linked-0.*open the link by its own path/,
     );
+    const chosen = await exerciseSource(client, path.join(directory, 'linked-0'));
+    expect(formatOutcomes(chosen, 'logs.batches')).toContain(SECRET);
+  });
+
+  it('exports a directory whose lock file is a named pipe', async () => {
+    execFileSync('mkfifo', [vacate('.lock')]);
+    expect((await exerciseSource(client, directory)).failures).toEqual([]);
+  });
+});
+
+it('reports oversized files without reading them', async () => {
+  copyTemplate();
+  fs.writeFileSync(vacate('replication-offset-checkpoint'), '\n'.repeat(1_000_000));
+  const index = vacate(`orders-0/${SEGMENT}.txnindex`);
+  fs.writeFileSync(index, '');
+  fs.truncateSync(index, 65 * 1024 * 1024);
+  const result = await exerciseSource(client, directory);
+  for (const call of ['opened.list', 'logs.partitions', 'snapshots.export'] as const)
+    expect(formatOutcomes(result, call)).toContain('it is far larger than Kafka would make it');
+});
+
+describe('generated directories', () => {
+  const count = LAST_SEED - FIRST_SEED + 1;
+  const groups = Array.from({ length: Math.ceil(count / SEEDS_PER_TEST) }, (_, i) => {
+    const first = FIRST_SEED + i * SEEDS_PER_TEST;
+    return Array.from({ length: Math.min(SEEDS_PER_TEST, LAST_SEED - first + 1) }, (_, j) => first + j);
+  });
+
+  it.for(groups)('survives the seeds from %i', async (seeds) => {
+    const hasSpecialFiles = process.platform !== 'win32';
+    const failures = await Promise.all(
+      seeds.map((seed) =>
+        exerciseWithoutLeak(
+          createMutatedDirectory({
+            seed,
+            directory: `${directory}${seed}`,
+            privateDirectory,
+            hasSpecialFiles,
+          }),
+        ).then(
+          () => [],
+          (error: Error) => [`seed ${seed}: ${error.message}`],
+        ),
+      ),
+    );
+    expect(failures.flat()).toEqual([]);
   });
 });

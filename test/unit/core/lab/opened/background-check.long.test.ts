@@ -297,15 +297,15 @@ describe('an index file opened without its log', () => {
 describe('a broken symbolic link in place of a partition directory', () => {
   beforeEach((context) => requireFeature(context, 'specialFiles'));
   test.each([
-    ['that leads nowhere', '/nowhere/at/all', 'path.brokenLink'],
-    ['that leads back to itself', 'links-0', 'disk.linkLoop'],
-  ])('reports a link %s as skipped by Kafka', async (_, target, key) => {
+    ['that leads nowhere', '/nowhere/at/all'],
+    ['that leads back to itself', 'links-0'],
+  ])('reports a link %s without following it', async (_, target) => {
     fs.symlinkSync(target, path.join(folder, 'links-0'));
     const source = await open();
     const [links, orders] = await source.listPartitions();
-    const corruptions = [{ file: 'links-0', kind: 'unreadable', cleanStart: 'passed-over' }];
+    const corruptions = [{ file: 'links-0', kind: 'unreadable', cleanStart: 'follows-link' }];
     expect(links).toMatchObject({ topic: 'links', corruptions });
-    expect(links?.corruptions[0]?.says.found.params['reason']).toMatchObject({ key });
+    expect(links?.corruptions[0]?.says.found.params['reason']).toMatchObject({ key: 'disk.link' });
     expect(orders?.topic).toBe('orders');
     await expect.poll(() => source.view().check.state).toBe('done');
   });
