@@ -6,6 +6,7 @@ import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { formatDiagnostics } from '#core/lab-api/diagnostics.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -26,7 +27,6 @@ import { FrameStore, IDLE_FRAMES_MAX } from './frames/frame-store.ts';
 import { EpochHistory } from './history/epoch-history.ts';
 import { ExternalClients } from './history/external-clients.ts';
 import { ProducerHistory } from './history/producer-history.ts';
-import type { SourceHistory } from './history/source-history.ts';
 import type { Installation } from './installation.ts';
 import {
   createProcessConnection,
@@ -34,10 +34,8 @@ import {
   type PartitionedRecord,
   writeSeedRecords,
 } from './lab-clients.ts';
-import { toLogSource } from './logs/cluster-source.ts';
-import { type ClusterLogs, type LogSource, withHistory } from './logs/log-source.ts';
+import { type ClusterLogs, withHistory } from './logs/log-source.ts';
 import { RejectedWrites } from './logs/rejected-writes.ts';
-import type { DirectoryLogSource } from './opened/directory-log-source.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import { RecentPaths } from './opened/recent-paths.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
@@ -48,7 +46,11 @@ import type { LabContext } from './runs/lab-context.ts';
 import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
-import { type SnapshotPlatform, SnapshotService } from './snapshots/snapshot-service.ts';
+import type { SnapshotPlatform } from './snapshots/export-source.ts';
+import { SnapshotService } from './snapshots/snapshot-service.ts';
+import { createLabSource } from './sources/lab-source.ts';
+import { createOpenedSource } from './sources/opened-source.ts';
+import type { Source } from './sources/source.ts';
 import { StateStore } from './state-store.ts';
 import { LaneViews } from './views/lane-views.ts';
 import { Workspaces } from './workspaces.ts';
@@ -360,25 +362,13 @@ export class Lab implements LabContext {
   }
 
   /**
-   * Returns a scenario's temporary lab, an opened directory or log snapshot, or this lab if `id` is undefined.
+   * Returns a lesson's cluster, an opened directory or log snapshot, or by default this lab's cluster.
    * @throws {LabError} NOT_OPENED
    */
-  resolveSource(id: string | undefined): LabContext | DirectoryLogSource {
-    return id === undefined ? this : (this.scenarios.findTemporaryLab(id) ?? this.opened.get(id));
-  }
-
-  /** Like `resolveSource`, for the logs. */
-  getSource(id: string | undefined): LogSource {
-    const source = this.resolveSource(id);
-    return 'cluster' in source
-      ? toLogSource({ logs: source.logs, metadata: source.cluster.metadata })
-      : source;
-  }
-
-  /** Like `resolveSource`, for the recorded events and requests. Returns null if the source has only log files. */
-  async readHistory(id: string | undefined): Promise<SourceHistory | null> {
-    const source = this.resolveSource(id);
-    return 'cluster' in source ? source : source.readHistory();
+  async getSource({ source: id }: SourceRef): Promise<Source> {
+    if (id === undefined) return createLabSource(this);
+    const lesson = this.scenarios.findTemporaryLab(id);
+    return lesson ? createLabSource(lesson) : createOpenedSource(this.opened.get(id), this.platform);
   }
 
   recordedEvents(): RecordedEvents {

@@ -40,7 +40,7 @@ describe("a run's recording", () => {
     const scope = { source: toRunSourceId(run.runId), clientIds: [], topics: [], untilSeq: run.endSeq };
     expect((await calls['diagrams.sequence'](scope)).logs).toHaveLength(2);
     await sim.run(atLeastOnce.id, KAFKA_4_TV2);
-    expect(() => calls['diagrams.sequence'](scope)).toThrow('is not open');
+    await expect(calls['diagrams.sequence'](scope)).rejects.toThrow('is not open');
   });
 
   test('has the lanes as of each step', async () => {
@@ -238,11 +238,11 @@ describe('a run on a temporary cluster', () => {
   ])('is deleted by %s', async (_, act) => {
     const sim = await SimLab.start();
     const source = toRunSourceId((await sim.run('failover-retry', KAFKA_4_TV2)).runId);
-    const { path } = sim.lab.getSource(source);
+    const { path } = (await sim.lab.getSource({ source })).logs;
     expect(sim.lab.platform.disk.exists(path)).toBe(true);
     await sim.settle(act(sim));
     expect(sim.lab.platform.disk.exists(path)).toBe(false);
-    expect(() => sim.lab.getSource(source)).toThrow('is not open');
+    await expect(sim.lab.getSource({ source })).rejects.toThrow('is not open');
   });
 
   test("removes its cluster, and its experiment's, when it is cancelled", async () => {

@@ -12,22 +12,22 @@ import type { NamespaceHandlers } from './handler-support.ts';
 export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
   const findLiveCluster = ({ source, untilSeq }: DiagramScope) =>
     source === undefined && untilSeq === null ? lab.cluster : undefined;
-  const resolveLab = ({ source }: DiagramScope) => {
-    const resolved = lab.resolveSource(source);
-    if ('cluster' in resolved) return resolved;
+  const getLab = async ({ source }: DiagramScope) => {
+    const { lab: owner } = await lab.getSource({ source });
+    if (owner !== undefined) return owner;
     throw labError('BAD_INPUT', labMessage('lab.noDiagram'));
   };
   return {
-    'diagrams.replicas': (query) =>
+    'diagrams.replicas': async (query) =>
       buildReplicaView(
-        resolveLab(query).recordedEvents(),
+        (await getLab(query)).recordedEvents(),
         query,
         findLiveCluster(query),
         new Task({ clock: lab.clock }),
       ),
-    'diagrams.producer': (scope) => buildProducerDiagram(resolveLab(scope).recordedEvents(), scope),
-    'diagrams.sequence': (query) => {
-      const recorded = resolveLab(query);
+    'diagrams.producer': async (scope) => buildProducerDiagram((await getLab(scope)).recordedEvents(), scope),
+    'diagrams.sequence': async (query) => {
+      const recorded = await getLab(query);
       return buildSequenceView(
         recorded.recordedEvents(),
         query,

@@ -11,18 +11,12 @@ import type { NamespaceHandlers } from './handler-support.ts';
 export function createDoctorCalls(lab: Lab): NamespaceHandlers<'doctor'> {
   const { clock } = lab;
   return {
-    'doctor.diagnose': (input, control) => {
-      const source = lab.getSource(input.source);
-      const owner = lab.resolveSource(input.source);
-      const live = 'cluster' in owner && {
-        cluster: owner.cluster,
-        stoppedAtMs: owner === lab ? undefined : owner.journal.since(0).at(-1)?.atMs,
-      };
-      const scanWorker = input.verifiesFiles ? lab.scanWorker : undefined;
+    'doctor.diagnose': async ({ verifiesFiles, errorText, ...ref }, control) => {
+      const { logs: source, cluster, stoppedAtMs, readHistory } = await lab.getSource(ref);
+      const scanWorker = verifiesFiles ? lab.scanWorker : undefined;
       return withUserErrors(source.path, async () => {
-        const history = (await lab.readHistory(input.source)) ?? undefined;
-        const { errorText } = input;
-        return diagnose({ ...control, ...live, source, clock, scanWorker, history, errorText });
+        const history = (await readHistory()) ?? undefined;
+        return diagnose({ ...control, source, cluster, stoppedAtMs, clock, scanWorker, history, errorText });
       });
     },
     'doctor.planAbort': (target) => withAdmin(lab, async (admin) => (await planAbort(admin, target)).view),

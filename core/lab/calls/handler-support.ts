@@ -1,10 +1,13 @@
 import { Task, type TaskControl, withEitherSignal } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import type { CallName, InputOf, LabHandlers } from '#core/lab-api/contract.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import type { CallName, LabHandlers } from '#core/lab-api/contract.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
+import type { SourceHistory } from '../history/source-history.ts';
 import type { Lab } from '../lab.ts';
 import type { LogSource } from '../logs/log-source.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
+import type { Source } from '../sources/source.ts';
 
 /** The handlers of the calls in the given namespaces, such as `logs` for `logs.*`. */
 export type NamespaceHandlers<Namespace extends string> = Pick<
@@ -31,14 +34,20 @@ export async function readWithSequence<T>(bus: EventBus, read: () => Promise<T>)
  * become user-facing errors.
  */
 export function createSourceReader(lab: Lab) {
-  return <T>(
-    input: InputOf<'logs.partitions'>,
-    use: (source: LogSource, task: Task) => Promise<T>,
+  return async <T>(
+    ref: SourceRef,
+    use: (logs: LogSource, task: Task, source: Source) => Promise<T>,
     control: TaskControl = {},
   ): Promise<T> => {
-    const source = lab.getSource(input.source);
-    return withEitherSignal(control.signal, source.signal, (signal) =>
-      withUserErrors(source.path, () => use(source, new Task({ ...control, clock: lab.clock, signal }))),
+    const source = await lab.getSource(ref);
+    const { logs } = source;
+    return withEitherSignal(control.signal, logs.signal, (signal) =>
+      withUserErrors(logs.path, () => use(logs, new Task({ ...control, clock: lab.clock, signal }), source)),
     );
   };
+}
+
+/** Returns the recorded events and requests of the source that a call names, or null if it has only logs. */
+export async function readHistory(lab: Lab, ref: SourceRef): Promise<SourceHistory | null> {
+  return (await lab.getSource(ref)).readHistory();
 }

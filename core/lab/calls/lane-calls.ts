@@ -1,7 +1,7 @@
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
 import { listLaneMembers } from '../views/consumer-views.ts';
-import { type NamespaceHandlers, readWithSequence } from './handler-support.ts';
+import { type NamespaceHandlers, readHistory, readWithSequence } from './handler-support.ts';
 
 /** Returns the handlers that show partitions as lanes. */
 export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejectedWrites'> {
@@ -27,8 +27,8 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
             }),
         );
       }),
-    'rejectedWrites.find': async ({ source, id }) =>
-      (await lab.readHistory(source))?.rejectedWrites.find(id) ?? null,
+    'rejectedWrites.find': async ({ id, ...ref }) =>
+      (await readHistory(lab, ref))?.rejectedWrites.find(id) ?? null,
     'rejectedWrites.withoutLane': () =>
       lab.rejectedWrites
         .listLatest()

@@ -24,11 +24,9 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
     return toView(process);
   };
   return {
-    'producers.list': ({ source }) => {
-      const owner = lab.resolveSource(source);
-      const views =
-        'cluster' in owner ? owner.processes.all().map((each) => describeProcess(owner, each)) : [];
-      return withSequence(bus, views);
+    'producers.list': async (ref) => {
+      const { lab: owner } = await lab.getSource(ref);
+      return withSequence(bus, owner?.processes.all().map((each) => describeProcess(owner, each)) ?? []);
     },
     'producers.validate': async (settings) => {
       lab.workspaces.checkAccess('sandbox', settings);

@@ -13,6 +13,7 @@ import { listRequests, toRequestView } from '../frames/list-requests.ts';
 import type { Lab } from '../lab.ts';
 import { toTimelineItems } from '../views/timeline-items.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
+import { readHistory } from './handler-support.ts';
 
 const ITEMS_MAX = 5_000;
 
@@ -21,7 +22,7 @@ export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 're
   return {
     'timeline.read': (input) => readTimeline(lab, input),
     'requests.list': async (filter) => {
-      const history = await lab.readHistory(filter.source);
+      const history = await readHistory(lab, filter);
       const findProcessId = (clientId: string | null) => history?.findProcessId(clientId) ?? null;
       return listRequests(
         history?.frames.list() ?? [],
@@ -43,7 +44,7 @@ async function readTimeline(
   lab: Lab,
   { source, sinceSeq }: InputOf<'timeline.read'>,
 ): Promise<OutputOf<'timeline.read'>> {
-  const history = await lab.readHistory(source);
+  const history = await readHistory(lab, { source });
   const items: TimelineItem[] = [];
   for (const event of history?.journal.since(sinceSeq) ?? []) {
     // A log snapshot stores idle exchanges among its events.
@@ -55,11 +56,10 @@ async function readTimeline(
 }
 
 async function readRequest(lab: Lab, input: InputOf<'requests.read'>): Promise<RequestDetailsView> {
-  const { stored, history } = await requireFrame(lab, input);
+  const { stored, history, cluster = lab.cluster } = await requireFrame(lab, input);
   const { api, version, request } = stored;
   const response = stored.response ?? stored.lostResponse ?? null;
-  const source = lab.resolveSource(input.source);
-  const topicNames = createTopicResolver('cluster' in source ? source.cluster : lab.cluster);
+  const topicNames = createTopicResolver(cluster);
   const createBuilder = () => new FieldTreeBuilder(version, topicNames, new Task({ clock: lab.clock }));
   return {
     summary: toRequestView(stored, (clientId) => history.findProcessId(clientId)),
@@ -71,19 +71,20 @@ async function readRequest(lab: Lab, input: InputOf<'requests.read'>): Promise<R
 
 async function readFrameBytes(
   lab: Lab,
-  { source, frame, side }: InputOf<'requests.frameBytes'>,
+  { frame, side, ...ref }: InputOf<'requests.frameBytes'>,
 ): Promise<ByteView> {
-  const { stored } = await requireFrame(lab, { source, frame });
+  const { stored } = await requireFrame(lab, { ...ref, frame });
   const bytes = stored[side] ?? stored.lostResponse;
   if (bytes === undefined) throw labError('NO_RESPONSE', labMessage('lab.noResponse', { frame }));
   return toFrameHexView(bytes, frame, side, stored);
 }
 
-async function requireFrame(lab: Lab, { source, frame }: InputOf<'requests.read'>) {
-  const history = await lab.readHistory(source);
+async function requireFrame(lab: Lab, { frame, ...ref }: InputOf<'requests.read'>) {
+  const source = await lab.getSource(ref);
+  const history = await source.readHistory();
   const stored = history?.frames.get(frame);
-  if (history && stored) return { stored, history };
-  if (!('cluster' in lab.resolveSource(source)))
+  if (history && stored) return { stored, history, cluster: source.cluster };
+  if (source.cluster === undefined)
     throw labError('NO_SUCH_FRAME', labMessage('lab.frameNotCaptured', { frame }));
   throw labError('NO_SUCH_FRAME', labMessage('lab.frameEvicted', { frame }), 'hint.captureLimit');
 }

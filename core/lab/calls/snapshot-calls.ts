@@ -1,10 +1,14 @@
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Lab } from '../lab.ts';
-import { requireSnapshots } from '../snapshots/snapshot-refs.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the calls that export, transfer and open log snapshots. */
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
-  const getService = () => requireSnapshots(lab);
+  const getService = () => {
+    if (lab.snapshots !== undefined) return lab.snapshots;
+    throw labError('SNAPSHOTS_UNAVAILABLE', labMessage('lab.snapshotsUnavailable'));
+  };
   return {
     'snapshots.plan': ({ source, ...selection }) => getService().plan(selection, source),
     'snapshots.export': ({ path, scenario, source, ...selection }, control) =>

@@ -1,6 +1,5 @@
 import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
-import { readTransactionRecords } from '../views/transaction-records.ts';
 import { toTransactionView } from '../views/transaction-views.ts';
 import { createSourceReader, type NamespaceHandlers, readWithSequence } from './handler-support.ts';
 
@@ -10,23 +9,20 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
   const read = createSourceReader(lab);
   return {
     'transactions.list': (input) =>
-      readWithSequence(bus, async () => {
-        const transactions = await read(input, (source, task) => source.listTransactions(task));
-        const epochHistory = (await lab.readHistory(input.source))?.epochHistory;
-        const processes = input.source === undefined ? lab.processes.all() : [];
-        const views = transactions?.map((each) => toTransactionView(each, epochHistory, processes));
-        return views?.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)) ?? null;
-      }),
+      readWithSequence(bus, () =>
+        read(input, async (logs, task, source) => {
+          const transactions = await logs.listTransactions(task);
+          const epochHistory = (await source.readHistory())?.epochHistory;
+          const processes = source.lab?.processes.all() ?? [];
+          const views = transactions?.map((each) => toTransactionView(each, epochHistory, processes));
+          return views?.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)) ?? null;
+        }),
+      ),
     'transactions.skipToTimeout': ({ transactionalId }) =>
       requireCapability(lab.cluster, 'control').skipToTimeout(transactionalId),
-    'transactions.records': ({ source, transactionalId }) =>
+    'transactions.records': ({ transactionalId, ...ref }) =>
       readWithSequence(bus, () =>
-        read({ source }, (_, task) => {
-          const resolved = lab.resolveSource(source);
-          return 'cluster' in resolved
-            ? readTransactionRecords(resolved.cluster, transactionalId, task)
-            : resolved.readTransactionRecords(transactionalId, task);
-        }),
+        read(ref, (_, task, source) => source.readTransactionRecords(transactionalId, task)),
       ),
   };
 }

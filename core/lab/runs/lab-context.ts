@@ -39,6 +39,7 @@ export interface LabContext extends SourceHistory {
   readonly platform: Platform;
   readonly clock: Clock;
   readonly cluster: Cluster;
+  readonly isStopped: boolean;
   /** The cluster's logs, annotated with the lab's history. */
   readonly logs: ClusterLogs;
   readonly bus: EventBus;

@@ -4,6 +4,7 @@ import type { Platform } from '#core/base/platform.ts';
 import type { Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
@@ -13,7 +14,7 @@ import { assertFileReadable, checkSkippedEntries } from '#core/snapshot/source/a
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
 import { type Cluster, requireCapability } from '../cluster/cluster.ts';
-import type { LogSource } from '../logs/log-source.ts';
+import type { Source } from '../sources/source.ts';
 import { downloadPartitions } from './remote-export.ts';
 
 /** Identifies the partition, segment or record range to export. */
@@ -29,7 +30,7 @@ export interface LogPartSelection {
 export interface LogExportContext {
   readonly platform: Platform;
   readonly cluster: Cluster;
-  getSource(id: string): LogSource;
+  getSource(ref: SourceRef): Promise<Source>;
 }
 
 interface LogPartExport extends LogPartSelection {
@@ -66,7 +67,7 @@ export async function exportLogPart(
     );
   };
   if (source !== undefined) {
-    const { disk: sourceDisk, findPartition } = requireFound(lab.getSource(source).files);
+    const { disk: sourceDisk, findPartition } = requireFound((await lab.getSource({ source })).logs.files);
     const files = await findPartition({ topic, partition });
     const skipped = checkSkippedEntries(sourceDisk, files);
     if (part.kind !== 'partition') {

@@ -1,8 +1,17 @@
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Task } from '#core/base/task.ts';
 import type { SnapshotCheck, SnapshotPlanView } from '#core/lab-api/views/snapshot-views.ts';
 import type { SnapshotHistory } from '#core/snapshot/archive/write-archive.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { KnownTopics } from '#core/snapshot/source/resolve-selection.ts';
+
+/** The host facilities that `SnapshotService` needs in addition to `Platform`. */
+export interface SnapshotPlatform {
+  readonly codecs: ArchiveCodecs;
+  /** Creates an empty temporary directory and returns its path. */
+  readonly createTempDirectory: () => string;
+  readonly writtenBy: string;
+}
 
 /** The data that a log snapshot is exported from. */
 export interface ExportSource extends KnownTopics {

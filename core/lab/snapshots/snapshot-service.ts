@@ -1,4 +1,3 @@
-import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
 import type { Clock } from '#core/base/clock.ts';
 import { type Message, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
@@ -18,35 +17,19 @@ import type {
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
-import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
-import { requireCapability } from '../cluster/cluster.ts';
-import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
 import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
-import type { LabContext } from '../runs/lab-context.ts';
-import { listClusterTopics } from './cluster-topics.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
-import type { ExportSource } from './export-source.ts';
+import type { ExportSource, SnapshotPlatform } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { OpenedArchive } from './opened-archive.ts';
-import { createOpenedExport } from './opened-export.ts';
-import { createRemoteExport } from './remote-export.ts';
 import { toSnapshotError } from './snapshot-errors.ts';
-
-/** The host facilities that `SnapshotService` needs in addition to `Platform`. */
-export interface SnapshotPlatform {
-  readonly codecs: ArchiveCodecs;
-  /** Creates an empty temporary directory and returns its path. */
-  readonly createTempDirectory: () => string;
-  readonly writtenBy: string;
-}
 
 /** The parts of `Lab` that `SnapshotService` uses. */
 interface SnapshotServiceContext extends LogExportContext {
   readonly clock: Clock;
   readonly opened: LogSourceRegistry;
-  resolveSource(id: string | undefined): LabContext | DirectoryLogSource;
   /** The data directory. */
   readonly directory: string;
 }
@@ -219,38 +202,7 @@ export class SnapshotService {
   }
 
   async #getSource(id: string | undefined): Promise<ExportSource> {
-    const { platform } = this.#lab;
-    const source = this.#lab.resolveSource(id);
-    if (!('cluster' in source)) return createOpenedExport(platform, this.#host.codecs, source);
-    const { cluster, frames, processes } = source;
-    const { fetcher } = cluster;
-    if (fetcher)
-      return createRemoteExport({
-        platform,
-        cluster,
-        fetcher,
-        createTempDirectory: this.#host.createTempDirectory,
-      });
-    const snapshot = (partitionFilter: PartitionFilter) =>
-      requireCapability(cluster, 'files').snapshot(partitionFilter);
-    return {
-      getHistory: () => ({
-        events: source.recordedEvents().events,
-        findFrame: (frame) => frames.get(frame),
-        findProcessId: (clientId) => processes.findProcessId(clientId),
-        brokerPort: cluster.port,
-      }),
-      checks: source.journal.hasAllSince(0)
-        ? []
-        : [{ check: 'timelineForgotten', outcome: 'note', params: {} }],
-      snapshot,
-      async estimate(partitionFilter) {
-        const { partitions, files, checks, release } = await snapshot(partitionFilter);
-        release();
-        return { partitions, fileCount: files.length, logBytes: sumSizeBytes(files), checks };
-      },
-      ...listClusterTopics(cluster, platform.clock),
-    };
+    return (await this.#lab.getSource({ source: id })).prepareExport(this.#host);
   }
 
   #assertOutsideSources(path: string): void {

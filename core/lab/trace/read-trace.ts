@@ -4,6 +4,7 @@
  *
  * Logs may be large, so reading starts near the target and most batches are counted rather than retained.
  */
+
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { ScannedTransaction } from '#core/format/transaction-tracker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
@@ -11,6 +12,8 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
+import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
+import type { SourceHistory } from '../history/source-history.ts';
 import { addEvents } from './event-nodes.ts';
 import { findTracedRecord, type TracedRecord } from './find-record.ts';
 import {
@@ -31,6 +34,7 @@ import { findInOtherPartitions, findTransactionByHistory } from './other-partiti
 import { findTraceBounds } from './trace-bounds.ts';
 import { describeColumns } from './trace-columns.ts';
 import { TraceGraph } from './trace-graph.ts';
+import type { TraceScanSource } from './trace-source.ts';
 import { isFetched, type TraceSource } from './trace-source.ts';
 import {
   findHistory,
@@ -53,6 +57,21 @@ export async function readTrace(source: TraceSource, target: TraceTarget): Promi
     target,
     (await resolveStateRecord(source, found)) ?? (await resolveRecord(source, found)),
   );
+}
+
+/** Like `readTrace`, for captured log files, which it releases. */
+export function readCapturedTrace(
+  source: TraceScanSource & { readonly logs: CapturedLogs },
+  history: Pick<SourceHistory, 'journal' | 'frames' | 'findProcessId'> | null,
+  target: TraceTarget,
+): Promise<TransactionTraceView> {
+  const recorded = history && {
+    events: history.journal.since(0),
+    isComplete: history.journal.hasAllSince(0),
+    findProcessId: (clientId: string | null) => history.findProcessId(clientId),
+    hasFrame: (frame: number) => history.frames.get(frame) !== undefined,
+  };
+  return readTrace({ ...source, recorded }, target).finally(source.logs.release);
 }
 
 /** The transaction or non-transactional record that a target resolves to. */

@@ -1,4 +1,5 @@
 /** Produces each finding and a near miss on the broker, in simulated time. */
+
 import { describe, expect, it, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
@@ -12,6 +13,7 @@ import { readExpiry } from '#core/lab/doctor/read-expiry.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { withAdmin } from '#core/lab/lab-clients.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
+import { createLabSource } from '#core/lab/sources/lab-source.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { rejectAppends } from '../../../support/lab/reject-appends.ts';
@@ -23,7 +25,7 @@ const TARGET = { ...PARTITION, startOffset: 0 };
 const GROUP = { groupId: 'billing', generationId: -1, memberId: '', groupInstanceId: null };
 
 function createDriver(lab: Lab) {
-  const source = lab.getSource(undefined);
+  const { logs: source } = createLabSource(lab);
   const run = (options?: Partial<DiagnosisOptions>) => diagnose({ source, clock: lab.clock, ...options });
   const createProducer = (config = {}) =>
     new KafkaProducer({

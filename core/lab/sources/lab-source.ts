@@ -1,0 +1,59 @@
+import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import { requireCapability } from '../cluster/cluster.ts';
+import { toLogSource } from '../logs/cluster-source.ts';
+import type { LabContext } from '../runs/lab-context.ts';
+import { listClusterTopics } from '../snapshots/cluster-topics.ts';
+import type { ExportSource } from '../snapshots/export-source.ts';
+import { createRemoteExport } from '../snapshots/remote-export.ts';
+import { readCapturedTrace } from '../trace/read-trace.ts';
+import { readRemoteTrace } from '../trace/remote-trace.ts';
+import { readTransactionRecords } from '../views/transaction-records.ts';
+import type { Source } from './source.ts';
+
+/** Returns the source of a lab's cluster, whether embedded, remote or a lesson's. */
+export function createLabSource(lab: LabContext): Source {
+  const { cluster, platform, processes } = lab;
+  const { disk } = platform;
+  const { fetcher } = cluster;
+  return {
+    logs: toLogSource({ logs: lab.logs, metadata: cluster.metadata }),
+    cluster,
+    stoppedAtMs: lab.isStopped ? lab.journal.since(0).at(-1)?.atMs : undefined,
+    lab,
+    readHistory: async () => lab,
+    readTransactionRecords: (id, task) => readTransactionRecords(cluster, id, task),
+    async readTrace(target, task) {
+      if (fetcher) return readRemoteTrace(cluster, { disk, task }, target);
+      const logs = await requireCapability(cluster, 'files').capture();
+      const { journal, frames } = lab;
+      const history = { journal, frames, findProcessId: (id: string | null) => processes.findProcessId(id) };
+      return readCapturedTrace({ disk, logs, task }, history, target);
+    },
+    prepareExport: async ({ createTempDirectory }) =>
+      fetcher
+        ? createRemoteExport({ platform, cluster, fetcher, createTempDirectory })
+        : createEmbeddedExport(lab),
+  };
+}
+
+function createEmbeddedExport(lab: LabContext): ExportSource {
+  const { cluster, frames, processes, journal, clock } = lab;
+  const snapshot = (partitionFilter: PartitionFilter) =>
+    requireCapability(cluster, 'files').snapshot(partitionFilter);
+  return {
+    getHistory: () => ({
+      events: lab.recordedEvents().events,
+      findFrame: (frame) => frames.get(frame),
+      findProcessId: (clientId) => processes.findProcessId(clientId),
+      brokerPort: cluster.port,
+    }),
+    checks: journal.hasAllSince(0) ? [] : [{ check: 'timelineForgotten', outcome: 'note', params: {} }],
+    snapshot,
+    async estimate(partitionFilter) {
+      const { partitions, files, checks, release } = await snapshot(partitionFilter);
+      release();
+      return { partitions, fileCount: files.length, logBytes: sumSizeBytes(files), checks };
+    },
+    ...listClusterTopics(cluster, clock),
+  };
+}

@@ -1,0 +1,28 @@
+import type { Platform } from '#core/base/platform.ts';
+import { dirName } from '#core/inspect/read/partition-files.ts';
+import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
+import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
+import { createOpenedExport } from '../snapshots/opened-export.ts';
+import { readCapturedTrace } from '../trace/read-trace.ts';
+import type { Source } from './source.ts';
+
+/** Returns the source of an opened directory, file or log snapshot. */
+export function createOpenedSource(opened: DirectoryLogSource, platform: Platform): Source {
+  return {
+    logs: opened,
+    readHistory: opened.readHistory,
+    readTransactionRecords: (id, task) => opened.readTransactionRecords(id, task),
+    async readTrace(target, task) {
+      const history = await opened.readHistory();
+      const { disk } = opened.files;
+      const { path, kind } = opened.view();
+      // A transaction's other partitions and its coordinator's log are in the enclosing log directory.
+      const directory = { 'log-directory': path, partition: dirName(path), file: dirName(dirName(path)) }[
+        kind
+      ];
+      const logs = await captureDirectory(disk, { directory, yieldIfDue: task.yieldIfDue });
+      return readCapturedTrace({ disk, logs, task }, history, target);
+    },
+    prepareExport: ({ codecs }) => createOpenedExport(platform, codecs, opened),
+  };
+}
