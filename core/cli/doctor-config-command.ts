@@ -4,16 +4,15 @@ import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { describeError, translateMessage } from '#core/base/message.ts';
 import { analysisMessage } from '#core/config/analysis/analysis-messages.ts';
 import { analyzeConfig, type ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
-import type { AnalyzedClientType } from '#core/config/analysis/formats/pasted-config.ts';
+import type { ConfigSelection } from '#core/config/analysis/formats/read-pasted-config.ts';
 import type { ClientProfile } from '#core/config/client/client-profile.ts';
 import { CommandError, EXIT_OK, printLine } from './command.ts';
 
 const FILE_BYTES_MAX = 1024 * 1024;
 
 /** The options of `doctor --config`. */
-export interface ConfigDoctorArguments {
+export interface ConfigDoctorArguments extends ConfigSelection {
   readonly profile: ClientProfile;
-  readonly client?: AnalyzedClientType | undefined;
   readonly json: boolean;
 }
 
@@ -27,21 +26,45 @@ interface Finding {
 
 /** Prints the analysis. The exit status is 0 whenever it ran, even if the client would not start. */
 export function runConfigDoctor(file: string, args: ConfigDoctorArguments): number {
-  const analysis = analyzeConfig(readText(file), args.profile, args.client);
-  const { format, client, release, starts } = analysis;
+  const analysis = analyzeConfig(readText(file), args.profile, args);
+  const {
+    format,
+    client,
+    library,
+    release,
+    starts,
+    isTransactional: transactional,
+    springProfiles,
+  } = analysis;
   const idempotent = analysis.idempotence?.isOn ?? null;
   const findings = listFindings(analysis);
   if (args.json) {
-    printLine(JSON.stringify({ format, client, release, starts, idempotent, findings }));
+    printLine(
+      JSON.stringify({
+        format,
+        client,
+        library,
+        release,
+        springProfiles,
+        starts,
+        idempotent,
+        transactional,
+        findings,
+      }),
+    );
     return EXIT_OK;
   }
   const headline =
     starts === null
       ? analysisMessage('doctor.undetermined')
-      : analysisMessage(starts ? 'doctor.starts' : 'doctor.rejected', { release });
+      : analysisMessage(starts ? 'doctor.starts' : 'doctor.rejected', { library, release });
   printLine(`${headline.text} (format: ${format}, client: ${client}).`);
-  if (idempotent !== null)
-    printLine(analysisMessage(idempotent ? 'doctor.idempotent' : 'doctor.notIdempotent').text);
+  if (springProfiles !== null) printSpringProfiles(springProfiles);
+  if (idempotent !== null) {
+    const idempotence = analysisMessage(idempotent ? 'doctor.idempotent' : 'doctor.notIdempotent');
+    const transactions = analysisMessage(transactional ? 'doctor.transactional' : 'doctor.notTransactional');
+    printLine(`${idempotence.text} ${transactions.text}`);
+  }
   for (const { severity, keys, line, message } of findings)
     printLine(
       escapeUnprintable(
@@ -49,6 +72,15 @@ export function runConfigDoctor(file: string, args: ConfigDoctorArguments): numb
       ),
     );
   return EXIT_OK;
+}
+
+function printSpringProfiles({ active, available }: NonNullable<ConfigAnalysis['springProfiles']>): void {
+  printLine(
+    escapeUnprintable(analysisMessage('doctor.springProfiles', { profiles: active.join(', ') }).text),
+  );
+  const others = available.filter((name) => !active.includes(name));
+  if (others.length > 0)
+    printLine(escapeUnprintable(`To check another, use --spring-profile: ${others.join(', ')}.`));
 }
 
 function readText(file: string): string {

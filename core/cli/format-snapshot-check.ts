@@ -1,4 +1,5 @@
 import { pluralize } from '#core/base/pluralize.ts';
+import { MISSING_INDEXES_NOTE } from '#core/inspect/views/startup-messages.ts';
 import type { SnapshotCheck, SnapshotCheckName } from '#core/lab-api/views/snapshot-views.ts';
 import { formatCorruptionCheck } from '#core/snapshot/summary/corruption-checks.ts';
 
@@ -32,6 +33,7 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   damagedFile: ({ file, reason }) => `${file} is corrupt and is included unchanged: ${reason}`,
   damage: (params) => formatCorruptionCheck(params),
   damageNotListed: ({ partition, count }) => `${partition}: ${pluralize(count, 'more corrupt region')}`,
+  indexesMissing: () => MISSING_INDEXES_NOTE,
   topicIdMade: ({ topic }) =>
     `${topic} has no topic ID; one was generated because current brokers require it`,
   cutTail: ({ file, bytes, reason }) => `${file}: ${pluralize(bytes, 'trailing byte')} excluded: ${reason}`,

@@ -190,14 +190,19 @@ function addDoctor(fencepost: Command): void {
     .addOption(
       new Option(
         '--config <file>',
-        'check client settings: properties, Spring, Java code or a start-up log',
+        'check client settings: properties, Spring, Streams, Java code or a start-up log',
       ).conflicts(['data', 'bootstrap', 'commandConfig', 'error']),
     )
     .addOption(
       new Option('--client <type>', 'with --config: the client to check (default: detected)').choices([
         'producer',
         'consumer',
+        'streams',
       ]),
+    )
+    .option(
+      '--spring-profile <names>',
+      'with --config: comma-separated Spring profiles (default: from the file)',
     )
     .addOption(
       new Option('--profile <release>', 'with --config: the Java client version')

@@ -82,3 +82,13 @@ export const corruptionMessage = defineMessages({
 export function isMissingFile({ key }: Message): boolean {
   return key === 'lab.side.missing' || key === 'lab.side.missingAborted';
 }
+
+/** Returns true for a missing file that Kafka rebuilds on any startup. It is reported as a note, not as corruption. */
+export function isRebuildable(corruption: {
+  readonly says: { readonly found: Message };
+  readonly cleanStart: string;
+  readonly uncleanStart: string;
+}): boolean {
+  const { says, cleanStart, uncleanStart } = corruption;
+  return isMissingFile(says.found) && cleanStart === 'rebuilt' && uncleanStart === 'rebuilt';
+}

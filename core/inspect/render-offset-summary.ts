@@ -3,10 +3,11 @@
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import { isRebuildable } from '#core/format/corruption-messages.ts';
 import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
 import { addCounts, ZERO_COUNTS } from './summary/offset-counter.ts';
 import type { CorruptionView } from './views/corruption-views.ts';
-import { formatStartupEffects } from './views/startup-messages.ts';
+import { formatStartupEffects, MISSING_INDEXES_NOTE } from './views/startup-messages.ts';
 import type {
   OffsetCounts,
   OffsetGap,
@@ -116,17 +117,20 @@ export function renderPartitionSummary(summary: PartitionSummaryView): string {
     ...formatOmitted(summary.holesLeftOut, 'offset gaps'),
     ...summary.producers.map(formatProducer),
     ...formatOmitted(summary.producersLeftOut, 'producers'),
-    ...summary.damages.map(formatCorruption),
+    ...summary.damages.filter((corruption) => !isRebuildable(corruption)).map(formatCorruption),
     ...formatOmitted(summary.damagesLeftOut, 'corrupt regions'),
   ]
     .map(escapeUnprintable)
     .join('\n');
 }
 
-/** Renders the totals across all partitions. */
+/** Renders the totals across all partitions, after a note if index files are missing. */
 export function renderSummaryTotals({ partitions, counts, bytesRead, tookMs }: OffsetSummaryView): string {
   const count = pluralize(partitions.length, 'partition');
-  return `${count}: ${formatCounts(counts)}; ${bytesRead} bytes read in ${Math.round(tookMs)} ms`;
+  const note = partitions.some(({ damages }) => damages.some(isRebuildable))
+    ? `note: ${MISSING_INDEXES_NOTE}\n`
+    : '';
+  return `${note}${count}: ${formatCounts(counts)}; ${bytesRead} bytes read in ${Math.round(tookMs)} ms`;
 }
 
 /** Renders one line per topic with its offset counts, user topics first. */

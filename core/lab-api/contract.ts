@@ -468,7 +468,8 @@ export const labContract = {
     object({
       text: pipe(string(), maxLength(65_536)),
       profile: picklist(['2.x', '3.x', '4.x']),
-      client: optional(picklist(['producer', 'consumer'])),
+      client: optional(picklist(['producer', 'consumer', 'streams'])),
+      springProfile: optional(pipe(string(), maxLength(65_536))),
     }),
   ).returns<ConfigAnalysis>(),
   /** Returns the partitions that several client libraries choose for up to 1,000 keys. */

@@ -17,6 +17,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.title.lag-without-records': 'Lag without readable records',
   'diagnosis.title.key-skew': 'Key skew',
   'diagnosis.title.tiny-batches': 'Tiny batches',
+  'diagnosis.title.missing-indexes': 'Missing index files',
 
   'diagnosis.ms': '{count} ms',
   'diagnosis.seconds': '{count} s',
@@ -53,7 +54,7 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.hanging.noOwner':
     '{producer} has had an open transaction in {partition} since offset {firstOffset} for {age}, and no transactional ID visible in this source uses that PID.',
   'diagnosis.hanging.advice':
-    'A transaction that no coordinator tracks never times out, so it blocks read_committed consumers and compaction until you abort it.',
+    'A transaction that no coordinator tracks never times out, so it blocks read_committed consumers and compaction until you abort it. A two-phase sink such as Flink’s may still need to commit it, and aborting then loses its data.',
   'diagnosis.prepare': '{transactionalId} has been in {state} for at least {age}.',
   'diagnosis.prepare.advice':
     'The outcome is decided but the coordinator has not completed it, so check that the coordinator is running and that these partitions have a leader and enough in-sync replicas: {partitions}.',
@@ -107,6 +108,8 @@ export const diagnosisMessage = defineMessages({
     '{batches} recent batches of {partition} average {records} records and {bytes} bytes, although {share}% followed the previous one within {gapMs} ms.',
   'diagnosis.tiny.advice':
     'Each batch has a 61-byte header and is compressed separately, so raise linger.ms and avoid waiting for each send.',
+  'diagnosis.missingIndexes': 'Index files are missing (partitions: {count}; first: {partition}).',
+  'diagnosis.missingIndexes.advice': 'No records are affected, and Kafka rebuilds the files on startup.',
   'diagnosis.corrupt': '{file} failed verification: {found}.',
   'diagnosis.corrupt.at': '{file} is corrupt at byte {position}: expected {expected}, found {found}.',
   'diagnosis.corrupt.log':

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
@@ -26,6 +27,13 @@ test('the config doctor reports disabled idempotence, misspelled keys and an inv
   await properties.fill('spring.kafka.producer.acks=all\n');
   await expect(page.getByRole('row', { name: /^bootstrap\.servers/ })).toContainText('Spring default');
   await expect(page.getByRole('row', { name: /^acks/ })).toContainText('set in your config');
+
+  await properties.fill(readFileSync('test/fixtures/client-configs/profiles.yml', 'utf8'));
+  await expect(page.getByText('Active Spring profiles: local.')).toBeVisible();
+  await page.getByLabel('Spring profile').click();
+  await page.getByRole('option', { name: 'loadtest' }).click();
+  await expect(page.getByText('Active Spring profiles: loadtest.')).toBeVisible();
+  await expect(page.getByText('The broker sends no ACK')).toBeVisible();
 });
 
 test('the config doctor checks a consumer config and keeps both inputs when switching client type', async ({

@@ -2,8 +2,8 @@ import { defineMessages } from '#core/base/message.ts';
 
 /** The results of a configuration analysis, shared by the CLI and the window. The Doctor feature has the Korean text. */
 export const analysisMessage = defineMessages({
-  'doctor.starts': 'kafka-clients {release} starts with these settings',
-  'doctor.rejected': 'kafka-clients {release} does not start with these settings',
+  'doctor.starts': '{library} {release} starts with these settings',
+  'doctor.rejected': '{library} {release} does not start with these settings',
   'doctor.idempotent': 'This producer is idempotent.',
   'doctor.notIdempotent': 'This producer is not idempotent.',
   'doctor.nearest': 'Did you mean {key}?',
@@ -64,7 +64,7 @@ export const analysisMessage = defineMessages({
   'doctor.finding.unresolved-value':
     'The value on line {line} is known only at run time. Replace it with a literal to have it checked.',
   'doctor.finding.unsupported-format':
-    'This is not a Java producer or consumer configuration in a supported form. Paste properties, valid spring.kafka settings, props.put lines or the client’s start-up log. Other clients, such as librdkafka and kafkajs, have different defaults and rules.',
+    'This is not a Java producer or consumer configuration in a supported form. Paste properties, valid spring.kafka settings, props.put lines or the client’s start-up log. Kafka Streams settings are read only as properties or spring.kafka.streams. Other clients, such as librdkafka and kafkajs, have different defaults and rules.',
   'doctor.finding.bootstrap-assumed':
     'bootstrap.servers is missing, so the input is treated as a partial configuration. The client starts only if bootstrap.servers is set elsewhere.',
   'doctor.finding.several-configs':
@@ -72,5 +72,27 @@ export const analysisMessage = defineMessages({
   'doctor.finding.spring-ignores':
     'Spring Boot has no such property and ignores it silently. Put Kafka settings under “{prefix}properties”.',
   'doctor.finding.spring-defaults': 'Spring sets this value by default; it is not in your configuration.',
+  'doctor.transactional': 'It is transactional.',
+  'doctor.notTransactional': 'It is not transactional.',
+  'doctor.springProfiles':
+    'Active Spring profiles: {profiles}. Other files, environment variables and arguments are assumed not to override these settings.',
+  'doctor.finding.placeholder-default':
+    '{name} is not defined in the input, so its default "{value}" is assumed. The environment can override it.',
+  'doctor.finding.spring-profile-unresolved':
+    'These profiles are known only at run time and are assumed to be unset. Choose a profile to have it checked.',
+  'doctor.finding.spring-profile-absent': 'The input has no settings for these profiles: {profiles}.',
+  'doctor.finding.spring-legacy-profiles':
+    'This key is read as in Spring Boot 2. Spring Boot 3 does not start with it; use spring.config.activate.on-profile.',
+  'doctor.finding.spring-profile-misplaced':
+    'Spring Boot 2.4 and later reject this key in a profile-specific document, and this check ignores it. Use spring.profiles.group.',
+  'doctor.finding.spring-cloud-platform':
+    'This document applies only on a cloud platform and is assumed to be inactive.',
+  'doctor.finding.spring-import': 'Imported configuration is not read. It can override these settings.',
+  'doctor.finding.streams-defaults': 'Kafka Streams sets these for its producer: {values}.',
+  'doctor.finding.streams-ignores': 'Kafka Streams ignores this value and sets its own.',
+  'doctor.finding.streams-unchecked':
+    'Only the producer, application.id, processing.guarantee and commit.interval.ms are checked, and only for Kafka Streams 4.3.1. Consumer, admin client, serde, state store and other Streams settings are not.',
+  'doctor.finding.streams-separate':
+    'The input also configures Kafka Streams. To check those settings, choose Streams as the client (--client streams).',
   'doctor.undetermined': 'Cannot determine whether the client starts',
 });

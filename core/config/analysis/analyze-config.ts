@@ -17,8 +17,13 @@ import {
   lintPropertiesText,
   type PropertyEntryMap,
 } from './config-findings.ts';
-import type { AnalyzedClientType, ConfigFormat, PastedConfig } from './formats/pasted-config.ts';
-import { readPastedConfig } from './formats/read-pasted-config.ts';
+import type {
+  AnalyzedClientType,
+  ConfigFormat,
+  PastedConfig,
+  SpringProfiles,
+} from './formats/pasted-config.ts';
+import { type ConfigSelection, readPastedConfig } from './formats/read-pasted-config.ts';
 import { diagnoseUnknownKey, hasKey, type UnknownKey } from './unknown-key.ts';
 
 /** A setting's default in one client profile. */
@@ -74,12 +79,17 @@ export type ConfigAnalysis = {
   /** Null if the format is unsupported or the result depends on an unresolved value. */
   readonly starts: boolean | null;
   readonly profile: ClientProfile;
-  /** The emulated Java client release. */
+  readonly library: 'kafka-clients' | 'kafka-streams';
+  /** Null unless the text is a Spring configuration that uses profiles. */
+  readonly springProfiles: SpringProfiles | null;
+  /** The emulated release of `library`. */
   readonly release: string;
   /** Null unless `starts` is false. */
   readonly startupError: ClientStartupError | null;
   /** Null for a consumer, for an invalid configuration, or if it depends on an unresolved value. */
   readonly idempotence: IdempotenceStatus | null;
+  /** Whether the producer has a transactional ID. Null whenever `idempotence` is. */
+  readonly isTransactional: boolean | null;
   /** All settings of this version, sorted by name. If the configuration is invalid, no overrides are applied. */
   readonly settings: readonly AnalyzedSetting[];
   /** Keys that the client does not recognise and ignores, in file order. */
@@ -125,9 +135,9 @@ const MAX_SUGGESTIONS = 200;
 export function analyzeConfig(
   text: string,
   selectedProfile: ClientProfile,
-  preferredClient?: AnalyzedClientType,
+  selection: ConfigSelection = {},
 ): ConfigAnalysis {
-  const pasted = readPastedConfig(text, selectedProfile, preferredClient);
+  const pasted = readPastedConfig(text, selectedProfile, selection);
   const { format, client, error, profile = selectedProfile, unresolved = [] } = pasted;
   const given = new Map(pasted.entries.map((entry) => [entry.key, entry]));
   for (const { key } of unresolved) given.delete(key ?? '');
@@ -157,10 +167,13 @@ export function analyzeConfig(
     format,
     client,
     profile,
+    library: pasted.isStreams ? 'kafka-streams' : 'kafka-clients',
+    springProfiles: pasted.springProfiles ?? null,
     release: RELEASE_BY_PROFILE[profile],
     starts,
     startupError: starts === false ? current.startupError : null,
     idempotence: resolved?.idempotence ?? null,
+    isTransactional: resolved?.idempotence ? resolved.values['transactional.id'] !== null : null,
     settings: describeSettings(input, { ...current, resolved }).filter(
       (setting) => setting.given !== null || !dependsOn((key) => key === setting.key),
     ),

@@ -29,7 +29,11 @@ function javaTrim(text: string): string {
  * Parses a string as the setting's type, without running its validators.
  * @throws {ConfigException} With Java's message, if the string does not match the type.
  */
-export function parseType(key: string, definition: ConfigKey, text: string): ConfigValueTypes[ConfigType] {
+export function parseType(
+  key: string,
+  definition: Pick<ConfigKey, 'type'>,
+  text: string,
+): ConfigValueTypes[ConfigType] {
   const trimmed = javaTrim(text);
   switch (definition.type) {
     case 'boolean':

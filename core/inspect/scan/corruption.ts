@@ -1,7 +1,7 @@
 /** Describes segment corruption and its observed effect on Kafka's startup. */
 
 import type { Message } from '#core/base/message.ts';
-import { corruptionMessage } from '#core/format/corruption-messages.ts';
+import { corruptionMessage, isRebuildable } from '#core/format/corruption-messages.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
@@ -187,7 +187,7 @@ export class CorruptionList {
 
   add(corruption: CorruptionView): void {
     if (this.#entries.length < ENTRIES_MAX) this.#entries.push(corruption);
-    else this.omittedCount++;
+    else if (!isRebuildable(corruption)) this.omittedCount++;
   }
 
   /** Adds an auxiliary file's corruption, replacing an earlier and less specific mismatch for the same file. */

@@ -61,10 +61,13 @@ export class TransactionIndexValidator {
       this.#seen.add(baseOffset);
       if (ended?.isLogIntact === true) this.#compare(entry, producerId, ended);
     } else if (ended !== undefined && !this.#isCapped) {
-      const hasIndex = this.#disk.exists(`${this.#files.directory}/${segmentFileName(segment, 'txnindex')}`);
+      const exists = (kind: 'index' | 'txnindex') =>
+        this.#disk.exists(`${this.#files.directory}/${segmentFileName(segment, kind)}`);
+      const hasIndex = exists('txnindex');
       const params = { producerId, offset: baseOffset };
       const reason = corruptionMessage(hasIndex ? 'lab.side.notIndexed' : 'lab.side.missingAborted', params);
-      this.#addFinding(segment, reason, 'aborted-delivered');
+      // Kafka recovers a segment that has no offset index. See `LogLoader.loadSegmentFiles`.
+      this.#addFinding(segment, reason, exists('index') ? 'aborted-delivered' : 'rebuilt');
     }
   }
 

@@ -135,6 +135,8 @@ function checkMissingProducerSnapshot(
   const isNeeded = segments.some(({ size, baseOffset }) => size > 0 && baseOffset >= checkpointedLogStart);
   if (last === undefined || !isNeeded || [...names].some((name) => name.endsWith('.snapshot'))) return [];
   if (!disk.exists(`${dirName(directory)}/${CLEAN_SHUTDOWN_FILE}`)) return [];
+  // Kafka recovers a segment that has no offset index, and then writes a producer snapshot.
+  if (segments.some(({ path }) => !names.has(baseName(path).replace(/log$/, 'index')))) return [];
   const file = { name: '*.snapshot', kind: 'snapshot', baseOffset: BigInt(last.baseOffset) } as const;
   return [{ ...createAuxiliaryCorruption(file, MISSING_REASON), cleanStart: 'producers-forgotten' }];
 }

@@ -23,6 +23,10 @@ const EFFECTS = {
   'set-aside': 'renames the partition directory to …-stray and creates an empty one',
 };
 
+/** The note for a directory that lacks files that Kafka rebuilds. */
+export const MISSING_INDEXES_NOTE =
+  'index files are missing; no records are affected, and Kafka rebuilds the files on startup';
+
 /** The observed behaviour of Apache Kafka when it starts on a corrupt file. The UI has its own localised texts. */
 export type StartUpEffect = keyof typeof EFFECTS;
 

@@ -20,6 +20,7 @@ export const FINDING_CODES = [
   'lag-without-records',
   'key-skew',
   'tiny-batches',
+  'missing-indexes',
 ] as const;
 
 /** The ID of a Doctor check. */

@@ -66,6 +66,8 @@ export type SnapshotCheckName =
   | 'damage'
   /** `partition`, `count`: the partition has more corrupt regions than are listed. */
   | 'damageNotListed'
+  /** Some segments lack index files, which Kafka rebuilds. */
+  | 'indexesMissing'
   /** `topic`: the topic ID, which current brokers require, was missing and has been derived from the name. */
   | 'topicIdMade'
   /** `file`, `bytes`, `reason`: bytes after the last valid batch are omitted. */

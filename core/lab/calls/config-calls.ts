@@ -8,10 +8,10 @@ import type { NamespaceHandlers } from './handler-support.ts';
 /** Returns the handlers of the config doctor and the key tester. Neither depends on the running lab. */
 export function createConfigCalls(): NamespaceHandlers<'config' | 'keys'> {
   return {
-    'config.examine': async ({ text, profile, client }) => {
+    'config.examine': async ({ text, profile, ...selection }) => {
       // Imported lazily, so that the YAML parser does not slow down start-up.
       const { analyzeConfig } = await import('#core/config/analysis/analyze-config.ts');
-      return analyzeConfig(text, profile, client);
+      return analyzeConfig(text, profile, selection);
     },
     'keys.partition': computeKeyPartitions,
   };

@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { isRebuildable } from '#core/format/corruption-messages.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
@@ -29,9 +30,9 @@ const COORDINATOR_CHECKS = ['hanging-transaction', 'stuck-in-prepare'] as const;
 const HISTORY_CHECKS = ['fencing-loop', 'producer-fenced', 'transactional-id-expired'] as const;
 const LAG_CHECKS = ['lag-without-records'] as const;
 const TRAFFIC_CHECKS = ['key-skew', 'tiny-batches'] as const;
-const FILE_CHECKS = ['corrupt-file'] as const;
+const FILE_CHECKS = ['corrupt-file', 'missing-indexes'] as const;
 /** The checks that depend on a cluster's polled metadata, offsets or coordinator state. */
-const CLUSTER_STATE_CHECKS = FINDING_CODES.filter((code) => code !== 'corrupt-file');
+const CLUSTER_STATE_CHECKS = FINDING_CODES.filter((code) => !FILE_CHECKS.some((check) => check === code));
 
 /** A directory without a clean shutdown marker is treated as no longer in use after this time without a write. */
 const DIRECTORY_INACTIVE_AFTER_MS = 30_000;
@@ -94,7 +95,7 @@ export async function collectEvidence(context: Context): Promise<Evidence> {
     topics: new Set(partitions.map(({ topic }) => topic)),
     lags: await readLags(context, partitions),
     samples: mapPaths(await readSamples(context, partitions)),
-    corruptFiles: mapPaths(await readCorruptFiles(context, partitions, directory)),
+    ...(await checkFiles(context, partitions, directory)),
     skipped: coverage.skipped,
   };
   if (directory === undefined) return { ...evidence, origin: 'cluster', observedAtMs: nowMs };
@@ -274,15 +275,22 @@ function readSamples(
   }));
 }
 
-async function readCorruptFiles(
-  { source, coverage, scanWorker, signal, onProgress = () => undefined }: Context,
+async function checkFiles(
+  {
+    source,
+    coverage,
+    scanWorker,
+    signal,
+    onProgress = () => undefined,
+    toCommandPath = (path) => path,
+  }: Context,
   partitions: Partitions,
   directory: LoadedDirectory | undefined,
-): Promise<readonly CorruptFileEvidence[]> {
+): Promise<Pick<Evidence, 'corruptFiles' | 'unindexedPartitions'>> {
   const { files } = source;
   if (files === undefined) {
     coverage.skip(FILE_CHECKS, diagnosisMessage('diagnosis.skip.noFiles'));
-    return [];
+    return { corruptFiles: [], unindexedPartitions: [] };
   }
   const isVerified = partitions.every(({ isChecked, segments }) => isChecked || segments.length === 0);
   if (!isVerified && !scanWorker) coverage.skip(FILE_CHECKS, diagnosisMessage('diagnosis.skip.unverified'));
@@ -299,11 +307,12 @@ async function readCorruptFiles(
           }),
         );
   const scanned = new Map(summary?.partitions.map((each) => [partitionName(each), each.damages]));
-  const corrupt = partitions.flatMap(({ topic, partition, corruptions }) => {
-    const location = { topic, partition };
-    const all = [...(scanned.get(partitionName(location)) ?? []), ...corruptions].filter(
-      ({ kind }) => kind !== 'too-large',
-    );
+  const checked = partitions.map(({ topic, partition, corruptions }) => ({
+    location: { topic, partition },
+    problems: [...(scanned.get(partitionName({ topic, partition })) ?? []), ...corruptions],
+  }));
+  const corrupt = checked.flatMap(({ location, problems }) => {
+    const all = problems.filter((problem) => problem.kind !== 'too-large' && !isRebuildable(problem));
     // A corrupt segment also invalidates its indexes, so it is the cause to report.
     const first = all.find(({ kind }) => kind !== 'side-file') ?? all[0];
     return first ? { ...first, ...first.says, location } : [];
@@ -320,5 +329,10 @@ async function readCorruptFiles(
         : [];
     },
   );
-  return [...inPartitions, ...outside];
+  return {
+    corruptFiles: [...inPartitions, ...outside].map((each) => ({ ...each, path: toCommandPath(each.path) })),
+    unindexedPartitions: checked
+      .filter(({ problems }) => problems.some(isRebuildable))
+      .map(({ location }) => location),
+  };
 }

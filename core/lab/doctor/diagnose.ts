@@ -12,7 +12,7 @@ import { collectEvidence, type DiagnosisOptions } from './collect-evidence.ts';
 import { Coverage } from './coverage.ts';
 import { explainError } from './errors/explain-error.ts';
 import { findFencingLoops, findStuckInPrepare } from './rules/coordinator-rules.ts';
-import { findCorruptFiles } from './rules/file-rules.ts';
+import { findCorruptFiles, findMissingIndexes } from './rules/file-rules.ts';
 import {
   findBlockedLsos,
   findHangingTransactions,
@@ -44,6 +44,7 @@ const RULES: Record<FindingCode, Rule> = {
   'lag-without-records': findLagWithoutRecords,
   'key-skew': findKeySkew,
   'tiny-batches': findTinyBatches,
+  'missing-indexes': findMissingIndexes,
 };
 
 const FINDINGS_PER_RULE_MAX = 200;

@@ -33,6 +33,8 @@ export interface Evidence {
   readonly lags: readonly LagEvidence[];
   readonly samples: readonly TopicSample[];
   readonly corruptFiles: readonly CorruptFileEvidence[];
+  /** The partitions that lack files that Kafka rebuilds. */
+  readonly unindexedPartitions: readonly TopicPartition[];
   readonly degradedPartitions: readonly DegradedPartition[];
   /** The checks whose evidence is incomplete. */
   readonly skipped: readonly SkippedChecks[];

@@ -18,11 +18,14 @@ export async function planAbort(
       view: { method: 'marker', effects: [...effects, warning] },
       execute: () => abortTransaction(admin, preview),
     };
-  const partitionEffects = effects.filter(({ key }) => key !== 'abort.marker');
+  const fenceEffects = await previewFence(admin, transactionalId);
+  const partitionEffects = effects.filter(
+    ({ key }) => key !== 'abort.marker' && !fenceEffects.some((effect) => effect.key === key),
+  );
   return {
     view: {
       method: 'coordinator',
-      effects: [...(await previewFence(admin, transactionalId)), ...partitionEffects],
+      effects: [...fenceEffects, ...partitionEffects],
     },
     execute: () => admin.fenceProducer(transactionalId),
   };

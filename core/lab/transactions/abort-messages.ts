@@ -18,6 +18,8 @@ export const abortMessage = defineMessages({
   'abort.coordinatorOffline':
     'Cannot determine whether a transaction is hanging: a partition of __transaction_state has no leader.',
   'abort.fence': 'Its producer (PID {producerId}, epoch {producerEpoch}) is fenced and must be restarted.',
+  'abort.twoPhaseSink':
+    'A two-phase sink such as Flink’s may still need to commit this transaction when it recovers, even if its producer has stopped. Aborting it then loses its data, so restore that job first.',
   'abort.notOpen':
     '{partition} has no matching open transaction. It may have ended; check the producers of the partition again.',
   'abort.notOngoing':
@@ -43,6 +45,8 @@ export const abortMessagesKo: Translation<typeof abortMessage> = {
   'abort.coordinatorOffline':
     '__transaction_state의 일부 파티션에 리더가 없어 코디네이터가 관리하는 트랜잭션인지 확인할 수 없습니다.',
   'abort.fence': '프로듀서(PID {producerId}, 에포크 {producerEpoch})는 펜싱되므로 다시 시작해야 합니다.',
+  'abort.twoPhaseSink':
+    'Flink처럼 2단계 커밋을 쓰는 싱크는 프로듀서가 종료된 뒤에도 복구하면서 이 트랜잭션을 커밋할 수 있습니다. 이때 중단하면 데이터가 유실되므로 해당 잡을 먼저 복구하세요.',
   'abort.notOpen':
     '{partition}에 일치하는 열린 트랜잭션이 없습니다. 이미 끝났을 수 있으니 파티션의 프로듀서를 다시 확인하세요.',
   'abort.notOngoing':

@@ -44,6 +44,7 @@ export async function previewAbort(admin: KafkaAdmin, target: AbortTarget): Prom
       abortMessage('abort.marker', { producerId, producerEpoch, partition: partitionName(selected) }),
       abortMessage('abort.records', { startOffset }),
       describeLsoChange(open, selected),
+      abortMessage('abort.twoPhaseSink'),
     ],
     warning: isTracked
       ? abortMessage('abort.notHanging', { transactionalId: owner.transactionalId, state: owner.state })
@@ -78,6 +79,7 @@ export async function previewFence(admin: KafkaAdmin, transactionalId: string): 
       partitions: partitions.map(partitionName).join(', '),
     }),
     abortMessage('abort.fence', { producerId, producerEpoch }),
+    abortMessage('abort.twoPhaseSink'),
   ];
 }
 

@@ -89,7 +89,7 @@ export async function verifyExtractedLogs(
     return messages === undefined ? check : { ...check, messages };
   });
   const unlisted: SnapshotCheck[] = [];
-  for (const corruption of corruptions) {
+  for (const corruption of new Set(corruptions)) {
     if (!isInManifest(manifest.checks, corruption)) unlisted.push(corruption);
     await task.yieldIfDue();
   }

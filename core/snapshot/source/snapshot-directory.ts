@@ -137,7 +137,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
       decided,
     ),
     ...ranges.flatMap(({ truncations }) => truncations),
-    ...ranges.flatMap(({ corruptions }) => corruptions),
+    ...new Set(ranges.flatMap(({ corruptions }) => corruptions)),
     ...(isClean ? [] : ranges.flatMap((range) => checkEpochCheckpoint(disk, range))),
     ...exclusions,
   ];

@@ -1,6 +1,6 @@
 /** Converts a partition's corruption into snapshot checks, which include the effect on Kafka's startup. */
 import { partitionName } from '#core/base/topic-partition.ts';
-import { isMissingFile } from '#core/format/corruption-messages.ts';
+import { isMissingFile, isRebuildable } from '#core/format/corruption-messages.ts';
 import { PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
 import { describeInvalidName } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
@@ -11,6 +11,9 @@ import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 
 /** Maximum number of corruptions listed per partition, to keep the report readable. */
 const LISTED_CORRUPTIONS_MAX = 50;
+
+/** Shared by all partitions, so that a `Set` of a directory's checks contains it once. */
+const INDEXES_MISSING: SnapshotCheck = { check: 'indexesMissing', outcome: 'note', params: {} };
 
 /** Returns a check for each corruption in a cleanly shut down partition, which a broker loads without validation. */
 export function createCorruptionChecks(summary: PartitionSummaryView): readonly SnapshotCheck[] {
@@ -52,14 +55,19 @@ function shouldReport(corruption: CorruptionView): boolean {
 
 function toChecks(
   summary: PartitionSummaryView,
-  corruptions: readonly CorruptionView[],
+  problems: readonly CorruptionView[],
   omittedCount: number,
 ): readonly SnapshotCheck[] {
   const partition = partitionName(summary);
+  const corruptions = problems.filter((problem) => !isRebuildable(problem));
   const listed = corruptions.slice(0, LISTED_CORRUPTIONS_MAX);
   const count = corruptions.length - listed.length + omittedCount;
   const rest: SnapshotCheck = { check: 'damageNotListed', outcome: 'bad', params: { partition, count } };
-  return [...listed.map((corruption) => toCheck(partition, corruption)), ...(count === 0 ? [] : [rest])];
+  return [
+    ...listed.map((corruption) => toCheck(partition, corruption)),
+    ...(count === 0 ? [] : [rest]),
+    ...(problems.some(isRebuildable) ? [INDEXES_MISSING] : []),
+  ];
 }
 
 function toCheck(partition: string, corruption: CorruptionView): SnapshotCheck {

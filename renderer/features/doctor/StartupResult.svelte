@@ -7,6 +7,7 @@
   import type { IdempotenceStatus } from '#core/config/validation/idempotence.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import Select from '../../ui/controls/Select.svelte';
   import TermText from '../../ui/terms/TermText.svelte';
   import { useDoctor } from './doctor-store.svelte.ts';
 
@@ -17,6 +18,9 @@
   const { result }: Props = $props();
   const doctor = useDoctor();
   const text = useText();
+
+  /** The option that keeps the active profiles of the input. A comma cannot be a profile's name. */
+  const FROM_INPUT = ',';
 
   function formatIdempotence({ isOn, reason, because }: IdempotenceStatus): string {
     const status = text.t(isOn ? 'doctor.idempotent' : 'doctor.notIdempotent');
@@ -33,7 +37,10 @@
       {text.t('doctor.undetermined')}
     {:else}
       <Glyph name={result.starts ? 'holds' : 'fails'} size={14} />
-      {text.t(result.starts ? 'doctor.starts' : 'doctor.rejected', { release: result.release })}
+      {text.t(result.starts ? 'doctor.starts' : 'doctor.rejected', {
+        library: result.library,
+        release: result.release,
+      })}
     {/if}
   </h2>
   {#if result.format !== 'unsupported'}
@@ -41,6 +48,20 @@
     <p>
       {text.t(format === 'client-log' ? 'doctor.readAsLog' : 'doctor.readAs', { format, client, profile })}
     </p>
+  {/if}
+  {#if result.springProfiles}
+    {@const { active, available } = result.springProfiles}
+    <p>{text.t('doctor.springProfiles', { profiles: active.join(', ') })}</p>
+    <Select
+      label={text.t('doctor.springProfile')}
+      options={[
+        { value: FROM_INPUT, label: text.t('doctor.springProfile.fromInput') },
+        ...[...new Set([...available, 'default'])].map((value) => ({ value, label: value })),
+      ]}
+      value={doctor.springProfile ?? FROM_INPUT}
+      isInline
+      onChange={(value) => doctor.selectSpringProfile(value === FROM_INPUT ? undefined : value)}
+    />
   {/if}
   {#if result.startupError}
     <code>{result.startupError.exception}: {result.startupError.sentence}</code>
@@ -58,6 +79,9 @@
       <Glyph name={result.idempotence.isOn ? 'holds' : 'depends'} size={12} />
       <TermText text={formatIdempotence(result.idempotence)} />
     </p>
+    {#if result.isTransactional}
+      <p>{text.t('doctor.transactional')}</p>
+    {/if}
   {/if}
   <ul>
     {#each result.elsewhere as other (other.profile)}

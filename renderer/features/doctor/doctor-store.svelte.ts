@@ -1,11 +1,11 @@
 import { createContext } from 'svelte';
 import type { ConfigAnalysis } from '#core/config/analysis/analyze-config.ts';
-import type { AnalyzedClientType } from '#core/config/analysis/formats/pasted-config.ts';
+import type { ConfigTarget } from '#core/config/analysis/formats/pasted-config.ts';
 import type { ClientProfile } from '#core/config/client/client-profile.ts';
 import { InputQuery } from '../../app/connection/input-query.svelte.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 
-const EXAMPLES: { readonly [C in AnalyzedClientType]: string } = {
+const EXAMPLES: { readonly [C in ConfigTarget]: string } = {
   producer: `# producer.properties
 bootstrap.servers=localhost:9092
 acks=1
@@ -20,14 +20,22 @@ group.protocol=consumer
 session.timeout.ms=10000
 isolation.level=read_committed
 `,
+  streams: `# streams.properties
+application.id=order-totals
+bootstrap.servers=localhost:9092
+processing.guarantee=exactly_once_v2
+commit.interval.ms=100
+`,
 };
 
 /** Holds the producer or consumer properties being edited and their analysis for the selected client version. */
 export class DoctorStore {
   /** The client type that the properties configure. */
-  client: AnalyzedClientType = $state('producer');
+  client: ConfigTarget = $state('producer');
   text = $state(EXAMPLES.producer);
   profile: ClientProfile = $state('4.x');
+  /** The Spring profile that replaces the active profiles of the text, if one is chosen. */
+  springProfile: string | undefined = $state();
   readonly query: InputQuery<ConfigAnalysis>;
   /** Whether to also list settings that are not set explicitly. */
   showsAll = $state(false);
@@ -36,12 +44,18 @@ export class DoctorStore {
 
   constructor(session: LabSession) {
     this.query = new InputQuery(() =>
-      session.call('config.examine', { text: this.text, profile: this.profile, client: this.client }),
+      session.call('config.examine', {
+        text: this.text,
+        profile: this.profile,
+        client: this.client,
+        ...(this.springProfile !== undefined && { springProfile: this.springProfile }),
+      }),
     );
   }
 
   setText(text: string): void {
     this.text = text;
+    if (!text.includes(this.springProfile ?? '')) this.springProfile = undefined;
     this.query.schedule();
   }
 
@@ -50,11 +64,17 @@ export class DoctorStore {
     void this.query.run();
   }
 
-  /** Switches between producer and consumer. Each keeps its own text. */
-  selectClient(client: AnalyzedClientType): void {
+  selectSpringProfile(profile: string | undefined): void {
+    this.springProfile = profile;
+    void this.query.run();
+  }
+
+  /** Switches the client type. Each keeps its own text. */
+  selectClient(client: ConfigTarget): void {
     this.#texts[this.client] = this.text;
     this.client = client;
     this.text = this.#texts[client];
+    this.springProfile = undefined;
     this.query.result = null;
     void this.query.run();
   }

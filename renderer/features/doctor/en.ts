@@ -7,6 +7,9 @@ export const doctorEn = {
   'doctor.client': 'Client',
   'doctor.client.producer': 'Producer',
   'doctor.client.consumer': 'Consumer',
+  'doctor.client.streams': 'Streams',
+  'doctor.springProfile': 'Spring profile',
+  'doctor.springProfile.fromInput': 'As in the input',
   'doctor.profile': 'Client version',
   ...analysisMessage.templates,
   'doctor.readAs':
@@ -35,6 +38,7 @@ export const doctorEn = {
   'doctor.source': 'value source',
   'doctor.source.default': 'client default',
   'doctor.source.spring': 'Spring default',
+  'doctor.source.streams': 'set by Streams',
   'doctor.source.given': 'set in your config',
   'doctor.source.changed': 'adjusted by the client',
   'doctor.source.changedFrom': 'client overrides your value {given}',

@@ -8,8 +8,8 @@ export const doctorKo: Record<keyof typeof doctorEn, string> = {
   'doctor.client.producer': '프로듀서',
   'doctor.client.consumer': '컨슈머',
   'doctor.profile': '클라이언트 버전',
-  'doctor.starts': 'kafka-clients {release:은/는} 이 설정으로 시작할 수 있습니다',
-  'doctor.rejected': 'kafka-clients {release:은/는} 이 설정으로 시작할 수 없습니다',
+  'doctor.starts': '{library} {release:은/는} 이 설정으로 시작할 수 있습니다',
+  'doctor.rejected': '{library} {release:은/는} 이 설정으로 시작할 수 없습니다',
   'doctor.onLine': '입력한 설정의 {line}번째 줄을 확인하세요.',
   'doctor.idempotent': '이 프로듀서는 멱등성을 사용합니다.',
   'doctor.notIdempotent': '이 프로듀서는 멱등성을 사용하지 않습니다.',
@@ -83,13 +83,40 @@ export const doctorKo: Record<keyof typeof doctorEn, string> = {
   'doctor.finding.unresolved-value':
     '{line}번째 줄의 값은 실행 시점에 정해집니다. 검사하려면 실제 값으로 바꿔 주세요.',
   'doctor.finding.unsupported-format':
-    '지원하는 형식의 Java 프로듀서·컨슈머 설정이 아닙니다. properties, 올바른 spring.kafka 설정, props.put 코드 또는 클라이언트 시작 로그를 붙여 넣으세요. librdkafka, kafkajs 등 다른 클라이언트는 기본값과 규칙이 다릅니다.',
+    '지원하는 형식의 Java 프로듀서·컨슈머 설정이 아닙니다. properties, 올바른 spring.kafka 설정, props.put 코드 또는 클라이언트 시작 로그를 붙여 넣으세요. Kafka Streams 설정은 properties나 spring.kafka.streams 형식만 읽습니다. librdkafka, kafkajs 등 다른 클라이언트는 기본값과 규칙이 다릅니다.',
   'doctor.finding.bootstrap-assumed':
     '입력한 내용을 전체 설정의 일부로 보고 검사했습니다. 다른 곳에서 bootstrap.servers를 지정해야 클라이언트가 시작됩니다.',
   'doctor.finding.several-configs': '같은 종류의 클라이언트 설정이 {count}개 있어 첫 번째만 검사했습니다.',
   'doctor.finding.spring-ignores':
     'Spring Boot에 없는 속성이어서 경고 없이 무시됩니다. Kafka 설정은 {prefix}properties 아래에 지정하세요.',
   'doctor.finding.spring-defaults': '입력한 내용에는 없지만 Spring이 지정하는 설정입니다.',
+  'doctor.transactional': '트랜잭션을 사용합니다.',
+  'doctor.notTransactional': '트랜잭션은 사용하지 않습니다.',
+  'doctor.springProfiles':
+    '활성 Spring 프로파일: {profiles}. 다른 파일, 환경 변수, 실행 인자가 이 설정을 덮어쓰지 않는다고 가정합니다.',
+  'doctor.finding.placeholder-default':
+    '입력한 내용에 {name} 값이 없어 기본값("{value}")을 가정했습니다. 실행 환경에서는 달라질 수 있습니다.',
+  'doctor.finding.spring-profile-unresolved':
+    '실행 시점에 정해지는 프로파일이어서 지정되지 않았다고 가정했습니다. 검사할 프로파일을 선택하세요.',
+  'doctor.finding.spring-profile-absent': '입력한 내용에 다음 프로파일의 설정이 없습니다: {profiles}.',
+  'doctor.finding.spring-legacy-profiles':
+    'Spring Boot 2 방식으로 해석했습니다. Spring Boot 3은 이 키가 있으면 시작되지 않으므로 spring.config.activate.on-profile을 사용하세요.',
+  'doctor.finding.spring-profile-misplaced':
+    'Spring Boot 2.4부터는 프로파일별 문서에 이 키를 쓸 수 없어 검사에서 제외했습니다. spring.profiles.group을 사용하세요.',
+  'doctor.finding.spring-cloud-platform':
+    '클라우드 플랫폼에서만 적용되는 문서여서 비활성 상태라고 가정했습니다.',
+  'doctor.finding.spring-import':
+    '가져오는 설정은 읽지 않았습니다. 그 설정이 여기의 값을 덮어쓸 수 있습니다.',
+  'doctor.finding.streams-defaults': 'Kafka Streams가 프로듀서에 지정하는 설정입니다: {values}.',
+  'doctor.finding.streams-ignores': 'Kafka Streams는 이 값을 무시하고 자체 값을 사용합니다.',
+  'doctor.finding.streams-unchecked':
+    'Kafka Streams 4.3.1 기준으로 프로듀서 설정과 application.id, processing.guarantee, commit.interval.ms만 검사했습니다. 컨슈머, Admin 클라이언트, Serde, 상태 저장소 등 나머지 설정은 검사하지 않았습니다.',
+  'doctor.finding.streams-separate':
+    'Kafka Streams 설정도 있습니다. 이 설정을 검사하려면 클라이언트로 Streams를 선택하세요.',
+  'doctor.client.streams': 'Streams',
+  'doctor.springProfile': 'Spring 프로파일',
+  'doctor.springProfile.fromInput': '입력한 설정대로',
+  'doctor.source.streams': 'Streams가 지정',
   'doctor.undetermined': '클라이언트가 시작되는지 판단할 수 없습니다',
   'doctor.readAs':
     '입력한 내용을 {client, select, producer {프로듀서} other {컨슈머}}의 {format, select, properties {properties 설정으로} java {Java 코드로} other {Spring Boot 설정으로}} 인식했습니다.',

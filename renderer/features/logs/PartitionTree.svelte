@@ -1,9 +1,10 @@
 <script lang="ts">
+  import Folder from '@lucide/svelte/icons/folder';
+  import { isSamePartition } from '#core/base/topic-partition.ts';
   /**
    * Lists the source's partitions by topic, and its other files. Internal partitions come last and appear only if they have been written to.
    */
-  import Folder from '@lucide/svelte/icons/folder';
-  import { isSamePartition } from '#core/base/topic-partition.ts';
+  import { isRebuildable } from '#core/format/corruption-messages.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
@@ -74,7 +75,7 @@
                 type="button"
                 class="tree-item mono"
                 aria-current={isOpen(partition) ? 'true' : undefined}
-                aria-label={toLabel(name, partition.corruptions.length > 0)}
+                aria-label={toLabel(name, !partition.corruptions.every(isRebuildable))}
                 aria-describedby="findings-{name}"
                 onclick={() => open(partition)}
               >
@@ -86,7 +87,7 @@
                   {/if}</span
                 >
                 <FindingBadge {partition} id="findings-{name}" />
-                {#if partition.corruptions.length > 0}
+                {#if !partition.corruptions.every(isRebuildable)}
                   <Glyph name="fails" size={12} />
                 {:else if partition.isEndKnown}
                   <span class="faint">{partition.logEndOffset}</span>

@@ -13,6 +13,8 @@ export const snapshotsEn = {
   'snapshots.check.unknownTopic': 'There is no topic {topic}.',
   'snapshots.check.damagedFile': '{file} is corrupt and is included unchanged: {reason}.',
   'snapshots.check.damage': '{file} is corrupt and is included unchanged: {reason}. {starts}',
+  'snapshots.check.indexesMissing':
+    'Index files are missing. No records are affected, and Kafka rebuilds the files on startup.',
   'snapshots.check.damageNotListed':
     '{partition}: {count, plural, one {# more corrupt region} other {# more corrupt regions}}.',
   'snapshots.check.topicIdMade':

@@ -4,6 +4,7 @@ import type { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 /** The Korean text of the Doctor's findings. */
 export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.title.corrupt-file': '손상된 파일',
+  'diagnosis.title.missing-indexes': '인덱스 파일 누락',
   'diagnosis.title.offline-partition': '오프라인 파티션',
   'diagnosis.title.below-min-isr': '최소 ISR 미달',
   'diagnosis.title.under-replicated': '복제가 부족한 파티션',
@@ -54,7 +55,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.hanging.noOwner':
     '{producer}의 트랜잭션이 {partition}의 오프셋 {firstOffset}부터 {age} 동안 열려 있지만, 이 소스에서 조회되는 트랜잭션 ID 중 이 PID를 쓰는 것이 없습니다.',
   'diagnosis.hanging.advice':
-    '코디네이터가 추적하지 않는 트랜잭션은 타임아웃되지 않으므로, 직접 중단할 때까지 read_committed 컨슈머와 컴팩션을 막습니다.',
+    '코디네이터가 추적하지 않는 트랜잭션은 타임아웃되지 않으므로, 직접 중단할 때까지 read_committed 컨슈머와 컴팩션을 막습니다. Flink처럼 2단계 커밋을 쓰는 싱크가 아직 커밋해야 하는 트랜잭션이라면 중단할 때 데이터가 유실됩니다.',
   'diagnosis.prepare': '{transactionalId} 트랜잭션이 {age} 이상 {state} 상태에 머물러 있습니다.',
   'diagnosis.prepare.advice':
     '결과는 결정되었지만 완료되지 않았으므로, 코디네이터가 실행 중인지와 다음 파티션에 리더와 충분한 ISR이 있는지 확인하세요: {partitions}.',
@@ -108,6 +109,8 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
     '{partition}의 최근 배치 {batches}개 중 {share}%가 직전 배치 후 {gapMs}ms 안에 만들어졌는데도, 배치당 평균 레코드는 {records}개, 크기는 {bytes}바이트입니다.',
   'diagnosis.tiny.advice':
     '배치마다 61바이트 헤더가 붙고 압축도 따로 하므로, linger.ms를 늘리고 전송할 때마다 결과를 기다리지 않도록 하세요.',
+  'diagnosis.missingIndexes': '{partition} 등 파티션 {count}개에 인덱스 파일이 없습니다.',
+  'diagnosis.missingIndexes.advice': '레코드에는 영향이 없으며 Kafka가 시작할 때 파일을 다시 만듭니다.',
   'diagnosis.corrupt': '{file} 검증에 실패했습니다: {found}.',
   'diagnosis.corrupt.at':
     '{file}의 바이트 위치 {position}부터 손상되었습니다(예상: {expected}, 실제: {found}).',

@@ -1,4 +1,4 @@
-import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml';
+import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseAllDocuments, type YAMLMap } from 'yaml';
 
 /** A property of a Spring configuration file. `value` is null if the text alone does not determine it. */
 export interface SpringProperty {
@@ -7,22 +7,51 @@ export interface SpringProperty {
   readonly line: number;
 }
 
-/** Flattens each YAML document to dotted keys, as Spring Boot does. Returns no documents if the text is not valid YAML. */
+/** Limits the total length of the flattened keys and values, which aliases can make grow exponentially. */
+const FLATTENED_CHARS_MAX = 4 * 1024 * 1024;
+/** The minimum cost of a node, so that short keys also count against the limit. */
+const NODE_CHARS = 32;
+const DEPTH_MAX = 64;
+
+/**
+ * Flattens each YAML document to dotted keys, as Spring Boot does, following aliases and merge keys. Returns no documents
+ * if the text is not valid YAML or exceeds the limits.
+ */
 export function flattenYaml(text: string): readonly (readonly SpringProperty[])[] {
   const lineCounter = new LineCounter();
-  const documents = parseAllDocuments(text, { lineCounter, schema: 'failsafe', prettyErrors: false });
-  if (documents.some(({ errors }) => errors.length > 0)) return [];
-  const flatten = (node: unknown, key: string, line: number): readonly SpringProperty[] => {
-    if (isAlias(node)) return [{ key, value: null, line }];
-    if (isSeq(node)) return node.items.flatMap((item, index) => flatten(item, `${key}[${index}]`, line));
-    if (!isMap(node)) return [{ key, value: String(node ?? ''), line }];
-    return node.items.flatMap(({ key: name, value }) =>
-      flatten(
-        value,
-        key === '' ? String(name) : `${key}.${name}`,
-        isScalar(name) ? lineCounter.linePos(name.range?.[0] ?? 0).line : line,
-      ),
-    );
+  // The parser's own check for duplicate keys takes quadratic time.
+  const options = { lineCounter, schema: 'failsafe', prettyErrors: false, uniqueKeys: false };
+  const documents = parseAllDocuments(text, options);
+  const anchors = new Map<string, unknown>();
+  let remainingChars = FLATTENED_CHARS_MAX;
+  let isValid = documents.every(({ errors }) => errors.length === 0);
+
+  const flattenMap = ({ items }: YAMLMap, key: string, line: number, depth: number) => {
+    const names = new Set(items.map((item) => String(item.key)));
+    isValid &&= names.size === items.length;
+    const prefix = key === '' ? '' : `${key}.`;
+    const isOverridden = (merged: SpringProperty) =>
+      names.has(merged.key.slice(prefix.length)) ||
+      names.has(merged.key.slice(prefix.length).split(/[.[]/, 1)[0] ?? '');
+    return items.flatMap(({ key: name, value }) => {
+      const nameLine = isScalar(name) ? lineCounter.linePos(name.range?.[0] ?? 0).line : line;
+      if (String(name) !== '<<') return flatten(value, prefix + String(name), nameLine, depth);
+      // The first merged map takes precedence, so it is listed last.
+      return (isSeq(value) ? [...value.items].reverse() : [value])
+        .flatMap((merged) => flatten(merged, key, nameLine, depth))
+        .filter((merged) => !isOverridden(merged));
+    });
   };
-  return documents.map(({ contents }) => flatten(contents, '', 1));
+  const flatten = (node: unknown, key: string, line: number, depth: number): readonly SpringProperty[] => {
+    remainingChars -= NODE_CHARS + key.length + (isScalar(node) ? String(node).length : 0);
+    isValid &&= remainingChars >= 0 && depth < DEPTH_MAX && (!isAlias(node) || anchors.has(node.source));
+    if (!isValid) return [];
+    if (isAlias(node)) return flatten(anchors.get(node.source), key, line, depth + 1);
+    if (isNode(node) && node.anchor !== undefined) anchors.set(node.anchor, node);
+    if (isMap(node)) return flattenMap(node, key, line, depth + 1);
+    if (!isSeq(node)) return [{ key, value: String(node ?? ''), line }];
+    return node.items.flatMap((item, index) => flatten(item, `${key}[${index}]`, line, depth + 1));
+  };
+  const flattened = documents.map(({ contents }) => flatten(contents, '', 1, 0));
+  return isValid ? flattened : [];
 }

@@ -6,6 +6,15 @@ import type { ConfigFinding } from '../config-findings.ts';
 /** The client types whose configuration can be analysed. */
 export type AnalyzedClientType = 'producer' | 'consumer';
 
+/** What a text configures: a client, or a Kafka Streams application, whose producer is analysed. */
+export type ConfigTarget = AnalyzedClientType | 'streams';
+
+/** The Spring profiles that the result applies to, and those that the text mentions. */
+export type SpringProfiles = {
+  readonly active: readonly string[];
+  readonly available: readonly string[];
+};
+
 /** The format of a pasted configuration. `unsupported` covers other client libraries and unrelated text. */
 export type ConfigFormat =
   | 'properties'
@@ -29,9 +38,11 @@ export interface PastedConfig {
   readonly client?: AnalyzedClientType | undefined;
   /** Set if the text shows the client's version. */
   readonly profile?: ClientProfile | undefined;
+  readonly isStreams?: boolean;
+  readonly springProfiles?: SpringProfiles | undefined;
   readonly unresolved?: readonly UnresolvedSetting[];
   /** An error found while parsing, such as a malformed escape or a value of the wrong Java type. */
-  readonly error?: { readonly exception: ConfigException; readonly line: number } | undefined;
+  readonly error?: { readonly exception: ConfigException; readonly line: number | null } | undefined;
   /** Findings specific to the input format. */
   readonly findings?: readonly ConfigFinding[];
 }

@@ -2,66 +2,77 @@ import type { ClientProfile } from '../../client/client-profile.ts';
 import { CLIENT_TABLES } from '../../client/profile-tables.ts';
 import { ConfigException } from '../../definition/config-exception.ts';
 import { type PropertyEntry, parseProperties, stripBom } from '../../definition/parse-properties.ts';
-import type { ConfigFinding } from '../config-findings.ts';
 import { findDefinition, hasKey } from '../unknown-key.ts';
-import type { AnalyzedClientType, PastedConfig } from './pasted-config.ts';
+import type { AnalyzedClientType, ConfigTarget, PastedConfig } from './pasted-config.ts';
 import { readClientLog } from './read-client-log.ts';
 import { readJavaSource } from './read-java-source.ts';
 import { readSpringConfig } from './read-spring-config.ts';
+import { deriveStreamsProducer, isStreamsKey } from './streams-config.ts';
 
 /**
- * Keys that identify librdkafka, Kafka Streams, Kafka Connect, a topic or a broker, which have other defaults
+ * Keys that identify librdkafka, Kafka Connect, a topic or a broker, which have other defaults
  * and rules.
  */
 const FOREIGN_KEY =
-  /^(?:queue\.buffering\.|queued\.m|message\.(?:timeout|send)\.|batch\.num\.|request\.required\.|metadata\.broker\.|compression\.codec|sasl\.(?:mechanisms|username)|ssl\.ca\.|enable\.(?:partition|gapless|auto\.offset)\.|application\.id|process\.roles|log\.dirs|statistics\.interval\.|socket\.keepalive\.|(?:key|value)\.converter|connector\.class|cleanup\.policy)/;
+  /^(?:queue\.buffering\.|queued\.m|message\.(?:timeout|send)\.|batch\.num\.|request\.required\.|metadata\.broker\.|compression\.codec|sasl\.(?:mechanisms|username)|ssl\.ca\.|enable\.(?:partition|gapless|auto\.offset)\.|process\.roles|log\.dirs|statistics\.interval\.|socket\.keepalive\.|(?:key|value)\.converter|connector\.class|cleanup\.policy)/;
 /**
  * A line of a YAML fragment that a properties parser would misread: a hyphenated key, a quoted value or a
  * trailing comment.
  */
 const YAML_LINE = /^[ \t]*(?:\w+-[\w-]+: |[\w.]+: +(?:["']|\S+ +#))/m;
 
-/**
- * Detects the format of a text and returns the settings of one client.
- * @param preferred The client to read if the text configures several or does not show which. Defaults to the
- * producer.
- */
+/** The choices for a text that configures several clients or Spring profiles. */
+export interface ConfigSelection {
+  /** What to read if the text configures several clients or does not show which. Defaults to the producer. */
+  readonly client?: ConfigTarget | undefined;
+  /** Comma-separated Spring profiles that replace `spring.profiles.active`. */
+  readonly springProfile?: string | undefined;
+}
+
+/** Detects the format of a text and returns the settings of one client. */
 export function readPastedConfig(
   text: string,
   profile: ClientProfile,
-  preferred: AnalyzedClientType | undefined,
+  { client: preferred, springProfile }: ConfigSelection,
 ): PastedConfig & { readonly client: AnalyzedClientType } {
-  const client = preferred ?? 'producer';
+  const client = preferred === 'consumer' ? 'consumer' : 'producer';
   const source = stripBom(text);
-  const recognized = [readClientLog(source, profile), readSpringConfig(source), readJavaSource(source)].find(
-    ({ length }) => length > 0,
+  const recognized = [
+    readClientLog(source, profile),
+    readSpringConfig(source, springProfile),
+    readJavaSource(source),
+  ].find(({ length }) => length > 0);
+  const configs = (recognized ?? [{ ...readProperties(text), client: preferred && client }]).map(
+    (config) => ({
+      ...config,
+      client: config.client ?? inferClient(config.entries) ?? client,
+    }),
   );
-  const configs = (recognized ?? [{ ...readProperties(text), client: preferred }]).map((config) => ({
-    ...config,
-    client: config.client ?? inferClient(config.entries) ?? client,
-  }));
-  const config = configs.find((candidate) => candidate.client === client) ?? configs[0];
-  if (config === undefined || config.format === 'unsupported' || isForeignSource(config))
+  const getTarget = (config: (typeof configs)[number]) => (config.isStreams ? 'streams' : config.client);
+  const config = configs.find((candidate) => getTarget(candidate) === (preferred ?? client)) ?? configs[0];
+  if (config === undefined || config.format === 'unsupported' || isForeignSource(config, source))
     return { format: 'unsupported', client, entries: [] };
-  const count = configs.filter((candidate) => candidate.client === config.client).length;
-  if (count === 1) return config;
-  const finding: ConfigFinding = {
-    code: 'several-configs',
-    severity: 'notice',
-    keys: [],
-    line: null,
-    params: { count: String(count) },
-  };
-  return { ...config, findings: [finding] };
+  if (config.isStreams) return { ...deriveStreamsProducer(config), client: 'producer' };
+  const count = configs.filter((candidate) => getTarget(candidate) === config.client).length;
+  const findings = [...(config.findings ?? [])];
+  const notice = { severity: 'notice', keys: [], line: null } as const;
+  if (count > 1) findings.push({ ...notice, code: 'several-configs', params: { count: String(count) } });
+  if (configs.some(({ isStreams }) => isStreams))
+    findings.push({ ...notice, code: 'streams-separate', params: {} });
+  return { ...config, findings };
 }
 
-function isForeignSource({ format, entries }: PastedConfig): boolean {
-  return format === 'java' && entries.some(({ key }) => FOREIGN_KEY.test(key));
+function isForeignSource({ format, entries }: PastedConfig, source: string): boolean {
+  if (format !== 'java') return false;
+  return (
+    source.includes('StreamsConfig.') || entries.some(({ key }) => FOREIGN_KEY.test(key) || isStreamsKey(key))
+  );
 }
 
 function readProperties(text: string): PastedConfig {
   const { entries, malformedLine } = parseProperties(text);
-  const hasClientKey = entries.some(({ key }) => findDefinition(stripBom(key)));
+  const isStreams = entries.some(({ key }) => isStreamsKey(key));
+  const hasClientKey = isStreams || entries.some(({ key }) => findDefinition(stripBom(key)));
   if (entries.some(isForeign) || YAML_LINE.test(text) || (!hasClientKey && malformedLine === null))
     return { format: 'unsupported', entries: [] };
   const exception = new ConfigException('Malformed \\uxxxx encoding.', undefined, {
@@ -69,6 +80,7 @@ function readProperties(text: string): PastedConfig {
   });
   return {
     format: 'properties',
+    isStreams,
     entries,
     unresolved: entries.filter(({ value }) => /\$\{|\{\{/.test(value)),
     error: malformedLine === null ? undefined : { exception, line: malformedLine },

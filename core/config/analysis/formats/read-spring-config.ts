@@ -6,7 +6,13 @@ import { getOwn } from '#core/base/get-own.ts';
 import { type PropertyEntry, parseProperties } from '../../definition/parse-properties.ts';
 import type { ConfigFinding } from '../config-findings.ts';
 import { flattenYaml, type SpringProperty } from './flatten-yaml.ts';
-import type { AnalyzedClientType, PastedConfig, UnresolvedSetting } from './pasted-config.ts';
+import type { ConfigTarget, PastedConfig } from './pasted-config.ts';
+import {
+  type ResolvedProperty,
+  resolveSpringEnvironment,
+  type SpringEnvironment,
+  toCanonicalKey,
+} from './spring-environment.ts';
 
 type Convert = (value: string) => string | null;
 
@@ -20,11 +26,15 @@ const createUnitConverter =
 const toBytes = createUnitConverter({ B: 1, KB: 2 ** 10, MB: 2 ** 20, GB: 2 ** 30 });
 const toMilliseconds = createUnitConverter({ ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 });
 
-/** Maps a Spring property to a Kafka key. `name` is the Spring name, needed if it differs by more than punctuation. */
+/** Maps a Spring property to a Kafka key. `name` is the Spring name, needed unless it is the key with hyphens. */
 type Binding = readonly [key: string, options?: { readonly name?: string; readonly convert?: Convert }];
 
-const COMMON_BINDINGS: readonly Binding[] = [['bootstrap.servers'], ['client.id'], ['security.protocol']];
-const BINDINGS: { readonly [Client in AnalyzedClientType]: readonly Binding[] } = {
+const COMMON_BINDINGS: readonly Binding[] = [
+  ['bootstrap.servers'],
+  ['client.id'],
+  ['security.protocol', { name: 'security.protocol' }],
+];
+const BINDINGS: { readonly [Target in ConfigTarget]: readonly Binding[] } = {
   producer: [
     ...COMMON_BINDINGS,
     ['acks'],
@@ -36,6 +46,13 @@ const BINDINGS: { readonly [Client in AnalyzedClientType]: readonly Binding[] } 
     ['buffer.memory', { convert: toBytes }],
     ['transactional.id', { name: 'transaction-id-prefix', convert: (prefix) => `${prefix}0` }],
   ],
+  streams: [
+    ...COMMON_BINDINGS,
+    ['application.id'],
+    ['replication.factor'],
+    ['state.dir'],
+    ['statestore.cache.max.bytes', { name: 'state-store-cache-max-size', convert: toBytes }],
+  ],
   consumer: [
     ...COMMON_BINDINGS,
     ['group.id'],
@@ -46,8 +63,8 @@ const BINDINGS: { readonly [Client in AnalyzedClientType]: readonly Binding[] } 
     ['value.deserializer'],
     ['isolation.level', { convert: (level) => level.toLowerCase().replace('-', '_') }],
     ['fetch.min.bytes', { name: 'fetch-min-size', convert: toBytes }],
-    ...['auto.commit.interval', 'fetch.max.wait', 'heartbeat.interval', 'max.poll.interval'].map(
-      (name): Binding => [`${name}.ms`, { name, convert: toMilliseconds }],
+    ...['auto-commit-interval', 'fetch-max-wait', 'heartbeat-interval', 'max-poll-interval'].map(
+      (name): Binding => [`${name.replaceAll('-', '.')}.ms`, { name, convert: toMilliseconds }],
     ),
   ],
 };
@@ -58,6 +75,7 @@ const DEFAULTS = {
     'key.serializer': `${STRING_CLASS_PREFIX}Serializer`,
     'value.serializer': `${STRING_CLASS_PREFIX}Serializer`,
   },
+  streams: {},
   consumer: {
     'key.deserializer': `${STRING_CLASS_PREFIX}Deserializer`,
     'value.deserializer': `${STRING_CLASS_PREFIX}Deserializer`,
@@ -65,26 +83,32 @@ const DEFAULTS = {
   },
 };
 const PREFIX = 'spring.kafka.';
-const PROFILE_KEY = /^spring\.(?:config\.activate\.|profiles$)/;
+const TARGETS = ['producer', 'streams', 'consumer'] as const;
 
-/** Applies Spring's relaxed binding, under which `batch-size`, `batchSize` and `batch_size` are one name. */
-const normalizeName = (name: string): string => name.toLowerCase().replaceAll(/[-_.]/g, '');
-
-/** Returns the configuration of each client that an application.properties or application.yml configures. */
-export function readSpringConfig(text: string): readonly PastedConfig[] {
-  if (!/^[ \t]*spring[.:]/m.test(text)) return [];
+/**
+ * Returns the configuration of each client that an application.properties or application.yml configures.
+ * @param chosenProfiles Comma-separated profiles that replace `spring.profiles.active`.
+ */
+export function readSpringConfig(text: string, chosenProfiles: string | undefined): readonly PastedConfig[] {
+  if (!/^[ \t]*spring[.:]/im.test(text)) return [];
   // Maven replaces `@name@`, which is not valid YAML, at build time.
-  const yaml = flattenYaml(text.replaceAll(/: @([\w.-]+)@/g, (_, name) => `: \${${name}}`));
-  const isYaml = yaml.flat().some(({ key }) => key.startsWith(PREFIX));
-  const properties = mergeDocuments(isYaml ? yaml : parsePropertyDocuments(text));
-  const hasPrefix = (prefix: string) => properties.some(({ key }) => key.startsWith(prefix));
+  const source = text.replaceAll(/([:=] ?["']?)@([\w.-]+)@/g, (_, before, name) => `${before}\${${name}}`);
+  const listKeys = (documents: readonly (readonly SpringProperty[])[]) =>
+    documents.flat().map(({ key }) => toCanonicalKey(key));
+  const yaml = flattenYaml(source);
+  const isYaml = listKeys(yaml).some((key) => key.startsWith(PREFIX));
+  const documents = isYaml ? yaml : parsePropertyDocuments(source);
+  const keys = listKeys(documents);
+  const hasPrefix = (prefix: string) => keys.some((key) => key.startsWith(prefix));
   if (!hasPrefix(PREFIX) || hasPrefix('bootstrap.servers')) return [];
-  const clients = ['producer', 'consumer'] as const;
-  const configured = clients.filter((client) => hasPrefix(PREFIX + client));
-  return (configured.length > 0 ? configured : clients).map((client) => ({
+  const environment = resolveSpringEnvironment(documents, chosenProfiles);
+  const configured = TARGETS.filter((target) => hasPrefix(`${PREFIX}${target}.`));
+  return (configured.length > 0 ? configured : (['producer', 'consumer'] as const)).map((target) => ({
     format: isYaml ? 'spring-yaml' : 'spring-properties',
-    client,
-    ...bindClient(properties, client),
+    client: target === 'streams' ? 'producer' : target,
+    isStreams: target === 'streams',
+    springProfiles: environment.profiles,
+    ...bindClient(environment, target),
   }));
 }
 
@@ -92,74 +116,71 @@ function parsePropertyDocuments(text: string): readonly (readonly SpringProperty
   const documents: SpringProperty[][] = [[]];
   // Remove the comment character from `#---` document separators, so that the properties parser returns them as
   // entries.
-  for (const entry of parseProperties(text.replaceAll(/^[#!]---$/gm, '---')).entries) {
+  for (const entry of parseProperties(text.replaceAll(/^[#!]---[ \t]*$/gm, '---')).entries) {
     if (entry.key === '---') documents.push([]);
     else documents.at(-1)?.push(entry);
   }
   return documents;
 }
 
-/** Joins list items and resolves placeholders that the text defines. Values that depend on a profile or the environment become null. */
-function mergeDocuments(documents: readonly (readonly SpringProperty[])[]): readonly SpringProperty[] {
-  const merged = new Map<string, SpringProperty>();
-  for (const document of documents) {
-    const needsProfile = documents.length > 1 && document.some(({ key }) => PROFILE_KEY.test(key));
-    for (const { key: path, value, line } of document) {
-      const key = path.replace(/\[\d+\]$/, '').replace(/\.?\[([^[\]]+)\]$/, '.$1');
-      const items = /\[[1-9]\d*\]$/.test(path) ? [merged.get(key)?.value ?? null, value] : [value];
-      merged.set(key, { key, line, value: needsProfile || items.includes(null) ? null : items.join(',') });
-    }
-  }
-  return [...merged.values()].map((property) => {
-    const value = property.value?.replaceAll(
-      /\$\{([\w.-]+)(?::[^{}]*)?\}/g,
-      (placeholder, name) => merged.get(name)?.value ?? placeholder,
-    );
-    return { ...property, value: value === undefined || value.includes('${') ? null : value.trim() };
-  });
-}
-
-function bindClient(
-  properties: readonly SpringProperty[],
-  client: AnalyzedClientType,
-): Omit<PastedConfig, 'format'> {
-  const settings = new Map<string, SpringProperty>();
-  const unresolved: UnresolvedSetting[] = [];
-  const findings: ConfigFinding[] = [];
+/** Returns the properties that Spring passes to a client, by Kafka key, and those that it ignores. */
+function bindProperties({ properties }: SpringEnvironment, target: ConfigTarget) {
+  const settings = new Map<string, ResolvedProperty>();
+  const ignored: ResolvedProperty[] = [];
   const listUnder = (prefix: string) =>
-    properties
+    [...properties.values()]
       .filter(({ key }) => key.startsWith(prefix))
-      .map((property) => ({ ...property, key: property.key.slice(prefix.length) }));
+      .map((property) => [property.key.slice(prefix.length), property] as const);
   // Later sources override earlier ones.
   for (const [prefix, bindings] of [
     [PREFIX, COMMON_BINDINGS],
-    [`${PREFIX}${client}.`, BINDINGS[client]],
+    [`${PREFIX}${target}.`, BINDINGS[target]],
   ] as const) {
-    for (const { key: name, value, line } of listUnder(prefix)) {
+    for (const [name, property] of listUnder(prefix)) {
       const [key, { convert = String } = {}] =
-        bindings.find(([key, options]) => normalizeName(options?.name ?? key) === normalizeName(name)) ?? [];
-      if (key !== undefined) settings.set(key, { key, line, value: value === null ? null : convert(value) });
-      else if (value === null && ['<<', 'properties', 'properties.<<', client].includes(name))
-        unresolved.push({ key: null, line });
-      else if (prefix !== PREFIX && !/^(?:properties|ssl)\b/.test(name))
-        findings.push({
-          code: 'spring-ignores',
-          severity: 'warning',
-          keys: [prefix + name],
-          line,
-          params: { prefix },
-        });
+        bindings.find(
+          ([key, options]) => toCanonicalKey(options?.name ?? key.replaceAll('.', '-')) === name,
+        ) ?? [];
+      const { value } = property;
+      if (key !== undefined)
+        settings.set(key, { ...property, value: value === null ? null : convert(value) });
+      else if (prefix !== PREFIX && !/^(?:properties|ssl|cleanup|autostartup)\b/.test(name))
+        ignored.push(property);
     }
-    for (const property of listUnder(`${prefix}properties.`)) settings.set(property.key, property);
+    for (const [key, property] of listUnder(`${prefix}properties.`)) settings.set(key, property);
   }
-  const hasIdPrefix = listUnder(`${PREFIX}${client}.`).some(
-    ({ key }) => normalizeName(key) === 'transactionidprefix',
-  );
+  // These take precedence over the `properties` maps, because Spring Boot applies them last.
+  const servers =
+    properties.get(`${PREFIX}${target}.bootstrapservers`) ?? properties.get(`${PREFIX}bootstrapservers`);
+  if (servers !== undefined) settings.set('bootstrap.servers', servers);
+  const name = properties.get('spring.application.name');
+  if (target === 'streams' && name !== undefined && !properties.has(`${PREFIX}streams.applicationid`))
+    settings.set('application.id', name);
+  return { settings, ignored };
+}
+
+function bindClient(environment: SpringEnvironment, target: ConfigTarget): Omit<PastedConfig, 'format'> {
+  const { settings, ignored } = bindProperties(environment, target);
+  const hasIdPrefix =
+    target === 'producer' && environment.properties.has(`${PREFIX}producer.transactionidprefix`);
   const defaults = Object.entries({
     'bootstrap.servers': 'localhost:9092',
-    ...DEFAULTS[client],
+    ...DEFAULTS[target],
     ...(hasIdPrefix ? { 'enable.idempotence': 'true' } : {}),
   }).filter(([key]) => !settings.has(key));
+  const findings: ConfigFinding[] = [
+    ...environment.findings,
+    ...[...settings.values()].flatMap(({ assumptions }) => assumptions),
+    ...ignored.map(
+      ({ path, line }): ConfigFinding => ({
+        code: 'spring-ignores',
+        severity: 'warning',
+        keys: [path],
+        line,
+        params: { prefix: `${PREFIX}${target}.` },
+      }),
+    ),
+  ];
   if (defaults.length > 0)
     findings.push({
       code: 'spring-defaults',
@@ -169,7 +190,8 @@ function bindClient(
       params: {},
     });
   const entries: PropertyEntry[] = defaults.map(([key, value]) => ({ key, value, line: 1 }));
-  for (const { key, value, line } of settings.values()) {
+  const unresolved = [...environment.unresolved];
+  for (const [key, { value, line }] of settings) {
     if (value === null) unresolved.push({ key, line });
     else entries.push({ key, value, line });
   }

@@ -1,4 +1,5 @@
 import { verbatim } from '#core/base/message.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { formatDumpCommand } from '#core/lab-api/kafka-commands.ts';
@@ -15,4 +16,17 @@ export const findCorruptFiles: Rule = ({ corruptFiles }) =>
     advice: diagnosisMessage(kind === 'side-file' ? 'diagnosis.corrupt.auxiliary' : 'diagnosis.corrupt.log'),
     evidence: location ? [{ label: verbatim(file), ...location, offset: null }] : [],
     command: parseSegmentFileName(file) ? formatDumpCommand(path) : null,
+  }));
+
+/** Reports the missing files that Kafka rebuilds as one note for the whole directory. */
+export const findMissingIndexes: Rule = ({ unindexedPartitions }) =>
+  unindexedPartitions.slice(0, 1).map((first) => ({
+    severity: 'info',
+    observation: diagnosisMessage('diagnosis.missingIndexes', {
+      count: unindexedPartitions.length,
+      partition: partitionName(first),
+    }),
+    advice: diagnosisMessage('diagnosis.missingIndexes.advice'),
+    evidence: [],
+    command: null,
   }));

@@ -2,6 +2,7 @@
   /** The transaction status of a batch, and the consumers that receive one of its offsets now. */
 
   import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
+  import { isRebuildable } from '#core/format/corruption-messages.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import { determineVisibility } from '#core/lab-api/record-visibility.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -51,6 +52,6 @@
     }),
   })}
 />
-{#if sourcePartition !== undefined && sourcePartition.corruptions.length > 0}
+{#if sourcePartition !== undefined && !sourcePartition.corruptions.every(isRebuildable)}
   {text.t('inspector.visibility.corruption')}
 {/if}

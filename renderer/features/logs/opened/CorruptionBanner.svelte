@@ -7,7 +7,7 @@
   import Check from '@lucide/svelte/icons/check';
   import Copy from '@lucide/svelte/icons/copy';
   import Search from '@lucide/svelte/icons/search';
-  import { isMissingFile } from '#core/format/corruption-messages.ts';
+  import { isMissingFile, isRebuildable } from '#core/format/corruption-messages.ts';
   import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
   import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -105,8 +105,9 @@
 </script>
 
 {#if corruption}
-  <div class="banner" role="alert">
-    <Glyph name="fails" size={16} />
+  {@const isNote = isRebuildable(corruption)}
+  <div class={['banner', { note: isNote }]} role={isNote ? 'note' : 'alert'}>
+    <Glyph name={isNote ? 'notRun' : 'fails'} size={16} />
     <div class="message">
       <b>{title}</b>
       {#if isInLog && corruption.kind !== 'missing-segment'}
@@ -156,6 +157,10 @@
   }
   .banner > :global(svg) {
     margin-top: 1px;
+  }
+  .note {
+    border-color: var(--line-strong);
+    background: var(--bg-2);
   }
   .message {
     flex: 1;

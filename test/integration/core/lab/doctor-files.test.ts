@@ -81,6 +81,17 @@ it('does not rule out a blocked LSO in a partition that the directory lacks', as
   ]);
 });
 
+it('reports a copy without indexes and producer snapshots as one note without a command', async () => {
+  const copy = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-doctor-'));
+  onTestFinished(() => fs.rmSync(copy, { recursive: true }));
+  const filter = (file: string) => !/(?:index|\.snapshot)$/.test(file);
+  fs.cpSync(path.join(FIXTURES, 'log-dirs/txn-basic/data'), copy, { recursive: true, filter });
+  const { findings } = await (await start())(path.relative(FIXTURES, copy));
+  expect(findings.filter(({ code }) => code === 'corrupt-file' || code === 'missing-indexes')).toMatchObject([
+    { code: 'missing-indexes', severity: 'info', command: null },
+  ]);
+});
+
 it('skips the hanging check if the coordinator state is missing', async () => {
   const { findings, skipped } = await (await start())('log-dirs/txn-basic/data/orders-2');
   expect(findings).toMatchObject([{ code: 'lso-blocked', producerId: 6, transactionalId: undefined }]);

@@ -110,7 +110,10 @@ simulate('finds and aborts a transaction that completed without its marker', asy
   expect(await list({ cluster: { ...lab.cluster, bootstrap, failure } })).toEqual(['warning lso-blocked']);
 
   const calls = createDoctorCalls(lab);
-  expect(await calls['doctor.planAbort'](TARGET)).toMatchObject({ method: 'marker' });
+  expect(await calls['doctor.planAbort'](TARGET)).toMatchObject({
+    method: 'marker',
+    effects: expect.arrayContaining([expect.objectContaining({ key: 'abort.twoPhaseSink' })]),
+  });
   await calls['doctor.abort']({ ...TARGET, method: 'marker' });
   expect(await list()).toEqual([]);
 });

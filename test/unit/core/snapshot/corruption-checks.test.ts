@@ -102,13 +102,27 @@ describe('corruption checks during export', () => {
     expect(listCorruptions(await read())).toContainEqual([expect.any(String), 'bad', clean, unclean]);
   });
 
+  it('reports the files that Kafka rebuilds as one note', async () => {
+    copy();
+    for (const folder of ['orders-0', 'orders-1'].map((name) => join(directory, name)))
+      for (const name of readdirSync(folder))
+        if (/(?:index|snapshot)$/.test(name)) rmSync(join(folder, name));
+    const snapshot = await read();
+    expect(listCorruptions(snapshot)).toEqual([]);
+    expect(snapshot.checks.filter(({ check }) => check === 'indexesMissing')).toMatchObject([
+      { outcome: 'note' },
+    ]);
+  });
+
   it('lists at most 50 problems and counts the rest', async () => {
     copy();
     const original = readFileSync(join(directory, 'orders-0', LOG));
     mkdirSync(join(directory, 'many-0'));
-    // None of these segments has an index.
-    for (let i = 0; i < 60; i++)
-      writeFileSync(join(directory, 'many-0', `${String(i * 24).padStart(20, '0')}.log`), original);
+    for (let i = 0; i < 60; i++) {
+      const base = join(directory, 'many-0', String(i * 24).padStart(20, '0'));
+      writeFileSync(`${base}.log`, original);
+      writeFileSync(`${base}.index`, 'odd');
+    }
     const { checks } = await read();
     const listed = checks.filter(
       ({ check, params }) => check === 'damage' && String(params['file']).startsWith('many-0'),

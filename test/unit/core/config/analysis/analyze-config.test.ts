@@ -299,7 +299,7 @@ describe('a byte order mark', () => {
 describe('consumer config analysis', () => {
   const CONSUMER_BASE = 'bootstrap.servers=localhost:9092\ngroup.id=g\n';
   const analyze = (lines: string, profile: ClientProfile = '4.x') =>
-    analyzeConfig(CONSUMER_BASE + lines, profile, 'consumer');
+    analyzeConfig(CONSUMER_BASE + lines, profile, { client: 'consumer' });
 
   test('lists consumer configs with the default of each client version', () => {
     const { settings, startupError, idempotence } = analyze('');
@@ -333,7 +333,7 @@ describe('consumer config analysis', () => {
         'group.protocol=consumer\nenable.auto.commit=false\nauto.offset.reset=earliest\nisolation.level=read_committed',
       ),
     ).toEqual(['coordinator-decides', ...always]);
-    const { findings } = analyzeConfig('bootstrap.servers=localhost:9092', '4.x', 'consumer');
+    const { findings } = analyzeConfig('bootstrap.servers=localhost:9092', '4.x', { client: 'consumer' });
     expect(findings[0]?.code).toBe('no-group');
   });
 

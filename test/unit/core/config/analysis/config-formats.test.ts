@@ -44,15 +44,16 @@ test.each([
   [`${PRODUCER}.acks=1\n${PRODUCER}.transactionIdPrefix=t`, 'spring-properties', false, null],
   [`${PRODUCER}.properties[acks]=all\n${PRODUCER}.acks=1`, 'spring-properties', true, true],
   [`${PRODUCER}.enable-idempotence=false`, 'spring-properties', true, true],
-  [`${PRODUCER}.acks=\${ACKS:1}`, 'spring-properties', null, null],
+  [`${PRODUCER}.acks=\${ACKS:1}`, 'spring-properties', true, false],
+  [`${PRODUCER}.acks=\${ACKS}`, 'spring-properties', null, null],
   [`app.acks=1\n${PRODUCER}.acks=\${app.acks}`, 'spring-properties', true, false],
   [
     `${PRODUCER}.acks: 1\n---\nspring.config.activate.on-profile: prod\n${PRODUCER}.acks: all`,
     'spring-yaml',
-    null,
-    null,
+    true,
+    false,
   ],
-  [`base: &base {acks: 1}\n${PRODUCER}: *base`, 'spring-yaml', null, null],
+  [`base: &base {acks: 1}\n${PRODUCER}: *base`, 'spring-yaml', true, false],
   ['spring:\n  kafka:\n producer:\n    acks: 1', 'unsupported', null, null],
   ['bootstrap.servers=a:1\nqueue.buffering.max.ms=5', 'unsupported', null, null],
   ["acks='all',\nretries=3,", 'unsupported', null, null],
@@ -96,7 +97,7 @@ test('evaluates Java constants and keeps two clients of one class apart', () => 
     'batch.size': '32768',
     'transaction.timeout.ms': '2147483647',
   });
-  expect(analyzeConfig(source, '4.x', 'consumer').settings).toContainEqual(
+  expect(analyzeConfig(source, '4.x', { client: 'consumer' }).settings).toContainEqual(
     expect.objectContaining({ value: 'org.apache.kafka.common.serialization.LongDeserializer', line: 8 }),
   );
 });
@@ -105,7 +106,7 @@ test('converts Spring units and lists, and reports properties that Spring ignore
   const analysis = analyzeConfig(
     'spring.kafka:\n  bootstrap-servers: [a:1, b:2]\n  consumer:\n    fetch-min-size: 2KB\n    fetch-max-wait: 2s\n    session-timeout-ms: 5',
     '4.x',
-    'producer',
+    { client: 'producer' },
   );
   expect(toValues(analysis)).toMatchObject({
     'bootstrap.servers': 'a:1,b:2',
@@ -117,7 +118,7 @@ test('converts Spring units and lists, and reports properties that Spring ignore
 
 test('takes the version from a log and does not treat logged defaults as explicit', () => {
   const log = readFixture('startup-log.txt');
-  expect(analyzeConfig(log, '2.x', 'consumer')).toMatchObject({
+  expect(analyzeConfig(log, '2.x', { client: 'consumer' })).toMatchObject({
     profile: '4.x',
     startupError: null,
     unknown: [],
