@@ -60,7 +60,6 @@ import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
 import type { GroupView, PartitionLagView } from './views/group-views.ts';
 import type {
   AboutView,
-  BrokerView,
   LabView,
   LaneView,
   ProcessView,
@@ -178,7 +177,7 @@ export const labContract = {
   'recent.clear': command(noInput).returns<null>(),
 
   'lab.describe': query(noInput).returns<LabView>(),
-  'lab.ownership': query(object(sourceRef)).returns<OwnershipView>(),
+  'lab.ownership': query(noInput).returns<OwnershipView>(),
   /**
    * Deletes all of the lab's data, including the user's; on a remote cluster, only what the lab created. The caller must have
    * obtained confirmation.
@@ -222,7 +221,7 @@ export const labContract = {
   'connections.save': command(SAVED_CONNECTION).returns<null>(),
   'connections.remove': command(object({ name: string() })).returns<null>(),
 
-  'demo.describe': query(object({ at: sourceRef.at })).returns<Sequenced<DemoView>>(),
+  'demo.describe': query(noInput).returns<Sequenced<DemoView>>(),
   /**
    * Returns the demo's screen as it was at an earlier step, given its index in `DemoView.steps`; null if there is no such
    * step.
@@ -259,8 +258,6 @@ export const labContract = {
   /** Cancels the current run and all queued runs. */
   'scenarios.cancel': command(noInput).returns<null>(),
 
-  /** Lists a source's embedded brokers in order of node ID. */
-  'broker.list': query(object(sourceRef)).returns<readonly BrokerView[]>(),
   /** Shuts brokers down cleanly while clients keep running. */
   'broker.stop': command(brokerRef).returns<null>(),
   /** Like `broker.stop`, but skips all shutdown work, so that the next start runs recovery. */
@@ -271,7 +268,7 @@ export const labContract = {
   'broker.pause': command(object({ nodeId })).returns<null>(),
   'broker.resume': command(object({ nodeId })).returns<null>(),
 
-  'faults.list': query(object(sourceRef)).returns<Sequenced<FaultsView>>(),
+  'faults.list': query(noInput).returns<Sequenced<FaultsView>>(),
   'faults.choices': query(noInput).returns<FaultChoicesView>(),
   /** Activates a rule for sandbox and external clients. */
   'faults.add': command(FAULT_RULE).returns<null>(),
@@ -291,7 +288,7 @@ export const labContract = {
   'consumers.start': command(consumerInput).returns<ProcessView>(),
   'consumers.setCommitMode': command(object({ ...processRef.entries, commitMode })).returns<null>(),
   /** Lists the clients that do not belong to the lab, in order of appearance. */
-  'clients.external': query(object(sourceRef)).returns<Sequenced<readonly ExternalClientView[]>>(),
+  'clients.external': query(noInput).returns<Sequenced<readonly ExternalClientView[]>>(),
 
   'producers.list': query(object(sourceRef)).returns<Sequenced<readonly ProcessView[]>>(),
   /** Validates the input of `producers.start` without side effects. */
@@ -324,7 +321,7 @@ export const labContract = {
   /** Removes an exited process from the list. */
   'producers.dismiss': command(processRef).returns<null>(),
 
-  'topics.list': query(object(sourceRef)).returns<readonly SandboxTopicView[]>(),
+  'topics.list': query(noInput).returns<readonly SandboxTopicView[]>(),
   /** Creates a sandbox topic with size-based retention. */
   'topics.create': command(
     object({
@@ -350,14 +347,14 @@ export const labContract = {
    * non-internal topics or, on a remote cluster, those that the lab created or its processes use.
    */
   'lanes.list': query(
-    object({ ...sourceRef, topics: pipe(array(topic), readonly()), recordsMax: integerBetween(1, 5000) }),
+    object({ topics: pipe(array(topic), readonly()), recordsMax: integerBetween(1, 5000) }),
   ).returns<Sequenced<readonly LaneView[]>>(),
   /** Returns a rejected write with the checks that the broker ran, or null if it is no longer retained. */
   'rejectedWrites.find': query(
     object({ ...sourceRef, id: integerBetween(0, OFFSET_MAX) }),
   ).returns<RejectedWriteDetails | null>(),
   /** Returns the latest rejected write of each partition that has no lane because it is internal or does not exist. */
-  'rejectedWrites.withoutLane': query(object(sourceRef)).returns<readonly RejectedWriteView[]>(),
+  'rejectedWrites.withoutLane': query(noInput).returns<readonly RejectedWriteView[]>(),
 
   /** Lists a source's partitions. `opened.changed` announces end offsets that load later. */
   'logs.partitions': query(object(sourceRef)).returns<Sequenced<readonly SourcePartitionView[]>>(),

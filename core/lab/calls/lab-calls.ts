@@ -14,7 +14,6 @@ const WINDOW_SETTINGS_KEY = 'windowSettings';
 export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
   const requireControl = (): BrokerControl => requireCapability(lab.cluster, 'control');
   return {
-    'broker.list': () => lab.cluster.control?.brokers() ?? [],
     'broker.stop': (broker) => requireControl().stop('clean', broker?.nodeId),
     'broker.crash': (broker) => requireControl().stop('crash', broker?.nodeId),
     'broker.start': (broker) => requireControl().start(broker?.nodeId),

@@ -44,11 +44,13 @@ export class LabStore {
       async () => (await session.call('producers.list', source.ref)).value,
     );
     this.rejectedWithoutLane = new LiveView<readonly RejectedWriteView[]>([], () =>
-      session.call('rejectedWrites.withoutLane', {}),
+      session.call('rejectedWrites.withoutLane', null),
     );
-    this.sandboxTopics = new LiveView<readonly SandboxTopicView[]>([], () => session.call('topics.list', {}));
+    this.sandboxTopics = new LiveView<readonly SandboxTopicView[]>([], () =>
+      session.call('topics.list', null),
+    );
     this.ownership = new LiveView<OwnershipView>({ topics: [], transactionalIds: [] }, () =>
-      session.call('lab.ownership', {}),
+      session.call('lab.ownership', null),
     );
     this.lanes = new LiveView<readonly LaneView[]>([], async () => {
       const recordsMax = this.autoProducers.length > 0 ? AUTO_LANE_RECORDS : LANE_RECORDS;

@@ -163,7 +163,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect(new Set(epochHistory?.map(({ process }) => process))).toEqual(
         new Set(Object.values((await running.lab.demo.describe()).processes)),
       );
-      const { startedAtMs } = (await client.call('demo.describe', {})).value;
+      const { startedAtMs } = (await client.call('demo.describe', null)).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
       const shown = items.filter((item) => item.atMs >= startedAtMs);
       const plain = shown.filter(
