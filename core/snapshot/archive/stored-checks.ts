@@ -38,6 +38,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   mixedRequestsOmitted: { count: number },
   timelineForgotten: {},
   onlyLogs: {},
+  indexesMissing: {},
   checksumsAgree: { files: number },
   itemsSkipped: { file: text, count: number },
 };
