@@ -20,7 +20,7 @@ const MIB = 1024 * 1024;
 export const ENTRY_BYTES_MAX = {
   [ARCHIVE_FILES.manifest]: 16 * MIB,
   [ARCHIVE_FILES.checksums]: 64 * MIB,
-  [ARCHIVE_FILES.timeline]: 64 * MIB,
+  [ARCHIVE_FILES.timeline]: 32 * MIB,
   // The lab retains at most 41 MiB of requests and responses.
   [ARCHIVE_FILES.frames]: 64 * MIB,
   [ARCHIVE_FILES.scenario]: MIB,

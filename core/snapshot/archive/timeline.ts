@@ -26,8 +26,8 @@ import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-select
 import { ARCHIVE_FILES, ENTRY_BYTES_MAX, readExtracted } from './entries.ts';
 import { readLines, tryParseJson } from './text-entry.ts';
 
-/** The lab retains 20,000 events. */
-const LIMITS = { name: ARCHIVE_FILES.timeline, linesMax: 100_000, lineBytesMax: 1024 * 1024 };
+/** The lab retains 20,000 events and 1,000 idle exchanges. */
+const LIMITS = { name: ARCHIVE_FILES.timeline, linesMax: 30_000, lineBytesMax: 1024 * 1024 };
 
 /** The fields of a line other than `type` and `data`. */
 const ENVELOPE = struct({

@@ -78,8 +78,8 @@ it.each(ORIGINALS)('reads everything in the older snapshot %s', async (path) => 
 describe('an oversized snapshot', () => {
   it.each([
     ['pack.json', 16],
-    [TIMELINE, 64],
-    ['Timeline.ndjson', 64],
+    [TIMELINE, 32],
+    ['Timeline.ndjson', 32],
     ['frames.pcap', 64],
     ['scenario.json', 1],
     ['verdicts.ndjson', 4],
@@ -92,7 +92,7 @@ describe('an oversized snapshot', () => {
   });
 
   it.each([
-    [TIMELINE, '\n', 'more than 100000 lines'],
+    [TIMELINE, '\n', 'more than 30000 lines'],
     ['verdicts.ndjson', '{}\n', 'more than 1000 lines'],
     ['frames.pcap', '\0', 'more than 200000 packets'],
     ['pack.json', '[', 'has too many values or levels'],
