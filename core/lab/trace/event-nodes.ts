@@ -246,13 +246,13 @@ function findEffect(
     }
     case 'txn.stateChanged': {
       const { logPartition, logOffset, cause } = event.data;
-      const apis: { readonly [cause: string]: readonly string[] } = {
-        initProducerId: ['InitProducerId'],
-        fence: ['InitProducerId'],
-        addPartitions: ['AddPartitionsToTxn', 'AddOffsetsToTxn', 'Produce', 'TxnOffsetCommit'],
-        endTxn: ['EndTxn'],
-      };
-      const causingApis = apis[cause] ?? [];
+      const apis = new Map([
+        ['initProducerId', ['InitProducerId']],
+        ['fence', ['InitProducerId']],
+        ['addPartitions', ['AddPartitionsToTxn', 'AddOffsetsToTxn', 'Produce', 'TxnOffsetCommit']],
+        ['endTxn', ['EndTxn']],
+      ]);
+      const causingApis = apis.get(cause) ?? [];
       return {
         effect: toStateNodeId(logPartition, logOffset),
         matches: ({ data }) => causingApis.includes(data.api),

@@ -133,6 +133,14 @@ describe('a snapshot with invalid contents', () => {
     expect(failures.find(({ call }) => call === 'snapshots.plan')?.failure.code).toBe('NOT_A_LOG');
   });
 
+  it('traces transactions whose causes are the name of an object property', async () => {
+    const { responses } = await exerciseEdited((entries) => {
+      const rename = (line: string) => line.replace(/"cause":"\w+"/, '"cause":"constructor"');
+      setLines(entries, TIMELINE, getLines(entries, TIMELINE).map(rename));
+    });
+    expect(responses.map(({ call }) => call)).toContain('trace.read');
+  });
+
   it('is rejected with the name of an invalid manifest field', async () => {
     const { openFailure } = await exerciseEdited((entries) => editManifest(entries, { createdAtMs: 1e300 }));
     expect(openFailure?.message).toContain('(createdAtMs)');
