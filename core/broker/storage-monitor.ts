@@ -2,9 +2,9 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, findStorageError, ignoreDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
+import { PROBE_FILE } from '#core/log/directory/partition-directory.ts';
 
 const PROBE_INTERVAL_MS = 1000;
-const PROBE_FILE = '.fencepost-probe';
 /**
  * Size of the probe file. It is large enough to fail on a nearly full disk, so that the status does not alternate
  * between failed and writable.

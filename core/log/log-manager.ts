@@ -21,6 +21,7 @@ import { FileHolds } from './directory/file-holds.ts';
 import type { OpenedDirectory } from './directory/log-directory.ts';
 import { markCleanShutdown, openDirectory } from './directory/log-directory.ts';
 import { META_PROPERTIES_FILE, type MetaProperties } from './directory/meta-properties.ts';
+import { holdsPartition, removePartitionFiles } from './directory/partition-directory.ts';
 import { writeTopicId } from './directory/partition-metadata.ts';
 import type { DynamicLogConfig, LogConfig, LogManagerConfig, LogSettings } from './log-config.ts';
 import type { LogEnvironment } from './log-state.ts';
@@ -55,8 +56,8 @@ export interface LogManagerOptions {
 /**
  * Loads the logs of a data directory, runs their background tasks and shuts them down in the same order as Kafka.
  *
- * A directory written by another broker needs no conversion: every `topic-partition` directory is loaded, directories
- * of deleted partitions are removed, and the KRaft metadata log and other files are left untouched.
+ * A directory written by another broker needs no conversion: every `topic-partition` directory with log files is loaded,
+ * deleted partitions are removed, and the KRaft metadata log and other files are left untouched.
  * @see Kafka's `LogManager`
  */
 export class LogManager {
@@ -74,7 +75,7 @@ export class LogManager {
   readonly #topicIds = new Map<string, string>();
   readonly #timers = new Scope();
   readonly #cleaner: LogCleaner;
-  /** Scheduled file deletions. Those still pending at shutdown are completed at the next startup. */
+  /** Scheduled file deletions. A clean shutdown completes them, and after a crash the next startup does. */
   readonly #removals: DelayedTasks;
   readonly #deleter: DirectoryDeleter;
   /** True if the checkpoint files may list a partition that no longer exists. */
@@ -185,7 +186,7 @@ export class LogManager {
     return this.#topicIds.get(topic);
   }
 
-  /** @throws {KafkaError} KAFKA_STORAGE_ERROR on a disk error, or if the partition's directory already exists. */
+  /** @throws {KafkaError} KAFKA_STORAGE_ERROR on a disk error, or if the partition's directory already holds a log. */
   create(
     topicPartition: TopicPartition,
     options: { readonly topicId: string; readonly config: LogConfig },
@@ -193,7 +194,8 @@ export class LogManager {
     assert(this.get(topicPartition) === undefined, `${partitionName(topicPartition)} exists`);
     const { disk } = this.#environment;
     const directory = this.#getPartitionPath(topicPartition);
-    if (disk.exists(directory)) throw new KafkaError('KAFKA_STORAGE_ERROR', `${directory} already exists`);
+    if (disk.exists(directory) && (ignoreDiskError(() => holdsPartition(disk, directory)) ?? true))
+      throw new KafkaError('KAFKA_STORAGE_ERROR', `${directory} already exists`);
     try {
       this.#removeStaleCheckpoints();
       disk.makeDirectory(directory);
@@ -205,7 +207,7 @@ export class LogManager {
     } catch (error) {
       if (!isDiskError(error)) throw error;
       // Do not leave a partial partition for the next startup. Removal works even if the disk is full.
-      disk.removeDirectory(directory);
+      removePartitionFiles(disk, directory);
       throw new KafkaError('KAFKA_STORAGE_ERROR', error.message, { cause: error });
     }
   }
@@ -230,6 +232,11 @@ export class LogManager {
     // Kafka and the inspector read this file too, so remove the partition's entry at once if possible.
     if (log.logStartOffset > 0) ignoreDiskError(() => this.checkpointLogStartOffsets());
     return this.#deleter.delete(log);
+  }
+
+  /** Removes the files of deleted partitions and segments now, instead of after `file.delete.delay.ms`. */
+  removeDeletedFiles(): Promise<void> {
+    return this.#removals.flush();
   }
 
   /**
@@ -300,6 +307,7 @@ export class LogManager {
    */
   abandon(): void {
     this.#closing ??= this.#removals.whenIdle();
+    this.#removals.close();
     this.#stopTimers();
     for (const log of this.partitions()) log.closeWithoutFlush();
     this.#lock.release();
@@ -313,8 +321,8 @@ export class LogManager {
       markCleanShutdown(this.#environment.disk, this.directory);
     } finally {
       for (const log of this.partitions()) log.closeWithoutFlush();
-      // The next startup removes the same files.
-      await this.#removals.whenIdle();
+      await this.removeDeletedFiles();
+      this.#removals.close();
       this.#lock.release();
     }
   }
@@ -331,6 +339,7 @@ export class LogManager {
   #abortOpen(): void {
     for (const log of this.partitions()) log.closeWithoutFlush();
     this.#stopTimers();
+    this.#removals.close();
     if (this.#hadCleanShutdown) markCleanShutdown(this.#environment.disk, this.directory);
     this.#lock.release();
   }
@@ -365,7 +374,7 @@ export class LogManager {
   #stopTimers(): void {
     this.#timers.close();
     this.#cleaner.close();
-    this.#removals.close();
+    this.#deleter.close();
     this.#checkpoints.cancelBackgroundWrites();
   }
 

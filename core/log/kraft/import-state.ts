@@ -17,6 +17,7 @@ import {
   type StoredTopic,
 } from '../directory/cluster-file.ts';
 import { readMetaProperties } from '../directory/meta-properties.ts';
+import { holdsPartition } from '../directory/partition-directory.ts';
 import { readTopicId } from '../directory/partition-metadata.ts';
 import { type MetadataImage, readKraftMetadata } from './metadata-log.ts';
 
@@ -84,7 +85,8 @@ function listPartitionDirectories(disk: Disk, directory: string) {
   const entries = disk.stat(directory)?.isDirectory === true ? disk.list(directory) : [];
   const partitions = entries.flatMap(({ name, isDirectory }) => {
     const partition = isDirectory ? parsePartitionName(name) : undefined;
-    return partition === undefined ? [] : [{ topic: partition.topic, path: `${directory}/${name}` }];
+    const path = `${directory}/${name}`;
+    return partition !== undefined && holdsPartition(disk, path) ? [{ topic: partition.topic, path }] : [];
   });
   return groupBy(partitions, ({ topic }) => topic);
 }

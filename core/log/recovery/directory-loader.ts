@@ -6,6 +6,7 @@ import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { uuidFromBytes } from '#core/protocol/uuid.ts';
 import type { Checkpoints } from '../directory/log-directory.ts';
 import { toLogDirectoryError } from '../directory/log-directory.ts';
+import { holdsPartition, removePartitionFiles } from '../directory/partition-directory.ts';
 import { readTopicId, writeTopicId } from '../directory/partition-metadata.ts';
 import type { LogConfig } from '../log-config.ts';
 import type { LogEnvironment } from '../log-state.ts';
@@ -28,7 +29,7 @@ export interface LoadLogsOptions {
 
 /**
  * Loads every partition in a data directory and removes the directories of deleted partitions. The KRaft metadata log
- * and unrelated files are ignored.
+ * and unrelated files and folders are ignored.
  * @throws {LogDirectoryError} If a partition cannot be read.
  * @see Kafka's `LogManager.loadLogs`
  */
@@ -50,9 +51,10 @@ export async function loadLogs(options: LoadLogsOptions): Promise<void> {
     const folders = disk.list(directory).filter(({ isDirectory }) => isDirectory);
     for (const [i, { name }] of folders.entries()) {
       currentPath = `${directory}/${name}`;
-      if (isDeletedDirectoryName(name)) disk.removeDirectory(currentPath);
+      if (isDeletedDirectoryName(name)) removePartitionFiles(disk, currentPath);
       const partition = parsePartitionName(name);
       if (partition === undefined || partition.topic === CLUSTER_METADATA) continue;
+      if (!holdsPartition(disk, currentPath)) continue;
       current = { ...partition, number: i + 1, count: folders.length };
       task.beginPhase('read');
       options.onLoaded(

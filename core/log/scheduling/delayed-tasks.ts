@@ -4,7 +4,8 @@ import { isDiskError } from '#core/base/disk-error.ts';
 /** A set of delayed tasks that are cancelled together on close. */
 export class DelayedTasks {
   readonly #clock: Clock;
-  readonly #pending = new Set<Cancel>();
+  /** The timers, by the function that starts their task. */
+  readonly #pending = new Map<() => void, Cancel>();
   readonly #running = new Set<Promise<void>>();
 
   constructor(clock: Clock) {
@@ -13,8 +14,9 @@ export class DelayedTasks {
 
   /** Runs `task` once after `delayMs`. An I/O error is ignored, because the next startup deletes leftover files. */
   schedule(delayMs: number, task: () => Promise<void>): void {
-    const cancel = this.#clock.schedule(delayMs, () => {
-      this.#pending.delete(cancel);
+    const run = (): void => {
+      cancel();
+      this.#pending.delete(run);
       const running = task();
       this.#running.add(running);
       running
@@ -22,8 +24,15 @@ export class DelayedTasks {
         .catch((error: unknown) => {
           if (!isDiskError(error)) throw error;
         });
-    });
-    this.#pending.add(cancel);
+    };
+    const cancel = this.#clock.schedule(delayMs, run);
+    this.#pending.set(run, cancel);
+  }
+
+  /** Runs the pending tasks without waiting for their delay, and resolves when all tasks have ended. */
+  flush(): Promise<void> {
+    for (const run of [...this.#pending.keys()]) run();
+    return this.whenIdle();
   }
 
   /** Resolves when the tasks that have already started have ended. */
@@ -33,7 +42,7 @@ export class DelayedTasks {
 
   /** Cancels all pending tasks. */
   close(): void {
-    for (const cancel of this.#pending) cancel();
+    for (const cancel of this.#pending.values()) cancel();
     this.#pending.clear();
   }
 }

@@ -151,9 +151,7 @@ describe('partitions', () => {
     await manager.delete({ topic: 'orders', partition: 1 });
     expect(manager.findTopicId('orders')).toBeUndefined();
     await manager.close();
-    // Pending deletions are completed on the next start.
-    expect(readdirSync(harness.directory).filter((name) => name.endsWith('-delete'))).toHaveLength(1);
-    await (await harness.open()).close();
+    // A clean shutdown completes the pending deletions.
     expect(readdirSync(harness.directory).filter((name) => name.endsWith('-delete'))).toEqual([]);
   });
 
