@@ -1,5 +1,5 @@
 /** Temporary directories. Each name contains the owner's process ID, so a later run can remove those left by a killed process. */
-import { lstatSync, mkdtempSync, readdirSync } from 'node:fs';
+import { existsSync, lstatSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
@@ -8,15 +8,23 @@ import { isProcessAlive } from './process-info.ts';
 import { removeRecursively } from './remove.ts';
 
 const NAME_PATTERN = /^fencepost-[a-z]+-pid(\d+)-\w{6}$/;
+/** The empty file that proves that Fencepost created a directory. Its name alone does not. */
+const MARKER_FILE = '.fencepost-temporary';
 
-/** Creates an empty temporary directory owned by this process and returns its path. */
+/** Creates a temporary directory owned by this process and returns its path. It holds only a hidden marker file. */
 export function createTemporaryDirectory(purpose: 'lab' | 'broker' | 'pack' | 'bench'): string {
-  return mkdtempSync(join(tmpdir(), `fencepost-${purpose}-pid${process.pid}-`));
+  const path = mkdtempSync(join(tmpdir(), `fencepost-${purpose}-pid${process.pid}-`));
+  ignoreDiskError(() => writeFileSync(join(path, MARKER_FILE), ''));
+  return path;
 }
 
 /** Removes a temporary directory. Files that are still in use, as happens on Windows, are left for a later run to remove. */
 export function removeTemporaryDirectory(path: string): void {
-  ignoreDiskError(() => removeRecursively(path));
+  ignoreDiskError(() => {
+    // The marker goes last, because the later run needs it.
+    for (const name of readdirSync(path)) if (name !== MARKER_FILE) removeRecursively(join(path, name));
+    removeRecursively(path);
+  });
 }
 
 /** Removes the current user's temporary directories whose owner has exited, unless a broker is running in them. */
@@ -31,6 +39,8 @@ export function removeStaleTemporaryDirectories(): void {
 }
 
 function removeIfUnused(path: string): void {
-  const isOwnedByUser = process.getuid === undefined || lstatSync(path).uid === process.getuid();
-  if (isOwnedByUser && findLockHolder(join(path, '.lock')) === undefined) removeRecursively(path);
+  const stat = lstatSync(path);
+  const isOwnedByUser = process.getuid === undefined || stat.uid === process.getuid();
+  const isOurs = stat.isDirectory() && isOwnedByUser && existsSync(join(path, MARKER_FILE));
+  if (isOurs && findLockHolder(join(path, '.lock')) === undefined) removeTemporaryDirectory(path);
 }

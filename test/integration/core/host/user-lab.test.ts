@@ -111,10 +111,15 @@ it('removes only the temporary directories that an exited process left unused', 
   const stale = live.replace(`pid${process.pid}`, `pid${exited}`);
   const reopened = stale.replace('-lab-pid', '-broker-pid');
   const unrelated = `${stale}-copy`;
-  for (const directory of [stale, unrelated])
+  const lookalike = stale.replace('-lab-pid', '-my-pid');
+  const link = stale.replace('-lab-pid', '-pack-pid');
+  for (const directory of [stale, unrelated, reopened]) fs.cpSync(live, directory, { recursive: true });
+  for (const directory of [stale, unrelated, lookalike])
     fs.mkdirSync(path.join(directory, '주문-0'), { recursive: true });
+  fs.symlinkSync(unrelated, link, 'junction');
   await start({ data: reopened });
-  expect([live, stale, reopened, unrelated].filter(fs.existsSync)).toEqual([live, reopened, unrelated]);
+  const kept = [live, reopened, lookalike, link, path.join(unrelated, '주문-0')];
+  expect([stale, ...kept].filter(fs.existsSync)).toEqual(kept);
 });
 
 it.each(['EACCES', 'EADDRINUSE'])(

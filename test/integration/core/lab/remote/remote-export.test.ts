@@ -145,5 +145,5 @@ test('removes the downloaded files when cancelled', async () => {
     onProgress: ({ doneBytes }) => doneBytes > 0 && controller.abort(),
   });
   await expect(download({}, task)).rejects.toThrow(TaskCancelledError);
-  expect(fs.readdirSync(root)).toEqual([]);
+  expect(fs.readdirSync(root)).toEqual(['.fencepost-temporary']);
 });

@@ -143,7 +143,8 @@ describe('the snapshot service', () => {
       await client.call('snapshots.export', request);
       await withArchive(path, async (archive) => {
         expect(archive.selection.parts).toEqual(parts);
-        expect(readdirSync(join(archive.directory, '..')).sort()).toEqual(files);
+        const extracted = readdirSync(join(archive.directory, '..'));
+        expect(extracted.filter((name) => name !== '.fencepost-temporary').sort()).toEqual(files);
         const has = (part: string): boolean => (parts as readonly string[]).includes(part);
         expect(archive.partitions.length > 0).toBe(has('logs'));
         expect(archive.timeline.events > 0).toBe(has('timeline'));
