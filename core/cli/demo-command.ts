@@ -4,7 +4,7 @@ import { IntlMessageFormat } from 'intl-messageformat';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
 import { chooseAction, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
-import { CommandError, EXIT_FAILED, EXIT_OK, printLine } from './command.ts';
+import { CommandError, EXIT_FAILED, EXIT_OK, printError, printLine } from './command.ts';
 import { type ClusterArguments, loadClusterSettings, selectsCluster } from './source-options.ts';
 import { withTemporaryLab } from './temporary-lab.ts';
 
@@ -25,7 +25,14 @@ export function runDemo(args: DemoArguments): Promise<number> {
   return withTemporaryLab(
     async ({ lab, stop }, signal) => {
       signal.addEventListener('abort', () => void stop().then(() => process.exit(EXIT_FAILED)));
-      return runSteps(selectsCluster(args) ? await connect(lab, args) : lab, args);
+      try {
+        return await runSteps(selectsCluster(args) ? await connect(lab, args) : lab, args);
+      } finally {
+        await stop();
+        const kept = lab.remote.keptTopic;
+        if (kept !== null)
+          printError('demo', `the topic ${kept.topic} was kept, because another client wrote to it`);
+      }
     },
     args.transactionVersion === '1' ? 1 : 2,
   );

@@ -248,7 +248,8 @@ export class Lab implements LabContext {
     });
     const namePrefix = local && `${SHARED_NAME_PREFIX}${platform.random.nextBytes(3).toString('hex')}-`;
     const { processes, epochHistory, state } = this;
-    this.workspaces = new Workspaces({ cluster, processes, epochHistory, state, namePrefix });
+    const keepsDemoTopic = this.remote.createDemoTopicCheck(cluster);
+    this.workspaces = new Workspaces({ cluster, processes, epochHistory, state, namePrefix, keepsDemoTopic });
     this.externalClients = new ExternalClients(bus, cluster, (id) => this.workspaces.isLabClient(id));
     this.consumers = new ConsumerPool({ platform: clientPlatform, bus, cluster });
     this.logs = withHistory(cluster.logs, this.history);

@@ -32,7 +32,7 @@ const OWNERSHIP_CLAIM = v.object({
       v.transform(() => 'demo' as const),
     ),
   ]),
-  kind: v.picklist(['topicId', 'transactionalId', 'groupId']),
+  kind: v.picklist(['topicId', 'topicName', 'transactionalId', 'groupId']),
   id: v.string(),
   /** Set on a topic once another client has sent records to it. */
   hasExternalWrites: v.exactOptional(v.boolean()),
@@ -51,15 +51,17 @@ interface WorkspacesOptions {
   readonly state: StateStore;
   /** Set on a cluster that the lab shares with other applications: the start of every name that the lab chooses. */
   readonly namePrefix?: string | undefined;
+  /** Called before a demo topic on a shared cluster is deleted. If it returns true, the topic becomes foreign instead. */
+  readonly keepsDemoTopic?: (topic: ClusterTopic, task: Task | undefined) => Promise<boolean>;
 }
 
 /**
  * Tracks which workspace owns each topic, transactional ID and group, and deletes the data of temporary workspaces.
  *
- * Only the claims of temporary workspaces are stored. Everything else belongs to the sandbox, so a lost claim can leave data behind
- * but never delete the user's. Topics are claimed by topic ID: a topic recreated under the same name does not inherit the claim.
- * On the built-in broker, a topic that another client has written to moves to the sandbox instead of being deleted. A remote
- * cluster does not report who wrote a record.
+ * Only the claims of temporary workspaces and the sandbox's transactional IDs are stored. Everything else belongs to the sandbox,
+ * so a lost claim can leave data behind but never delete the user's.
+ * Topics are claimed by topic ID: a topic recreated under the same name does not inherit the claim.
+ * On the built-in broker, a topic that another client has written to moves to the sandbox instead of being deleted.
  *
  * On a shared cluster the sandbox stores claims too. Everything unclaimed is foreign: it is never changed or deleted, and is read
  * or written only by a process that the user has configured to use it.
@@ -73,6 +75,8 @@ export class Workspaces {
   readonly #retiredNames = new Set<string>();
   readonly #options: WorkspacesOptions;
   readonly #clientIds = new Set([SEED_CLIENT_ID, ADMIN_CLIENT_ID]);
+  /** The topic creations that await their response. */
+  readonly #creations = new Set<Promise<ClusterTopic>>();
   #claims: readonly OwnershipClaim[];
 
   constructor(options: WorkspacesOptions) {
@@ -107,9 +111,27 @@ export class Workspaces {
 
   /** Creates a topic under exactly the given name, and claims it. */
   async createClaimedTopic(workspace: ClaimingWorkspace, topic: TopicSpec): Promise<void> {
-    const { id } = await this.#options.cluster.admin.createTopic(topic);
+    // The response may never arrive. No other application uses this session's random prefix, so the name identifies the topic.
+    if (this.isShared && topic.name.startsWith(this.namePrefix) && this.isForeign('topicName', topic.name))
+      this.#claim({ workspace, kind: 'topicName', id: topic.name });
+    const creation = this.#options.cluster.admin.createTopic(topic);
+    this.#creations.add(creation);
+    this.#claimTopic(workspace, await creation.finally(() => this.#creations.delete(creation)));
+  }
+
+  /** Claims the topics that were created although their CreateTopics request failed, according to the last known metadata. */
+  claimCreatedTopics(): void {
+    for (const { workspace, kind, id } of this.#claims) {
+      const topic = kind === 'topicName' ? this.#options.cluster.metadata.topic(id) : undefined;
+      if (topic !== undefined) this.#claimTopic(workspace, topic);
+    }
+  }
+
+  #claimTopic(workspace: ClaimingWorkspace, { id, name, partitionCount }: ClusterTopic): void {
+    const replaced = [this.#findClaim('topicName', name), this.#findClaim('topicId', id)];
     // A new partition has leader epoch 0.
-    this.#claim({ workspace, kind: 'topicId', id, leaderEpochs: Array(topic.partitions).fill(0) });
+    const claim = { workspace, kind: 'topicId', id, leaderEpochs: Array(partitionCount).fill(0) } as const;
+    this.#store([...this.#claims.filter((other) => !replaced.includes(other)), claim]);
   }
 
   /** Returns the non-internal topics, without the foreign ones that no lab process uses. */
@@ -193,7 +215,11 @@ export class Workspaces {
   listWarnings({ topic, transactionalId, consumer }: ProducerResources): readonly Message[] {
     const { metadata } = this.#options.cluster;
     const written = consumer?.role === 'consumer' ? undefined : metadata.topic(topic);
-    const check = (kind: OwnershipClaim['kind'], id: string | undefined, name = id ?? ''): Message[] =>
+    const check = (
+      kind: Exclude<OwnershipClaim['kind'], 'topicName'>,
+      id: string | undefined,
+      name = id ?? '',
+    ): Message[] =>
       id !== undefined && this.isForeign(kind, id) ? [labMessage(`lab.foreign.${kind}`, { name })] : [];
     return [
       ...(transactionalId !== null && this.#mayExist('transactions', transactionalId)
@@ -243,6 +269,8 @@ export class Workspaces {
     const remaining = {
       groupId: await admin.listGroups(),
       topicId: metadata.topics().map(({ id }) => id),
+      // A request of this session may still reach the controller.
+      topicName: claims.map(({ id }) => id).filter((id) => id.startsWith(this.namePrefix)),
       // Kafka keeps a transactional ID until it expires. The sandbox keeps its claim until then, so that the user can
       // reuse the ID.
       transactionalId:
@@ -255,7 +283,7 @@ export class Workspaces {
 
   /** Removes a workspace's processes and deletes its topics. */
   async #deleteTopics(workspace: Workspace, task: Task | undefined): Promise<void> {
-    const { cluster, processes } = this.#options;
+    const { cluster, processes, keepsDemoTopic } = this.#options;
     task?.throwIfCancelled();
     await processes.clear(workspace);
     this.#release(
@@ -264,14 +292,22 @@ export class Workspaces {
     if (!this.#claims.some((claim) => claim.workspace === workspace)) return;
     await cluster.refresh?.();
     task?.throwIfCancelled();
-    const topics = cluster.metadata
-      .topics()
-      .filter(({ id }) => this.#findClaim('topicId', id)?.workspace === workspace);
-    await cluster.admin.deleteTopics(topics.map(({ name }) => name));
+    this.claimCreatedTopics();
+    const names: string[] = [];
+    for (const topic of cluster.metadata.topics()) {
+      const claim = this.#findClaim('topicId', topic.id);
+      if (claim?.workspace !== workspace) continue;
+      const isKept = this.isShared && workspace === 'demo' && (await keepsDemoTopic?.(topic, task));
+      if (isKept) this.#release([claim]);
+      else names.push(topic.name);
+    }
+    task?.throwIfCancelled();
+    await cluster.admin.deleteTopics(names);
   }
 
   /** Clears the demo's workspace and aborts the sandbox's open transactions. Its topics and groups remain. */
   async leave(task: Task): Promise<void> {
+    await Promise.allSettled(this.#creations);
     await this.clear('demo', task);
     await this.#releaseTransactionalIds(this.#claims, task);
   }
@@ -320,13 +356,16 @@ export class Workspaces {
    * Exempts a topic or transactional ID from deletion when another client uses it. Runs before the request is handled, so that the
    * exemption is stored before any record is acknowledged.
    */
-  #recordExternalUse({ api, request }: Exchange): void {
+  #recordExternalUse({ api, request, clientId }: Exchange): void {
     if (api === InitProducerId) {
-      this.#release(
-        this.#claims.filter(
-          ({ kind, id }) => kind === 'transactionalId' && id === request['transactionalId'],
-        ),
-      );
+      const { transactionalId: id } = request as RequestData<typeof InitProducerId>;
+      const claim = this.#findClaim('transactionalId', id ?? undefined);
+      const isSandbox = this.#options.processes.findProcessId(clientId) !== null;
+      if (id === null || (isSandbox && claim?.workspace === 'sandbox')) return;
+      if (claim !== undefined) this.#release([claim]);
+      // After a restart, only this claim tells the sandbox's open transactions from those of external clients.
+      if (isSandbox)
+        ignoreDiskError(() => this.#claim({ workspace: 'sandbox', kind: 'transactionalId', id }));
       return;
     }
     for (const { name, topicId } of (request as RequestData<typeof Produce>).topicData) {
@@ -350,6 +389,11 @@ export class Workspaces {
       if (leaderEpochs.length === topic.partitionCount && String(leaderEpochs) !== String(claim.leaderEpochs))
         this.#update(claim, { leaderEpochs });
     }
+  }
+
+  /** Returns whether a sandbox process, also one of an earlier session, last initialized a transactional ID on the built-in broker. */
+  isHeldBySandbox(transactionalId: string): boolean {
+    return !this.isShared && this.#findClaim('transactionalId', transactionalId)?.workspace === 'sandbox';
   }
 
   /** Returns whether a client is a lab process, a broker or runs inside the lab. */

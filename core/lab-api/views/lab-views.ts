@@ -77,6 +77,8 @@ export const CAPABILITIES = ['files', 'faults', 'brokerEvents', 'control'] as co
 export type LabView = {
   readonly remote: RemoteView | null;
   readonly remoteLeftovers: RemoteLeftoversView | null;
+  /** A demo topic on a remote cluster that was not deleted, because another client wrote to it. */
+  readonly keptRemoteTopic: { readonly bootstrap: string; readonly topic: string } | null;
   /** The prefix that makes the lab's topic names and IDs unique on a remote cluster. Empty on the embedded broker. */
   readonly namePrefix: string;
   readonly capabilities: readonly (typeof CAPABILITIES)[number][];

@@ -51,6 +51,7 @@ function toLabView(lab: Lab): LabView {
   return {
     remote: lab.remote.view(),
     remoteLeftovers: lab.remote.leftovers,
+    keptRemoteTopic: lab.remote.keptTopic,
     namePrefix: lab.workspaces.namePrefix,
     capabilities: CAPABILITIES.filter((name) => lab.cluster[name] !== undefined),
     startedAtMs: lab.startedAtMs,

@@ -42,6 +42,9 @@ export const ZOMBIE_ORDERS: readonly PartitionedRecord[] = [
   { partition: 0, key: 'o-24', value: '{"eur":2}' },
 ];
 
+/** Every record that the demo can write. */
+export const ALL_ORDERS = [...SEED_ORDERS, ...FIRST_ORDERS, ...OPEN_ORDERS, ...ZOMBIE_ORDERS];
+
 /** The fields of `DemoProducer` that a restart resets. */
 const INITIAL_STATE = { isBusy: false, exception: undefined, initRetries: 0, wasRejected: false };
 

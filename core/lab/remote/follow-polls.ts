@@ -1,4 +1,5 @@
 import type { Cancel } from '#core/base/clock.ts';
+import { ignoreDiskError } from '#core/base/disk-error.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 
 /**
@@ -8,14 +9,22 @@ import type { LabContext } from '../runs/lab-context.ts';
 const REFRESH_DELAY_MS = 150;
 
 /**
- * Records the epochs that each cluster poll returns, and triggers an extra poll after activity of a manually controlled
- * producer.
+ * Records the epochs and the lab's new topics that each cluster poll returns, and triggers an extra poll after activity of a
+ * manually controlled producer.
  */
-export function followPolls({ bus, clock, cluster, epochHistory, processes }: LabContext): Cancel {
+export function followPolls({
+  bus,
+  clock,
+  cluster,
+  epochHistory,
+  processes,
+  workspaces,
+}: LabContext): Cancel {
   let cancelRefresh: Cancel | undefined;
   const unsubscribe = bus.subscribe(({ type, data, atMs }) => {
     if (type === 'cluster.refreshed')
       for (const polled of cluster.metadata.transactions()) epochHistory.recordPolled(polled, atMs);
+    if (type === 'topic.created') ignoreDiskError(() => workspaces.claimCreatedTopics());
     if (type !== 'process.output') return;
     const settings = processes.all().find(({ id }) => id === data.process)?.settings;
     if (settings?.transactionsPerSecond !== 0 || settings.consumer !== undefined) return;

@@ -5,11 +5,14 @@ import { EventBus } from '#core/events/event-bus.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import {
+  type LabView,
   REMOTE_CLEANUP_TIMEOUT_MS,
   type RemoteLeftoversView,
   type RemoteView,
 } from '#core/lab-api/views/lab-views.ts';
+import type { Cluster, ClusterTopic } from '../cluster/cluster.ts';
 import { RemoteCluster } from '../cluster/remote/remote-cluster.ts';
+import { hasForeignRecords } from '../demo/foreign-records.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 
 /** The parts of `Lab` that `RemoteConnection` uses. */
@@ -27,6 +30,7 @@ export class RemoteConnection<Lab extends ConnectedLab> {
   #isSelected = false;
   #isWritable = false;
   #leftovers: RemoteLeftoversView | null = null;
+  #keptTopic: LabView['keptRemoteTopic'] = null;
   readonly #queue = new SerialQueue();
 
   constructor(local: Lab, createLab: (cluster: RemoteCluster, bus: EventBus) => Lab) {
@@ -42,6 +46,21 @@ export class RemoteConnection<Lab extends ConnectedLab> {
   /** The data that the last cleanup could not remove, until the next connection or until writing is enabled again. */
   get leftovers(): RemoteLeftoversView | null {
     return this.#leftovers;
+  }
+
+  /** The last demo topic that was kept because another client wrote to it, until the next connection or until writing is enabled again. */
+  get keptTopic(): LabView['keptRemoteTopic'] {
+    return this.#keptTopic;
+  }
+
+  /** Returns a function that decides whether a demo topic on `cluster` must be kept, and reports it in `keptTopic` if so. */
+  createDemoTopicCheck(cluster: Cluster): (topic: ClusterTopic, task: Task | undefined) => Promise<boolean> {
+    return async (topic, task = new Task({ clock: cluster.clientPlatform.clock })) => {
+      if (!(await hasForeignRecords(cluster, topic, task))) return false;
+      this.#keptTopic = { bootstrap: cluster.bootstrap, topic: topic.name };
+      this.selected.bus.publish('cluster.refreshed', {});
+      return true;
+    };
   }
 
   /** Returns the state of the connection, or null if there is none. */
@@ -74,7 +93,7 @@ export class RemoteConnection<Lab extends ConnectedLab> {
         throw labError('CANCELLED', labMessage('lab.cancelled'));
       }
       const lab = this.#createLab(cluster, bus);
-      this.#leftovers = null;
+      this.#clearCleanupReport();
       await this.#replace({ lab, cluster });
       return lab;
     });
@@ -96,7 +115,7 @@ export class RemoteConnection<Lab extends ConnectedLab> {
   setWritable(isWritable: boolean, skipCleanup?: AbortSignal): Promise<void> {
     return this.#queue.enqueue(async () => {
       const { cluster } = this.#requireCurrent();
-      if (isWritable) this.#leftovers = null;
+      if (isWritable) this.#clearCleanupReport();
       else await this.#stopWriting(skipCleanup);
       this.#isWritable = isWritable;
       cluster.setWritable(isWritable);
@@ -141,6 +160,11 @@ export class RemoteConnection<Lab extends ConnectedLab> {
     } catch {
       this.#leftovers = findLeftovers(lab, cluster);
     }
+  }
+
+  #clearCleanupReport(): void {
+    this.#leftovers = null;
+    this.#keptTopic = null;
   }
 
   #requireCurrent() {

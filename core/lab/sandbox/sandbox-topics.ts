@@ -90,7 +90,7 @@ async function abortTransactions(
   for (const { transactionalId, state, partitions } of cluster.metadata.transactions()) {
     if (state !== 'Ongoing') continue;
     const holder = workspaces.findEpochHolder(transactionalId);
-    if (holder === null || isExternalProcess(holder)) continue;
+    if (holder === null ? !workspaces.isHeldBySandbox(transactionalId) : isExternalProcess(holder)) continue;
     if (partitions.some((partition) => partition.topic === topic) || writers.some(({ id }) => id === holder))
       await cluster.admin.releaseTransactionalId(transactionalId);
   }

@@ -19,6 +19,7 @@
   let isCorruptionDismissed = $state(false);
   const hasLeftovers = $derived(Boolean(session.lab?.remoteLeftovers));
   let areLeftoversShown = $derived(hasLeftovers);
+  let dismissedKeptTopic = $state('');
 </script>
 
 {#if session.connectionState === 'lost' && session.lab !== null}
@@ -57,6 +58,16 @@
       ids: transactionalIds.join(', '),
     })}
     onClose={() => (areLeftoversShown = false)}
+  />
+{/if}
+{#if session.lab?.keptRemoteTopic && session.lab.keptRemoteTopic.topic !== dismissedKeptTopic}
+  {@const { bootstrap, topic } = session.lab.keptRemoteTopic}
+  <ErrorBlock
+    isBar
+    glyph="waiting"
+    title={text.t('remoteLab.keptTopic', { topic })}
+    text={text.t('remoteLab.keptTopic.body', { bootstrap })}
+    onClose={() => (dismissedKeptTopic = topic)}
   />
 {/if}
 {#if session.lab?.storageFailure}

@@ -127,7 +127,7 @@ export const labEn = {
   'writes.creates':
     'The demo and the sandbox create topics, groups and transactional IDs, by default with the prefix “{prefix}”. Topics get the cluster’s default replication factor.',
   'writes.deletes':
-    'The lab deletes only what it created: the demo’s topic when you disable writing or disconnect, and sandbox topics when you delete them or reset the lab. Records that other clients wrote to these topics are deleted with them.',
+    'The lab deletes only what it created: the demo’s topic when you disable writing or disconnect, and sandbox topics when you delete them or reset the lab. The demo’s topic is kept if another client wrote to it. Sandbox topics are deleted with all their records.',
   'writes.warns':
     'Writing to another application’s topic, fencing its producer or aborting its transaction needs a separate confirmation.',
   'writes.confirm': 'Enable writing',
@@ -139,6 +139,9 @@ export const labEn = {
   'remoteLab.leftovers': 'The cleanup of {bootstrap} is incomplete',
   'remoteLab.leftovers.body':
     '{topicCount, plural, =0 {} other {The demo topic {topics} remains on that cluster until you delete it or run the demo there again. }}{idCount, plural, =0 {} one {The transaction of {ids} stays open until it times out.} other {The transactions of {ids} stay open until they time out.}}',
+  'remoteLab.keptTopic': 'The demo topic {topic} was kept',
+  'remoteLab.keptTopic.body':
+    'Another client wrote to it. It stays on {bootstrap} until you delete it with kafka-topics.sh.',
   'remoteLab.noControl': 'The lab cannot stop the brokers of a remote cluster.',
   'remoteLab.foreignTopic': 'On a remote cluster, only topics created by this lab can be changed.',
   'remoteLab.noFaults': 'Fault injection needs the built-in broker.',

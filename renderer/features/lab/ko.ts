@@ -124,7 +124,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'writes.creates':
     '데모와 자유 실습은 토픽, 그룹, transactional.id를 만들며, 이름에는 기본적으로 “{prefix}” 접두사가 붙습니다. 토픽에는 클러스터의 기본 복제 팩터를 적용합니다.',
   'writes.deletes':
-    'Fencepost는 자신이 만든 토픽만 삭제합니다. 데모 토픽은 쓰기 허용을 끄거나 연결을 끊을 때 삭제하고, 자유 실습 토픽은 사용자가 삭제하거나 실습을 초기화할 때까지 남습니다. 다른 클라이언트가 이 토픽에 쓴 레코드도 함께 삭제됩니다.',
+    'Fencepost는 자신이 만든 토픽만 삭제합니다. 데모 토픽은 쓰기 허용을 끄거나 연결을 끊을 때 삭제하고, 자유 실습 토픽은 사용자가 삭제하거나 실습을 초기화할 때까지 남습니다. 다른 클라이언트가 레코드를 쓴 데모 토픽은 삭제하지 않습니다. 자유 실습 토픽은 누가 썼든 모든 레코드와 함께 삭제됩니다.',
   'writes.warns':
     '다른 애플리케이션의 토픽에 쓰거나, 프로듀서를 펜싱하거나, 트랜잭션을 중단할 때는 먼저 사용자에게 확인을 요청합니다.',
   'writes.confirm': '쓰기 허용',
@@ -135,6 +135,9 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'remoteLab.leftovers': '{bootstrap} 클러스터의 정리가 끝나지 않았습니다',
   'remoteLab.leftovers.body':
     '{topicCount, plural, =0 {} other {데모 토픽({topics})이 남아 있습니다. 직접 삭제하거나 그 클러스터에서 데모를 다시 실행하면 정리됩니다. }}{idCount, plural, =0 {} other {{ids}의 트랜잭션은 타임아웃될 때까지 열려 있습니다.}}',
+  'remoteLab.keptTopic': '데모 토픽({topic})을 삭제하지 않았습니다',
+  'remoteLab.keptTopic.body':
+    '다른 클라이언트가 쓴 레코드가 있습니다. kafka-topics.sh로 직접 삭제할 때까지 {bootstrap} 클러스터에 남습니다.',
   'remoteLab.noControl': '원격 클러스터의 브로커는 중지할 수 없습니다.',
   'remoteLab.foreignTopic': '이 실습에서 만든 토픽만 변경할 수 있습니다.',
   'remoteLab.noFaults': '장애 주입은 내장 브로커에서만 쓸 수 있습니다.',

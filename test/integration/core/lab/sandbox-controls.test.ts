@@ -72,6 +72,15 @@ it.each(['with', 'before'])(
   },
 );
 
+it('aborts the open transaction of an earlier session when its topic is deleted', async () => {
+  const first = await SandboxLab.start();
+  await (await first.openTransaction('sandbox', 'orders', 'tx')).kill();
+  const { lab, calls } = await first.restart();
+  await vi.waitUntil(() => lab.cluster.metadata.transaction('tx')?.state === 'Ongoing', 30_000);
+  await calls['topics.delete']({ topic: 'orders' });
+  expect(lab.cluster.metadata.transaction('tx')?.state).not.toBe('Ongoing');
+});
+
 it('loads a set-up under free names, grows a topic, and deletes a topic with its producers', async () => {
   const { lab, calls, setup } = await startProducer({ transactionalId: 'tx' });
   await calls['sandbox.load'](setup);

@@ -3,9 +3,11 @@ import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { PASS } from '#core/protocol/interceptor.ts';
+import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
 import { ListTransactions } from '#core/protocol/messages/66-list-transactions.ts';
 import { getBroker } from '../../../../support/lab/embedded-broker.ts';
+import { sendExternally } from '../../../../support/lab/external-client.ts';
 import { startRemoteLab } from '../../../../support/lab/remote-lab.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { createTransportPair } from '../../../../support/lab/transport-pair.ts';
@@ -125,6 +127,46 @@ test('starts no cleanup on a cluster that is down, and deletes the remaining dem
   await lab.remote.disconnect();
   expect(lab.remote.leftovers).toBeNull();
   expect(server.lab.topicNames()).toEqual(['mine', 'theirs']);
+});
+
+test('keeps and reports a demo topic that another client wrote to', async () => {
+  const { server, lab } = await startRemoteLab();
+  const { bootstrap } = server.lab.cluster;
+  await lab.remote.setWritable(true);
+  const { topic } = (await lab.demo.describe()).values;
+  await sendExternally(getBroker(server.lab).port, topic, 1);
+
+  await lab.remote.setWritable(false);
+  expect(lab.remote.keptTopic).toEqual({ bootstrap, topic });
+  expect(lab.remote.leftovers).toBeNull();
+
+  await lab.remote.setWritable(true);
+  await lab.demo.describe();
+  await lab.reset({ includeProgress: false });
+  await lab.remote.disconnect();
+  expect(server.lab.topicNames()).toEqual([topic, 'theirs']);
+});
+
+test('deletes a demo topic whose creation was not acknowledged', async () => {
+  const { server, lab } = await startRemoteLab();
+  await lab.remote.setWritable(true);
+  const name = `${lab.workspaces.namePrefix}orders`;
+  const removeHook = getBroker(server.lab).interceptor.onRequest(CreateTopics.key, async () => {
+    removeHook();
+    await server.lab.createTopic(name, 1);
+    return {
+      kind: 'respond',
+      response: { topics: [{ name, errorCode: errorCode('UNKNOWN_SERVER_ERROR') }] },
+    };
+  });
+  await expect(
+    lab.workspaces.createClaimedTopic('demo', { name, partitions: 1, overrides: {} }),
+  ).rejects.toThrow();
+  expect(server.lab.topicNames()).toContain(name);
+
+  await lab.remote.disconnect();
+
+  expect(server.lab.topicNames()).toEqual(['theirs']);
 });
 
 test('reports what remains when the cleanup is cancelled', async () => {
