@@ -61,7 +61,7 @@ interface ErrorDialog<Choice> {
 }
 
 /** Shows an error and resolves with the user's choice. The dialog reopens after the user saves diagnostics. */
-export async function showErrorDialog<Choice extends 'continue' | 'wait' | 'reload'>({
+export async function showErrorDialog<Choice extends 'continue' | 'wait' | 'reload' | 'openReadOnly'>({
   error,
   choices,
   ...options
@@ -77,7 +77,8 @@ export async function showErrorDialog<Choice extends 'continue' | 'wait' | 'relo
       type: 'error',
       buttons: buttons.map((button) => labels[button]),
       defaultId,
-      cancelId: defaultId,
+      // Dismissing a start-up failure must not start the application.
+      cancelId: choices[0] === 'openReadOnly' ? buttons.indexOf('quit') : defaultId,
     });
     if (buttons[response] !== 'saveDiagnostics') return choices[response] ?? 'quit';
     await saveFile(diagnostics);

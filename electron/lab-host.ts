@@ -11,15 +11,16 @@ export class LabHost {
   readonly #running: RunningLab;
   #isStopped = false;
 
-  /** Starts the lab. On failure, shows the reason, exits the application and returns undefined. */
-  static async start({
-    data: dataOption,
-    port,
-    brokerCount,
-    listeners,
-    advertisedListeners,
-  }: CommandLine): Promise<LabHost | undefined> {
-    const data = getChosenDataDirectory(dataOption);
+  /**
+   * Starts the lab. On failure, shows the reason, exits the application and returns undefined.
+   * @param openReadOnly Called if the user opens a rejected data directory read-only. The lab then uses the per-user directory.
+   */
+  static async start(
+    commandLine: CommandLine,
+    openReadOnly: (path: string) => void,
+    { data } = { data: getChosenDataDirectory(commandLine.data) },
+  ): Promise<LabHost | undefined> {
+    const { port, brokerCount, listeners, advertisedListeners } = commandLine;
     try {
       return new LabHost(
         await monitorStartup(data ?? getDefaultDataDirectory(), (onRecovering) =>
@@ -27,7 +28,11 @@ export class LabHost {
         ),
       );
     } catch (error) {
-      await showStartFailure(error, { data, port });
+      const readOnlyPath = await showStartFailure(error, { data, port });
+      if (readOnlyPath !== undefined) {
+        openReadOnly(readOnlyPath);
+        return LabHost.start(commandLine, openReadOnly, { data: undefined });
+      }
       exitAfterDialog(1);
       return undefined;
     }

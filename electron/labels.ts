@@ -42,6 +42,7 @@ const en = {
   csv: 'CSV',
   json: 'JSON',
   cannotStart: 'Fencepost could not start',
+  openReadOnly: 'Open Read-Only',
   invalidOption: {
     brokers: '--brokers needs 1 or 3, as in --brokers 3.',
     data: '--data needs a directory, as in --data my-lab.',
@@ -110,6 +111,7 @@ const ko: DesktopLabels = {
   csv: 'CSV',
   json: 'JSON',
   cannotStart: 'Fencepost를 시작하지 못했습니다',
+  openReadOnly: '읽기 전용으로 열기',
   invalidOption: {
     brokers: '--brokers 뒤에 1 또는 3을 지정하세요. 예: --brokers 3',
     data: '--data 뒤에 디렉터리를 지정하세요. 예: --data my-lab',

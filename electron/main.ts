@@ -66,7 +66,7 @@ async function start(): Promise<void> {
   // Loading the lab blocks this process, which also serves the page. Do it while the renderer process runs its script.
   await Promise.race([page.delivered, delay(PAGE_HEAD_START_MAX_MS)]);
   const { LabHost } = await import('./lab-host.ts');
-  const host = await LabHost.start(commandLine);
+  const host = await LabHost.start(commandLine, (path) => openRequests.open([path]));
   if (host === undefined) return;
   recentPaths = host.lab.recentPaths;
   recentPaths.onChange = refreshMenu;

@@ -1,6 +1,6 @@
 /** Reports a slow or failed start to the user, and the outcome to `npm start`, which can fall back to the browser. */
 import { app, dialog, type WebContents } from 'electron';
-import { formatStartFailure } from '#core/host/start-failure.ts';
+import { findForeignDirectory, formatStartFailure } from '#core/host/start-failure.ts';
 import type { LogRecoveryEvent, StartLabOptions } from '#core/host/start-lab.ts';
 import { showErrorDialog } from './error-dialogs.ts';
 import { getCurrentLabels, getCurrentLanguage } from './language.ts';
@@ -59,10 +59,16 @@ export async function monitorStartup<T>(
   }
 }
 
-/** Shows why the application cannot start and resolves when the dialog is closed. */
-export async function showStartFailure(error: unknown, { data, port }: StartLabOptions = {}): Promise<void> {
+/** Shows why the application cannot start. Resolves with the directory that the user chose to open read-only instead, if any. */
+export async function showStartFailure(
+  error: unknown,
+  { data, port }: StartLabOptions = {},
+): Promise<string | undefined> {
   const detail = formatStartFailure(error, { data, port, language: getCurrentLanguage() });
-  await showErrorDialog({ message: getCurrentLabels().cannotStart, detail, error, choices: [] });
+  const directory = findForeignDirectory(error);
+  const choices = directory === undefined ? [] : (['openReadOnly'] as const);
+  const choice = await showErrorDialog({ message: getCurrentLabels().cannotStart, detail, error, choices });
+  return choice === 'openReadOnly' ? directory : undefined;
 }
 
 /** Notifies `npm start`, if it started this process, that no fallback is needed. */

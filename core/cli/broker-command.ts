@@ -8,6 +8,7 @@
 import path from 'node:path';
 import { findDiskError } from '#core/base/disk-error.ts';
 import { BrokerCluster, type BrokerClusterOptions } from '#core/broker/broker-cluster.ts';
+import { requireOwnDirectory } from '#core/broker/directory-ownership.ts';
 import type { TransactionVersion } from '#core/broker/settings/finalized-features.ts';
 import type { ProfileName } from '#core/broker/version-profile.ts';
 import { VERSION_PROFILES } from '#core/broker/version-profile.ts';
@@ -17,7 +18,7 @@ import { ConfigException } from '#core/config/definition/config-exception.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { FaultInjector } from '#core/faults/fault-injector.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
-import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
+import { ForeignDirectoryError, LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import {
@@ -66,6 +67,7 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
     if (args.events) options.bus.subscribe((event) => printLine(JSON.stringify(event)));
     const rules =
       args.faults === undefined ? [] : (await import('./read-fault-rules.ts')).readFaultRules(args.faults);
+    warnIfForeign(options);
     const progress = new ProgressLine(process.stderr);
     const reporter = new StartupReporter(options.bus, options.directory, {
       print: (line) => {
@@ -103,6 +105,20 @@ export async function runBroker(args: BrokerArguments): Promise<number> {
   void waitForSignal().then(() => process.exit(EXIT_FAILED));
   await awaitShutdown(cluster.close(), args.data);
   return EXIT_OK;
+}
+
+/** Announces that the broker will write to logs that Fencepost did not create, which the lab would reject. */
+function warnIfForeign({ platform, directory }: BrokerClusterOptions): void {
+  try {
+    requireOwnDirectory(platform.disk, directory);
+  } catch (error) {
+    // Starting the broker reports any other problem.
+    if (!(error instanceof ForeignDirectoryError)) return;
+    printError(
+      'broker',
+      `notice: ${directory} holds Kafka logs that Fencepost did not create, and this broker writes to it. To only read logs, use fencepost inspect`,
+    );
+  }
 }
 
 function toBrokerOptions(args: BrokerArguments): BrokerClusterOptions {

@@ -76,7 +76,6 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
 
 /** Prints the lab's warnings and addresses, opens the browser, and resolves with the exit status on termination. */
 async function announceAndWait(lab: Lab, host: LoopbackHost, args: LabArguments): Promise<number> {
-  for (const warning of lab.cluster.files?.warnings() ?? []) printError('lab', `warning: ${warning}`);
   // Installs the signal handlers first: a script may send a signal as soon as it has read the address.
   const exitStatus = waitForTermination();
   warnIfTemporary(lab);

@@ -78,7 +78,10 @@ function addBroker(fencepost: Command): void {
       '--port <port>',
       'port on 127.0.0.1, or 0 for any free port (default: from the listeners config, or 9092)',
     )
-    .requiredOption('--data <dir>', 'Kafka log directory; created if it does not exist')
+    .requiredOption(
+      '--data <dir>',
+      'Kafka log directory, which the broker writes to; created if it does not exist',
+    )
     .addOption(
       new Option(
         '--brokers <count>',
@@ -127,7 +130,10 @@ function addLab(fencepost: Command): void {
       'addresses that clients use for --listeners, such as DOCKER://host.docker.internal:29092',
     )
     .option('--ui-port <port>', 'HTTP port of the UI, or 0 for any free port', '0')
-    .option('--data <dir>', 'data directory (default: FENCEPOST_DATA, or the per-user data folder)')
+    .option(
+      '--data <dir>',
+      "the lab's own data directory (default: FENCEPOST_DATA, or the per-user data folder)",
+    )
     .option('--no-open', 'print the URL without opening a browser')
     .option('--json', 'print one JSON object instead of text', false)
     .action(async (paths: readonly string[], options: LabArguments) => {

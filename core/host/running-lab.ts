@@ -6,16 +6,19 @@ import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
 import { describeError, type Message } from '#core/base/message.ts';
 import { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
+import { requireOwnDirectory } from '#core/broker/directory-ownership.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { StateStore } from '#core/lab/state-store.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { DiskReserve } from './disk-reserve.ts';
 
 /** The name of the settings file that is read before the lab starts. */
 const LAUNCH_SETTINGS = 'fencepost-launch';
 const BROKER_COUNT_KEY = 'brokerCount';
+const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
 
 interface RunningLabOptions {
   readonly disk: Disk;
@@ -25,7 +28,7 @@ interface RunningLabOptions {
    * with.
    */
   readonly brokerCount: BrokerCount | undefined;
-  startLab(options: Pick<LabOptions, 'brokerCount' | 'previous' | 'restart'>): Promise<Lab>;
+  startLab(options: Pick<LabOptions, 'brokerCount' | 'previous' | 'restart' | 'diskReserve'>): Promise<Lab>;
   onStopped(): void;
 }
 
@@ -40,9 +43,13 @@ export class RunningLab {
   #lab: Lab | undefined;
   #stopped: Promise<void> | undefined;
 
-  /** @throws The error of `options.startLab`. */
+  /**
+   * @throws {ForeignDirectoryError} Before anything is written.
+   * @throws The error of `options.startLab`.
+   */
   static async start(options: RunningLabOptions): Promise<RunningLab> {
     const { disk, directory, brokerCount } = options;
+    requireOwnDirectory(disk, directory);
     const running = new RunningLab(options);
     const chosen = new StateStore(disk, directory, LAUNCH_SETTINGS).read(
       BROKER_COUNT_KEY,
@@ -85,19 +92,34 @@ export class RunningLab {
    * the reason.
    */
   async #launch(brokerCount: BrokerCount, fallback: BrokerCount): Promise<void> {
-    const start = (count: BrokerCount) =>
-      this.#options.startLab({
-        brokerCount: count,
-        previous: this.#lab,
-        restart: (next) => this.#restart(next),
-      });
     try {
-      this.#lab = await start(brokerCount);
+      this.#lab = await this.#startLab(brokerCount);
     } catch (error) {
       if (fallback === brokerCount) throw error;
-      this.#lab = await start(fallback);
+      this.#lab = await this.#startLab(fallback);
       this.#lab.brokerFallback = { brokerCount, reason: describeLaunchFailure(error) };
     }
+  }
+
+  async #startLab(brokerCount: BrokerCount): Promise<Lab> {
+    const { disk, directory } = this.#options;
+    requireOwnDirectory(disk, Lab.getClusterDirectory(disk, directory, brokerCount));
+    const diskReserve = new DiskReserve(disk, directory);
+    const start = () =>
+      this.#options.startLab({
+        brokerCount,
+        previous: this.#lab,
+        restart: (next) => this.#restart(next),
+        diskReserve,
+      });
+    const lab = await start().catch((error: unknown) => {
+      if (!DISK_FULL_CODES.includes(findStorageError(error)?.code ?? '')) throw error;
+      // Otherwise the user could not reach Reset lab to free the space.
+      diskReserve.release();
+      return start();
+    });
+    diskReserve.restore();
+    return lab;
   }
 
   #restart(brokerCount: BrokerCount): Promise<void> {

@@ -3,7 +3,8 @@ import { defineMessages, type Translation } from '#core/base/message.ts';
 /** Start-up failures. They occur before there is a window, so the host translates them itself. */
 export const startMessage = defineMessages({
   'start.locked': '{reason}. Stop that process or use another directory.',
-  'start.notALogDirectory': '{reason}. Use an empty directory or an existing Kafka log directory.',
+  'start.notALogDirectory': '{reason}. Use an empty directory.',
+  'start.foreign': '{reason}. Nothing was changed. Use an empty directory, or open this one read-only.',
   'start.unreadable': '{reason}. Restore the file from a backup or use another directory.',
   'start.brokerCount':
     '{reason}. Start the cluster with its original number of brokers (--brokers) or use another directory.',
@@ -19,7 +20,9 @@ export const startMessage = defineMessages({
 /** Korean templates for `startMessage`. */
 export const startMessagesKo: Translation<typeof startMessage> = {
   'start.locked': '{reason}. 해당 프로세스를 종료하거나 다른 디렉터리를 사용하세요.',
-  'start.notALogDirectory': '{reason}. 빈 디렉터리나 기존 Kafka 로그 디렉터리를 사용하세요.',
+  'start.notALogDirectory': '{reason}. 빈 디렉터리를 사용하세요.',
+  'start.foreign':
+    '{reason}. 아무것도 변경하지 않았습니다. 빈 디렉터리를 사용하거나 이 디렉터리를 읽기 전용으로 여세요.',
   'start.unreadable': '{reason}. 백업에서 파일을 복원하거나 다른 디렉터리를 사용하세요.',
   'start.brokerCount':
     '{reason}. 처음 만들 때와 같은 브로커 수(--brokers)로 클러스터를 시작하거나 다른 디렉터리를 사용하세요.',

@@ -25,7 +25,14 @@ export function formatStartFailure(error: unknown, context: StartContext): strin
   return escapeUnprintable(text.replaceAll('\n', ' '));
 }
 
+/** Returns the directory that the lab rejected because of its foreign logs, or undefined for any other error. */
+export function findForeignDirectory(error: unknown): string | undefined {
+  return error instanceof ForeignDirectoryError ? error.directory : undefined;
+}
+
 function describeStartFailure(error: unknown, { data, ...context }: StartContext): Message {
+  if (error instanceof ForeignDirectoryError)
+    return startMessage('start.foreign', { reason: error.description });
   const cause: NodeJS.ErrnoException | undefined = findDiskError(error);
   if (error instanceof LogDirectoryError && (error.problem !== 'unreadable' || cause === undefined))
     return startMessage(`start.${error.problem}`, { reason: error.description });

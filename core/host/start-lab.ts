@@ -73,7 +73,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
 
 async function startWithProcesses(
   options: StartLabOptions,
-  launch: Pick<LabOptions, 'platform' | 'directory' | 'brokerCount' | 'previous' | 'restart'>,
+  launch: Pick<LabOptions, 'platform' | 'directory' | 'brokerCount' | 'previous' | 'restart' | 'diskReserve'>,
 ): Promise<Lab> {
   const launcher = new ProcessHost();
   const scanWorker = new ProcessScanWorker();

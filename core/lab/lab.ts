@@ -14,7 +14,11 @@ import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { type Cluster, createTopicResolver } from './cluster/cluster.ts';
-import { claimClusterDirectory, readBrokerCount } from './cluster/embedded/cluster-directories.ts';
+import {
+  claimClusterDirectory,
+  getClusterDirectory,
+  readBrokerCount,
+} from './cluster/embedded/cluster-directories.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
 import { ConsumerPool } from './consumers/consumer-pool.ts';
@@ -71,6 +75,8 @@ export interface LabOptions {
   readonly restart?: (brokerCount: BrokerCount) => Promise<void>;
   /** The stopped lab that this one replaces. */
   readonly previous?: Lab | undefined;
+  /** Disk space that a reset may use, because deleting topics must first write to the disk. */
+  readonly diskReserve?: { release(): void; restore(): void };
   /** Broker configs by Kafka name. */
   readonly brokerConfig?: { readonly [key: string]: string };
   readonly transactionVersion?: TransactionVersion | undefined;
@@ -143,12 +149,15 @@ export class Lab implements LabContext {
   /** Set by the host if the brokers that the user chose could not start. */
   brokerFallback: LabView['brokerFallback'] = null;
   readonly #launcher: ProcessLauncher;
+  readonly #diskReserve: LabOptions['diskReserve'];
   /** Cleanup actions that run when the lab stops: event subscriptions and the data directory's lock. */
   readonly scope = new Scope();
   #stopped: Promise<void> | undefined;
 
   /** Returns the broker count that a data directory was created with, or undefined if it is new or unreadable. */
   static readonly readBrokerCount = readBrokerCount;
+  /** Returns the directory in which a number of brokers run: the data directory or its sibling. */
+  static readonly getClusterDirectory = getClusterDirectory;
 
   /**
    * Starts the brokers and the lab.
@@ -226,6 +235,7 @@ export class Lab implements LabContext {
     });
     this.startedAtMs = clock.nowMs();
     this.#launcher = launcher;
+    this.#diskReserve = options.diskReserve;
     this.frames = frames;
     this.faults = createFaultInjector(
       this,
@@ -337,8 +347,15 @@ export class Lab implements LabContext {
   }
 
   /** Cancels all runs and deletes the lab's processes, topics, transactional IDs and groups, and the recorded history. */
-  async reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
+  async reset(options: { readonly includeProgress: boolean }): Promise<void> {
     this.requireWritable();
+    // On a full disk, the sandbox's producers would use up the released space.
+    await this.processes.clear('sandbox');
+    this.#diskReserve?.release();
+    await this.#reset(options).finally(() => this.#diskReserve?.restore());
+  }
+
+  async #reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
     await this.cluster.control?.start();
     await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
     this.faults.clear();
@@ -347,6 +364,7 @@ export class Lab implements LabContext {
       await this.demo.stop();
       throw error;
     });
+    await this.cluster.files?.removeDeleted();
     for (const store of [
       this.journal,
       this.#idleJournal,

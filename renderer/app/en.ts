@@ -58,8 +58,6 @@ export const appEn = {
 
   'toast.exposed':
     'The broker listens on {address} with no authentication. Anyone who can reach it can read and delete all data.',
-  'toast.unknownSettings':
-    'Some retention settings of this data folder are unknown, so the affected data never expires. To enable cleanup, set retention.ms on each topic.',
   'toast.badInput': 'The values you entered are not valid.',
 
   'inspector.title': 'Inspector',

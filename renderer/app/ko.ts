@@ -59,8 +59,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
 
   'toast.exposed':
     '브로커가 {address}에서 인증 없이 연결을 받습니다. 접속할 수 있는 사람은 누구나 데이터를 읽고 삭제할 수 있습니다.',
-  'toast.unknownSettings':
-    '이 데이터 폴더의 보존 설정 일부를 알 수 없어 해당 데이터는 자동으로 삭제되지 않습니다. 정리하려면 토픽마다 retention.ms를 설정하세요.',
   'toast.badInput': '입력값이 올바르지 않습니다.',
 
   'inspector.title': '인스펙터',

@@ -12,6 +12,7 @@ import { startLab } from '#core/host/start-lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { SeededRandom } from '../support/fakes/seeded-random.ts';
+import { claimDirectory } from '../support/lab/claim-directory.ts';
 import { createTransportPair } from '../support/lab/transport-pair.ts';
 import { buildTestBatch } from '../support/log-harness.ts';
 import { writeLargeSegment } from './large-segment.ts';
@@ -74,6 +75,7 @@ async function createUncleanDirectory(): Promise<string> {
   fs.rmSync(path.join(lab.directory, '.kafka_cleanshutdown'));
   fs.mkdirSync(path.join(data, 'big-0'));
   fs.linkSync(path.join(resolveFolder('large'), 'big-0', LOG), path.join(data, 'big-0', LOG));
+  claimDirectory(data);
   return data;
 }
 

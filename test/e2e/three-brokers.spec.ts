@@ -21,7 +21,9 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await ui.button('3 of 3 brokers running').click();
   await expect(page.getByRole('main')).toContainText(`${lab.dataDirectory}-3-brokers`);
   await ui.button('Reset lab').click();
-  await expect(page.getByText(`Log folder: ${lab.dataDirectory}-3-brokers`, { exact: true })).toBeVisible();
+  await expect(
+    page.getByText(`All topics and their records in ${lab.dataDirectory}-3-brokers,`),
+  ).toBeVisible();
   await ui.button('Cancel').click();
   await ui.area('Lab').click();
 

@@ -2,7 +2,8 @@ import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
-import { type DesktopWindow, test } from './desktop-window.ts';
+import { claimDirectory } from '../support/lab/claim-directory.ts';
+import { type DesktopWindow, LOG_DIRECTORY, test } from './desktop-window.ts';
 import { createLargeDataDirectory } from './large-lab.ts';
 
 const LATE_PAGE = fileURLToPath(new URL('late-page.cjs', import.meta.url));
@@ -68,11 +69,22 @@ test('shows an error dialog for an invalid data directory and leaves it unchange
     args: [`--test-diagnostics=${diagnostics}`],
   });
   expect(fs.readFileSync(diagnostics, 'utf8')).toMatch(/^Electron .+^LogDirectoryError: .+^ {2}at /ms);
-  expect(output).toMatch(
-    /^dialog Fencepost could not start: .+ Use an empty directory or an existing Kafka log directory\.$/m,
-  );
+  expect(output).toMatch(/^dialog Fencepost could not start: .+ Use an empty directory\.$/m);
   expect(status).toBe(1);
   expect(fs.readdirSync(desktop.path('data'))).toEqual(['letter.txt']);
+});
+
+test('offers to open a Kafka directory read-only instead of using it for the lab', { tag: '@long' }, async ({
+  desktop,
+}) => {
+  fs.cpSync(LOG_DIRECTORY, desktop.path('data'), { recursive: true });
+  const { output, status } = await desktop.run({ before: ['-r', DIALOGS] });
+  expect(output).toMatch(/^dialog Fencepost could not start: .+ did not create/m);
+  expect(status).toBe(1);
+
+  const window = await desktop.start({ before: ['-r', DIALOGS], args: ['--test-button=Open Read-Only'] });
+  await expect(window.sources.selected('data')).toBeVisible();
+  expect(fs.readdirSync(desktop.path('data'))).toEqual(fs.readdirSync(LOG_DIRECTORY));
 });
 
 test('shows a dialog and exits when the page or the lab times out during start-up', {
@@ -124,6 +136,7 @@ test('quitting during a snapshot export removes the partial file and shuts the b
 }, async ({ desktop }) => {
   test.skip(process.platform !== 'linux', 'processes are found in /proc');
   createLargeDataDirectory(desktop.path('data'), { bytes: 32 << 20, valueBytes: 512 << 10 });
+  claimDirectory(desktop.path('data'));
   const window = await desktop.start();
   const archivePath = desktop.path('out', 'large.fence');
   fs.mkdirSync(desktop.path('out'));

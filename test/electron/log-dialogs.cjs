@@ -1,10 +1,10 @@
 /** Preloaded into the main process: prints dialogs to stdout, because they would block the test. */
 const { dialog } = require('electron');
 
+const readOption = (name) => process.argv.find((argument) => argument.startsWith(`${name}=`))?.split('=')[1];
+
 /** If set, the first dialog saves diagnostics there. */
-let diagnosticsPath = process.argv
-  .find((argument) => argument.startsWith('--test-diagnostics='))
-  ?.split('=')[1];
+let diagnosticsPath = readOption('--test-diagnostics');
 
 dialog.showSaveDialog = async () => {
   const filePath = diagnosticsPath;
@@ -12,10 +12,11 @@ dialog.showSaveDialog = async () => {
   return { canceled: false, filePath };
 };
 
-/** Chooses the last button. */
+/** Chooses the button that `--test-button` names, or else the last one. */
 dialog.showMessageBox = async (...args) => {
   const { message, detail, buttons } = args.at(-1);
   globalThis.lastMessage = message;
   process.stdout.write(`dialog ${message}: ${detail}\ndialog ${message}: ${buttons.join(' | ')}\n`);
-  return { response: diagnosticsPath ? buttons.indexOf('Save Diagnostics…') : buttons.length - 1 };
+  const button = diagnosticsPath ? 'Save Diagnostics…' : (readOption('--test-button') ?? buttons.at(-1));
+  return { response: buttons.indexOf(button) };
 };

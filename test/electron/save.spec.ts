@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from '@playwright/test';
+import { claimDirectory } from '../support/lab/claim-directory.ts';
 import { LOG_DIRECTORY, test } from './desktop-window.ts';
 
 /** Returns a directory that the current user cannot write to, even as root. */
@@ -83,6 +84,7 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
 }) => {
   const data = desktop.path('data');
   fs.cpSync(LOG_DIRECTORY, data, { recursive: true });
+  claimDirectory(data);
   const window = await desktop.start({ data });
   const { page, labPage } = window;
   await labPage.area('Logs').click();

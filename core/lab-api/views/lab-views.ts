@@ -112,11 +112,6 @@ export type LabView = {
   readonly transactionVersion: TransactionVersion;
   /** False on platforms without SIGSTOP, where a process is paused by blocking on a pipe. */
   readonly hasSignals: boolean;
-  /**
-   * True if some configs of the data directory could not be determined. Retention and compaction are disabled where those
-   * configs would apply.
-   */
-  readonly hasUnknownSettings: boolean;
   /** The broker's addresses that other machines can reach without authentication. */
   readonly exposedAddresses: readonly string[];
   /** The ID of the log source passed on the command line, which a new window shows first. Null if none. */

@@ -71,7 +71,6 @@ function toLabView(lab: Lab): LabView {
     transactionVersion: metadata.transactionVersion(),
     hasSignals: lab.processes.pauseMethod === 'signal',
     exposedAddresses: lab.cluster.control?.exposedAddresses() ?? [],
-    hasUnknownSettings: files !== undefined && files.warnings().length > 0,
     launchSourceId: lab.launchTarget,
   };
 }

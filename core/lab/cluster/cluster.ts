@@ -106,8 +106,8 @@ export interface ClusterFiles {
   capture(): Promise<CapturedLogs>;
   /** Like `capture`, but returns every file that a broker needs to start on the selected partitions. */
   snapshot(partitionFilter: PartitionFilter): Promise<LogSnapshot>;
-  /** Returns warnings about settings that could not be determined from the directory. */
-  warnings(): readonly string[];
+  /** Frees the space of deleted topics and segments now, instead of after `file.delete.delay.ms`. */
+  removeDeleted(): Promise<void>;
   /**
    * Returns true if a topic has records that were written after the lab session that created it had ended.
    * @param leaderEpochs The last leader epoch in which that session could write, by partition.

@@ -8,6 +8,10 @@ export const directoryMessage = defineMessages({
   'directory.notADirectory': '{directory} is not a directory',
   'directory.notKafka':
     '{directory} is not a Kafka log directory: it has no meta.properties and is not empty',
+  'directory.foreign':
+    '{directory} holds Kafka logs that Fencepost did not create, and the lab would modify or delete them',
+  'directory.foreignPartition':
+    '{directory} holds the partition {partition}, which Fencepost did not create, and the lab would modify or delete it',
   'directory.locked': '{directory} is in use',
   'directory.lockedBy': '{directory} is in use by process {holder}',
   'directory.invalidMetadata': '{path} cannot be used: {reason}',
@@ -29,6 +33,10 @@ export const directoryMessagesKo: Translation<typeof directoryMessage> = {
   'directory.notADirectory': '{directory} 경로는 디렉터리가 아닙니다',
   'directory.notKafka':
     '{directory} 경로는 Kafka 로그 디렉터리가 아닙니다. meta.properties가 없고 비어 있지도 않습니다',
+  'directory.foreign':
+    '{directory} 디렉터리에는 Fencepost가 만들지 않은 Kafka 로그가 있어, 실습에 사용하면 로그가 변경되거나 삭제될 수 있습니다',
+  'directory.foreignPartition':
+    '{directory} 디렉터리에는 Fencepost가 만들지 않은 파티션({partition})이 있어, 실습에 사용하면 그 파티션이 변경되거나 삭제될 수 있습니다',
   'directory.locked': '다른 프로세스에서 {directory} 디렉터리를 사용 중입니다',
   'directory.lockedBy': 'OS 프로세스 {holder}에서 {directory} 디렉터리를 사용 중입니다',
   'directory.invalidMetadata': '{path} 파일을 사용할 수 없습니다: {reason}',

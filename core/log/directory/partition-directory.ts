@@ -44,3 +44,11 @@ export function removePartitionFiles(disk: Disk, directory: string): void {
     if (path === directory) disk.removeDirectory(path);
     else disk.remove(path);
 }
+
+/** Returns whether any segment of a partition is not empty. */
+export function hasRecords(disk: Disk, partitionDirectory: string): boolean {
+  return disk
+    .list(partitionDirectory)
+    .filter(({ name }) => parseSegmentFileName(name)?.kind === 'log')
+    .some(({ name }) => disk.stat(`${partitionDirectory}/${name}`)?.size !== 0);
+}

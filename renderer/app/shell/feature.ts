@@ -40,8 +40,6 @@ export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
   return {
     onEvents: (batch) => announcer.handleEvents(batch),
     onLoaded(isFirstLoad) {
-      if (isFirstLoad && session.lab?.hasUnknownSettings)
-        toasts.add({ glyph: 'waiting', title: '', titleKey: 'toast.unknownSettings' });
       if (isFirstLoad && settings.wasCorrupt)
         toasts.add({ glyph: 'waiting', title: '', titleKey: 'corruptSettings.layout' });
       for (const address of (isFirstLoad && session.lab?.exposedAddresses) || [])

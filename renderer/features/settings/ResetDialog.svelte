@@ -10,6 +10,7 @@
   const { panels, session, labStore } = labWindow;
   const text = useText();
   const topics = $derived(labStore.sandboxTopics.value.filter(({ isForeign }) => !isForeign));
+  const directory = $derived(session.lab?.logDirectory ?? session.lab?.dataDirectory ?? '');
   let includeProgress = $state(false);
   let isResetting = $state(false);
 
@@ -26,7 +27,7 @@
       <li>
         {session.isRemote
           ? text.t('writes.reset.topics', { bootstrap: labWindow.session.lab?.bootstrap ?? '' })
-          : text.t('reset.topics')}
+          : text.t('reset.topics', { directory })}
         {#if topics.length > 0}
           <p class="mono">{topics.map(({ name }) => name).join(', ')}</p>
         {/if}
@@ -38,9 +39,6 @@
       <label><input type="checkbox" bind:checked={includeProgress}>{text.t('reset.progress')}</label>
     {/if}
     <p>{text.t('reset.kept')}</p>
-    {#if session.lab !== null && !session.isRemote}
-      <p>{text.t('settings.logFolder')}: {session.lab.logDirectory ?? session.lab.dataDirectory}</p>
-    {/if}
   </div>
   {#snippet actions()}
     <Button disabled={isResetting} onclick={() => (panels.isResetOpen = false)}
@@ -59,6 +57,7 @@
   ul {
     padding-left: 18px;
     list-style: disc;
+    overflow-wrap: anywhere;
   }
   label {
     display: flex;

@@ -59,7 +59,7 @@ export const settingsEn = {
   'reset.action': 'Reset lab',
   'reset.title': 'Reset the lab?',
   'reset.warning': 'Resetting stops everything that runs in the lab and permanently deletes:',
-  'reset.topics': 'All topics and their records, including those of external clients',
+  'reset.topics': 'All topics and their records in {directory}, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
   'reset.history': 'The timeline, the demo run and experiment results',
   'reset.progress': 'Also delete my lesson progress',

@@ -18,9 +18,15 @@ export function readBrokerCount(disk: Disk, directory: string): BrokerCount | un
   });
 }
 
+/** Returns the directory in which `brokerCount` brokers run: the data directory or its sibling. */
+export function getClusterDirectory(disk: Disk, dataDirectory: string, brokerCount: BrokerCount): string {
+  if ((readBrokerCount(disk, dataDirectory) ?? brokerCount) === brokerCount) return dataDirectory;
+  return `${dataDirectory}-${brokerCount === 1 ? '1-broker' : `${brokerCount}-brokers`}`;
+}
+
 /**
- * Returns the directory in which `brokerCount` brokers run. If it is a sibling, the data directory is locked
- * until `release` is called, because the lab keeps its settings there.
+ * Like `getClusterDirectory`. If the result is a sibling, the data directory is locked until `release` is called, because the
+ * lab keeps its settings there.
  * @throws {LogDirectoryError} If another lab or broker uses the data directory.
  */
 export function claimClusterDirectory(
@@ -28,9 +34,7 @@ export function claimClusterDirectory(
   dataDirectory: string,
   brokerCount: BrokerCount,
 ): { readonly directory: string; release(): void } {
-  if ((readBrokerCount(disk, dataDirectory) ?? brokerCount) === brokerCount)
-    return { directory: dataDirectory, release: () => undefined };
-  const lock = lockDirectory(disk, dataDirectory);
-  const suffix = brokerCount === 1 ? '1-broker' : `${brokerCount}-brokers`;
-  return { directory: `${dataDirectory}-${suffix}`, release: () => lock.release() };
+  const directory = getClusterDirectory(disk, dataDirectory, brokerCount);
+  const lock = directory === dataDirectory ? undefined : lockDirectory(disk, dataDirectory);
+  return { directory, release: () => lock?.release() };
 }

@@ -51,7 +51,9 @@ export function createEmbeddedFiles(
       };
       return { ...snapshot, assertUnchanged };
     },
-    warnings: () => router.anyNode.broker.warnings,
+    async removeDeleted() {
+      await Promise.all(router.nodes.map(({ broker }) => broker.logs.removeDeletedFiles()));
+    },
     hasRecordsFromLaterRun: (topicId, leaderEpochs) =>
       !createdTopicIds.has(topicId) &&
       router

@@ -166,7 +166,7 @@ describe('fencepost broker', () => {
       expect(await exit).toBe(0);
       expect(output.err).toMatch(
         new RegExp(
-          `^broker: .*${partition} was truncated by 12 bytes: [0-9]{20}\\.log: .* at position ${size}; the log end offset is [0-9]+\\nbroker: warning: .*--set log.retention.ms.*\\nbroker: warning: topic settings are unknown for plain, .*\\n$`,
+          `^broker: notice: .+ did not create, and this broker writes to it.*\\nbroker: .*${partition} was truncated by 12 bytes: [0-9]{20}\\.log: .* at position ${size}; the log end offset is [0-9]+\\nbroker: warning: .*--set log.retention.ms.*\\nbroker: warning: topic settings are unknown for plain, .*\\n$`,
         ),
       );
       expect(fs.statSync(log).size).toBe(size);

@@ -138,7 +138,7 @@ describe('fencepost lab', () => {
     writeFileSync(join(directory, 'letter.txt'), 'dear all');
     mkdirSync(join(directory, 'photos'));
     const { status, err } = await spawnLab('--port', '0', '--data', directory).ended;
-    expect(err).toMatch(/^lab: .+ Use an empty directory or an existing Kafka log directory\.\n$/);
+    expect(err).toMatch(/^lab: .+ Use an empty directory\.\n$/);
     expect(status).toBe(1);
     expect(readdirSync(directory).sort()).toEqual(['letter.txt', 'photos']);
   });

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
 import { LabClient } from '#core/lab-api/client.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { claimDirectory } from '../../../support/lab/claim-directory.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 
 const RECORDS = [0, 1, 2].map((partition) => ({ partition, key: 'k', value: 'v' }));
@@ -85,6 +86,8 @@ test("a snapshot and an offset summary read each partition's leader, and the sna
   const { value: stored } = await client.call('timeline.read', { source: archiveId, sinceSeq: 0 });
   const { value: live } = await client.call('timeline.read', { sinceSeq: 0 });
   expect(live.map(({ id }) => id)).toEqual(expect.arrayContaining(stored.map(({ id }) => id)));
+  await expect(start({ data: directory })).rejects.toThrow('did not create');
+  claimDirectory(directory);
   const { lab } = (await start({ data: directory })).running;
   await lab.writeSeedRecords('orders', RECORDS);
   expect(lab.cluster.metadata.partitions('orders')).toMatchObject(

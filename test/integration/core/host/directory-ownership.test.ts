@@ -1,0 +1,156 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
+import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { removeRecursively } from '#core/platform/node/remove.ts';
+import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
+
+const FIXTURES = fileURLToPath(new URL('../../../fixtures/kafka-directories', import.meta.url));
+
+let root: string;
+let data: string;
+const labs: RunningLab[] = [];
+
+beforeEach(() => {
+  root = fs.mkdtempSync(path.join(os.tmpdir(), 'ownership-'));
+  data = path.join(root, 'data');
+});
+afterEach(async () => {
+  for (const running of labs.splice(0)) await running.stop();
+  removeRecursively(root);
+});
+
+async function start(options: StartLabOptions = {}): Promise<RunningLab> {
+  const running = await startLab({ port: 0, data, ...options });
+  labs.push(running);
+  return running;
+}
+
+/** Starts a lab with one record in the topic `orders`. */
+async function startWithOrders(options: StartLabOptions = {}): Promise<RunningLab> {
+  const running = await start(options);
+  await running.lab.createTopic('orders', 1);
+  await running.lab.writeSeedRecords('orders', [{ partition: 0, key: 'k', value: 'v' }]);
+  return running;
+}
+
+const copyFixture = (name: string, target: string) =>
+  fs.cpSync(path.join(FIXTURES, name), target, { recursive: true });
+
+/** Returns the size and modification time of every file and folder under the root. */
+function listRoot() {
+  return fs.readdirSync(root, { recursive: true, encoding: 'utf8' }).map((name) => {
+    const { size, mtimeMs } = fs.statSync(path.join(root, name));
+    return { name, size, mtimeMs };
+  });
+}
+
+async function expectRejection(options: StartLabOptions = {}): Promise<void> {
+  const before = listRoot();
+  await expect(start(options)).rejects.toBeInstanceOf(ForeignDirectoryError);
+  expect(listRoot()).toEqual(before);
+}
+
+function addUserFile(folder: string): string {
+  const file = path.join(data, folder, 'slides.pdf');
+  fs.mkdirSync(path.dirname(file), { recursive: true });
+  fs.writeFileSync(file, 'slides');
+  return file;
+}
+
+describe('the lab rejects, without writing,', () => {
+  it.each([
+    ['topic-settings', 1],
+    ['topic-settings', 3],
+    ['zookeeper', 1],
+  ] as const)('the Kafka directory %s for %i brokers', async (name, brokerCount) => {
+    copyFixture(name, data);
+    await expectRejection({ brokerCount });
+  });
+
+  it('a directory that Kafka has only formatted', async () => {
+    copyFixture('topic-settings/meta.properties', path.join(data, 'meta.properties'));
+    await expectRejection();
+  });
+
+  it("a Kafka directory with a lab's metadata file", async () => {
+    await (await start()).stop();
+    copyFixture('topic-settings', data);
+    await expectRejection();
+  });
+
+  it.each(['berths-0', 'orders-0', 'orders-1'])(
+    "its own directory with Kafka's partition %s",
+    async (name) => {
+      await (await startWithOrders()).stop();
+      copyFixture('topic-settings/berths-0', path.join(data, name));
+      await expectRejection();
+    },
+  );
+
+  it('a Kafka directory that has the name of its directory for three brokers', async () => {
+    await (await start()).stop();
+    copyFixture('topic-settings', `${data}-3-brokers`);
+    await expectRejection({ brokerCount: 3 });
+  });
+});
+
+describe('in its own directory, the lab', () => {
+  it('starts after a crash that followed a topic deletion', async () => {
+    const { lab, stop } = await startWithOrders();
+    await lab.createTopic('deleted', 2);
+    await lab.cluster.admin.deleteTopics(['deleted']);
+    await lab.cluster.control?.stop('crash');
+    await stop();
+    expect((await start()).lab.topicNames()).toEqual(['orders']);
+  });
+
+  it("neither loads nor deletes the user's folders, whatever their names", async () => {
+    await (await startWithOrders()).stop();
+    const deleted = `old-0.${'a'.repeat(32)}-delete`;
+    const files = ['lecture-1', 'backup-2024', 'orders-0', 'orders-7', deleted].map(addUserFile);
+
+    const { lab, stop } = await start();
+    expect(lab.cluster.metadata.topics()).toMatchObject([{ name: 'orders', partitionCount: 1 }]);
+    await lab.createTopic('lecture', 2);
+    await lab.reset({ includeProgress: true });
+    await stop();
+
+    expect((await start()).lab.topicNames()).toEqual([]);
+    for (const file of files) expect(fs.readdirSync(path.dirname(file))).toEqual(['slides.pdf']);
+  });
+
+  it.each(['reset', 'quit'])('frees the space of a deleted topic on %s', async (action) => {
+    const { lab, stop } = await startWithOrders();
+    if (action === 'reset') await lab.reset({ includeProgress: false });
+    else await lab.cluster.admin.deleteTopics(['orders']).then(stop);
+    expect(fs.readdirSync(data).filter((name) => name.startsWith('orders'))).toEqual([]);
+  });
+
+  it.each(['running', 'stopped'])('resets on a disk that filled up while it was %s', async (state) => {
+    const disk = new FailingDisk(new NodeDisk());
+    const platform = { ...createNodePlatform(), disk };
+    let running = await startWithOrders({ platform });
+    if (state === 'stopped') await running.stop();
+    // The disk stays full until the reserve is first released.
+    const reserve = path.join(data, '.fencepost-reserve');
+    expect(fs.statSync(reserve).size).toBeGreaterThan(0);
+    let isFull = true;
+    disk.fails = (operation) => {
+      isFull &&= fs.existsSync(reserve);
+      return isFull && (operation === 'write' || operation === 'replace') ? 'ENOSPC' : undefined;
+    };
+
+    if (state === 'stopped') running = await start({ platform });
+    await running.lab.reset({ includeProgress: false });
+
+    expect(running.lab.topicNames()).not.toContain('orders');
+    expect(fs.statSync(reserve).size).toBeGreaterThan(0);
+  });
+});
