@@ -14,6 +14,7 @@ import {
 } from '#core/host/start-lab.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { parseBrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import {
   CommandError,
   EXIT_FAILED,
@@ -54,13 +55,19 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
   const progress = new ProgressLine(process.stderr);
   const onRecovering = (event: LogRecoveryEvent): void => progress.show(formatRecoveryProgress(event));
   const brokerCount = parseBrokerCount(args.brokers);
+  // A signal that arrives during start-up is handled once the broker has started, so that it shuts down cleanly.
+  const exitStatus = waitForTermination();
   const running = await startUserLab({ ...args, port, brokerCount, data, onRecovering })
     .finally(() => progress.clear())
     .catch((error: unknown) => {
-      throw new CommandError(formatStartFailure(error, { port, data }));
+      const failure = formatStartFailure(error, { port, data });
+      if (!(error instanceof ForeignDirectoryError)) throw new CommandError(failure);
+      const action = args.data ? 'run' : 'unset FENCEPOST_DATA and run';
+      throw new CommandError(`${failure} To open it, ${action}: ${formatOpenCommand(error.directory)}`);
     });
   try {
-    await openPaths(running.lab, paths);
+    const earlyStatus = await Promise.race([exitStatus, openPaths(running.lab, paths)]);
+    if (earlyStatus !== undefined) return earlyStatus;
     const host = await openLoopbackHost({
       port: uiPort,
       directory: rendererDirectory,
@@ -68,16 +75,15 @@ export async function runLab(paths: readonly string[], args: LabArguments): Prom
     }).catch((error: unknown) => {
       throw new CommandError(formatStartFailure(error, { port: uiPort }));
     });
-    return await announceAndWait(running.lab, host, args).finally(host.close);
+    announce(running.lab, host, args);
+    return await exitStatus.finally(host.close);
   } finally {
     await awaitShutdown(running.stop(), running.lab.directory);
   }
 }
 
-/** Prints the lab's warnings and addresses, opens the browser, and resolves with the exit status on termination. */
-async function announceAndWait(lab: Lab, host: LoopbackHost, args: LabArguments): Promise<number> {
-  // Installs the signal handlers first: a script may send a signal as soon as it has read the address.
-  const exitStatus = waitForTermination();
+/** Prints the lab's warnings and addresses, and opens the browser. */
+function announce(lab: Lab, host: LoopbackHost, args: LabArguments): void {
   warnIfTemporary(lab);
   if (lab.brokerFallback !== null)
     printError(
@@ -96,15 +102,20 @@ async function announceAndWait(lab: Lab, host: LoopbackHost, args: LabArguments)
       ? `${JSON.stringify({ open: host.address, bootstrap, data })}\n`
       : `open ${host.address}\nbroker ${bootstrap}, data ${data}\n`,
   );
-  if (args.open) openBrowser(host.address);
-  return exitStatus;
+  if (args.open) openBrowser(host.createLaunchAddress());
+}
+
+/** Returns the command that opens a directory read-only, quoted for the platform's shell. */
+function formatOpenCommand(directory: string): string {
+  const quoted = process.platform === 'win32' ? `"${directory}"` : `'${directory.replaceAll("'", `'\\''`)}'`;
+  return `fencepost lab ${/^[\w./-]+$/.test(directory) ? directory : quoted}`;
 }
 
 /**
  * Opens the paths in order, relative to the working directory. The UI initially shows the first one.
  * @throws {LabError} If a path cannot be opened.
  */
-async function openPaths(lab: Lab, paths: readonly string[]): Promise<void> {
+async function openPaths(lab: Lab, paths: readonly string[]): Promise<undefined> {
   for (const path of paths.map((source) => resolve(source))) {
     const source = await lab.recentPaths.track(path, () => openPath(lab, path));
     lab.launchTarget ??= source;

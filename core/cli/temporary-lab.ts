@@ -2,7 +2,7 @@ import type { RunningLab } from '#core/host/running-lab.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import { CommandError, runInterruptibly } from './command.ts';
+import { CommandError, EXIT_INTERRUPTED, runInterruptibly } from './command.ts';
 
 /**
  * Runs `action` in a lab with a free port and a temporary directory, then stops the lab. The signal aborts on SIGINT or SIGTERM.
@@ -12,8 +12,15 @@ export async function withTemporaryLab<T>(
   action: (running: RunningLab, signal: AbortSignal) => Promise<T>,
   transactionVersion?: TransactionVersion,
 ): Promise<T> {
-  const running = await startLab({ port: 0, transactionVersion }).catch((error: unknown) => {
-    throw new CommandError(formatStartFailure(error, { port: 0 }));
+  return runInterruptibly(async (signal) => {
+    const running = await startLab({ port: 0, transactionVersion }).catch((error: unknown) => {
+      throw new CommandError(formatStartFailure(error, { port: 0 }));
+    });
+    try {
+      if (signal.aborted) throw new CommandError('interrupted during start-up', EXIT_INTERRUPTED);
+      return await action(running, signal);
+    } finally {
+      await running.stop();
+    }
   });
-  return runInterruptibly((signal) => action(running, signal).finally(running.stop));
 }

@@ -3,6 +3,8 @@
  *
  * A WebSocket connection requires the random token in the printed URL. The Host and Origin headers are checked to
  * prevent DNS rebinding and cross-site WebSocket hijacking.
+ *
+ * Other users can read a process's arguments, so a browser is started with a single-use URL that redirects to the printed one.
  */
 
 import { randomBytes, timingSafeEqual } from 'node:crypto';
@@ -14,10 +16,14 @@ import sirv from 'sirv';
 import { type RawData, type WebSocket, WebSocketServer } from 'ws';
 import type { Json } from '#core/events/events.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
+import { isFromOtherUser } from '#core/platform/node/tcp-sockets.ts';
 import { getAssetHeaders } from './static-files.ts';
 
 const LOOPBACK = '127.0.0.1';
 const TOKEN_BYTES = 24;
+const LAUNCH_PATH = '/launch/';
+/** The lifetime of a launch URL that no browser requests. */
+const LAUNCH_TIMEOUT_MS = 120_000;
 /** Maximum size of an incoming WebSocket message. */
 const MESSAGE_BYTES_MAX = 1024 * 1024;
 
@@ -34,6 +40,8 @@ export interface LoopbackHost {
   readonly token: string;
   /** The URL to open in a browser, including the token. */
   readonly address: string;
+  /** Returns a URL without the token that redirects to `address` once. It replaces any earlier one. */
+  createLaunchAddress(): string;
   close(): Promise<void>;
 }
 
@@ -43,7 +51,8 @@ export interface LoopbackHost {
  * @throws {Error} With code `EADDRINUSE` if the port is in use.
  */
 export async function openLoopbackHost(options: LoopbackHostOptions): Promise<LoopbackHost> {
-  const token = randomBytes(TOKEN_BYTES).toString('base64url');
+  const token = createSecret();
+  const ticket = new LaunchTicket();
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
   // With `dev`, sirv looks up files on each request, so the UI can be rebuilt while the lab runs.
   const serveFile = sirv(options.directory, { dev: true, extensions: [] });
@@ -52,6 +61,12 @@ export async function openLoopbackHost(options: LoopbackHostOptions): Promise<Lo
     const isRead = request.method === 'GET' || request.method === 'HEAD';
     if (url === undefined || !isRead) {
       response.writeHead(url === undefined ? 403 : 405).end();
+      return;
+    }
+    if (url.pathname.startsWith(LAUNCH_PATH)) {
+      const isValid = ticket.redeem(url.pathname.slice(LAUNCH_PATH.length), request);
+      // Without the token, the page refers the user to the printed URL.
+      response.writeHead(303, { location: isValid ? `/#${token}` : '/', 'cache-control': 'no-store' }).end();
       return;
     }
     const notFound = (): void =>
@@ -82,8 +97,37 @@ export async function openLoopbackHost(options: LoopbackHostOptions): Promise<Lo
     port,
     token,
     address: `http://${LOOPBACK}:${port}/#${token}`,
+    createLaunchAddress: () => `http://${LOOPBACK}:${port}${LAUNCH_PATH}${ticket.issue()}`,
     close: () => close(server, sockets),
   };
+}
+
+/** A secret that this user's browser can exchange for the token once. */
+class LaunchTicket {
+  #issued: { readonly secret: string; readonly expiresAtMs: number } | undefined;
+
+  issue(): string {
+    this.#issued = { secret: createSecret(), expiresAtMs: performance.now() + LAUNCH_TIMEOUT_MS };
+    return this.#issued.secret;
+  }
+
+  redeem(secret: string, { socket }: IncomingMessage): boolean {
+    const issued = this.#issued;
+    if (issued === undefined || performance.now() > issued.expiresAtMs) return false;
+    if (!isSameSecret(secret, issued.secret) || isFromOtherUser(socket)) return false;
+    this.#issued = undefined;
+    return true;
+  }
+}
+
+function createSecret(): string {
+  return randomBytes(TOKEN_BYTES).toString('base64url');
+}
+
+function isSameSecret(received: string, secret: string): boolean {
+  const actual = Buffer.from(received);
+  const expected = Buffer.from(secret);
+  return actual.length === expected.length && timingSafeEqual(actual, expected);
 }
 
 /** Returns the request URL, or undefined if it is malformed or the Host header does not name this server. */
@@ -104,9 +148,7 @@ function isAuthorized(request: IncomingMessage, server: Server, token: string): 
   // Browsers always send Origin. Other local clients that have the token may omit it.
   const { origin } = request.headers;
   if (origin !== undefined && origin !== url.origin) return false;
-  const actual = Buffer.from(url.searchParams.get('token') ?? '');
-  const expected = Buffer.from(token);
-  return actual.length === expected.length && timingSafeEqual(actual, expected);
+  return isSameSecret(url.searchParams.get('token') ?? '', token);
 }
 
 function close(server: Server, sockets: WebSocketServer): Promise<void> {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync, readlinkSync } from 'node:fs';
 import path from 'node:path';
 import { describeDiskError, findDiskError } from '#core/base/disk-error.ts';
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
@@ -6,7 +6,8 @@ import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { describeError, type Message, translateMessage } from '#core/base/message.ts';
 import { DEFAULT_PORT } from '#core/config/broker/listeners.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
-import { LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
+import { ForeignDirectoryError, LogDirectoryError } from '#core/log/directory/log-directory-error.ts';
+import { listTcpSockets } from '#core/platform/node/tcp-sockets.ts';
 import { startMessage, startMessagesKo } from './start-failure-messages.ts';
 
 const KOREAN = { ...startMessagesKo, ...directoryMessagesKo, ...diskMessagesKo };
@@ -52,8 +53,6 @@ function describeStartFailure(error: unknown, { data, ...context }: StartContext
   return startMessage('start.disk', { path, reason: describeDiskError(cause) });
 }
 
-const TCP_LISTEN_STATE = '0A';
-
 /** An OS process that listens on a port. */
 export interface PortOwner {
   readonly pid: number;
@@ -66,26 +65,13 @@ export interface PortOwner {
  */
 export function findPortOwner(port: number): PortOwner | undefined {
   try {
-    const inode = findListeningInode(port);
+    const inode = listTcpSockets().find(
+      ({ isListening, localPort }) => isListening && localPort === port,
+    )?.inode;
     return inode === undefined ? undefined : findSocketOwner(`socket:[${inode}]`);
   } catch {
     return undefined;
   }
-}
-
-/**
- * Finds the inode of a listening socket. Each line of /proc/net/tcp is one socket, with hexadecimal addresses: `0:
- * 0100007F:2384 00000000:0000 0A … inode …`.
- */
-function findListeningInode(port: number): string | undefined {
-  const suffix = `:${port.toString(16).toUpperCase().padStart(4, '0')}`;
-  for (const table of ['/proc/net/tcp', '/proc/net/tcp6']) {
-    for (const line of readFileSync(table, 'utf8').split('\n')) {
-      const [, local, , state, , , , , , inode] = line.trim().split(/ +/);
-      if (state === TCP_LISTEN_STATE && local?.endsWith(suffix)) return inode;
-    }
-  }
-  return undefined;
 }
 
 function findSocketOwner(socket: string): PortOwner | undefined {

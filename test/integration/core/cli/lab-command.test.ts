@@ -1,11 +1,20 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import WebSocket from 'ws';
 import { getRendererDirectory } from '#core/host/entries.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
@@ -13,6 +22,9 @@ import { createUserEnvironment } from '../../../support/system/user-environment.
 
 const MAIN = fileURLToPath(new URL('../../../../dist/cli.cjs', import.meta.url));
 const LOG_DIRECTORY = fileURLToPath(new URL('../../../fixtures/log-dirs/txn-basic/data', import.meta.url));
+const SIGNAL_ON_LISTEN = fileURLToPath(
+  new URL('../../../support/system/signal-on-listen.cjs', import.meta.url),
+);
 const isBuilt = existsSync(join(getRendererDirectory(), 'index.html'));
 
 let directory: string;
@@ -29,8 +41,12 @@ interface SpawnedLab {
 }
 
 function spawnLab(...args: readonly string[]): SpawnedLab {
-  const child = spawn(process.execPath, [MAIN, 'lab', '--no-open', ...args], {
-    env: { ...process.env, ...createUserEnvironment(directory) },
+  return spawnNode([MAIN, 'lab', '--no-open', ...args]);
+}
+
+function spawnNode(args: readonly string[], environment: NodeJS.ProcessEnv = {}): SpawnedLab {
+  const child = spawn(process.execPath, args, {
+    env: { ...process.env, ...createUserEnvironment(directory), ...environment },
   });
   let out = '';
   let err = '';
@@ -98,6 +114,46 @@ describe('fencepost lab', () => {
     expect(readdirSync(directory)).toContain('.kafka_cleanshutdown');
   });
 
+  it('shuts down cleanly on a signal during start-up', async (context) => {
+    requireFeature(context, 'signals');
+    const data = join(directory, 'data');
+    const { ended } = spawnNode([
+      '-r',
+      SIGNAL_ON_LISTEN,
+      MAIN,
+      'lab',
+      '--no-open',
+      '--port',
+      '0',
+      '--data',
+      data,
+    ]);
+    expect(await ended).toMatchObject({ status: 0, err: '' });
+    expect(readdirSync(data)).toContain('.kafka_cleanshutdown');
+  });
+
+  it('starts the browser with a URL that has no token and works once', async (context) => {
+    requireFeature(context, 'linux');
+    const argumentFile = join(directory, 'argument');
+    const script = `#!/bin/sh\nprintf %s "$*" > '${argumentFile}'\n`;
+    writeFileSync(join(directory, 'xdg-open'), script, { mode: 0o755 });
+    const { child, lines, ended } = spawnNode([MAIN, 'lab', '--port', '0'], {
+      PATH: `${directory}${delimiter}${process.env['PATH']}`,
+    });
+    const { hash } = new URL((await lines)[0]?.slice('open '.length) ?? '');
+    const url = await vi.waitUntil(
+      () => existsSync(argumentFile) && readFileSync(argumentFile, 'utf8'),
+      30_000,
+    );
+    const follow = async (address: string) =>
+      (await fetch(address, { redirect: 'manual' })).headers.get('location');
+    const locations = [await follow(`${url}x`), await follow(url), await follow(url)];
+    child.kill();
+    await ended;
+    expect(url).not.toContain(hash.slice(1));
+    expect(locations).toEqual(['/', `/${hash}`, '/']);
+  });
+
   it('reports which process uses its port and does not create the data directory', async () => {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -141,6 +197,16 @@ describe('fencepost lab', () => {
     expect(err).toMatch(/^lab: .+ Use an empty directory\.\n$/);
     expect(status).toBe(1);
     expect(readdirSync(directory).sort()).toEqual(['letter.txt', 'photos']);
+  });
+
+  it('rejects a Kafka directory and prints the command that opens it read-only', async () => {
+    cpSync(LOG_DIRECTORY, directory, { recursive: true });
+    const { status, err } = await spawnLab('--port', '0', '--data', directory).ended;
+    expect(err).toMatch(
+      /^lab: .+ did not create.+ Nothing was changed.+ run: fencepost lab .+fencepost-cli-.+\n$/,
+    );
+    expect(status).toBe(1);
+    expect(readdirSync(directory)).toEqual(readdirSync(LOG_DIRECTORY));
   });
 
   it('does not touch a directory that another lab uses', async (context) => {
