@@ -1,26 +1,49 @@
 /** Encrypts the secrets of saved connections with a key from the operating system's keychain. */
-import { type BrowserWindow, ipcMain, safeStorage } from 'electron';
+import { type BrowserWindow, ipcMain, type SafeStorage, safeStorage } from 'electron';
 import { isFromPage } from './window.ts';
 
-/** On Linux without a keyring, Chromium falls back to `basic_text`, whose key is a public constant. */
-function hasKeychain(): boolean {
-  if (process.platform === 'linux' && safeStorage.getSelectedStorageBackend() === 'basic_text') return false;
-  return safeStorage.isEncryptionAvailable();
+/** On Linux, Chromium starts a ciphertext with this tag if it found no keyring and used its public fallback key. */
+const FALLBACK_KEY_TAG = 'v10';
+
+type Keychain = Pick<SafeStorage, 'isAsyncEncryptionAvailable' | 'encryptStringAsync' | 'decryptStringAsync'>;
+
+/** Returns the asynchronous API. Electron 25 has only the synchronous one, which is now deprecated. */
+function getKeychain(): Keychain {
+  return typeof safeStorage.encryptStringAsync === 'function'
+    ? safeStorage
+    : {
+        isAsyncEncryptionAvailable: async () => safeStorage.isEncryptionAvailable(),
+        encryptStringAsync: async (text) => safeStorage.encryptString(text),
+        decryptStringAsync: async (bytes) => ({
+          result: safeStorage.decryptString(bytes),
+          shouldReEncrypt: false,
+        }),
+      };
+}
+
+async function encrypt(text: string): Promise<string | null> {
+  const encrypted = await getKeychain().encryptStringAsync(text);
+  const hasPublicKey = process.platform === 'linux' && encrypted.indexOf(FALLBACK_KEY_TAG) === 0;
+  return hasPublicKey ? null : encrypted.toString('base64');
+}
+
+/** Also decrypts the output of the synchronous API, which earlier versions used. */
+async function decrypt(base64: string): Promise<string> {
+  return (await getKeychain().decryptStringAsync(Buffer.from(base64, 'base64'))).result;
 }
 
 /** Registers the IPC handlers for the application's page in `window`. They return null if the keychain is unavailable. */
 export function registerSecretHandlers(window: BrowserWindow): void {
-  const handle = (channel: string, convert: (input: string) => string): void =>
-    ipcMain.handle(channel, (event, input: unknown) => {
+  const handle = (channel: string, convert: (input: string) => Promise<string | null>): void =>
+    ipcMain.handle(channel, async (event, input: unknown) => {
+      if (!isFromPage(event, window) || typeof input !== 'string') return null;
       try {
-        return isFromPage(event, window) && typeof input === 'string' && hasKeychain()
-          ? convert(input)
-          : null;
+        return (await getKeychain().isAsyncEncryptionAvailable()) ? await convert(input) : null;
       } catch {
         // The user denied access, or the secret was encrypted for another account.
         return null;
       }
     });
-  handle('fencepost:encrypt', (text) => safeStorage.encryptString(text).toString('base64'));
-  handle('fencepost:decrypt', (base64) => safeStorage.decryptString(Buffer.from(base64, 'base64')));
+  handle('fencepost:encrypt', encrypt);
+  handle('fencepost:decrypt', decrypt);
 }

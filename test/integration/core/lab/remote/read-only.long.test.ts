@@ -5,6 +5,7 @@ import { requireCapability } from '#core/lab/cluster/cluster.ts';
 import { describeFailure } from '#core/lab/describe-failure.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import { type CallName, labContract } from '#core/lab-api/contract.ts';
+import { createErrorReport } from '#core/lab-api/diagnostics.ts';
 import { type Exchange, PASS } from '#core/protocol/interceptor.ts';
 import { createProducerSettings, startLabWithClient } from '../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';
@@ -98,7 +99,7 @@ test.for(['empty', 'used'])(
   },
 );
 
-test('the password reaches the broker, but no response, event, command line or file', async () => {
+test('the password reaches the broker, but no response, event, diagnostics, command line or file', async () => {
   const { local, client, requests } = await connect(await SandboxLab.start());
   const remote = local.remote.selected;
   await client.call('remote.setWritable', { isWritable: true });
@@ -110,7 +111,15 @@ test('the password reaches the broker, but no response, event, command line or f
   await client.call('snapshots.export', { ...SELECTION, topics: [topic], path: archive, scenario: null });
   const { directory } = await client.call('snapshots.open', { path: archive, upload: null });
 
-  const visible = [await queryAll(client, topic), local.recordedEvents(), remote.recordedEvents()];
+  const error = createErrorReport(new Error(`Cannot connect with password="${SECRET}"`));
+  const diagnostics = await client.call('app.diagnostics', { error });
+  expect(diagnostics).toContain('Cannot connect');
+  const visible = [
+    diagnostics,
+    await queryAll(client, topic),
+    local.recordedEvents(),
+    remote.recordedEvents(),
+  ];
   const files = [local.directory, path.dirname(directory)]
     .flatMap((root) => fs.readdirSync(root, { recursive: true }).map((name) => path.join(root, String(name))))
     .filter((file) => fs.statSync(file).isFile())
