@@ -11,6 +11,8 @@ import { whenNpmEnds } from './parent.mjs';
 
 /** Chromium's helper processes can keep standard error open after Electron has exited. */
 const STDERR_DRAIN_MS = 1_000;
+/** Matches Chromium's errors for a system, such as Ubuntu 24.04, that restricts unprivileged user namespaces. */
+const SANDBOX_FAILURE = /SUID sandbox helper|No usable sandbox|setuid_sandbox|credentials\.cc/;
 /** npm changes to the package's folder, but relative paths refer to the folder it was called in. */
 const cwd = process.env.INIT_CWD ?? process.cwd();
 
@@ -58,10 +60,17 @@ async function runDesktop(executable, args) {
     if (code === 0 || output.hasStarted || isStopping) return { status: code ?? 1 };
     // Drops Chromium's "[pid:time:FATAL:file]" prefix.
     const detail = output.errorLine === '' ? '' : ` (${output.errorLine.replace(/^\[.*?\] /, '')})`;
+    if (process.platform === 'linux' && SANDBOX_FAILURE.test(output.errorLine))
+      console.log(formatSandboxRemedy(executable));
     return { reason: `Electron exited with ${signal ?? `status ${code}`} during start-up${detail}` };
   } catch (error) {
     return { reason: `Electron could not be started (${error.message})` };
   }
+}
+
+function formatSandboxRemedy(executable) {
+  const helper = `'${path.join(path.dirname(executable), 'chrome-sandbox').replaceAll("'", `'\\''`)}'`;
+  return `Electron's sandbox cannot start on this system. To get the desktop window, run this once and start again:\n  sudo chown root:root ${helper} && sudo chmod 4755 ${helper}`;
 }
 
 /** Passes Electron's standard error through and watches it for the token that electron/startup.ts prints. */

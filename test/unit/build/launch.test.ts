@@ -66,7 +66,10 @@ it.each<[string, (child: FakeChild) => void]>([
   const spawned = nextChild();
   fail(child);
   const lab = await spawned;
-  expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(reason));
+  expect(log).toHaveBeenLastCalledWith(expect.stringContaining(reason));
+  const remedies = log.mock.calls.slice(0, -1).flat();
+  const hasRemedy = process.platform === 'linux' && reason.includes('sandbox');
+  expect(remedies).toEqual(hasRemedy ? [expect.stringMatching(/chmod 4755 '.+chrome-sandbox'$/)] : []);
   expect(lab.args.slice(1)).toEqual(['lab', '--data', 'my-lab']);
   lab.exit(0);
   expect(await status).toBe(0);
