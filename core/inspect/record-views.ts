@@ -1,9 +1,10 @@
 import { tablePreview } from '#core/base/preview.ts';
-import { openRecordsAsync, recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { type LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import { recordSequence, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
+import type { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { type PayloadContext, previewPayload } from './payload/decode-payload.ts';
+import { openBoundedRecords, readBoundedLegacyRecords } from './read/bounded-records.ts';
 import { findRecordSchemas } from './stored/decode-coordinator-record.ts';
 import { summarizeCoordinatorRecord } from './stored/summarize-coordinator-record.ts';
 import type { BatchView, RecordSlice } from './views/log-views.ts';
@@ -68,7 +69,7 @@ export async function readRecordViews(
   const formatPreview = createPreviewFormatter(context);
   const views: RecordView[] = [];
   try {
-    const firstPass = await openRecordsAsync(batch);
+    const firstPass = await openBoundedRecords(batch);
     const range = new SliceRange(batch, request);
     while (firstPass.next()) {
       range.count(batch.baseOffset + firstPass.offsetDelta);
@@ -117,7 +118,7 @@ export function readLegacyRecordViews(
 ): ShownRecords {
   const formatPreview = createPreviewFormatter(context);
   try {
-    const records = readLegacyRecords(message);
+    const records = readBoundedLegacyRecords(message);
     const baseOffset = records[0]?.offset ?? message.offset;
     const range = new SliceRange(
       { baseOffset, lastOffset: message.offset, recordCount: records.length },

@@ -10,13 +10,11 @@ import {
   LegacyMessage,
 } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { DECOMPRESSED_BYTES_MAX } from '../read/bounded-records.ts';
 import type { ByteView } from '../views/byte-views.ts';
 import { annotateBatch, annotateRecords } from './annotate-batch.ts';
 import { annotateLegacyMessage } from './annotate-legacy.ts';
 import { annotate, annotateAsync, type ByteAnnotator, type YieldIfDue } from './byte-annotator.ts';
-
-/** Decompression limit: far above real batch sizes, but low enough to stop a decompression bomb. */
-const DECOMPRESSED_BYTES_MAX = 64 * 1024 * 1024;
 
 export interface ExplainOptions {
   /** Fields that start at or after this byte position are omitted. */

@@ -1,9 +1,9 @@
 /** Extracts a single record from a batch without materialising the others, yielding to the event loop periodically. */
 
 import type { Task } from '#core/base/task.ts';
-import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
-import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { openBoundedRecords, readBoundedLegacyRecords } from '../read/bounded-records.ts';
 import { type FoundRecord, type RecordContentsRequest, toRecordContentsView } from '../record-contents.ts';
 import type { RecordContentsView } from '../views/record-views.ts';
 import type { PartitionReader } from './partition-reader.ts';
@@ -22,7 +22,7 @@ export async function findRecord(
   yieldIfDue: () => Promise<void> | undefined,
 ): Promise<FoundRecord | null> {
   try {
-    const cursor = await openRecordsAsync(batch);
+    const cursor = await openBoundedRecords(batch);
     while (cursor.next()) {
       if (batch.baseOffset + cursor.offsetDelta === offset) return { ...cursor.record(), offset };
       const pause = cursor.index % RECORDS_PER_YIELD === RECORDS_PER_YIELD - 1 ? yieldIfDue() : undefined;
@@ -52,7 +52,7 @@ export async function readRecordAt(
     const batch = await load();
     const found =
       batch instanceof LegacyMessage
-        ? readLegacyRecords(batch).find(({ offset }) => offset === request.offset)
+        ? readBoundedLegacyRecords(batch).find(({ offset }) => offset === request.offset)
         : batch && (await findRecord(batch, request.offset, task.yieldIfDue));
     if (!found) return null;
     return toRecordContentsView(

@@ -8,9 +8,9 @@ import { isDiskError } from '#core/base/disk-error.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import { DumpFailure } from '../dump/dump-context.ts';
 import { OffsetIndexFile, TimeIndexFile } from '../dump/index-file.ts';
+import { readBoundedLegacyRecords } from '../read/bounded-records.ts';
 import type { PartitionFiles, SegmentFile } from '../read/partition-files.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
 import { type LogPosition, walkBatches } from './walk-batches.ts';
@@ -148,7 +148,7 @@ async function findFirstRecord(
   const { head } = scanner;
   try {
     if (head.magic < 2) {
-      const record = readLegacyRecords(scanner.message()).find(
+      const record = readBoundedLegacyRecords(scanner.message()).find(
         ({ timestamp, offset }) => timestamp >= minimum.timestamp && offset >= minimum.fromOffset,
       );
       return record === undefined ? undefined : { offset: record.offset, timestampMs: record.timestamp };

@@ -1,6 +1,6 @@
 import { DecodeError } from '#core/protocol/byte-reader.ts';
-import { readRecordBytesAsync } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { openBoundedRecords } from '../read/bounded-records.ts';
 import { type InspectedRecord, validateRecords } from '../read/inspected-batch.ts';
 import type { ScannedBatch } from './partition-reader.ts';
 
@@ -15,7 +15,7 @@ export async function readScannedRecords(
   if (head.isControl) return [];
   try {
     const batch = await load();
-    const bytes = batch instanceof RecordBatch ? await readRecordBytesAsync(batch) : undefined;
+    const bytes = batch instanceof RecordBatch ? (await openBoundedRecords(batch)).bytes : undefined;
     if (bytes && prefilter && !prefilter(bytes)) return [];
     return batch && (await validateRecords(batch, undefined, bytes))();
   } catch (error) {

@@ -1,14 +1,52 @@
 import avro from 'avsc';
 
-/** Bounds the values decoded from one record, because avsc trusts the item counts in the data. */
-const VALUES_MAX = 100_000;
+/**
+ * Limits on what one record decodes to. They grow with its size, because a null, an empty record and a field name take no bytes
+ * in the data, and avsc trusts the item counts in it.
+ */
+const VALUES = { base: 1_000, perByte: 8, max: 200_000 };
+const JSON_LENGTH = { base: 16_384, perByte: 256, max: 16 * 1024 * 1024 };
+/** Compiling a schema cannot yield. */
+const NESTED_TYPES_MAX = 10_000;
+
 let valuesLeft = 0;
 
-/** Counts a value towards `VALUES_MAX`. It wraps the value in a one-field record, which has the same Avro encoding. */
+const getLimit = ({ base, perByte, max }: typeof VALUES, bytes: Buffer): number =>
+  Math.min(max, base + perByte * bytes.length);
+
+function spendValues(count: number): void {
+  valuesLeft -= count;
+  if (!(valuesLeft >= 0)) throw new RangeError('too many Avro values');
+}
+
+/** Counts a value towards `VALUES`. It wraps the value in a one-field record, which has the same Avro encoding. */
 class CountedValue extends avro.types.LogicalType {
   override _fromValue({ value }: { readonly value: unknown }): unknown {
-    if (--valuesLeft < 0) throw new RangeError('too many Avro values');
+    spendValues(1);
     return Buffer.isBuffer(value) ? `0x${value.toString('hex')}` : value;
+  }
+}
+
+/** The read position that avsc passes to its types. */
+interface Tap {
+  pos: number;
+  readLong(): number;
+}
+
+/** avsc does not declare the method that reads a type. */
+const ArrayType = avro.types.ArrayType as unknown as new (
+  schema: unknown,
+  options: unknown,
+) => avro.Type & { _read(tap: Tap): unknown };
+
+/** Counts the first block of an array in advance, because avsc allocates it before reading any item. */
+class CountedArray extends ArrayType {
+  override _read(tap: Tap): unknown {
+    const start = tap.pos;
+    const count = Math.abs(tap.readLong());
+    tap.pos = start;
+    spendValues(count);
+    return super._read(tap);
   }
 }
 
@@ -42,22 +80,47 @@ const EXACT_LONG = avro.types.LongType.__with({
   compare: unsupported,
 });
 
+function substituteType(schema: unknown, options: unknown): avro.Type | undefined {
+  const { type } = Object(schema);
+  if (schema === 'long' || type === 'long') return EXACT_LONG;
+  return type === 'array' ? new CountedArray(schema, options) : undefined;
+}
+
+/** Like `JSON.stringify`, but throws if the keys and strings exceed `lengthMax` characters. */
+function stringifyBounded(decoded: unknown, lengthMax: number): string {
+  let length = 0;
+  return JSON.stringify(decoded, (key, value: unknown) => {
+    length += key.length + (typeof value === 'string' ? value.length : 0);
+    if (length > lengthMax) throw new RangeError('the Avro value is too long as JSON');
+    return value;
+  });
+}
+
 /**
- * Compiles an Avro schema to a function that returns a value as JSON, or throws if it does not match.
+ * Compiles an Avro schema to a function that returns a value as JSON, or throws if it does not match or is too large.
  * @param references The schemas that define the named types it uses, dependencies first.
- * @throws If a schema is invalid.
+ * @param budget The number of nested types that may still be compiled. It is reduced by those of this schema.
+ * @throws If a schema is invalid or too large.
  */
-export function createAvroDecoder(schema: string, references: readonly string[]): (bytes: Buffer) => string {
-  const options = {
-    registry: {},
-    logicalTypes: { counted: CountedValue },
-    typeHook: (type: unknown) => (type === 'long' || Object(type).type === 'long' ? EXACT_LONG : undefined),
+export function createAvroDecoder(
+  schema: string,
+  references: readonly string[],
+  budget = { typesLeft: NESTED_TYPES_MAX },
+): (bytes: Buffer) => string {
+  let typeCount = 0;
+  const revive = (key: string, value: unknown): unknown => {
+    if (key === 'type' || key === 'items' || key === 'values') {
+      if (++typeCount > NESTED_TYPES_MAX || --budget.typesLeft < 0)
+        throw new RangeError('too many Avro types');
+    }
+    return reviveSchema(key, value);
   };
-  const compile = (text: string) => avro.Type.forSchema(JSON.parse(text, reviveSchema), options);
+  const options = { registry: {}, logicalTypes: { counted: CountedValue }, typeHook: substituteType };
+  const compile = (text: string) => avro.Type.forSchema(JSON.parse(text, revive), options);
   for (const reference of references) compile(reference);
   const type = compile(schema);
   return (bytes) => {
-    valuesLeft = VALUES_MAX;
-    return JSON.stringify(type.fromBuffer(bytes));
+    valuesLeft = getLimit(VALUES, bytes);
+    return stringifyBounded(type.fromBuffer(bytes), getLimit(JSON_LENGTH, bytes));
   };
 }

@@ -10,6 +10,8 @@ import type { SchemaDecoder } from './decode-payload.ts';
 export const SCHEMAS_PARTITION = { topic: '_schemas', partition: 0 } as const;
 
 const SCHEMA_BYTES_MAX = 32 * 1024 * 1024;
+/** Limits the memory of a source's compiled schemas. Values whose schema exceeds it are shown as bytes. */
+const COMPILED_TYPES_MAX = 50_000;
 const subjectVersion = { subject: v.optional(v.string()), version: v.optional(v.number()) };
 const SCHEMA_RECORD = v.pipe(
   v.string(),
@@ -38,6 +40,8 @@ export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingT
   }
   const { createAvroDecoder } = await import('./avro-decoder.ts');
   const byId = new Map(schemas.map((schema) => [schema.id, schema]));
+  const byVersion = new Map(schemas.map((schema) => [toVersionKey(schema), schema]));
+  const budget = { typesLeft: COMPILED_TYPES_MAX };
   const decoders = new Map<number, (bytes: Buffer) => string | null>();
   return (id, bytes) => {
     const schema = byId.get(id);
@@ -47,7 +51,10 @@ export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingT
       if (!decoders.has(id)) {
         // Cache a failing decoder before compiling, so that an invalid schema is not compiled again.
         decoders.set(id, () => null);
-        decoders.set(id, createAvroDecoder(schema.schema, listReferences(schema, schemas, new Set())));
+        decoders.set(
+          id,
+          createAvroDecoder(schema.schema, listReferences(schema, byVersion, new Set()), budget),
+        );
       }
       return decoders.get(id)?.(bytes) ?? null;
     } catch {
@@ -57,14 +64,18 @@ export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingT
   };
 }
 
+function toVersionKey({ subject, version }: Schema['references'][number]): string {
+  return `${version} ${subject}`;
+}
+
 function listReferences(
   { references }: Schema,
-  all: readonly Schema[],
+  byVersion: ReadonlyMap<string, Schema>,
   visited: Set<number>,
 ): readonly string[] {
-  return references.flatMap(({ subject, version }) => {
-    const found = all.findLast((schema) => schema.subject === subject && schema.version === version);
+  return references.flatMap((reference) => {
+    const found = byVersion.get(toVersionKey(reference));
     if (found === undefined || visited.has(found.id)) return [];
-    return [...listReferences(found, all, visited.add(found.id)), found.schema];
+    return [...listReferences(found, byVersion, visited.add(found.id)), found.schema];
   });
 }

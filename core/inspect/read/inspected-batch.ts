@@ -9,17 +9,17 @@ import { formatCodec } from '#core/protocol/compression/compression.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import {
   nextBatchSize,
-  readRecordBytesAsync,
   recordSequence,
   recordTimestamp,
   SIZE_UP_TO_MAGIC,
 } from '#core/protocol/records/batch-reader.ts';
 import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
-import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_LOG_OVERHEAD, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import type { SegmentCorruption } from '../scan/corruption.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
+import { BoundedRecordCursor, openBoundedRecords, readBoundedLegacyRecords } from './bounded-records.ts';
 import type { LogFile } from './preallocation.ts';
 
 /** Number of records between checks for yielding to the event loop. */
@@ -192,10 +192,12 @@ export async function validateRecords(
   recordBytes?: Buffer,
 ): Promise<LazyBatch['records']> {
   if (batch instanceof LegacyMessage) {
-    const records = readLegacyRecords(batch);
+    const records = readBoundedLegacyRecords(batch);
     return () => records.map((record) => ({ ...record, sequence: NONE, headers: [] }));
   }
-  const cursor = new RecordCursor(recordBytes ?? (await readRecordBytesAsync(batch)), batch.recordCount);
+  const cursor = recordBytes
+    ? new BoundedRecordCursor(recordBytes, batch.recordCount)
+    : await openBoundedRecords(batch);
   while (cursor.next()) if ((cursor.index + 1) % RECORDS_PER_YIELD === 0) await task?.yieldIfDue();
   return () => iterateRecords(batch, cursor.bytes);
 }

@@ -14,8 +14,8 @@ const NO_FOLLOW = { followsLinks: false } as const;
 /** Enough for a checkpoint of about 50,000 partitions. Text files are parsed without yielding. */
 const TEXT_BYTES_MAX = 4 * 1024 * 1024;
 const TEXT_LINES_MAX = 100_000;
-/** About two million aborted transactions in one segment. */
-const TRANSACTION_INDEX_BYTES_MAX = 64 * 1024 * 1024;
+/** About 500,000 aborted transactions in one segment. */
+const TRANSACTION_INDEX_BYTES_MAX = 16 * 1024 * 1024;
 const DIRECTORY_ENTRIES_MAX = 100_000;
 const TEXT_FILE =
   /(-checkpoint|\/partition\.metadata|\/meta\.properties|\/fencepost\.json|\/\.kafka_cleanshutdown)$/;

@@ -1,6 +1,7 @@
 import { CODEC_MASK, CONTROL, DELETE_HORIZON, TRANSACTIONAL } from '#core/protocol/records/batch-layout.ts';
-import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { readBoundedLegacyRecords } from '../read/bounded-records.ts';
 
 /**
  * The header of a batch of any format version. Unlike a `RecordBatch` view, it stays valid when the read buffer is
@@ -77,7 +78,7 @@ export class MutableBatchHeader {
     this.baseOffset = message.offset;
     this.count = 1;
     if (message.codec === 0) return;
-    const records = readLegacyRecords(message);
+    const records = readBoundedLegacyRecords(message);
     this.baseOffset = records[0]?.offset ?? message.offset;
     // Early librdkafka versions wrote wrappers with offset 0, so fall back to the last inner offset.
     this.lastOffset = Math.max(message.offset, records.at(-1)?.offset ?? 0);

@@ -22,17 +22,12 @@ import { SegmentCursor } from '#core/format/segment-cursor.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { LENGTH, MAGIC } from '#core/protocol/records/batch-layout.ts';
-import {
-  canReadSync,
-  LENGTH_MIN,
-  openRecords,
-  openRecordsAsync,
-  SIZE_UP_TO_MAGIC,
-} from '#core/protocol/records/batch-reader.ts';
+import { LENGTH_MIN, SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
+import { openBoundedRecords } from '../read/bounded-records.ts';
 import { checkUnusedTail, type LogFile } from '../read/preallocation.ts';
 import { BatchVerifier, LOADABLE_BATCH_SIZE_MAX } from './batch-verifier.ts';
 import { BatchTooLargeError, isTooLarge, type ResumePosition, type SegmentCorruption } from './corruption.ts';
@@ -202,8 +197,7 @@ export class SegmentScanner {
    * @throws {DecodeError} If the batch cannot be loaded or decompressed.
    */
   records(): RecordCursor | Promise<RecordCursor> {
-    const batch = this.batch();
-    return canReadSync(batch) ? openRecords(batch) : openRecordsAsync(batch);
+    return openBoundedRecords(this.batch());
   }
 
   /** Returns the current legacy message. */

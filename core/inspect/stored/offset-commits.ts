@@ -1,7 +1,7 @@
-import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset-commit.ts';
+import { openBoundedRecords } from '../read/bounded-records.ts';
 
 /**
  * Yields the offset commits in a data batch of `__consumer_offsets`, up to the first undecodable record. `recordOffset` is the offset of the
@@ -9,7 +9,7 @@ import { OffsetCommitKey, OffsetCommitValue } from '#core/protocol/stored/offset
  */
 export async function* decodeOffsetCommits(batch: RecordBatch) {
   try {
-    const cursor = await openRecordsAsync(batch);
+    const cursor = await openBoundedRecords(batch);
     while (cursor.next()) {
       if (cursor.key === null || cursor.key.readInt16BE(0) > OffsetCommitKey.versions[1]) continue;
       const key = decodeStored(OffsetCommitKey, cursor.key).value;

@@ -6,8 +6,8 @@ import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { formatCodec } from '#core/protocol/compression/compression.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { readControlKey, readMarkerValue } from '#core/protocol/records/control-record.ts';
-import { readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
+import { readBoundedLegacyRecords } from '../read/bounded-records.ts';
 import { openSegmentFile } from '../read/file-access.ts';
 import { baseName, type PartitionFiles, type SegmentFile } from '../read/partition-files.ts';
 import {
@@ -294,7 +294,7 @@ export class PartitionSummarizer {
       return;
     }
     let next = head.baseOffset;
-    for (const { offset } of readLegacyRecords(scanner.message())) {
+    for (const { offset } of readBoundedLegacyRecords(scanner.message())) {
       if (offset > next)
         this.#offsetCounter.addGap(next, offset - 1, 'compacted', this.#toBatchReference(head));
       if (offset >= this.#context.logStartOffset) this.#offsetCounter.addRecords(head, 1);

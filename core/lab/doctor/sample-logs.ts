@@ -1,14 +1,15 @@
 /** Bounded reads of single partitions for the Doctor. */
+
 import { preview } from '#core/base/preview.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { PartitionReader, ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
+import { openBoundedRecords } from '#core/inspect/read/bounded-records.ts';
 import { decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
-import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey } from '#core/protocol/stored/offset-commit.ts';
@@ -49,7 +50,7 @@ async function readKeys(scanned: ScannedBatch, countMax: number) {
   const keys: { key: Buffer | null; offset: number }[] = [];
   const batch = await scanned.load();
   if (!(batch instanceof RecordBatch)) return keys;
-  const cursor = await openRecordsAsync(batch);
+  const cursor = await openBoundedRecords(batch);
   while (keys.length < countMax && cursor.next())
     keys.push({ key: cursor.key, offset: batch.baseOffset + cursor.offsetDelta });
   return keys;
@@ -92,7 +93,7 @@ export async function sampleStateLog(
   for await (const scanned of scanRange(reader, log.logEndOffset - TAIL_OFFSETS, log.logEndOffset, task)) {
     const batch = await scanned.load();
     if (!(batch instanceof RecordBatch)) continue;
-    for (const record of decodeTransactionBatch(log.partition, batch, await openRecordsAsync(batch)))
+    for (const record of decodeTransactionBatch(log.partition, batch, await openBoundedRecords(batch)))
       records.push(record);
   }
   return records;

@@ -1,6 +1,7 @@
 import { preview } from '#core/base/preview.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { WalkedBatch } from '#core/inspect/pages/walk-batches.ts';
+import { openBoundedRecords, readBoundedLegacyRecords } from '#core/inspect/read/bounded-records.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '#core/inspect/scan/segment-scanner.ts';
 import { tryDecodeStateRecord } from '#core/inspect/transactions/transaction-log.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -8,8 +9,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
-import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { type TracedBatch, toTracedBatch } from './find-transaction.ts';
 import { scanBatchesFrom, type TraceBatch, type TracePartition, type TraceSource } from './trace-source.ts';
 
@@ -121,8 +121,8 @@ async function readRecord({ head, load }: TraceBatch, offset: number, { task }: 
     const batch = await load();
     if (batch === undefined) return NO_CONTENTS;
     if (batch instanceof LegacyMessage)
-      return readLegacyRecords(batch).find((record) => record.offset === offset);
-    const cursor = await openRecordsAsync(batch);
+      return readBoundedLegacyRecords(batch).find((record) => record.offset === offset);
+    const cursor = await openBoundedRecords(batch);
     while (cursor.next()) {
       if (head.baseOffset + cursor.offsetDelta === offset) return cursor;
       if (cursor.index % YIELD_CHECK_INTERVAL === 0) await task.yieldIfDue();

@@ -1,9 +1,9 @@
 import type { YieldingTask } from '#core/base/task.ts';
 import type { ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
+import { openBoundedRecords } from '#core/inspect/read/bounded-records.ts';
 import { type BatchLocation, decodeTransactionBatch } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { openRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { Cluster, ClusterMetadata } from '../cluster/cluster.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
@@ -87,7 +87,7 @@ export async function* decodeTransactionLog(
     const loaded = await load();
     if (!(loaded instanceof RecordBatch)) continue;
     const batch = { segment, position: head.position, size: head.size, baseOffset: head.baseOffset };
-    for (const record of decodeTransactionBatch(partition, loaded, await openRecordsAsync(loaded)))
+    for (const record of decodeTransactionBatch(partition, loaded, await openBoundedRecords(loaded)))
       yield { batch, ...record };
   }
 }

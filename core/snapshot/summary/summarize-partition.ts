@@ -2,6 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { type Message, verbatim } from '#core/base/message.ts';
 import { corruptionMessage } from '#core/format/corruption-messages.ts';
 import { type ScannedTransaction, TransactionTracker } from '#core/format/transaction-tracker.ts';
+import { readBoundedLegacyRecords } from '#core/inspect/read/bounded-records.ts';
 import type { PartitionFiles, SegmentFile } from '#core/inspect/read/partition-files.ts';
 import type { RecordStatusCounts } from '#core/lab-api/views/snapshot-views.ts';
 import { isIntactChunked } from '#core/log/recovery/batch-checksum.ts';
@@ -9,7 +10,7 @@ import { BatchWalker, CorruptBatchError } from '#core/log/segment/batch-walker.t
 import { getLastOffset, isLegacyFormat } from '#core/log/segment/stored-batch.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { readMarker } from '#core/protocol/records/control-record.ts';
-import { LegacyMessage, readLegacyRecords } from '#core/protocol/records/legacy-record.ts';
+import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { openSourceFile } from '../source/log-snapshot.ts';
 
@@ -177,5 +178,5 @@ class SummaryBuilder {
  */
 function countRecords(batch: RecordBatch): number {
   if (!isLegacyFormat(batch)) return batch.recordCount;
-  return readLegacyRecords(new LegacyMessage(batch.bytes, batch.start)).length;
+  return readBoundedLegacyRecords(new LegacyMessage(batch.bytes, batch.start)).length;
 }

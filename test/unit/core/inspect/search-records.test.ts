@@ -93,3 +93,35 @@ test('rejects an Avro array that claims two billion items', () => {
   const decode = createAvroDecoder('{"type":"array","items":"null"}', []);
   expect(() => decode(Buffer.from('feffffff0f00', 'hex'))).toThrow('too many');
 });
+
+const toAvroLongs = (...values: readonly number[]): Buffer =>
+  Buffer.concat(values.map((value) => avro.Type.forSchema('long').toBuffer(value)));
+const toRecordSchema = (...fields: readonly (readonly [string, unknown])[]) => ({
+  type: 'record',
+  name: 'R',
+  fields: fields.map(([name, type]) => ({ name, type })),
+});
+
+test.each([
+  ['items that take no bytes', { type: 'array', items: 'null' }, [99_000, 0], 'too many Avro values'],
+  [
+    'a long field name',
+    { type: 'array', items: toRecordSchema(['a'.repeat(5_000), 'null']) },
+    [100, 0],
+    'too long',
+  ],
+  [
+    'nested arrays that each claim millions of items',
+    toRecordSchema(['a', { type: 'array', items: 'R' }]),
+    Array<number>(100).fill(30_000_000),
+    'too many Avro values',
+  ],
+  [
+    'a schema with too many fields',
+    toRecordSchema(...Array.from({ length: 10_001 }, (_, i) => [`a${i}`, 'null'] as const)),
+    [],
+    'too many Avro types',
+  ],
+])('rejects an Avro value that expands through %s', (_, schema, longs, reason) => {
+  expect(() => createAvroDecoder(JSON.stringify(schema), [])(toAvroLongs(...longs))).toThrow(reason);
+});

@@ -145,10 +145,21 @@ it('reports oversized files without reading them', async () => {
   fs.writeFileSync(vacate('replication-offset-checkpoint'), '\n'.repeat(1_000_000));
   const index = vacate(`orders-0/${SEGMENT}.txnindex`);
   fs.writeFileSync(index, '');
-  fs.truncateSync(index, 65 * 1024 * 1024);
+  fs.truncateSync(index, 17 * 1024 * 1024);
   const result = await exerciseSource(client, directory);
   for (const call of ['opened.list', 'logs.partitions', 'snapshots.export'] as const)
     expect(formatOutcomes(result, call)).toContain('it is far larger than Kafka would make it');
+});
+
+it('reports a record with too many headers as too large', async () => {
+  const builder = new BatchBuilder();
+  const headers = Array.from({ length: 100_001 }, () => ({ key: '', value: null }));
+  builder.append({ timestamp: 1, key: null, value: null, headers });
+  fs.mkdirSync(path.join(directory, 'orders-0'), { recursive: true });
+  fs.writeFileSync(vacate(`orders-0/${SEGMENT}.log`), builder.close(NO_PRODUCER));
+  expect(formatOutcomes(await exerciseSource(client, directory), 'logs.summary')).toContain(
+    '"kind":"too-large"',
+  );
 });
 
 describe('generated directories', () => {

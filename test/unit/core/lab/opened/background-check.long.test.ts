@@ -266,7 +266,7 @@ describe('the background integrity check', () => {
         kind: 'too-large',
         position: 350,
         cleanStart: 'unnoticed',
-        says: { found: { key: 'lab.decode.tooLarge', params: { codec: 'gzip', most: '268435456' } } },
+        says: { found: { key: 'lab.decode.tooLarge', params: { codec: 'gzip', most: '67108864' } } },
       },
     ]);
   });
