@@ -54,13 +54,15 @@ test('rejects names that differ only in case where the file system ignores case'
   expect(harness.broker.metadata.topics().map(({ name }) => name)).toEqual(['orders', 'pay', 'auto']);
 });
 
-test('never creates a log in an existing directory', async () => {
+test('never creates a log in a directory that holds another', async () => {
   const { disk } = await start();
   const { logs } = harness.broker;
+  const segment = '00000000000000000000.log';
   disk.makeDirectory(`${logs.directory}/orders-1`);
+  disk.replace(`${logs.directory}/orders-1/${segment}`, Buffer.alloc(0));
   const { topicId, config } = requireNonNull(logs.get(ORDERS), 'log');
   expect(() => logs.create({ ...ORDERS, partition: 1 }, { topicId, config })).toThrow('already exists');
-  expect(disk.list(`${logs.directory}/orders-1`)).toEqual([]);
+  expect(disk.list(`${logs.directory}/orders-1`).map(({ name }) => name)).toEqual([segment]);
 });
 
 test.each([0, 1, 2])(
