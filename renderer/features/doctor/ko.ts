@@ -113,7 +113,7 @@ export const doctorKo: Record<keyof typeof doctorEn, string> = {
     'Kafka Streams 4.3.1 기준으로 프로듀서 설정과 application.id, processing.guarantee, commit.interval.ms만 검사했습니다. 컨슈머, Admin 클라이언트, Serde, 상태 저장소 등 나머지 설정은 검사하지 않았습니다.',
   'doctor.finding.streams-separate':
     'Kafka Streams 설정도 있습니다. 이 설정을 검사하려면 클라이언트로 Streams를 선택하세요.',
-  'doctor.client.streams': 'Streams',
+  'doctor.client.streams': 'Streams 앱',
   'doctor.springProfile': 'Spring 프로파일',
   'doctor.springProfile.fromInput': '입력한 설정대로',
   'doctor.source.streams': 'Streams가 지정',
