@@ -25,8 +25,10 @@ export const transactionalId = pipe(string(), minLength(1), maxLength(32_767));
 
 /** The ID of an opened directory, file or log snapshot (`o1`), or of a scenario's temporary cluster (`r1`). */
 export const sourceId = pipe(string(), regex(/^[or][1-9][0-9]{0,9}$/, 'is not a source ID'));
-/** The log source to read. Defaults to the lab's cluster. */
-export const sourceRef = { source: optional(sourceId) };
+/** A source as it is now. Defaults to the lab's cluster. */
+export const presentSourceRef = { source: optional(sourceId) };
+/** A source as it was after its event with the sequence number `at`, or as it is now if `at` is omitted. */
+export const sourceRef = { ...presentSourceRef, at: optional(integerBetween(0, OFFSET_MAX)) };
 
-/** The source that a call reads. */
-export type SourceRef = { readonly source?: string | undefined };
+/** The source and position that a call reads. */
+export type SourceRef = { readonly source?: string | undefined; readonly at?: number | undefined };

@@ -42,6 +42,7 @@ import {
   integerBetween,
   OFFSET_MAX,
   partitionNumber,
+  presentSourceRef,
   sourceId,
   sourceRef,
   topic,
@@ -67,6 +68,7 @@ import type {
   RejectedWriteView,
   SandboxTopicView,
   Sequenced,
+  SourceStateView,
   TimelineItem,
   TransactionView,
 } from './views/lab-views.ts';
@@ -177,7 +179,7 @@ export const labContract = {
   'recent.clear': command(noInput).returns<null>(),
 
   'lab.describe': query(noInput).returns<LabView>(),
-  'lab.ownership': query(noInput).returns<OwnershipView>(),
+  'lab.ownership': query(object(sourceRef)).returns<OwnershipView>(),
   /**
    * Deletes all of the lab's data, including the user's; on a remote cluster, only what the lab created. The caller must have
    * obtained confirmation.
@@ -221,7 +223,7 @@ export const labContract = {
   'connections.save': command(SAVED_CONNECTION).returns<null>(),
   'connections.remove': command(object({ name: string() })).returns<null>(),
 
-  'demo.describe': query(noInput).returns<Sequenced<DemoView>>(),
+  'demo.describe': query(object({ at: sourceRef.at })).returns<Sequenced<DemoView>>(),
   /**
    * Returns the demo's screen as it was at an earlier step, given its index in `DemoView.steps`; null if there is no such
    * step.
@@ -258,6 +260,8 @@ export const labContract = {
   /** Cancels the current run and all queued runs. */
   'scenarios.cancel': command(noInput).returns<null>(),
 
+  'source.describe': query(object(sourceRef)).returns<SourceStateView>(),
+
   /** Shuts brokers down cleanly while clients keep running. */
   'broker.stop': command(brokerRef).returns<null>(),
   /** Like `broker.stop`, but skips all shutdown work, so that the next start runs recovery. */
@@ -268,7 +272,7 @@ export const labContract = {
   'broker.pause': command(object({ nodeId })).returns<null>(),
   'broker.resume': command(object({ nodeId })).returns<null>(),
 
-  'faults.list': query(noInput).returns<Sequenced<FaultsView>>(),
+  'faults.list': query(object(sourceRef)).returns<Sequenced<FaultsView>>(),
   'faults.choices': query(noInput).returns<FaultChoicesView>(),
   /** Activates a rule for sandbox and external clients. */
   'faults.add': command(FAULT_RULE).returns<null>(),
@@ -288,7 +292,7 @@ export const labContract = {
   'consumers.start': command(consumerInput).returns<ProcessView>(),
   'consumers.setCommitMode': command(object({ ...processRef.entries, commitMode })).returns<null>(),
   /** Lists the clients that do not belong to the lab, in order of appearance. */
-  'clients.external': query(noInput).returns<Sequenced<readonly ExternalClientView[]>>(),
+  'clients.external': query(object(sourceRef)).returns<Sequenced<readonly ExternalClientView[]>>(),
 
   'producers.list': query(object(sourceRef)).returns<Sequenced<readonly ProcessView[]>>(),
   /** Validates the input of `producers.start` without side effects. */
@@ -321,7 +325,7 @@ export const labContract = {
   /** Removes an exited process from the list. */
   'producers.dismiss': command(processRef).returns<null>(),
 
-  'topics.list': query(noInput).returns<readonly SandboxTopicView[]>(),
+  'topics.list': query(object(sourceRef)).returns<readonly SandboxTopicView[]>(),
   /** Creates a sandbox topic with size-based retention. */
   'topics.create': command(
     object({
@@ -347,14 +351,14 @@ export const labContract = {
    * non-internal topics or, on a remote cluster, those that the lab created or its processes use.
    */
   'lanes.list': query(
-    object({ topics: pipe(array(topic), readonly()), recordsMax: integerBetween(1, 5000) }),
+    object({ ...sourceRef, topics: pipe(array(topic), readonly()), recordsMax: integerBetween(1, 5000) }),
   ).returns<Sequenced<readonly LaneView[]>>(),
   /** Returns a rejected write with the checks that the broker ran, or null if it is no longer retained. */
   'rejectedWrites.find': query(
     object({ ...sourceRef, id: integerBetween(0, OFFSET_MAX) }),
   ).returns<RejectedWriteDetails | null>(),
   /** Returns the latest rejected write of each partition that has no lane because it is internal or does not exist. */
-  'rejectedWrites.withoutLane': query(noInput).returns<readonly RejectedWriteView[]>(),
+  'rejectedWrites.withoutLane': query(object(sourceRef)).returns<readonly RejectedWriteView[]>(),
 
   /** Lists a source's partitions. `opened.changed` announces end offsets that load later. */
   'logs.partitions': query(object(sourceRef)).returns<Sequenced<readonly SourcePartitionView[]>>(),
@@ -491,7 +495,7 @@ export const labContract = {
   ).returns<SequenceView>(),
 
   /** Returns up to 5,000 timeline items after event `sinceSeq`, oldest first. */
-  'timeline.read': query(object({ ...sourceRef, sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<
+  'timeline.read': query(object({ ...presentSourceRef, sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<
     Sequenced<readonly TimelineItem[]>
   >(),
   /** Returns the newest 500 captured requests that match. An empty list or text matches all. */

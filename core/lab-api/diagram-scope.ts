@@ -1,9 +1,9 @@
 import { array, type InferOutput, maxLength, nullable, object, pipe, readonly, string } from 'valibot';
-import { integerBetween, OFFSET_MAX, sourceRef, topic } from './common-schemas.ts';
+import { integerBetween, OFFSET_MAX, presentSourceRef, topic } from './common-schemas.ts';
 
 /** The schema of `DiagramScope`. */
 export const diagramScope = object({
-  ...sourceRef,
+  ...presentSourceRef,
   /** Empty selects every client. */
   clientIds: pipe(array(string()), maxLength(100), readonly()),
   /** Empty selects every topic that the clients use. */

@@ -26,6 +26,7 @@ export type LabErrorCode =
   | 'NOT_CONNECTED'
   | 'NOT_OPENED'
   | 'NOT_OWNED'
+  | 'NO_HISTORY'
   | 'NO_RESPONSE'
   | 'NO_SUCH_BATCH'
   | 'NO_SUCH_FILE'

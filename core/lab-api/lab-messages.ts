@@ -47,6 +47,7 @@ export const labMessage = defineMessages({
   'lab.processRunning': 'Producer {process} is still running.',
   'lab.processNotStarted': 'Producer {process} could not start ({reason}).',
   'lab.scenarioStalled': 'A request, response or record that the scenario was waiting for did not arrive.',
+  'lab.noHistory': 'No earlier state of this source was recorded.',
   'lab.noDiagram': 'Diagrams are available for the lab and its scenarios, but not for opened files.',
   'lab.scenarioEvicted': 'The scenario caused more requests and events than the lab retains.',
   'lab.scenarioRunning': 'A scenario is already running.',
@@ -99,6 +100,7 @@ export const labMessage = defineMessages({
   'hint.deleted': 'It may have been deleted since the list was loaded.',
   'hint.resume': 'Resume the producer first.',
   'hint.reopen': 'Open it again.',
+  'hint.showPresent': 'Go back to the present.',
   'hint.captureLimit':
     'A request is captured when it completes. Only the latest 10,000 are retained, up to 32 MB.',
   'hint.waitOrCancel': 'Wait for it to finish, or cancel it.',

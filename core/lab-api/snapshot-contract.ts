@@ -21,6 +21,7 @@ import {
   integerBetween,
   OFFSET_MAX,
   partitionNumber,
+  presentSourceRef,
   sourceRef,
   topic,
   transactionalId,
@@ -43,7 +44,7 @@ const name = pipe(string(), minLength(1), maxLength(64));
 /** An output path, or null to download the file in chunks, as a browser must. */
 const target = { path: nullable(path) };
 const selection = {
-  ...sourceRef,
+  ...presentSourceRef,
   topics: pipe(array(topic), maxLength(LIST_ITEMS_MAX), readonly()),
   transactionalIds: pipe(array(transactionalId), maxLength(LIST_ITEMS_MAX), readonly()),
   fromMs: nullable(integerBetween(0, OFFSET_MAX)),
@@ -77,7 +78,7 @@ export const snapshotContract = {
     object({
       topic,
       partition: partitionNumber,
-      ...sourceRef,
+      ...presentSourceRef,
       ...target,
       part: variant('kind', [
         object({ kind: literal('partition') }),

@@ -382,9 +382,10 @@ export class Lab implements LabContext {
 
   /**
    * Returns a lesson's cluster, an opened directory or log snapshot, or by default this lab's cluster.
-   * @throws {LabError} NOT_OPENED
+   * @throws {LabError} NOT_OPENED or NO_HISTORY
    */
-  async getSource({ source: id }: SourceRef): Promise<Source> {
+  async getSource({ source: id, at }: SourceRef): Promise<Source> {
+    if (at !== undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
     if (id === undefined) return createLabSource(this);
     const lesson = this.scenarios.findTemporaryLab(id);
     return lesson ? createLabSource(lesson) : createOpenedSource(this.opened.get(id), this.platform);

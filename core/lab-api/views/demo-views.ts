@@ -91,7 +91,12 @@ export type DemoNarration = {
 };
 
 /** An entry of the progress bar. */
-export type DemoStep = { readonly situation: DemoSituation; readonly producer: DemoRole };
+export type DemoStep = {
+  readonly situation: DemoSituation;
+  readonly producer: DemoRole;
+  /** The last position at which the run was at this step. */
+  readonly seq: number;
+};
 
 /** The current run of the demo. */
 export type DemoView = DemoNarration & {

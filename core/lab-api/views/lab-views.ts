@@ -118,6 +118,15 @@ export type LabView = {
   readonly launchSourceId: string | null;
 };
 
+/** The brokers and the time of a source at one position. */
+export type SourceStateView = Pick<LabView, 'brokers' | 'transactionVersion'> & {
+  /** `running` if any broker is running. */
+  readonly brokerState: BrokerState;
+  readonly atMs: number;
+  /** The first and last position that calls accept as `at`; null if the source cannot be rewound. */
+  readonly range: { readonly first: number; readonly last: number } | null;
+};
+
 /** A settings file that was partly or wholly unusable. */
 export type CorruptSettingsView = {
   readonly path: string;

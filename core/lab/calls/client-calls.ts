@@ -3,7 +3,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import { rejectInternalTopic } from '../sandbox/sandbox-topics.ts';
-import { type NamespaceHandlers, withSequence } from './handler-support.ts';
+import { type NamespaceHandlers, requirePresentLab, withSequence } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 
 /** The producer settings of every processor. */
@@ -41,7 +41,8 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
     },
     'consumers.setCommitMode': ({ process, commitMode }) =>
       lab.processes.get(process).setCommitMode(commitMode),
-    'clients.external': () => withSequence(lab.bus, lab.externalClients.list(lab.epochHistory)),
+    'clients.external': (ref) =>
+      withSequence(lab.bus, requirePresentLab(lab, ref).externalClients.list(lab.epochHistory)),
   };
 }
 

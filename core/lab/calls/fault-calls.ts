@@ -3,16 +3,17 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES } from '#core/protocol/fault-rule.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
-import { type NamespaceHandlers, withSequence } from './handler-support.ts';
+import { type NamespaceHandlers, requirePresentLab, withSequence } from './handler-support.ts';
 
 const RULES_MAX = 100;
 
 /** Returns the handlers of the `faults.*` calls. */
-export function createFaultCalls({ faults, bus, cluster }: Lab): NamespaceHandlers<'faults'> {
+export function createFaultCalls(lab: Lab): NamespaceHandlers<'faults'> {
+  const { faults, bus, cluster } = lab;
   return {
-    'faults.list': () =>
+    'faults.list': (ref) =>
       withSequence(bus, {
-        rules: faults.rules,
+        rules: requirePresentLab(lab, ref).faults.rules,
         // The messages of a `fromBroker` rule are released together, by removing the rule.
         held: faults.held
           .filter(

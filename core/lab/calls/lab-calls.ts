@@ -1,26 +1,28 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import { CAPABILITIES, type LabView } from '#core/lab-api/views/lab-views.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import { CAPABILITIES, type LabView, type SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import { type BrokerControl, requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { listConnections } from './connection-calls.ts';
-import type { NamespaceHandlers } from './handler-support.ts';
+import { type NamespaceHandlers, requirePresentLab } from './handler-support.ts';
 
 /** The Apache Kafka version whose behaviour the broker implements. */
 const KAFKA_VERSION = '4.3.1';
 const WINDOW_SETTINGS_KEY = 'windowSettings';
 
-/** Returns the handlers of the `lab.*` and `broker.*` calls. */
-export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
+/** Returns the handlers of the `lab.*`, `source.*` and `broker.*` calls. */
+export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'source' | 'broker'> {
   const requireControl = (): BrokerControl => requireCapability(lab.cluster, 'control');
   return {
+    'source.describe': (ref) => describeSource(lab, ref),
     'broker.stop': (broker) => requireControl().stop('clean', broker?.nodeId),
     'broker.crash': (broker) => requireControl().stop('crash', broker?.nodeId),
     'broker.start': (broker) => requireControl().start(broker?.nodeId),
     'broker.pause': ({ nodeId }) => requireControl().pause(nodeId),
     'broker.resume': ({ nodeId }) => requireControl().resume(nodeId),
     'lab.describe': () => toLabView(lab),
-    'lab.ownership': () => lab.workspaces.describe(),
+    'lab.ownership': (ref) => requirePresentLab(lab, ref).workspaces.describe(),
     'lab.reset': (options) => lab.reset(options),
     'lab.setBrokerCount': ({ brokerCount }) => {
       // The new lab would not continue a run.
@@ -39,6 +41,17 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'broker'> {
       requireControl().setTransactionVersion(transactionVersion);
       return toLabView(lab);
     },
+  };
+}
+
+async function describeSource(lab: Lab, ref: SourceRef): Promise<SourceStateView> {
+  const { cluster, stoppedAtMs } = await lab.getSource(ref);
+  return {
+    brokers: cluster?.control?.brokers() ?? [],
+    brokerState: cluster === undefined ? 'stopped' : (cluster.control?.state() ?? 'running'),
+    transactionVersion: (cluster ?? lab.cluster).metadata.transactionVersion(),
+    atMs: stoppedAtMs ?? lab.clock.nowMs(),
+    range: null,
   };
 }
 

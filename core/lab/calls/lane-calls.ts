@@ -1,15 +1,21 @@
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
 import { listLaneMembers } from '../views/consumer-views.ts';
-import { type NamespaceHandlers, readHistory, readWithSequence } from './handler-support.ts';
+import {
+  type NamespaceHandlers,
+  readHistory,
+  readWithSequence,
+  requirePresentLab,
+} from './handler-support.ts';
 
 /** Returns the handlers that show partitions as lanes. */
 export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejectedWrites'> {
   const { bus } = lab;
   const { metadata } = lab.cluster;
   return {
-    'lanes.list': ({ topics, recordsMax }) =>
+    'lanes.list': ({ topics, recordsMax, ...ref }) =>
       readWithSequence(bus, () => {
+        requirePresentLab(lab, ref);
         const topicNames = topics.length === 0 ? lab.topicNames() : topics;
         for (const topic of topicNames) lab.watch(topic);
         const groups = metadata.groups();
@@ -29,9 +35,9 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
       }),
     'rejectedWrites.find': async ({ id, ...ref }) =>
       (await readHistory(lab, ref))?.rejectedWrites.find(id) ?? null,
-    'rejectedWrites.withoutLane': () =>
-      lab.rejectedWrites
-        .listLatest()
+    'rejectedWrites.withoutLane': (ref) =>
+      requirePresentLab(lab, ref)
+        .rejectedWrites.listLatest()
         .filter(({ clientId }) => !lab.workspaces.isTemporaryClient(clientId))
         .filter((write) => isInternalTopic(write.topic) || metadata.partition(write) === undefined),
   };

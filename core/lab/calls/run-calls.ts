@@ -13,7 +13,8 @@ export function createRunCalls({
 }: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'experiments'> {
   const requireLocalLab = (): void => void requireCapability(cluster, 'control');
   return {
-    'demo.describe': () => readWithSequence(bus, () => demo.describe()),
+    'demo.describe': ({ at }) =>
+      readWithSequence(bus, async () => (at === undefined ? demo.describe() : demo.getEarlierView(at))),
     'demo.checkpoint': ({ step }) => demo.findCheckpoint(step),
     'demo.act': (action) => {
       requireRunningBroker(cluster);

@@ -9,13 +9,13 @@ import {
   deleteSandboxTopic,
   listSandboxTopics,
 } from '../sandbox/sandbox-topics.ts';
-import type { NamespaceHandlers } from './handler-support.ts';
+import { type NamespaceHandlers, requirePresentLab } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 
 /** Returns the handlers of the `sandbox.*` and `topics.*` calls. */
 export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'topics'> {
   return {
-    'topics.list': () => listSandboxTopics(lab),
+    'topics.list': (ref) => listSandboxTopics(requirePresentLab(lab, ref)),
     'topics.create': ({ topic, partitions, replication }) =>
       createSandboxTopic(lab, topic, partitions, replication),
     'topics.grow': async ({ topic, partitions }) => {

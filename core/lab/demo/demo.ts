@@ -1,4 +1,5 @@
-import { LabError } from '#core/lab-api/lab-error.ts';
+import { LabError, labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import {
   type DemoAction,
   type DemoCheckpoint,
@@ -30,6 +31,13 @@ export class Demo {
   /** Returns the current state. The first call creates the demo topic. @throws {LabError} READ_ONLY */
   describe(): Promise<DemoView> {
     return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));
+  }
+
+  /** Returns the view of the last step that the run had reached at a position. @throws {LabError} NO_HISTORY before the run. */
+  getEarlierView(at: number): DemoView {
+    const checkpoint = this.#checkpoints.findLast(({ view }) => view.steps.every(({ seq }) => seq <= at));
+    if (checkpoint !== undefined) return checkpoint.view;
+    throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
   }
 
   /** Returns the checkpoint for an index into `DemoView.steps`, or null if there is none. */
@@ -103,7 +111,10 @@ export class Demo {
       steps,
     };
     if (isInProgress(situation)) return current;
-    const view = { ...current, steps: moveToStep(steps, { situation, producer: values.producer }) };
+    const view = {
+      ...current,
+      steps: moveToStep(steps, { situation, producer: values.producer, seq: this.#lab.bus.seq }),
+    };
     this.#checkpoints = [
       ...this.#checkpoints.slice(0, view.steps.length - 1),
       await this.#createCheckpoint(view),
@@ -133,7 +144,7 @@ function moveToStep(steps: readonly DemoStep[], step: DemoStep): readonly DemoSt
   const index = steps.findIndex(
     ({ situation, producer }) => situation === step.situation && producer === step.producer,
   );
-  return index < 0 ? [...steps, step] : steps.slice(0, index + 1);
+  return [...(index < 0 ? steps : steps.slice(0, index)), step];
 }
 
 /** Returns true when no step is in progress and the consumer has read as much of the demo's records as it can. */

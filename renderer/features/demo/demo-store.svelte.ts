@@ -53,7 +53,7 @@ export class DemoStore {
       // The `demo.describe` call creates the demo's topic, so on a remote cluster it is deferred until the demo is
       // shown.
       if (isReadOnly || (isRemote && !dependencies.isDemoShown)) return null;
-      const { value } = await dependencies.session.call('demo.describe', null);
+      const { value } = await dependencies.session.call('demo.describe', {});
       // Detect a new run by its start time, because another window may have started it.
       if (value.startedAtMs !== this.live.value?.startedAtMs) {
         this.#checkpoint = null;

@@ -10,7 +10,7 @@ export { useFaults };
 
 /** Keeps the list of faults up to date. */
 export const createFaultsFeature: FeatureFactory = ({ session }) => {
-  const load = async () => (await session.call('faults.list', null)).value;
+  const load = async () => (await session.call('faults.list', {})).value;
   const view = setFaults(new LiveView<FaultsView>({ rules: [], held: [] }, load));
   return { views: [{ view, invalidatedBy: ['fault'] }] };
 };

@@ -44,13 +44,11 @@ export class LabStore {
       async () => (await session.call('producers.list', source.ref)).value,
     );
     this.rejectedWithoutLane = new LiveView<readonly RejectedWriteView[]>([], () =>
-      session.call('rejectedWrites.withoutLane', null),
+      session.call('rejectedWrites.withoutLane', {}),
     );
-    this.sandboxTopics = new LiveView<readonly SandboxTopicView[]>([], () =>
-      session.call('topics.list', null),
-    );
+    this.sandboxTopics = new LiveView<readonly SandboxTopicView[]>([], () => session.call('topics.list', {}));
     this.ownership = new LiveView<OwnershipView>({ topics: [], transactionalIds: [] }, () =>
-      session.call('lab.ownership', null),
+      session.call('lab.ownership', {}),
     );
     this.lanes = new LiveView<readonly LaneView[]>([], async () => {
       const recordsMax = this.autoProducers.length > 0 ? AUTO_LANE_RECORDS : LANE_RECORDS;

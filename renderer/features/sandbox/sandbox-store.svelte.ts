@@ -37,7 +37,7 @@ export class SandboxStore {
   readonly presetIds: Record<string, Preset['id'] | undefined> = $state({});
   readonly externalClients = new LiveView<readonly ExternalClientView[]>(
     [],
-    async () => (await this.#labWindow.session.call('clients.external', null)).value,
+    async () => (await this.#labWindow.session.call('clients.external', {})).value,
   );
   /** The result of the selected client's latest write. Not loaded in auto mode, where it changes too quickly to read. */
   readonly lastWrite: LiveView<{ clientId: string; status: Status | undefined } | null> = createAdaptiveView(

@@ -174,6 +174,13 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
     listTransactions(found).map(({ transactionalId }) => ({ source: found.source, transactionalId })),
   'doctor.diagnose': ({ source }) => [false, true].map((verifiesFiles) => ({ source, verifiesFiles })),
   'producers.list': forSource,
+  'clients.external': forSource,
+  'source.describe': forSource,
+  'faults.list': forSource,
+  'topics.list': forSource,
+  'lab.ownership': forSource,
+  'lanes.list': ({ source }) => [{ source, topics: [], recordsMax: 100 }],
+  'rejectedWrites.withoutLane': forSource,
   'rejectedWrites.find': ({ source }) => [0, 1].map((id) => ({ source, id })),
   'timeline.read': ({ source }) => [{ source, sinceSeq: 0 }],
   'requests.list': ({ source }) =>

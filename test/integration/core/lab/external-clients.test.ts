@@ -20,7 +20,7 @@ async function setUp() {
     await sim.settle(producer.send({ topic: 'pay', value: clientId }));
     return producer;
   };
-  return { sim, calls, connect, list: async () => (await calls['clients.external'](null)).value };
+  return { sim, calls, connect, list: async () => (await calls['clients.external']({})).value };
 }
 
 test.each(['open', 'committed'])(

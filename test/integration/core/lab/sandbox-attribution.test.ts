@@ -27,7 +27,7 @@ it('hides the late writes of a removed demo process from the sandbox', async () 
   }
 
   expect(lab.rejectedWrites.listLatest()).toHaveLength(2);
-  expect(await calls['rejectedWrites.withoutLane'](null)).toMatchObject([{ clientId: 'external' }]);
+  expect(await calls['rejectedWrites.withoutLane']({})).toMatchObject([{ clientId: 'external' }]);
 });
 
 it('does not record a signal sent by the lab as output of the process', async () => {

@@ -49,6 +49,11 @@ describe.each<TransactionVersion>([1, 2])(
       });
     });
 
+    it('returns the view of each step at its position', async () => {
+      for (const { situation, seq } of view.steps)
+        expect((await client.call('demo.describe', { at: seq })).value.situation).toBe(situation);
+    });
+
     it('shows transaction statuses, the rejected write and both consumers', async () => {
       const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 100 });
       const [first] = lanes as readonly [LaneView, LaneView];
@@ -163,7 +168,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect(new Set(epochHistory?.map(({ process }) => process))).toEqual(
         new Set(Object.values((await running.lab.demo.describe()).processes)),
       );
-      const { startedAtMs } = (await client.call('demo.describe', null)).value;
+      const { startedAtMs } = (await client.call('demo.describe', {})).value;
       const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
       const shown = items.filter((item) => item.atMs >= startedAtMs);
       const plain = shown.filter(
