@@ -38,6 +38,7 @@ import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
 import { CommandError, EXIT_FAILED, EXIT_OK, resolvePath, UsageError } from './command.ts';
+import { formatSummaryJson } from './format-summary-json.ts';
 import { ReadProgress } from './progress-line.ts';
 import { StandardOutput } from './standard-output.ts';
 import { withLogDirectory } from './with-log-directory.ts';
@@ -178,7 +179,7 @@ async function printOffsetSummary(target: string, context: PrintContext): Promis
   const { json, output } = context;
   const summary = await summarize(target, 'records', context);
   if (json) {
-    output.print(`${JSON.stringify(summary)}\n`);
+    output.print(`${formatSummaryJson(summary)}\n`);
     return;
   }
   for (const partition of summary.partitions) {

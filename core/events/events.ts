@@ -27,6 +27,7 @@ import {
   struct,
   time,
 } from './event-fields.ts';
+import { PROCESS_STATE } from './process-state.ts';
 import { PRODUCE_CHECK } from './produce-checks.ts';
 import { SENT_BATCH } from './sent-batch.ts';
 
@@ -605,7 +606,7 @@ const DIRECT_EVENTS = {
   'process.stateChanged': event(
     {
       process: name,
-      state: name,
+      state: PROCESS_STATE,
       exitCode: nullable(integer),
       signal: nullable(name),
     },

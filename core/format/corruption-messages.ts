@@ -1,34 +1,34 @@
 import { defineMessages, type Message } from '#core/base/message.ts';
 
 /**
- * Descriptions of corrupt files. `lab.damage` messages are the two halves of "expected …, found …" for a segment;
+ * Descriptions of corrupt files. `lab.corruption` messages are the two halves of "expected …, found …" for a segment;
  * `lab.side` messages follow the name of an auxiliary file. The keys, parameter names and
  * English texts appear in `--json` output and in snapshots, so they are fixed.
  */
 export const corruptionMessage = defineMessages({
-  'lab.damage.bytes': '{count} bytes',
-  'lab.damage.batch': 'a batch',
-  'lab.damage.header': 'a batch header of {size} bytes',
-  'lab.damage.lengthFrom': 'a length of at least {least}',
-  'lab.damage.magic': 'magic 0, 1 or 2',
-  'lab.damage.batchOf': 'a batch of {size} bytes',
-  'lab.damage.checksum': 'a matching checksum',
-  'lab.damage.lastOffsetDelta': 'a last offset delta of at least 0',
-  'lab.damage.recordCount': '0 to {most} records',
-  'lab.damage.messages': 'decodable messages',
-  'lab.damage.records': 'decodable records',
-  'lab.damage.offsetInSegment': 'an offset of at least {from} within the range of the segment',
-  'lab.damage.offsetFrom': 'an offset of at least {from}',
-  'lab.damage.offsetBetween': 'an offset of at least {from} and below {below}',
-  'lab.damage.endOfFile': 'the end of the file',
-  'lab.damage.zeros': 'zeros',
-  'lab.damage.checksums': 'stored CRC {stored}, computed CRC {computed}',
-  'lab.damage.offset': 'offset {offset}',
-  'lab.damage.cutField': '{count} bytes: {field} has {there} of {size} bytes',
-  'lab.damage.cutFieldWithout': '{count} bytes: {field} has {there} of {size} bytes; missing {fields}',
-  'lab.damage.without': '{count} bytes; missing {fields}',
-  'lab.damage.crcMismatch': 'batch checksum mismatch',
-  'lab.damage.trailingBytes': '{size} trailing bytes are not a complete batch',
+  'lab.corruption.bytes': '{count} bytes',
+  'lab.corruption.batch': 'a batch',
+  'lab.corruption.header': 'a batch header of {size} bytes',
+  'lab.corruption.lengthFrom': 'a length of at least {least}',
+  'lab.corruption.magic': 'magic 0, 1 or 2',
+  'lab.corruption.batchOf': 'a batch of {size} bytes',
+  'lab.corruption.checksum': 'a matching checksum',
+  'lab.corruption.lastOffsetDelta': 'a last offset delta of at least 0',
+  'lab.corruption.recordCount': '0 to {most} records',
+  'lab.corruption.messages': 'decodable messages',
+  'lab.corruption.records': 'decodable records',
+  'lab.corruption.offsetInSegment': 'an offset of at least {from} within the range of the segment',
+  'lab.corruption.offsetFrom': 'an offset of at least {from}',
+  'lab.corruption.offsetBetween': 'an offset of at least {from} and below {below}',
+  'lab.corruption.endOfFile': 'the end of the file',
+  'lab.corruption.zeros': 'zeros',
+  'lab.corruption.checksums': 'stored CRC {stored}, computed CRC {computed}',
+  'lab.corruption.offset': 'offset {offset}',
+  'lab.corruption.cutField': '{count} bytes: {field} has {there} of {size} bytes',
+  'lab.corruption.cutFieldWithout': '{count} bytes: {field} has {there} of {size} bytes; missing {fields}',
+  'lab.corruption.without': '{count} bytes; missing {fields}',
+  'lab.corruption.crcMismatch': 'batch checksum mismatch',
+  'lab.corruption.trailingBytes': '{size} trailing bytes are not a complete batch',
   'search.unreadableBatch': 'the batch at offset {offset} is malformed or too large to search',
   'lab.side.cannotRead': 'it cannot be read: {reason}',
   'lab.side.missing': 'the file is missing',
@@ -85,10 +85,10 @@ export function isMissingFile({ key }: Message): boolean {
 
 /** Returns true for a missing file that Kafka rebuilds on any startup. It is reported as a note, not as corruption. */
 export function isRebuildable(corruption: {
-  readonly says: { readonly found: Message };
+  readonly messages: { readonly found: Message };
   readonly cleanStart: string;
   readonly uncleanStart: string;
 }): boolean {
-  const { says, cleanStart, uncleanStart } = corruption;
-  return isMissingFile(says.found) && cleanStart === 'rebuilt' && uncleanStart === 'rebuilt';
+  const { messages, cleanStart, uncleanStart } = corruption;
+  return isMissingFile(messages.found) && cleanStart === 'rebuilt' && uncleanStart === 'rebuilt';
 }

@@ -29,7 +29,7 @@ const COUNT_LABELS: { readonly [kind in keyof OffsetCounts]: string } = {
   compactedAborted: 'compacted from aborted transactions',
   compactedMarkers: 'compacted markers',
   deleted: 'deleted',
-  damaged: 'corrupt',
+  corrupt: 'corrupt',
   missing: 'missing',
 };
 
@@ -49,7 +49,7 @@ const CAUSE_LABELS: { readonly [cause in OffsetGapCause]: string } = {
   'compacted-aborted': 'aborted record removed by the log cleaner',
   'compacted-marker': 'marker removed by the log cleaner',
   deleted: 'below the log start offset',
-  damaged: 'cannot be read',
+  corrupt: 'cannot be read',
   missing: 'unknown cause',
 };
 
@@ -117,8 +117,8 @@ export function renderPartitionSummary(summary: PartitionSummaryView): string {
     ...formatOmitted(summary.holesLeftOut, 'offset gaps'),
     ...summary.producers.map(formatProducer),
     ...formatOmitted(summary.producersLeftOut, 'producers'),
-    ...summary.damages.filter((corruption) => !isRebuildable(corruption)).map(formatCorruption),
-    ...formatOmitted(summary.damagesLeftOut, 'corrupt regions'),
+    ...summary.corruptions.filter((corruption) => !isRebuildable(corruption)).map(formatCorruption),
+    ...formatOmitted(summary.corruptionsLeftOut, 'corrupt regions'),
   ]
     .map(escapeUnprintable)
     .join('\n');
@@ -127,7 +127,7 @@ export function renderPartitionSummary(summary: PartitionSummaryView): string {
 /** Renders the totals across all partitions, after a note if index files are missing. */
 export function renderSummaryTotals({ partitions, counts, bytesRead, tookMs }: OffsetSummaryView): string {
   const count = pluralize(partitions.length, 'partition');
-  const note = partitions.some(({ damages }) => damages.some(isRebuildable))
+  const note = partitions.some(({ corruptions }) => corruptions.some(isRebuildable))
     ? `note: ${MISSING_INDEXES_NOTE}\n`
     : '';
   return `${note}${count}: ${formatCounts(counts)}; ${bytesRead} bytes read in ${Math.round(tookMs)} ms`;

@@ -12,7 +12,7 @@ export const drawingsEn = {
   'glyph.notStarted': 'not started',
   'glyph.starting': 'starting',
   'glyph.running': 'running',
-  'glyph.frozen': 'paused',
+  'glyph.paused': 'paused',
   'glyph.fenced': 'fenced',
   'glyph.dead': 'dead',
   'glyph.holds': 'confirmed',

@@ -14,7 +14,7 @@ export const drawingsKo: Record<keyof typeof drawingsEn, string> = {
   'glyph.notStarted': '시작 전',
   'glyph.starting': '시작하는 중',
   'glyph.running': '실행 중',
-  'glyph.frozen': '일시 정지됨',
+  'glyph.paused': '일시 정지됨',
   'glyph.fenced': '펜싱됨',
   'glyph.dead': '종료됨',
   'glyph.holds': '확인됨',

@@ -44,7 +44,7 @@ export function formatCorruptionKind(
     kind !== 'side-file' && segment === corruption.segment;
   if (corruptions.some(isInSameSegment)) return text.t('corruption.logAlsoCorrupt');
   // If the auxiliary file points past the end of the segment, either file could be corrupt, so use a separate message.
-  if (corruption.says.found.key === 'lab.side.pastLog') return text.t('corruption.pastLog');
+  if (corruption.messages.found.key === 'lab.side.pastLog') return text.t('corruption.pastLog');
   return text.t('corruption.kind.side-file');
 }
 

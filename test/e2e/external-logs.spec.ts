@@ -8,7 +8,7 @@ import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
 const FIXTURES = fileURLToPath(new URL('../fixtures', import.meta.url));
-const CORRUPT_PARTITION = path.join(FIXTURES, 'damaged/cut-last-batch/data/cut-last-batch-0');
+const CORRUPT_PARTITION = path.join(FIXTURES, 'corrupt/cut-last-batch/data/cut-last-batch-0');
 const LOG_DIRECTORY = path.join(FIXTURES, 'log-dirs/txn-basic/data');
 
 /** Simulates a file drop in a browser, which provides the file name but no path. */
@@ -157,7 +157,7 @@ test.describe('paths on the command line', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-given-'));
   const directories = ['one', 'two'].map((name) => path.join(folder, name, 'data'));
   for (const directory of directories) {
-    fs.cpSync(path.join(FIXTURES, 'to-be-damaged'), directory, {
+    fs.cpSync(path.join(FIXTURES, 'intact'), directory, {
       recursive: true,
       filter: (source) => !source.endsWith('.md'),
     });

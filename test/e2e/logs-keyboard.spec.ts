@@ -184,7 +184,7 @@ test('the hex view copies one field or all fields with shortcuts and confirms th
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await openPath(page, path.join(FIXTURES, 'damaged/cut-last-batch/data/cut-last-batch-0'));
+  await openPath(page, path.join(FIXTURES, 'corrupt/cut-last-batch/data/cut-last-batch-0'));
   const grid = page.getByRole('grid', { name: /^Records of / });
   await grid.getByRole('row').nth(1).click();
   await page.keyboard.press('Enter');

@@ -145,7 +145,7 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
 });
 
 test('copies a report to the system clipboard', { tag: '@long' }, async ({ desktop }) => {
-  const folder = path.join(FIXTURES, 'damaged/cut-last-batch/data/cut-last-batch-0');
+  const folder = path.join(FIXTURES, 'corrupt/cut-last-batch/data/cut-last-batch-0');
   const { app, page } = await desktop.start({ args: [path.join(folder, '00000000000000000027.log')] });
   await app.evaluate(({ BrowserWindow, clipboard }) => {
     clipboard.clear();

@@ -6,7 +6,7 @@ import { FIXTURES, LOG_DIRECTORY, test } from './desktop-window.ts';
 const PARTITION = path.join(LOG_DIRECTORY, 'orders-0');
 const CORRUPT_SEGMENT = path.join(
   FIXTURES,
-  'damaged/cut-last-batch/data/cut-last-batch-0/00000000000000000027.log',
+  'corrupt/cut-last-batch/data/cut-last-batch-0/00000000000000000027.log',
 );
 
 /** Lists a directory recursively, with sizes and modification times. */

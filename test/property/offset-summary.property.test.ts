@@ -77,7 +77,7 @@ test('counts every offset once and lists every gap when arbitrary batches are re
     fc.asyncProperty(batchSpecs, async (specs) => {
       const summary = await summarizeLog(buildLog(specs));
       expect(sumOffsets(summary).all).toBe(summary.logEndOffset);
-      expect(summary.damages.filter(({ kind }) => kind !== 'side-file')).toEqual([]);
+      expect(summary.corruptions.filter(({ kind }) => kind !== 'side-file')).toEqual([]);
       const retained = specs.filter(({ exists }, i) => exists || i === 0);
       const { plain, committed, aborted, open } = summary.counts;
       const data = retained.filter(({ kind }) => kind === 'plain' || kind === 'transactional');

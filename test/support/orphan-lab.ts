@@ -19,7 +19,7 @@ const children = spawned.map(({ pid }) => pid);
 // Deferred, because the new watchdog receives its process list in the same tick in which it is spawned.
 subscribe('child_process', () => setImmediate(() => process.stdout.write('watchdog restarted\n')));
 process.stdout.write(
-  `${JSON.stringify({ running: running.osPid, frozen: paused.osPid, state, watchdog: children[0], children })}\n`,
+  `${JSON.stringify({ running: running.osPid, paused: paused.osPid, state, watchdog: children[0], children })}\n`,
 );
 if (process.argv[2] === 'throw') throw new Error('the lab has a bug');
 if (process.argv[2] === 'exit') process.exit(3);

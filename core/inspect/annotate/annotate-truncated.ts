@@ -33,7 +33,7 @@ export function annotateTruncatedHeader(bytes: Buffer, fields: readonly ByteFiel
     ],
     error: createMismatchFailure(
       truncated?.at ?? available,
-      corruptionMessage('lab.damage.header', { size }),
+      corruptionMessage('lab.corruption.header', { size }),
       found,
     ),
   };
@@ -45,7 +45,8 @@ function describeTruncation(
   missing: readonly string[],
 ): Message {
   const fields = missing.join(', ');
-  if (truncated === undefined) return corruptionMessage('lab.damage.without', { count: available, fields });
+  if (truncated === undefined)
+    return corruptionMessage('lab.corruption.without', { count: available, fields });
   const params = {
     count: available,
     field: truncated.name,
@@ -53,8 +54,8 @@ function describeTruncation(
     size: truncated.size,
   };
   return missing.length === 0
-    ? corruptionMessage('lab.damage.cutField', params)
-    : corruptionMessage('lab.damage.cutFieldWithout', { ...params, fields });
+    ? corruptionMessage('lab.corruption.cutField', params)
+    : corruptionMessage('lab.corruption.cutFieldWithout', { ...params, fields });
 }
 
 /** Creates a decode failure for unexpected data at byte `at`. */

@@ -25,8 +25,8 @@ const UNCHUNKED_CRC_BYTES_MAX = 1 << 22;
 /** Larger batches are never loaded into memory in full. */
 export const LOADABLE_BATCH_SIZE_MAX = 1 << 25;
 
-const END_OF_FILE = corruptionMessage('lab.damage.endOfFile');
-const ZEROS = corruptionMessage('lab.damage.zeros');
+const END_OF_FILE = corruptionMessage('lab.corruption.endOfFile');
+const ZEROS = corruptionMessage('lab.corruption.zeros');
 
 /** Verifies the structure and CRC of batches in one `.log`, without decoding v2 records. */
 export class BatchVerifier {
@@ -59,20 +59,20 @@ export class BatchVerifier {
     const result = this.#cursor.seek(position, this.end, ahead);
     if (result === 'short-read') {
       const count = Math.min(remaining, BATCH_HEADER_SIZE);
-      return this.#fail('cut', 0, corruptionMessage('lab.damage.bytes', { count }), END_OF_FILE);
+      return this.#fail('cut', 0, corruptionMessage('lab.corruption.bytes', { count }), END_OF_FILE);
     }
-    if (result === 'end') return this.#failTruncated('lab.damage.header', BATCH_HEADER_SIZE);
+    if (result === 'end') return this.#failTruncated('lab.corruption.header', BATCH_HEADER_SIZE);
     const { bytes, start, length, magic, size } = this.#cursor;
     if (length === 0 && bytes.subarray(start, start + SIZE_UP_TO_MAGIC).every((byte) => byte === 0))
-      return this.#fail('zeros', 0, corruptionMessage('lab.damage.batch'), ZEROS);
+      return this.#fail('zeros', 0, corruptionMessage('lab.corruption.batch'), ZEROS);
     if (result === 'invalid-length') return this.#failLength(length, LENGTH_MIN[0]);
     const minLength = LENGTH_MIN[magic];
     if (minLength === undefined) {
       const kind = result === 'truncated' || length < LENGTH_MIN[MAGIC_MAX] ? 'garbage' : 'magic';
-      return this.#fail(kind, MAGIC, corruptionMessage('lab.damage.magic'), magic);
+      return this.#fail(kind, MAGIC, corruptionMessage('lab.corruption.magic'), magic);
     }
     if (length < minLength) return this.#failLength(length, minLength);
-    if (result === 'truncated') return this.#failTruncated('lab.damage.batchOf', size);
+    if (result === 'truncated') return this.#failTruncated('lab.corruption.batchOf', size);
     if (magic === MAGIC_MAX) this.head.readV2(bytes, start, position);
     else Object.assign(this.head, { position, size, magic });
     return true;
@@ -95,19 +95,19 @@ export class BatchVerifier {
     if (isChunked && !this.#checksumNextChunk()) return undefined;
     const start = this.#cursor.ensureBuffered(position, isChunked ? BATCH_HEADER_SIZE : size);
     if (start < 0)
-      return this.#fail('cut', 0, corruptionMessage('lab.damage.batchOf', { size }), END_OF_FILE);
+      return this.#fail('cut', 0, corruptionMessage('lab.corruption.batchOf', { size }), END_OF_FILE);
     const { bytes } = this.#cursor;
     const stored = bytes.readUInt32BE(start + at);
     const computed = isChunked ? this.#partialCrc.crc : compute(bytes.subarray(start + from, start + size));
     if (stored !== computed) {
       const checksums = { stored: formatChecksum(stored), computed: formatChecksum(computed) };
-      const found = corruptionMessage('lab.damage.checksums', checksums);
-      return this.#fail('crc', at, corruptionMessage('lab.damage.checksum'), found);
+      const found = corruptionMessage('lab.corruption.checksums', checksums);
+      return this.#fail('crc', at, corruptionMessage('lab.corruption.checksum'), found);
     }
     if (magic === MAGIC_MAX) return !this.shouldVerifyRecordCount || this.#checkCounts();
     if (!isChunked) return this.#readLegacyHeader(start);
     const found = decodeMessage('lab.decode.batchTooLarge', { size });
-    return this.#fail('too-large', 0, corruptionMessage('lab.damage.messages'), found);
+    return this.#fail('too-large', 0, corruptionMessage('lab.corruption.messages'), found);
   }
 
   /** Runs `checkContents` to completion, yielding between chunks, since a corrupt length can span the whole file. */
@@ -146,10 +146,20 @@ export class BatchVerifier {
     const { count, lastOffset, baseOffset } = this.head;
     const delta = lastOffset - baseOffset;
     if (delta < 0)
-      return this.#fail('records', LAST_OFFSET_DELTA, corruptionMessage('lab.damage.lastOffsetDelta'), delta);
+      return this.#fail(
+        'records',
+        LAST_OFFSET_DELTA,
+        corruptionMessage('lab.corruption.lastOffsetDelta'),
+        delta,
+      );
     const most = delta + 1;
     if (count >= 0 && count <= most) return true;
-    return this.#fail('records', RECORD_COUNT, corruptionMessage('lab.damage.recordCount', { most }), count);
+    return this.#fail(
+      'records',
+      RECORD_COUNT,
+      corruptionMessage('lab.corruption.recordCount', { most }),
+      count,
+    );
   }
 
   #readLegacyHeader(start: number): boolean {
@@ -158,17 +168,17 @@ export class BatchVerifier {
       return true;
     } catch (error) {
       if (!(error instanceof DecodeError)) throw error;
-      return this.#fail('records', 0, corruptionMessage('lab.damage.messages'), error.description);
+      return this.#fail('records', 0, corruptionMessage('lab.corruption.messages'), error.description);
     }
   }
 
   #failLength(length: number, least: number): false {
-    return this.#fail('length', LENGTH, corruptionMessage('lab.damage.lengthFrom', { least }), length);
+    return this.#fail('length', LENGTH, corruptionMessage('lab.corruption.lengthFrom', { least }), length);
   }
 
-  #failTruncated(expected: 'lab.damage.header' | 'lab.damage.batchOf', size: number): false {
+  #failTruncated(expected: 'lab.corruption.header' | 'lab.corruption.batchOf', size: number): false {
     const count = this.end - this.#position;
-    const found = corruptionMessage('lab.damage.bytes', { count });
+    const found = corruptionMessage('lab.corruption.bytes', { count });
     return this.#fail('cut', count, corruptionMessage(expected, { size }), found);
   }
 

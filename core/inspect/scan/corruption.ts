@@ -98,7 +98,7 @@ export function toCorruptionView(
     expected: expected?.text ?? '',
     found: found.text,
     reason: formatMismatch(expected, found),
-    says: { expected: expected && stringifyParams(expected), found: stringifyParams(found) },
+    messages: { expected: expected && stringifyParams(expected), found: stringifyParams(found) },
     nextPosition: location.next?.position ?? null,
     nextOffset: location.next?.baseOffset ?? null,
     cleanStart:

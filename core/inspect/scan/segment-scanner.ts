@@ -242,7 +242,7 @@ export class SegmentScanner {
       kind: isTooLarge(error) ? 'too-large' : 'records',
       position,
       at: position + error.position,
-      expected: corruptionMessage('lab.damage.records'),
+      expected: corruptionMessage('lab.corruption.records'),
       found: error.description,
     };
     this.resumed = null;
@@ -290,26 +290,26 @@ export class SegmentScanner {
       const kind = baseOffset < this.#segment ? 'below-segment' : 'outside-segment';
       return this.#createOffsetError(
         kind,
-        corruptionMessage('lab.damage.offsetInSegment', { from: this.#segment }),
+        corruptionMessage('lab.corruption.offsetInSegment', { from: this.#segment }),
       );
     }
     if (baseOffset < this.#nextOffset)
       return this.#createOffsetError(
         'order',
-        corruptionMessage('lab.damage.offsetFrom', { from: this.#nextOffset }),
+        corruptionMessage('lab.corruption.offsetFrom', { from: this.#nextOffset }),
       );
     if (baseOffset === this.#nextOffset) return null;
     const next = this.#peekBaseOffset(position + size);
     if (next === undefined || next > lastOffset || next < this.#nextOffset) return null;
     return this.#createOffsetError(
       'order',
-      corruptionMessage('lab.damage.offsetBetween', { from: this.#nextOffset, below: next }),
+      corruptionMessage('lab.corruption.offsetBetween', { from: this.#nextOffset, below: next }),
     );
   }
 
   #createOffsetError(kind: SegmentCorruption['kind'], expected: Message): SegmentCorruption {
     const { position } = this.head;
-    const found = corruptionMessage('lab.damage.offset', { offset: this.#verifier.formatBaseOffset() });
+    const found = corruptionMessage('lab.corruption.offset', { offset: this.#verifier.formatBaseOffset() });
     return { kind, position, at: position, expected, found };
   }
 

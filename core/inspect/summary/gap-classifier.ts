@@ -56,7 +56,7 @@ export class GapClassifier {
 
   add({ from, to }: GapRange, neighbor: BatchReference | undefined): void {
     if (this.isAfterCorruption || this.isSegmentDeleted) {
-      this.#offsetCounter.addGap(from, to, this.isSegmentDeleted ? 'deleted' : 'damaged', neighbor);
+      this.#offsetCounter.addGap(from, to, this.isSegmentDeleted ? 'deleted' : 'corrupt', neighbor);
       return;
     }
     if (!this.#isCompactedAt(from)) {
@@ -109,8 +109,8 @@ export class MissingSegmentDetector {
           kind: 'missing-segment',
           position: 0,
           at: 0,
-          expected: corruptionMessage('lab.damage.offset', { offset: gap.from }),
-          found: corruptionMessage('lab.damage.offset', { offset: baseOffset }),
+          expected: corruptionMessage('lab.corruption.offset', { offset: gap.from }),
+          found: corruptionMessage('lab.corruption.offset', { offset: baseOffset }),
         },
         {
           file: baseName(path),

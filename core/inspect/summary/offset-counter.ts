@@ -72,7 +72,7 @@ export const ZERO_COUNTS: OffsetCounts = {
   compactedAborted: 0,
   compactedMarkers: 0,
   deleted: 0,
-  damaged: 0,
+  corrupt: 0,
   missing: 0,
 };
 
@@ -84,7 +84,7 @@ const COUNTER_BY_CAUSE: { readonly [cause in OffsetGapCause]: keyof OffsetCounts
   'compacted-aborted': 'compactedAborted',
   'compacted-marker': 'compactedMarkers',
   deleted: 'deleted',
-  damaged: 'damaged',
+  corrupt: 'corrupt',
   missing: 'missing',
 };
 

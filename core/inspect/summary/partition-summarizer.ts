@@ -314,7 +314,7 @@ export class PartitionSummarizer {
     scanner.reportDecodeError(error);
     // A batch that is too large to decode is not corrupt, so use the count in its header.
     if (isTooLarge(error) && !head.isControl) this.#offsetCounter.addRecords(head, head.count);
-    else this.#offsetCounter.addGap(head.baseOffset, head.lastOffset, 'damaged', reference);
+    else this.#offsetCounter.addGap(head.baseOffset, head.lastOffset, 'corrupt', reference);
     this.#recordCorruption(scanner, false, 'corrupt');
   }
 
@@ -385,8 +385,8 @@ export class PartitionSummarizer {
           : describeLsoBlocker(oldestOpen, this.#offsetCounter, transactionalIds),
       producers,
       producersLeftOut,
-      damages: this.#corruptions.applyRecoveryPoint(firstRecoveredSegment?.baseOffset ?? 0),
-      damagesLeftOut: this.#corruptions.omittedCount,
+      corruptions: this.#corruptions.applyRecoveryPoint(firstRecoveredSegment?.baseOffset ?? 0),
+      corruptionsLeftOut: this.#corruptions.omittedCount,
     };
   }
 }

@@ -246,7 +246,7 @@ export function createAuxiliaryCorruption(
     expected: '',
     found: '',
     reason: reason.text,
-    says: { expected: null, found: stringifyParams(reason) },
+    messages: { expected: null, found: stringifyParams(reason) },
     nextPosition: null,
     nextOffset: null,
     cleanStart: getCleanStartEffect({ kind, baseOffset }, reason),

@@ -42,7 +42,7 @@ export type CorruptionView = {
   /** A description in English. */
   readonly reason: string;
   /** Translatable forms of `expected` and `found`. `expected` is null for auxiliary files such as indexes. */
-  readonly says: { readonly expected: Message | null; readonly found: Message };
+  readonly messages: { readonly expected: Message | null; readonly found: Message };
   /** Start of the next valid batch, or null. */
   readonly nextPosition: number | null;
   readonly nextOffset: number | null;

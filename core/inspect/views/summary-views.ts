@@ -25,7 +25,7 @@ export type OffsetCounts = {
    */
   readonly deleted: number;
   /** Offsets in or after a corrupt region. */
-  readonly damaged: number;
+  readonly corrupt: number;
   /** Offsets of a batch or segment that is missing for an unknown reason. */
   readonly missing: number;
 };
@@ -38,7 +38,7 @@ export type OffsetGapCause =
   | 'compacted-aborted'
   | 'compacted-marker'
   | 'deleted'
-  | 'damaged'
+  | 'corrupt'
   | 'missing';
 
 /** A range of offsets for which no consumer receives a record. Adjacent offsets with the same cause form one gap. */
@@ -123,8 +123,8 @@ export type PartitionSummaryView = {
   readonly producers: readonly ProducerSummaryView[];
   readonly producersLeftOut: number;
   /** The first 1,000 corruptions. Each `…LeftOut` field counts the entries omitted from its list. */
-  readonly damages: readonly CorruptionView[];
-  readonly damagesLeftOut: number;
+  readonly corruptions: readonly CorruptionView[];
+  readonly corruptionsLeftOut: number;
 };
 
 export type OffsetSummaryView = {

@@ -7,6 +7,7 @@
 
 import type { Message } from '#core/base/message.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { ProcessState } from '#core/events/process-state.ts';
 import type { BatchView, MarkerCause, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import type { LabErrorCode } from '../lab-error-code.ts';
@@ -145,11 +146,7 @@ export type AboutView = {
   readonly system: string;
 };
 
-/**
- * The lifecycle state of a lab process. `frozen` means paused, and `fenced` covers every fatal producer error. Log snapshots
- * store these values.
- */
-export type ProcessState = 'notStarted' | 'starting' | 'running' | 'frozen' | 'fenced' | 'dead';
+export type { ProcessState };
 
 /** A line in the output of a lab process. */
 export type OutputLine = {

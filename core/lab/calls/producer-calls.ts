@@ -104,11 +104,11 @@ function describeProcess(lab: LabContext, process: LabProcess): ProcessView {
 
 function createUnavailableError(process: LabProcess, action: string): Error {
   const transaction = process.reportedState?.state;
-  const state = process.state === 'frozen' ? 'paused' : process.state;
+  const { state } = process;
   const status = transaction === undefined ? state : `${state}, ${transaction}`;
   return labError(
     'COMMAND_UNAVAILABLE',
     labMessage('lab.commandUnavailable', { process: process.label, command: action, state: status }),
-    process.state === 'frozen' ? 'hint.resume' : undefined,
+    state === 'paused' ? 'hint.resume' : undefined,
   );
 }

@@ -93,7 +93,7 @@ function classifyLostResource({
 function classifyUnfinishedStep(observed: DemoObservation): Classification | undefined {
   const live = observed.producers.filter(({ state }) => state !== 'dead');
   const busy = live.filter(({ isBusy, epoch }) => isBusy || epoch === undefined);
-  const active = busy.find(({ state }) => state !== 'frozen');
+  const active = busy.find(({ state }) => state !== 'paused');
   if (active !== undefined)
     return createClassification(active.epoch === undefined ? 'starting' : 'working', active.role);
   if (observed.isStale) return createClassification('polling', 'A');
@@ -110,7 +110,7 @@ function classifyOpenTransaction(observed: DemoObservation): Classification | un
   const { state, unexpectedExit } = findProducer(observed, role) ?? {};
   if (state === 'dead')
     return createClassification(unexpectedExit ? 'exited' : 'killed', role, 'restart', 'skipToTimeout');
-  if (state === 'frozen')
+  if (state === 'paused')
     return addTakeoverAction(observed, createClassification('paused', role, 'skipToTimeout'));
   return createClassification('open', role, 'kill', 'pause');
 }
@@ -151,7 +151,7 @@ function classifyCurrentProducer(
   { role, state, isRestarted }: ObservedProducer,
   last: ObservedTransaction | undefined,
 ): Classification {
-  if (state === 'frozen') return createClassification('suspended', role, 'resume', 'kill');
+  if (state === 'paused') return createClassification('suspended', role, 'resume', 'kill');
   if (last?.status !== 'aborted') return createClassification('idle', role, 'open');
   if (isRestarted) return createClassification('restarted', role, 'commit');
   return createClassification(role === last.writer ? 'idle' : 'takenOver', role, 'commit');

@@ -306,7 +306,7 @@ async function checkFiles(
             return { result: result.finally(onAbort(signal, cancel)), cancel };
           }),
         );
-  const scanned = new Map(summary?.partitions.map((each) => [partitionName(each), each.damages]));
+  const scanned = new Map(summary?.partitions.map((each) => [partitionName(each), each.corruptions]));
   const checked = partitions.map(({ topic, partition, corruptions }) => ({
     location: { topic, partition },
     problems: [...(scanned.get(partitionName({ topic, partition })) ?? []), ...corruptions],
@@ -315,7 +315,7 @@ async function checkFiles(
     const all = problems.filter((problem) => problem.kind !== 'too-large' && !isRebuildable(problem));
     // A corrupt segment also invalidates its indexes, so it is the cause to report.
     const first = all.find(({ kind }) => kind !== 'side-file') ?? all[0];
-    return first ? { ...first, ...first.says, location } : [];
+    return first ? { ...first, ...first.messages, location } : [];
   });
   const inPartitions = await coverage.readEach(FILE_CHECKS, corrupt, async (each) => ({
     ...each,

@@ -169,7 +169,7 @@ export class BackgroundCheck {
   }
 
   #recordSummary({ partitions }: OffsetSummaryView, listed: ReadonlyMap<string, ListedPartition>): void {
-    for (const { damages: corruptions, holes, ...topicPartition } of partitions) {
+    for (const { corruptions, holes, ...topicPartition } of partitions) {
       const name = partitionName(topicPartition);
       const listedPartition = listed.get(name);
       if (listedPartition === undefined) continue;
@@ -249,7 +249,7 @@ export class BackgroundCheck {
     this.#running = this.#scan(listed, { fromSegment, isQuiet: known !== undefined });
     const found = await this.#running.result.then(
       ({ partitions: [partition] }) => {
-        const { damages: corruptions = [], holes = [] } = partition ?? {};
+        const { corruptions = [], holes = [] } = partition ?? {};
         return { corruptions, gaps: fromSegment > 0 ? null : holes, hasFailed: false };
       },
       (error: unknown) => {

@@ -65,7 +65,7 @@ type CommandResult = Extract<ProducerReport, { kind: 'done' }>;
 /**
  * The lab's handle on one producer process: its lifecycle state, output, reported producer state and pending commands.
  *
- *   starting → running ⇄ frozen (paused)
+ *   starting → running ⇄ paused
  *   any → fenced (fatal producer error; the process keeps running)
  *   any → dead → starting (restart)
  */
@@ -250,7 +250,7 @@ export class LabProcess implements ProcessListener {
     this.#appendLine(`${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`, {
       tone: 'signal',
     });
-    if (this.#state !== 'dead') this.#transitionTo('frozen');
+    if (this.#state !== 'dead') this.#transitionTo('paused');
     return osState;
   }
 
@@ -398,7 +398,7 @@ export class LabProcess implements ProcessListener {
           ...secondInstance,
           ...listProducerCalls(isTransactional, this.#reportedState?.state),
         ];
-      case 'frozen':
+      case 'paused':
         return ['resume', 'kill', ...secondInstance];
       case 'dead':
         return ['restart', ...secondInstance];

@@ -317,7 +317,7 @@ function toProcessNode(
   if (event.type === 'process.output') return create(event.type, 'normal', { text: event.data.text });
   if (event.type !== 'process.stateChanged') return undefined;
   const { state, signal } = event.data;
-  if (state === 'frozen') return create('process.paused', 'signal');
+  if (state === 'paused') return create('process.paused', 'signal');
   if (state === 'running') return create('process.running', 'normal');
   if (state === 'fenced') return create('process.fenced', 'rejected');
   if (state !== 'dead') return undefined;

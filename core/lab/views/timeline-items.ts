@@ -1,5 +1,5 @@
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import type { FrameView, ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 
 /** Returns the ID of the process that uses a client ID. */
@@ -14,7 +14,7 @@ export function toTimelineItems(event: AnyEvent, findProcessId: ProcessLookup): 
       return [{ kind: 'process', id, seq, atMs, process: event.data.process, state: 'starting' }];
     case 'process.stateChanged': {
       const { process, state } = event.data;
-      return [{ kind: 'process', id, seq, atMs, process, state: state as ProcessState }];
+      return [{ kind: 'process', id, seq, atMs, process, state }];
     }
     case 'frame.exchanged':
       return [

@@ -79,7 +79,7 @@ export async function planAfterCleanShutdown(
   // Use the scan's transaction state only if no segment is corrupt, because a batch with a CRC mismatch may carry the
   // wrong producer ID.
   const isLogValid =
-    summary.corruption === null && offsetSummary.damages.every(({ kind }) => kind === 'side-file');
+    summary.corruption === null && offsetSummary.corruptions.every(({ kind }) => kind === 'side-file');
   return {
     ...scan,
     logEndOffset,
@@ -108,7 +108,7 @@ export async function planAfterCrash(
       )
     : summary;
   const hasOnlyUnusedSpace =
-    segments.at(-1)?.isPreallocated && offsetSummary.damages.every(({ kind }) => kind === 'side-file');
+    segments.at(-1)?.isPreallocated && offsetSummary.corruptions.every(({ kind }) => kind === 'side-file');
   const keptBytes = [
     ...segments.slice(0, flushedSegmentCount).map(({ size }) => size),
     ...validBytes.slice(isFlushedSegmentCorrupt ? 0 : flushedSegmentCount),

@@ -17,8 +17,8 @@ const INDEXES_MISSING: SnapshotCheck = { check: 'indexesMissing', outcome: 'note
 
 /** Returns a check for each corruption in a cleanly shut down partition, which a broker loads without validation. */
 export function createCorruptionChecks(summary: PartitionSummaryView): readonly SnapshotCheck[] {
-  const remaining = summary.damages.filter(shouldReport);
-  return toChecks(summary, remaining, summary.damagesLeftOut);
+  const remaining = summary.corruptions.filter(shouldReport);
+  return toChecks(summary, remaining, summary.corruptionsLeftOut);
 }
 
 /**
@@ -38,7 +38,7 @@ export function createCorruptionChecksAfterCrash(
 ): readonly SnapshotCheck[] {
   const sizes = new Map(files.segments.map(({ baseOffset }, i) => [baseOffset, keptBytes[i] ?? 0]));
   const firstRecoveredOffset = files.segments[flushedSegmentCount]?.baseOffset ?? 0;
-  const remaining = summary.damages.filter((corruption) => {
+  const remaining = summary.corruptions.filter((corruption) => {
     const { kind, segment, position, uncleanStart } = corruption;
     if (segment >= 0 && segment < firstRecoveredOffset) return shouldReport(corruption);
     return kind !== 'side-file' && uncleanStart !== 'rebuilt' && position < (sizes.get(segment) ?? 0);
@@ -49,7 +49,7 @@ export function createCorruptionChecksAfterCrash(
 /** Excludes invalid file names and unreadable topic IDs, which have their own checks. */
 function shouldReport(corruption: CorruptionView): boolean {
   const hasValidName =
-    isMissingFile(corruption.says.found) || describeInvalidName(corruption.file) === undefined;
+    isMissingFile(corruption.messages.found) || describeInvalidName(corruption.file) === undefined;
   return hasValidName && corruption.file !== PARTITION_METADATA_FILE;
 }
 
@@ -71,7 +71,7 @@ function toChecks(
 }
 
 function toCheck(partition: string, corruption: CorruptionView): SnapshotCheck {
-  const { file, position, expected, says, cleanStart: clean, uncleanStart: unclean } = corruption;
+  const { file, position, expected, messages, cleanStart: clean, uncleanStart: unclean } = corruption;
   return {
     check: 'damage',
     outcome: clean === 'rebuilt' ? 'note' : 'bad',
@@ -79,11 +79,11 @@ function toCheck(partition: string, corruption: CorruptionView): SnapshotCheck {
       file: `${partition}/${file}`,
       position,
       expected,
-      found: says.found.text,
+      found: messages.found.text,
       clean,
       unclean,
     },
-    messages: { found: says.found, ...(says.expected && { expected: says.expected }) },
+    messages: { found: messages.found, ...(messages.expected && { expected: messages.expected }) },
   };
 }
 

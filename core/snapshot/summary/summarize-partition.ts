@@ -72,7 +72,7 @@ async function walkSegment(
   try {
     for (const { batch, readAt } of readSegment(disk, segment)) {
       if (checksCrc && !(await isIntactChunked(batch, { readAt, position: validLength, yieldIfDue })))
-        return { validLength, reason: corruptionMessage('lab.damage.crcMismatch') };
+        return { validLength, reason: corruptionMessage('lab.corruption.crcMismatch') };
       builder.add(batch);
       validLength += batch.size;
       const pause = yieldIfDue();
@@ -91,7 +91,7 @@ async function walkSegment(
     validLength,
     reason:
       validLength < segment.size
-        ? corruptionMessage('lab.damage.trailingBytes', { size: segment.size - validLength })
+        ? corruptionMessage('lab.corruption.trailingBytes', { size: segment.size - validLength })
         : undefined,
   };
 }

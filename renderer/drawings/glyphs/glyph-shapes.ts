@@ -57,7 +57,7 @@ export const GLYPH_SHAPES: Readonly<Record<GlyphName, readonly GlyphShape[]>> = 
   notStarted: RING,
   starting: [{ d: createCirclePath(6, 6, 3.8), stroke: 'ink', width: 1.4, dash: '3 2' }],
   running: [{ d: 'M3.5 2.2v7.6L10 6z', fill: 'ink' }],
-  frozen: [
+  paused: [
     {
       d: 'M6 1v10M1.7 3.5l8.6 5M10.3 3.5l-8.6 5M4.6 1.8 6 3.2l1.4-1.4M4.6 10.2 6 8.8l1.4 1.4',
       stroke: 'ink',

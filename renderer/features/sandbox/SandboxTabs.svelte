@@ -71,7 +71,7 @@
         lines={process.output}
         startedAtMs={labWindow.runStartMs}
         lineCount={tab === 'partitions' ? 3 : 1}
-        isPaused={process.state === 'frozen'}
+        isPaused={process.state === 'paused'}
         statusLine={null}
         isCompact
         onOpenFrame={(frame) => labWindow.selectFrame(frame)}

@@ -63,7 +63,7 @@ export const sandboxEn = {
   'compose.note.headers': 'Enter headers as key=value, separated by commas.',
   'compose.note.rate': 'Enter a send rate from 0.1 to 100 per second.',
   'compose.note.starting': '{process} is starting.',
-  'compose.note.frozen': 'Resume {process} to send again.',
+  'compose.note.paused': 'Resume {process} to send again.',
   'compose.note.fenced': 'Kill and restart {process} to send again.',
   'compose.note.dead': 'Restart {process} to send again.',
   'compose.note.auto': 'Turn off auto-send to run transactions manually.',

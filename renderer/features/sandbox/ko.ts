@@ -64,7 +64,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'compose.note.headers': '헤더는 key=value 형식으로 쓰고 쉼표로 구분하세요.',
   'compose.note.rate': '초당 전송 횟수를 0.1~100 사이로 입력하세요.',
   'compose.note.starting': '{process:을/를} 시작하는 중입니다.',
-  'compose.note.frozen': '다시 전송하려면 {process:을/를} 재개하세요.',
+  'compose.note.paused': '다시 전송하려면 {process:을/를} 재개하세요.',
   'compose.note.fenced': '다시 전송하려면 {process:을/를} 강제 종료하고 재시작하세요.',
   'compose.note.dead': '다시 전송하려면 {process:을/를} 재시작하세요.',
   'compose.note.auto': '트랜잭션을 직접 실행하려면 자동 전송을 끄세요.',

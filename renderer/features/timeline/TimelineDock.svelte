@@ -86,7 +86,7 @@
   /** True while a transaction is open or a process is paused, whose displayed duration must update continuously. */
   const hasRunningDuration = $derived(
     transactions.list.value.some(({ state }) => state === 'Ongoing') ||
-      labStore.processes.value.some(({ state }) => state === 'frozen'),
+      labStore.processes.value.some(({ state }) => state === 'paused'),
   );
   const endMs = $derived.by(() => {
     if (!source.isLive) return timeline.items.at(-1)?.atMs ?? startedAtMs;

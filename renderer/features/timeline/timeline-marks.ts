@@ -100,7 +100,7 @@ function drawProcess(spans: readonly StateSpan<string, ProcessItem>[], context: 
       marks.push(drawRect([a, y - 3], [w, 6], { radius: 1.5, fill: 'process-running' }));
     } else if (span.state === 'starting') {
       marks.push(drawLine([a, y], [b, y], { stroke: 'process-dead', width: 2, dash: '3 3' }));
-    } else if (span.state === 'frozen') {
+    } else if (span.state === 'paused') {
       marks.push(...drawPausedSpan(span, { a, w }, context));
     } else if (span.state === 'fenced') {
       marks.push(

@@ -5,7 +5,7 @@ import type { Translator } from '../../i18n/use-text.svelte.ts';
 /** Glyphs of trace nodes by message key. */
 const GLYPHS: { readonly [key: string]: GlyphName } = {
   'process.started': 'running',
-  'process.paused': 'frozen',
+  'process.paused': 'paused',
   'process.running': 'running',
   'process.fenced': 'fenced',
   'process.ended': 'dead',

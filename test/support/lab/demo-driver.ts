@@ -97,8 +97,8 @@ function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in D
     open: isCurrent && isOpen,
     killed: state === 'dead' && isOpen && process?.unexpectedExit === null,
     exited: state === 'dead' && isOpen && process?.unexpectedExit !== null,
-    paused: state === 'frozen' && isOpen,
-    suspended: state === 'frozen',
+    paused: state === 'paused' && isOpen,
+    suspended: state === 'paused',
     timedOut: !isOpen && epochHistory.some(({ cause }) => cause === 'timeout'),
     dead: state === 'dead' && !isOpen,
     restarted:

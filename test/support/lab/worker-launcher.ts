@@ -63,7 +63,7 @@ class LaunchedWorker implements LaunchedProcess {
   }
 
   pause(): Promise<string | null> {
-    return Promise.reject(new Error('A worker in the test’s own process cannot be frozen.'));
+    return Promise.reject(new Error('A worker in the test’s own process cannot be paused.'));
   }
 
   resume(): Promise<void> {

@@ -52,7 +52,7 @@ export interface RunProcess {
   readonly step: number;
   readonly atMs: number;
   readonly process: 'A' | 'B';
-  readonly state: 'running' | 'frozen' | 'fenced';
+  readonly state: 'running' | 'paused' | 'fenced';
 }
 
 export interface ZombieRun {
@@ -211,7 +211,7 @@ function recordFirstProducer(
 
 function recordPauseAndTakeover(run: Recorder, epochs: ZombieRun['epochs']): void {
   run.step = 2;
-  run.process(4000, 'A', 'frozen');
+  run.process(4000, 'A', 'paused');
   run.step = 3;
   run.process(6000, 'B', 'running');
   run.frame(6150, 'B', API_VERSIONS);

@@ -121,7 +121,7 @@ function mutateBatches(random: Random, entries: Entries): void {
 }
 
 /** Corrupts, truncates or removes an entry, or replaces it with a directory. */
-function damageEntry(random: Random, entries: Entries): void {
+function corruptEntry(random: Random, entries: Entries): void {
   const [name, original] = pick(random, [...entries]);
   const bytes = Buffer.from(original);
   mutateBytes(random, bytes);
@@ -144,7 +144,7 @@ const MUTATIONS: readonly ((random: Random, entries: Entries) => void)[] = [
   mutateFrames,
   mutateBatches,
   // Last, because the others need well-formed entries.
-  damageEntry,
+  corruptEntry,
 ];
 
 /** Returns a copy of `original` with one to three kinds of mutation. */

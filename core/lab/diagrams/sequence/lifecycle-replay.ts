@@ -72,8 +72,8 @@ export class LifecycleReplay {
     if (type === 'process.belief')
       return data.state === 'IN_TRANSACTION' && previous !== data.state ? 'began' : undefined;
     if (data.state === 'dead') return data.signal === null ? 'exited' : 'killed';
-    if (data.state === 'frozen') return 'paused';
-    if (previous === 'frozen') return 'resumed';
+    if (data.state === 'paused') return 'paused';
+    if (previous === 'paused') return 'resumed';
     return data.state === 'fenced' ? 'failed' : undefined;
   }
 }

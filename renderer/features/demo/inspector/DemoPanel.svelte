@@ -25,7 +25,7 @@
     open: 'open',
     killed: 'dead',
     exited: 'dead',
-    paused: 'frozen',
+    paused: 'paused',
     timedOut: 'aborted',
     restarted: 'aborted',
     takenOver: 'fenced',

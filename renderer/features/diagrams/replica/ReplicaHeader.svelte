@@ -15,7 +15,7 @@
   const STATE_GLYPHS = {
     starting: 'starting',
     running: 'running',
-    paused: 'frozen',
+    paused: 'paused',
     stopping: 'dead',
     stopped: 'dead',
     crashed: 'fails',

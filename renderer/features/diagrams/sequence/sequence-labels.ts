@@ -23,7 +23,7 @@ export interface SequenceLabel {
 const RECORD_CHARACTERS_MAX = 22;
 const PROCESS_GLYPHS = {
   began: 'plain',
-  paused: 'frozen',
+  paused: 'paused',
   resumed: 'running',
   killed: 'dead',
   exited: 'dead',
@@ -35,7 +35,7 @@ const BROKER_GLYPHS = {
   stopped: 'dead',
   crashed: 'dead',
   started: 'running',
-  paused: 'frozen',
+  paused: 'paused',
   resumed: 'running',
 } as const;
 

@@ -95,7 +95,7 @@ export function classifyProcess(
   if (state === 'starting' || state === 'notStarted') return 'starting';
   const stale = classifyStaleEpoch(process, currentEpoch);
   if (stale !== undefined) return stale;
-  if (state === 'frozen') return isOpen ? 'pausedWithTransaction' : 'paused';
+  if (state === 'paused') return isOpen ? 'pausedWithTransaction' : 'paused';
   return classifyRunning(process);
 }
 

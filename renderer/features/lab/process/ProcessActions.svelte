@@ -11,7 +11,7 @@
   const { process }: { readonly process: ProcessView } = $props();
   const text = useText();
   const isDead = $derived(process.state === 'dead');
-  const isPaused = $derived(process.state === 'frozen');
+  const isPaused = $derived(process.state === 'paused');
 </script>
 
 <!-- Pause and Resume share one element, as do Kill and Restart, so that keyboard focus survives the state change. -->

@@ -41,7 +41,7 @@
   const { glyph, label: stateLabel } = $derived(describeProcessState(process, text.t));
   const secondsInState = $derived(formatSeconds(nowMs - process.sinceMs));
   const chipLabel = $derived(
-    process.state === 'frozen'
+    process.state === 'paused'
       ? text.t('process.pausedFor', { state: stateLabel, seconds: secondsInState })
       : stateLabel,
   );
@@ -95,8 +95,8 @@
       lines={process.output}
       startedAtMs={labWindow.runStartMs}
       {lineCount}
-      isPaused={process.state === 'frozen'}
-      statusLine={process.state === 'frozen'
+      isPaused={process.state === 'paused'}
+      statusLine={process.state === 'paused'
         ? text.t('process.pausedOutput', { seconds: secondsInState })
         : null}
       {isCompact}
@@ -223,13 +223,13 @@
     box-shadow: inset 0 0 0 1.5px var(--line-strong);
     color: var(--text-3);
   }
-  .frozen {
+  .paused {
     border-color: color-mix(in srgb, var(--process-paused) 55%, var(--line));
   }
-  .frozen header {
+  .paused header {
     background: var(--process-paused-tint);
   }
-  .frozen .badge {
+  .paused .badge {
     background: var(--process-paused);
     color: var(--status-on);
   }

@@ -44,7 +44,7 @@
     if (corruption === undefined) return '';
     if (corruption.kind === 'unreadable')
       return text.t('corruption.titleUnreadable', { file: corruption.file });
-    if (isMissingFile(corruption.says.found))
+    if (isMissingFile(corruption.messages.found))
       return text.t('corruption.titleMissing', { file: corruption.file });
     if (!isInLog) return text.t('corruption.titleFile', { file: corruption.file });
     const { position, file } = corruption;
@@ -56,12 +56,14 @@
   });
   const details = $derived.by(() => {
     if (corruption === undefined) return '';
-    const { found: message } = corruption.says;
+    const { found: message } = corruption.messages;
     // The title already reports that the file is missing.
     if (message.key === 'lab.side.missing') return '';
     const { reason } = message.params;
     if (corruption.kind === 'unreadable' && typeof reason === 'object') return text.format(reason);
-    return corruption.kind === 'too-large' ? text.format(message) : formatDecodeError(corruption.says, text);
+    return corruption.kind === 'too-large'
+      ? text.format(message)
+      : formatDecodeError(corruption.messages, text);
   });
   const kindDescription = $derived(
     corruption === undefined ? '' : formatCorruptionKind(corruption, corruptions, text),

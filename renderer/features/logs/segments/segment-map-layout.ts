@@ -271,7 +271,9 @@ function layoutFileLabels(
   const corrupt = new Set(corruptions.map(({ file }) => file));
   const findIndexKind = (kind: string) => INDEX_KINDS.find((candidate) => kind.endsWith(`.${candidate}`));
   const missing = corruptions
-    .filter((corruption) => corruption.segment === segment.baseOffset && isMissingFile(corruption.says.found))
+    .filter(
+      (corruption) => corruption.segment === segment.baseOffset && isMissingFile(corruption.messages.found),
+    )
     .map(({ file }) => ({
       name: file,
       label: context.t('segments.missing', { file: `.${findIndexKind(file) ?? ''}` }),

@@ -48,7 +48,7 @@
     selected = gap;
     const { segment, position } = gap;
     if (segment === null || position === null) return;
-    if (gap.cause === 'damaged' || !labWindow.source.isLive) {
+    if (gap.cause === 'corrupt' || !labWindow.source.isLive) {
       void labWindow.attempt(() => labWindow.logs.showBytes({ kind: 'position', segment, position }));
     } else {
       void labWindow.attempt(() => labWindow.logs.showBytes({ kind: 'batch', baseOffset: gap.fromOffset }));

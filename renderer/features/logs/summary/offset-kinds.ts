@@ -25,7 +25,7 @@ export const OFFSET_KINDS: { readonly [K in OffsetKind]: OffsetKindStyle } = {
   compactedAborted: { glyph: 'gap', colour: 'status-aborted', isHatched: true },
   compactedMarkers: { glyph: 'gap', colour: 'brand-dim', isHatched: true },
   deleted: { glyph: 'gap', colour: 'line-strong', isHatched: true },
-  damaged: { glyph: 'fails', colour: 'status-aborted', isHatched: true },
+  corrupt: { glyph: 'fails', colour: 'status-aborted', isHatched: true },
   missing: { glyph: 'fails', colour: 'status-rejected', isHatched: true },
 };
 
@@ -51,6 +51,6 @@ export const GAP_GLYPHS: { readonly [C in OffsetGapCause]: GlyphName } = {
   'compacted-aborted': 'gap',
   'compacted-marker': 'gap',
   deleted: 'gap',
-  damaged: 'fails',
+  corrupt: 'fails',
   missing: 'fails',
 };

@@ -7,7 +7,7 @@ export function classifyMember(
 ) {
   if (state === 'dead') return openTransaction === null ? 'dead' : 'deadInTransaction';
   if (state === 'fenced') return 'failed';
-  if (state === 'frozen') return 'paused';
+  if (state === 'paused') return 'paused';
   if (fencing !== undefined) return 'oldEpoch';
   if (!isBrokerRunning) return 'brokerDown';
   if (consumption?.partitions.length === 0) return 'noTopic';

@@ -146,14 +146,14 @@ function describeTransaction(transaction: TransactionView, { processes, lanes }:
       name: 'killedOpen',
       params: { ...params, end: owner.exit?.signal === null ? 'exit' : 'signal' },
     };
-  return { name: owner?.state === 'frozen' ? 'pausedOpen' : 'open', params };
+  return { name: owner?.state === 'paused' ? 'pausedOpen' : 'open', params };
 }
 
 function describeStopped({ process, lastWrite, open }: SandboxState): Status | undefined {
   switch (process?.state) {
     case 'starting':
       return { name: 'starting' };
-    case 'frozen':
+    case 'paused':
       return { name: 'paused' };
     case 'fenced':
       return { name: 'fatal', params: { error: process.fatalException ?? '' } };

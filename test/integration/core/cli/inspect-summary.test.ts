@@ -35,4 +35,14 @@ describe('the offset summary of fencepost inspect', () => {
     ]);
     expect(summary.counts).toMatchObject({ plain: 70, missing: 0, damaged: 0 });
   });
+
+  test('keeps the published JSON names for corruption', async () => {
+    const { counts, partitions } = JSON.parse(
+      await runSummary('--json', 'test/fixtures/corrupt/bit-in-body-middle/data'),
+    );
+    expect(counts.damaged).toBeGreaterThan(0);
+    expect(partitions).toMatchObject([{ counts: { damaged: counts.damaged }, damagesLeftOut: 0 }]);
+    expect(partitions[0].holes).toContainEqual(expect.objectContaining({ cause: 'damaged' }));
+    expect(partitions[0].damages[0].says.found.text).toEqual(expect.any(String));
+  });
 });

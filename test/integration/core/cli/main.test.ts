@@ -140,7 +140,7 @@ describe('inspect and doctor', () => {
   });
 
   it('inspect --strict fails on corruption', async () => {
-    expect(await runCli('inspect', '--strict', fixturePath('damaged/cut-last-batch/data'))).toMatchObject({
+    expect(await runCli('inspect', '--strict', fixturePath('corrupt/cut-last-batch/data'))).toMatchObject({
       status: 1,
       err: '',
     });

@@ -9,7 +9,7 @@ const lab = fileURLToPath(new URL('../../../support/orphan-lab.ts', import.meta.
 
 interface LabProcesses {
   readonly running: number;
-  readonly frozen: number;
+  readonly paused: number;
   readonly watchdog: number;
   readonly state: string | null;
   /** OS process IDs of all children of the lab, including the watchdog. */
@@ -38,7 +38,7 @@ describe('orphaned process cleanup (INV-14)', () => {
     async (signal) => {
       const { parent, family: processes } = await startLab('stay');
       expect(processes.state).toBe('T');
-      expect(processes.children).toEqual(expect.arrayContaining([processes.running, processes.frozen]));
+      expect(processes.children).toEqual(expect.arrayContaining([processes.running, processes.paused]));
       expect(processes.children.filter(isProcessAlive).length).toBeGreaterThanOrEqual(3);
       parent.kill(signal);
       await once(parent, 'exit');

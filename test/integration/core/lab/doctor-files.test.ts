@@ -101,11 +101,11 @@ it('skips the hanging check if the coordinator state is missing', async () => {
 it('reports corrupt segments, indexes and producer snapshots', async () => {
   const diagnose = await start();
   const names = fs
-    .readdirSync(`${FIXTURES}/damaged`)
+    .readdirSync(`${FIXTURES}/corrupt`)
     .filter((name) => /^(bit|cut|index|snapshot)-/.test(name));
   expect(names).toHaveLength(15);
   for (const name of names) {
-    const { findings } = await diagnose(`damaged/${name}/data`);
+    const { findings } = await diagnose(`corrupt/${name}/data`);
     expect(findings[0]?.code, name).toBe('corrupt-file');
   }
 });

@@ -171,7 +171,7 @@ describe('an opened log directory', () => {
     const { value } = await client.call('logs.summary', { source: opened.id, topic: 'orders', partition: 0 });
     unsubscribe();
     const [summary] = value.partitions;
-    expect(summary).toMatchObject({ topic: 'orders', partition: 0, logEndOffset: 24, damages: [] });
+    expect(summary).toMatchObject({ topic: 'orders', partition: 0, logEndOffset: 24, corruptions: [] });
     expect(Object.values(value.counts).reduce((sum, count) => sum + count, 0)).toBe(24);
     expect(value.bytesRead).toBeGreaterThan(0);
     for (const event of events) expect(['inspect.progress', 'opened.changed']).toContain(event.type);
@@ -256,8 +256,8 @@ describe('corruption in an opened log', () => {
     );
     const bytes = await client.call('logs.batchBytes', { source: id, ...partitionRef, segment, position });
     expect(bytes.error).toMatchObject({
-      expected: { key: 'lab.damage.checksum' },
-      found: { key: 'lab.damage.checksums', params: { stored: expect.stringContaining('0x') } },
+      expected: { key: 'lab.corruption.checksum' },
+      found: { key: 'lab.corruption.checksums', params: { stored: expect.stringContaining('0x') } },
     });
     expect(await client.call('logs.nextBatch', { source: id, ...partitionRef, segment, position })).toEqual({
       segment,
@@ -265,20 +265,20 @@ describe('corruption in an opened log', () => {
       baseOffset: next.baseOffset,
     });
     const { value } = await client.call('logs.summary', { source: id, ...partitionRef });
-    expect(value.partitions[0]?.damages).toMatchObject([
+    expect(value.partitions[0]?.corruptions).toMatchObject([
       { kind: 'crc', position, nextPosition: next.position, uncleanStart: 'truncates' },
     ]);
-    expect(value.counts.damaged).toBe(1);
+    expect(value.counts.corrupt).toBe(1);
     const view = (await listPartitions()).find(
       ({ topic, partition }) => topic === 'orders' && partition === 0,
     );
-    expect(view?.corruptions).toEqual(value.partitions[0]?.damages);
+    expect(view?.corruptions).toEqual(value.partitions[0]?.corruptions);
   });
 
   test.each([
-    ['within its header', 40, 'lab.damage.cutFieldWithout', 'maxTimestamp'],
-    ['before its format version', 9, 'lab.damage.cutFieldWithout', 'batchLength'],
-    ['within its records', 66, 'lab.damage.bytes', undefined],
+    ['within its header', 40, 'lab.corruption.cutFieldWithout', 'maxTimestamp'],
+    ['before its format version', 9, 'lab.corruption.cutFieldWithout', 'batchLength'],
+    ['within its records', 66, 'lab.corruption.bytes', undefined],
   ] as const)(
     'shows the remaining fields of a batch truncated %s and reports the missing part',
     async (_, size, key, field) => {
@@ -300,7 +300,7 @@ describe('corruption in an opened log', () => {
         ({ topic, partition }) => topic === 'orders' && partition === 0,
       );
       expect(view?.corruptions).toMatchObject([
-        { kind: 'cut', position, says: { found: { key: 'lab.damage.bytes' } } },
+        { kind: 'cut', position, messages: { found: { key: 'lab.corruption.bytes' } } },
       ]);
     },
   );

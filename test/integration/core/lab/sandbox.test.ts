@@ -56,7 +56,7 @@ describe('a sandbox producer', () => {
   it('rejects commands while paused, and can be resumed and killed', async () => {
     const paused = await client.call('producers.pause', { process: 'A' });
     expect(paused).toMatchObject({
-      state: 'frozen',
+      state: 'paused',
       availableCommands: ['resume', 'kill', 'startSecondInstance'],
     });
     await expect(client.call('producers.begin', { process: 'A' })).rejects.toMatchObject({

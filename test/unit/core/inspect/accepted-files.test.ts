@@ -38,7 +38,7 @@ async function findProblems(): Promise<unknown[]> {
   });
   return [
     ...problems.flat(),
-    ...summary.partitions.flatMap(({ damages: corruptions }) => corruptions),
+    ...summary.partitions.flatMap(({ corruptions }) => corruptions),
     ...checks.filter(({ check, outcome }) => outcome === 'bad' || check === 'cutTail'),
   ];
 }

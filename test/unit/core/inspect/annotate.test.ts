@@ -80,9 +80,9 @@ describe('annotateBatch', () => {
     expect(fields.find(({ name }) => name === 'crc')?.description.key).toBe('bytes.batch.crcUnread');
     expect(error).toMatchObject({
       at: 27,
-      expected: { key: 'lab.damage.header', params: { size: 61 } },
+      expected: { key: 'lab.corruption.header', params: { size: 61 } },
       found: {
-        key: 'lab.damage.cutFieldWithout',
+        key: 'lab.corruption.cutFieldWithout',
         params: { count: 30, field: 'baseTimestamp', there: 3, size: 8 },
       },
     });

@@ -132,16 +132,16 @@ function toDumpResult({ text, complaints, failure }: RecordingOutput): DumpResul
   return { text, complaints, exitStatus: failure === undefined ? 0 : 1 };
 }
 
-const CORRUPT_FILES = listTextFiles(`${FIXTURES}/damaged`).map((name) => {
+const CORRUPT_FILES = listTextFiles(`${FIXTURES}/corrupt`).map((name) => {
   const [variant = '', , file = ''] = name.split('/');
-  return { variant, file: file.slice(0, -'.txt'.length), recorded: `${FIXTURES}/damaged/${name}` };
+  return { variant, file: file.slice(0, -'.txt'.length), recorded: `${FIXTURES}/corrupt/${name}` };
 });
 
 describe('corrupt files', () => {
   test.each(CORRUPT_FILES)(
     '$variant: matches the output and errors of kafka-dump-log for $file',
     async ({ variant, file, recorded }) => {
-      const output = await runDump(`${FIXTURES}/damaged/${variant}/data`, [`${variant}-0/${file}`]);
+      const output = await runDump(`${FIXTURES}/corrupt/${variant}/data`, [`${variant}-0/${file}`]);
       expect(toDumpResult(output)).toEqual(readExpectedResult(recorded));
     },
   );
@@ -168,9 +168,9 @@ describe("logs written with Kafka's Java classes", () => {
 });
 
 const SEGMENT = '00000000000000000000';
-const ODD = 'damaged/index-odd-size/data/index-odd-size-0/00000000000000000009.index';
-const UNSORTED = 'damaged/timeindex-unsorted/data/timeindex-unsorted-0/00000000000000000009.timeindex';
-const FLIPPED = 'damaged/bit-in-offset/data/bit-in-offset-0/00000000000000000027';
+const ODD = 'corrupt/index-odd-size/data/index-odd-size-0/00000000000000000009.index';
+const UNSORTED = 'corrupt/timeindex-unsorted/data/timeindex-unsorted-0/00000000000000000009.timeindex';
+const FLIPPED = 'corrupt/bit-in-offset/data/bit-in-offset-0/00000000000000000027';
 const ROLLED = 'log-dirs/rolled/data/rolled-0';
 const ORDERS = `log-dirs/txn-basic/data/orders-2/${SEGMENT}.log`;
 const STATE = `log-dirs/txn-basic/data/__transaction_state-15/${SEGMENT}.log`;

@@ -17,7 +17,7 @@ let directory: string;
 beforeEach(() => {
   folder = fs.mkdtempSync(path.join(os.tmpdir(), 'index-contents-'));
   directory = path.join(folder, 'base-0');
-  fs.cpSync(fixturePath('to-be-damaged/orders-0'), directory, { recursive: true });
+  fs.cpSync(fixturePath('intact/orders-0'), directory, { recursive: true });
 });
 afterEach(() => fs.rmSync(folder, { recursive: true, force: true }));
 
@@ -29,7 +29,7 @@ const resolveFile = (name: string): string => {
 async function findCorruptions(): Promise<readonly CorruptionView[]> {
   const request = { path: directory, topic: null, partition: 0, depth: 'contents' } as const;
   const { partitions } = await computeOffsetSummary({ disk, clock }, request, new Task({ clock }));
-  return partitions[0]?.damages ?? [];
+  return partitions[0]?.corruptions ?? [];
 }
 
 const describeCorruptions = async (): Promise<readonly string[]> =>

@@ -46,7 +46,7 @@ function countExpected({ records, logStartOffset }: PartitionReport): Partial<Of
     commitMarkers: count('marker-commit'),
     abortMarkers: count('marker-abort'),
     deleted: logStartOffset,
-    damaged: 0,
+    corrupt: 0,
     missing: 0,
   };
 }
@@ -70,7 +70,7 @@ describe.each(SETS)('offset summary of an Apache Kafka log directory: %s (INV-17
       for (const [i, expected] of reference.partitions.entries()) {
         const { counts, ...actual } = partitions[i] as PartitionSummaryView;
         const { logStartOffset, lastStableOffset, logEndOffset } = expected;
-        expect(actual).toMatchObject({ logStartOffset, lastStableOffset, logEndOffset, damages: [] });
+        expect(actual).toMatchObject({ logStartOffset, lastStableOffset, logEndOffset, corruptions: [] });
         expect(counts).toMatchObject(countExpected(expected));
         expect(sumCounts(counts)).toBe(logEndOffset);
         const offsets = actual.holes.reduce((sum, gap) => sum + gap.toOffset - gap.fromOffset + 1, 0);
@@ -217,7 +217,7 @@ describe('corruption and its observed effect on Kafka', () => {
     ],
   ])('reports %s', async (_, corrupt, expected) => {
     corrupt();
-    const { damages } = await summarizeOnlyPartition(directory);
-    expect(damages).toEqual([expect.objectContaining(expected)]);
+    const { corruptions } = await summarizeOnlyPartition(directory);
+    expect(corruptions).toEqual([expect.objectContaining(expected)]);
   });
 });

@@ -35,7 +35,7 @@ const UNOBSERVABLE_EFFECTS: ReadonlySet<StartUpEffect> = new Set([
   'seekers-miss',
 ]);
 
-const OBSERVATIONS = JSON.parse(fs.readFileSync(fixturePath('damaged/seen.json'), 'utf8')) as {
+const OBSERVATIONS = JSON.parse(fs.readFileSync(fixturePath('corrupt/seen.json'), 'utf8')) as {
   readonly [variant: string]: Observation;
 };
 
@@ -45,14 +45,14 @@ let directory: string;
 beforeEach(() => {
   folder = fs.mkdtempSync(path.join(os.tmpdir(), 'effects-seen-'));
   directory = path.join(folder, 'base-0');
-  fs.cpSync(fixturePath('to-be-damaged/orders-0'), directory, { recursive: true });
+  fs.cpSync(fixturePath('intact/orders-0'), directory, { recursive: true });
 });
 afterEach(() => fs.rmSync(folder, { recursive: true, force: true }));
 
 /** Replaces each changed file with the variant's corrupt copy, or deletes it if the variant has none. */
 function applyCorruption(variant: string, { changed }: Observation): void {
   for (const name of changed) {
-    const changedFile = path.join(fixturePath('damaged'), variant, 'data', `${variant}-0`, name);
+    const changedFile = path.join(fixturePath('corrupt'), variant, 'data', `${variant}-0`, name);
     fs.rmSync(path.join(directory, name));
     if (fs.existsSync(changedFile)) fs.copyFileSync(changedFile, path.join(directory, name));
   }
@@ -62,7 +62,7 @@ async function findCorruptions(): Promise<readonly CorruptionView[]> {
   const { clock, disk } = createNodePlatform();
   const request = { path: directory, topic: null, partition: 0, depth: 'contents' } as const;
   const { partitions } = await computeOffsetSummary({ disk, clock }, request, new Task({ clock }));
-  return partitions[0]?.damages ?? [];
+  return partitions[0]?.corruptions ?? [];
 }
 
 function sumLogBytes(): number {

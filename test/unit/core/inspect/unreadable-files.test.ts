@@ -67,7 +67,7 @@ async function inspectTopic(topic: string): Promise<PartitionReport> {
 async function readSummaryCorruptions(): Promise<readonly CorruptionView[]> {
   const options = { path: directory, topic: 'rolled', partition: 0, depth: 'records' } as const;
   const { partitions } = await computeOffsetSummary({ disk, clock }, options, new Task({ clock }));
-  return partitions[0]?.damages ?? [];
+  return partitions[0]?.corruptions ?? [];
 }
 
 async function listRolledPartition(path = directory): Promise<ListedPartition> {
@@ -107,15 +107,15 @@ describe('a segment without read permission', () => {
     const options = { path: directory, topic: 'rolled', partition: 0, depth: 'records' } as const;
     const { partitions } = await computeOffsetSummary({ disk, clock }, options, new Task({ clock }));
     const [summary] = partitions;
-    expect(summary?.damages[0]).toMatchObject({
+    expect(summary?.corruptions[0]).toMatchObject({
       file: middle,
       kind: 'unreadable',
       reason: DENIED,
       cleanStart: 'does-not-start',
-      says: { expected: null, found: { key: 'lab.side.cannotRead' } },
+      messages: { expected: null, found: { key: 'lab.side.cannotRead' } },
     });
     const base = Number(middle.slice(0, 20));
-    expect(summary?.holes).toContainEqual(expect.objectContaining({ fromOffset: base, cause: 'damaged' }));
+    expect(summary?.holes).toContainEqual(expect.objectContaining({ fromOffset: base, cause: 'corrupt' }));
     expect(summary?.counts.missing).toBe(0);
   });
 

@@ -22,7 +22,7 @@ async function findCorruptions() {
   const { clock, disk } = createNodePlatform();
   const request = { path: data, topic: 'orders', partition: 0, depth: 'contents' } as const;
   const { partitions } = await computeOffsetSummary({ disk, clock }, request, new Task({ clock }));
-  return (partitions[0]?.damages ?? []).map(({ file, reason, cleanStart, uncleanStart }) => ({
+  return (partitions[0]?.corruptions ?? []).map(({ file, reason, cleanStart, uncleanStart }) => ({
     file,
     reason,
     starts: [cleanStart, uncleanStart],

@@ -25,7 +25,7 @@ describe('corruption checks during export', () => {
 
   /** Copies a corrupt partition fixture and adds a clean shutdown marker. */
   function copyCorruptFixture(name: string): void {
-    cpSync(join(fixturePath(`damaged/${name}`), 'data'), directory, { recursive: true });
+    cpSync(join(fixturePath(`corrupt/${name}`), 'data'), directory, { recursive: true });
     writeFileSync(join(directory, '.kafka_cleanshutdown'), '{"version":0,"brokerEpoch":-1}');
   }
 

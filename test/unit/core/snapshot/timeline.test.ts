@@ -85,3 +85,11 @@ describe('a stored event', () => {
     expect(toTimelineLine({ ...event, ...change })).toBeUndefined();
   });
 });
+
+it('stores the state of a paused process as "frozen"', () => {
+  const data = { process: 'p1', state: 'paused', exitCode: null, signal: null };
+  const event = { ...ENVELOPE, type: 'process.stateChanged', data };
+  const stored = exportEvent(event, {});
+  expect(stored).toMatchObject({ data: { state: 'frozen' } });
+  expect(toTimelineLine(stored)).toEqual(event);
+});

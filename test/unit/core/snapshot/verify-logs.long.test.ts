@@ -10,7 +10,7 @@ import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
 const LOG = 'logs/orders-0/00000000000000000000.log';
 
 /** The intact and corrupt log directory fixtures. */
-const SETS = ['log-dirs', 'damaged'].flatMap((kind) =>
+const SETS = ['log-dirs', 'corrupt'].flatMap((kind) =>
   readdirSync(fixturePath(kind))
     .map((name) => `${kind}/${name}`)
     .filter((name) => existsSync(join(fixturePath(name), 'data'))),

@@ -74,8 +74,8 @@ describe('localised error messages', () => {
       unclean: '__proto__',
     };
     const messages = {
-      expected: corruptionMessage('lab.damage.batch'),
-      found: corruptionMessage('lab.damage.zeros'),
+      expected: corruptionMessage('lab.corruption.batch'),
+      found: corruptionMessage('lab.corruption.zeros'),
     };
     expect(formatSnapshotCheck({ check: 'damage', params: forged, messages }, korean)).toBe(
       'orders-0/00000000000000000000.txnindex 파일은 손상된 상태로 포함됩니다. 원인: 350번 바이트부터 손상됨: 예상: 배치 / 실제: 0으로 채워진 영역. ',
@@ -118,8 +118,8 @@ describe('localised error messages', () => {
 
   it('translates a decode error into Korean, except for field names', () => {
     const stop = {
-      expected: corruptionMessage('lab.damage.header', { size: 61 }),
-      found: corruptionMessage('lab.damage.cutFieldWithout', {
+      expected: corruptionMessage('lab.corruption.header', { size: 61 }),
+      found: corruptionMessage('lab.corruption.cutFieldWithout', {
         count: 30,
         field: 'baseTimestamp',
         there: 3,

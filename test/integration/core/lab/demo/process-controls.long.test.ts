@@ -62,7 +62,7 @@ describe.each([1, 2] as const)('the demo under transaction.version %i', { timeou
       await playDemo(lab, path, step);
       const target = findProcess(role);
       if (control !== 'paused or resumed') await target.kill();
-      else await (target.state === 'frozen' ? target.resume() : target.pause());
+      else await (target.state === 'paused' ? target.resume() : target.pause());
       if (control === 'killed and restarted') await lab.processes.restart(target);
       await expectToFinish(path);
     });

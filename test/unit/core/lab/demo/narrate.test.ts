@@ -64,20 +64,20 @@ describe('narrate', () => {
     ['idle', 'open A', observe([producerA('running')])],
     ['open', 'kill A, pause A', observe([producerA('running')], OPEN)],
     ['killed', 'restart A, skipToTimeout A', observe([producerA('dead')], OPEN)],
-    ['paused', 'start B, skipToTimeout A', observe([producerA('frozen')], OPEN)],
+    ['paused', 'start B, skipToTimeout A', observe([producerA('paused')], OPEN)],
     [
       'paused',
       'restart B, skipToTimeout A',
-      observe([producerA('frozen'), producerB('dead', { epoch: undefined })], OPEN),
+      observe([producerA('paused'), producerB('dead', { epoch: undefined })], OPEN),
     ],
-    ['suspended', 'resume A, kill A', observe([producerA('frozen', { isBusy: true })], OPEN)],
-    ['suspended', 'resume B, kill B', observe([producerA('frozen'), producerB('frozen')], FENCED)],
+    ['suspended', 'resume A, kill A', observe([producerA('paused', { isBusy: true })], OPEN)],
+    ['suspended', 'resume B, kill B', observe([producerA('paused'), producerB('paused')], FENCED)],
     ['timedOut', 'restart A', observe([producerA('dead')], TIMED_OUT)],
-    ['timedOut', 'start B, resume A', observe([producerA('frozen')], TIMED_OUT)],
-    ['dead', 'restart B', observe([producerA('frozen'), producerB('dead')], FENCED)],
+    ['timedOut', 'start B, resume A', observe([producerA('paused')], TIMED_OUT)],
+    ['dead', 'restart B', observe([producerA('paused'), producerB('dead')], FENCED)],
     ['restarted', 'commit A', observe([producerA('running', { epoch: 2, isRestarted: true })], FENCED)],
     ['takenOver', 'commit B', observe([producerA('dead'), producerB('running')], FENCED)],
-    ['committed', 'resume A', observe([producerA('frozen'), producerB('running')], FENCED, COMMITTED)],
+    ['committed', 'resume A', observe([producerA('paused'), producerB('running')], FENCED, COMMITTED)],
     ['recovered', '', observe([producerA('dead'), producerB('running')], FENCED, COMMITTED)],
     ['zombie', 'send A', observe([producerA('running')], TIMED_OUT)],
     ['zombie', 'send B', observe([producerA('running', { epoch: 3 }), producerB('running')], FENCED)],
@@ -108,7 +108,7 @@ describe('narrate', () => {
   ])('describes the EndTxn v%i request that was sent', (endTxnVersion, epoch, messageKey) => {
     const committed = { ...COMMITTED, endTxnVersion, marker: { offset: 10, epoch } };
     const { sentences, values } = narrate(
-      observe([producerA('frozen'), producerB('running', { epoch })], FENCED, committed),
+      observe([producerA('paused'), producerB('running', { epoch })], FENCED, committed),
     );
     expect(sentences.slice(0, 2)).toEqual([messageKey, 'commitMarker']);
     expect(values).toMatchObject({ endTxnVersion, commitEpoch: epoch });

@@ -22,7 +22,7 @@ let scanWorker: RecordingScanWorker;
 beforeEach(() => {
   folder = fs.mkdtempSync(path.join(os.tmpdir(), 'background-check-'));
   directory = path.join(folder, 'orders-0');
-  fs.cpSync(fixturePath('to-be-damaged/orders-0'), directory, { recursive: true });
+  fs.cpSync(fixturePath('intact/orders-0'), directory, { recursive: true });
   sources = [];
   scanWorker = new RecordingScanWorker({ disk, clock });
 });
@@ -227,7 +227,7 @@ describe('the background integrity check', () => {
   test('identifies the ABORT marker that requires a missing transaction index', async () => {
     remove('0.txnindex');
     const { corruptions } = await waitForCheck(await open());
-    expect(corruptions[0]?.says.found).toMatchObject({
+    expect(corruptions[0]?.messages.found).toMatchObject({
       key: 'lab.side.missingAborted',
       params: { producerId: '1', offset: '4' },
     });
@@ -253,8 +253,8 @@ describe('the background integrity check', () => {
   test('reports a base offset above 2^53 without rounding', async () => {
     editFile('27.log', (bytes) => void bytes.writeBigInt64BE(2n ** 63n - 1n, 175));
     const { corruptions } = await waitForCheck(await open());
-    expect(corruptions[0]?.says.found.params).toEqual({ offset: '9223372036854775807' });
-    expect(corruptions[1]?.says.found.params).toMatchObject({ first: '9223372036854775807' });
+    expect(corruptions[0]?.messages.found.params).toEqual({ offset: '9223372036854775807' });
+    expect(corruptions[1]?.messages.found.params).toMatchObject({ first: '9223372036854775807' });
   });
 
   test('reports a batch that exceeds the decompression limit, and the limit', async () => {
@@ -266,7 +266,7 @@ describe('the background integrity check', () => {
         kind: 'too-large',
         position: 350,
         cleanStart: 'unnoticed',
-        says: { found: { key: 'lab.decode.tooLarge', params: { codec: 'gzip', most: '67108864' } } },
+        messages: { found: { key: 'lab.decode.tooLarge', params: { codec: 'gzip', most: '67108864' } } },
       },
     ]);
   });
@@ -305,7 +305,7 @@ describe('a broken symbolic link in place of a partition directory', () => {
     const [links, orders] = await source.listPartitions();
     const corruptions = [{ file: 'links-0', kind: 'unreadable', cleanStart: 'follows-link' }];
     expect(links).toMatchObject({ topic: 'links', corruptions });
-    expect(links?.corruptions[0]?.says.found.params['reason']).toMatchObject({ key: 'disk.link' });
+    expect(links?.corruptions[0]?.messages.found.params['reason']).toMatchObject({ key: 'disk.link' });
     expect(orders?.topic).toBe('orders');
     await expect.poll(() => source.view().check.state).toBe('done');
   });
@@ -382,7 +382,7 @@ describe('an offset summary requested by the user', () => {
     const summary = await source.files.summarize(() =>
       scanWorker.startSummary({ path: folder, topic: null, partition: 0, depth: 'records' }, () => undefined),
     );
-    expect(summary.partitions[0]?.damages).toHaveLength(1);
+    expect(summary.partitions[0]?.corruptions).toHaveLength(1);
     expect(source.view().check.state).toBe('done');
     expect(formatCorruptions(await waitForCheck(source))).toEqual([
       '9.log crc at 343: readers-fail, truncates',

@@ -216,7 +216,7 @@ describe('tracing in a corrupt log', () => {
 
   it('rejects a record in a batch with a CRC mismatch but traces the preceding record', async () => {
     const at = await writeFourBatches();
-    overwrite(logFile(), (at[2] ?? 0) + 70, Buffer.from('damage'));
+    overwrite(logFile(), (at[2] ?? 0) + 70, Buffer.from('broken'));
     await expect(traceDirectory(directory, ordersRecord(2))).rejects.toMatchObject({
       failure: { code: 'CORRUPT_LOG' },
     });

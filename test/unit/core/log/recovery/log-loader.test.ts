@@ -10,7 +10,7 @@ const BASE = { topic: 'base', partition: 0 };
 
 let harness: LogHarness;
 beforeEach(() => {
-  harness = new LogHarness(NOW_MS).copyFixture('log-recovery/damaged');
+  harness = new LogHarness(NOW_MS).copyFixture('log-recovery/intact');
 });
 afterEach(() => harness.remove());
 
@@ -257,7 +257,7 @@ describe('loading after a clean shutdown', () => {
 
   test('falls back to an older producer snapshot if the latest is corrupt', async () => {
     flip(file(`${'0'.repeat(18)}29.snapshot`), 20, 1);
-    const before = new LogHarness(NOW_MS).copyFixture('log-recovery/damaged');
+    const before = new LogHarness(NOW_MS).copyFixture('log-recovery/intact');
     const healthy = await before.open();
     const expected = healthy.get(BASE)?.activeProducers();
     await healthy.close();

@@ -157,7 +157,7 @@ describe('recovery after an unclean shutdown', () => {
     });
     const disk = new NodeDisk();
     const file = disk.open(join(crashed, 'orders-0', '00000000000000000000.log'), 'write');
-    file.write(2_000_000, Buffer.from('damage'));
+    file.write(2_000_000, Buffer.from('broken'));
     file.close();
     const opened = await recover();
     expect(opened.get({ topic: 'orders', partition: 0 })?.logEndOffset).toBe(1);

@@ -77,7 +77,7 @@ function appendItem(atMs: number, mark: AppendOptions['mark'], options: AppendOp
   };
 }
 
-function processItem(atMs: number, id: string, name: 'running' | 'frozen' | 'fenced'): TimelineItem {
+function processItem(atMs: number, id: string, name: 'running' | 'paused' | 'fenced'): TimelineItem {
   const number = ++seq;
   return { kind: 'process', id: `p${number}`, process: id, state: name, atMs, seq: number };
 }
@@ -248,7 +248,7 @@ describe('the timeline layout', () => {
 
   it('labels how long a process was paused', () => {
     const rows = buildTimelineRows(
-      [processItem(0, 'A', 'running'), processItem(1000, 'A', 'frozen'), processItem(7500, 'A', 'running')],
+      [processItem(0, 'A', 'running'), processItem(1000, 'A', 'paused'), processItem(7500, 'A', 'running')],
       [{ id: 'A', workspace: 'sandbox' }],
     );
     const marks = layoutTimeline(rows, OPTIONS).body;
@@ -312,7 +312,7 @@ describe('text alternatives for timeline items', () => {
     [frameItem(1, { errorCode: 47 }), 'Produce v12 from A returned 47 INVALID_PRODUCER_EPOCH, 1.3 ms'],
     [frameItem(1), 'Produce v12 from A, 1.3 ms'],
     [stateItem(1, 'PrepareAbort', 2), 'PrepareAbort, PID 1000, epoch 2'],
-    [processItem(1, 'A', 'frozen'), 'A paused'],
+    [processItem(1, 'A', 'paused'), 'A paused'],
     [
       appendItem(1, 'transactional', { baseOffset: 5, lastOffset: 6, producerEpoch: 1 }),
       'transactional records at offsets 5..6, PID 1000, epoch 1',
