@@ -62,6 +62,8 @@ export interface BrokerServices {
 
 /** Request metadata and broker services passed to a handler. */
 export interface RequestContext {
+  /** The number of the request, as in `frame.exchanged`. */
+  readonly frame: number;
   readonly version: number;
   readonly clientId: string | null;
   /** The connection ID. */

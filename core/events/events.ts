@@ -118,6 +118,7 @@ const DIRECT_EVENTS = {
       connection: integer,
       clientId: nullable(name),
       api: name,
+      correlationId: optional(integer),
       transactionalId: nullable(name),
       groupId: nullable(name),
       /** −1 if the request has none. */
@@ -210,7 +211,7 @@ const DIRECT_EVENTS = {
       returnedErrorCode: nullable(integer),
       checks: list(PRODUCE_CHECK),
     },
-    'The batch for one partition of a Produce request was rejected and not appended.',
+    'The batch for one partition of a Produce request was rejected and not appended. Precedes its `frame.exchanged`.',
     'high',
   ),
 
@@ -437,6 +438,12 @@ const DIRECT_EVENTS = {
 
   'txn.stateChanged': event(
     {
+      /**
+       * Number of the request that asked for the change; absent for the coordinator's own changes, such as Complete*. A
+       * partition is added implicitly by the client's request if its leader is the coordinator, and otherwise by the
+       * leader's AddPartitionsToTxn request.
+       */
+      frame: optional(integer),
       transactionalId: name,
       producerId: integer,
       producerEpoch: integer,
@@ -469,6 +476,8 @@ const DIRECT_EVENTS = {
   ),
   'txn.refused': event(
     {
+      /** Number of the request, as in `txn.stateChanged`. */
+      frame: optional(integer),
       transactionalId: name,
       api: name,
       producerId: integer,
@@ -524,6 +533,8 @@ const DIRECT_EVENTS = {
   ),
   'group.offsetCommitted': event(
     {
+      /** Number of the OffsetCommit or TxnOffsetCommit request. */
+      frame: optional(integer),
       groupId: name,
       topic: name,
       partition: integer,
@@ -671,6 +682,7 @@ const DIRECT_EVENTS = {
     {
       ...PRODUCER_ORIGIN,
       api: name,
+      correlationId: optional(integer),
       /** The broker to which the request was sent. Negative for a bootstrap address. */
       nodeId: integer,
       /** REQUEST_TIMED_OUT if the producer closed the connection after request.timeout.ms. */

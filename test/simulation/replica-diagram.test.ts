@@ -233,13 +233,13 @@ test.each([
       type: 'produce.rejected',
       data: { ...produces[0]?.data, topic: 'payments', partition: 0, checks: [] },
     };
-    const late = [...produces.slice(-2), rejection].map(
+    const late = [produces.at(-2), rejection, produces.at(-1)].map(
       (event, i) =>
         ({
           ...event,
           seq: lab.bus.seq + 1 + i,
           nodeId: leader,
-          data: { ...event.data, ...fields },
+          data: { ...event?.data, ...fields },
         }) as AnyEvent,
     );
     vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events: [...recorded.events, ...late] });

@@ -220,6 +220,7 @@ function appendVerified(
     transactionalId,
     producerId,
     producerEpoch,
+    frame: context.frame,
     supportedOperation,
     retriesConcurrentTransactions: true,
     partitions: transactional.map(({ topic, partition, batch, checks }) => ({

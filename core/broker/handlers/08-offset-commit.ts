@@ -18,7 +18,7 @@ export const offsetCommit = defineHandler(OffsetCommit, handle);
 
 function handle(
   request: RequestData<typeof OffsetCommit>,
-  { version, services }: RequestContext,
+  { version, services, frame }: RequestContext,
 ): MaybePromise<EncodableResponse<typeof OffsetCommit>> {
   const topics = new OffsetCommitTopics(request.topics, services.metadata, {
     byId: version >= TOPIC_IDS_SINCE,
@@ -32,6 +32,7 @@ function handle(
     supportsMemberEpochs: version >= MEMBER_EPOCHS_SINCE,
     retentionMs: request.retentionTimeMs,
     offsets: topics.offsets,
+    frame,
   });
   const response = { topics: topics.buildResponse(results.map(({ error }) => error)) };
   return services.groups.whenCommitted(request.groupId, response, (error) =>

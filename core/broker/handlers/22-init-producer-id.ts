@@ -23,13 +23,14 @@ export const initProducerId = defineHandler(InitProducerId, handle, { max: LATES
 
 function handle(
   request: RequestData<typeof InitProducerId>,
-  { version, services }: RequestContext,
+  { version, services, frame }: RequestContext,
 ): MaybePromise<EncodableResponse<typeof InitProducerId>> {
   const { error, producerId, producerEpoch } = services.transactions.initProducerId({
     transactionalId: request.transactionalId,
     timeoutMs: request.transactionTimeoutMs,
     producerId: request.producerId,
     producerEpoch: request.producerEpoch,
+    frame,
   });
   const response = {
     errorCode: errorCode(downgradeFencedError(PRODUCER_FENCED_SINCE, version, error)),

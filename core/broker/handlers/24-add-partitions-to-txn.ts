@@ -82,9 +82,9 @@ function addOrVerify(transaction: Transaction, context: RequestContext): TopicRe
       (partition) => partitionErrors.get(partitionName(partition)) ?? 'OPERATION_NOT_ATTEMPTED',
     );
   }
-  const { version, services } = context;
+  const { version, services, frame } = context;
   const { transactionalId, producerId, producerEpoch } = transaction;
-  const input = { transactionalId, producerId, producerEpoch, partitions };
+  const input = { transactionalId, producerId, producerEpoch, partitions, frame };
   if (transaction.verifyOnly) {
     const errors = services.transactions.verifyPartitions(input);
     const byName = new Map(

@@ -17,10 +17,11 @@ export const addOffsetsToTxn = defineHandler(AddOffsetsToTxn, handle);
 
 function handle(
   request: RequestData<typeof AddOffsetsToTxn>,
-  { version, services }: RequestContext,
+  { version, services, frame }: RequestContext,
 ): MaybePromise<EncodableResponse<typeof AddOffsetsToTxn>> {
   const { transactionalId, producerId, producerEpoch, groupId } = request;
   const error = services.transactions.addPartitions({
+    frame,
     transactionalId,
     producerId,
     producerEpoch,

@@ -21,13 +21,14 @@ export const endTxn = defineHandler(EndTxn, handle);
 
 function handle(
   request: RequestData<typeof EndTxn>,
-  { version, services }: RequestContext,
+  { version, services, frame }: RequestContext,
 ): MaybePromise<EncodableResponse<typeof EndTxn>> {
   const { transactionalId, producerId, producerEpoch, committed } = request;
   const result = services.transactions.endTransaction({
     transactionalId,
     producerId,
     producerEpoch,
+    frame,
     commit: committed,
     transactionVersion: version >= TRANSACTION_VERSION_2_SINCE ? 2 : 0,
   });

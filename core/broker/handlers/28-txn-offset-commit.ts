@@ -32,7 +32,7 @@ function handle(
   request: TxnOffsetCommitRequest,
   context: RequestContext,
 ): MaybePromise<TxnOffsetCommitResponse> {
-  const { version, services } = context;
+  const { version, services, frame } = context;
   const { transactionalId, groupId, producerId, producerEpoch } = request;
   const topics = new OffsetCommitTopics(
     request.topics.map((topic) => ({ ...topic, topicId: ZERO_UUID })),
@@ -46,6 +46,7 @@ function handle(
     transactionalId,
     producerId,
     producerEpoch,
+    frame,
     supportedOperation:
       version >= IMPLICIT_ADD_SINCE
         ? 'implicitAdd'
@@ -65,7 +66,7 @@ function handle(
 
 function commitVerified(
   request: TxnOffsetCommitRequest,
-  { version, services }: RequestContext,
+  { version, services, frame }: RequestContext,
   options: { readonly topics: OffsetCommitTopics; readonly verification: ReturnType<VerificationLookup> },
 ): MaybePromise<TxnOffsetCommitResponse> {
   const { topics, verification } = options;
@@ -80,6 +81,7 @@ function commitVerified(
     producerEpoch: request.producerEpoch,
     verificationGuard: verification.guard,
     offsets: topics.offsets,
+    frame,
   });
   const response = {
     topics: topics.buildResponse(results.map(({ error }) => downgradeError(error, version))),

@@ -110,7 +110,6 @@ export class Dispatcher {
     if (!isRecyclable) preventRecycling(frame);
     const decodedBytes = (ELEMENTS_MAX - reader.elementsLeft) * ELEMENT_BYTES;
     this.#services.memory.countGarbage(decodedBytes);
-    this.#counters.frame++;
     const retainedBytes = frame.length + decodedBytes;
     const exchange = this.#isObserved
       ? this.#createExchange(request, frame, connection, retainedBytes)
@@ -168,9 +167,9 @@ export class Dispatcher {
     }
     if (isFlexible(served.api, apiVersion)) readHeaderTags(reader);
     const body = requestCodec(served.api, apiVersion).read(reader);
-    const context = createRequestContext(header, connection, this.#services);
+    const context = createRequestContext(++this.#counters.frame, header, connection, this.#services);
     if (served.api !== Produce || !this.#bus.isObserved) return { header, served, body, context };
-    const produceTrace = new ProduceTrace(body as RequestData<typeof Produce>, this.#counters.frame + 1);
+    const produceTrace = new ProduceTrace(body as RequestData<typeof Produce>, context.frame);
     return { header, served, body, context: { ...context, produceTrace } };
   }
 
@@ -217,9 +216,6 @@ export class Dispatcher {
     const lostResponseFrame = lostResponse === undefined ? null : this.#encode(request, lostResponse);
     const completed = { response, responseFrame, lostResponseFrame, tookMs, ...exchange };
     this.#interceptor.notifyObservers(completed);
-    if (this.#bus.isObserved) {
-      this.#bus.publish('frame.exchanged', toExchangeEvent(completed, this.#services.metadata));
-    }
     const { produceTrace } = request.context;
     const rejections = produceTrace?.findRejections(
       completed,
@@ -227,6 +223,9 @@ export class Dispatcher {
       this.#services.metadata,
     );
     for (const rejection of rejections ?? []) this.#bus.publish('produce.rejected', rejection);
+    if (this.#bus.isObserved) {
+      this.#bus.publish('frame.exchanged', toExchangeEvent(completed, this.#services.metadata));
+    }
   }
 
   /**
@@ -274,13 +273,13 @@ export class Dispatcher {
   }
 
   #createExchange(
-    { header, served, body }: DecodedRequest,
+    { header, served, body, context }: DecodedRequest,
     frame: Buffer,
     connection: Connection,
     retainedBytes: number,
   ): TrackedExchange {
     return {
-      frame: this.#counters.frame,
+      frame: context.frame,
       nodeId: this.#services.nodeId,
       connection: connection.id,
       clientId: header.clientId,
@@ -346,11 +345,13 @@ export class Dispatcher {
 }
 
 function createRequestContext(
+  frame: number,
   header: RequestHeader,
   connection: Connection,
   services: BrokerServices,
 ): RequestContext {
   return {
+    frame,
     version: header.apiVersion,
     clientId: header.clientId,
     connection: connection.id,

@@ -51,6 +51,7 @@ export function toArrivalEvent(
     connection,
     clientId,
     api: api.name,
+    correlationId: exchange.correlationId,
     transactionalId: listTransactionalIds(exchange)[0] ?? null,
     groupId: (request['groupId'] as string | undefined) || null,
     ...findProducer({ request, response: null }),

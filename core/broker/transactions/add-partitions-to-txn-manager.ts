@@ -55,7 +55,7 @@ export class AddPartitionsToTxnManager {
 
   async #sendRequest(
     coordinator: number,
-    { partitions, ...fields }: AddOrVerifyRequest,
+    { partitions, frame: _frame, ...fields }: AddOrVerifyRequest,
   ): Promise<ErrorName[]> {
     const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, entries]) => ({
       name,

@@ -4,6 +4,7 @@ import { andThen, type MaybePromise } from '#core/base/maybe-promise.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { TransactionCoordinator } from '#core/coordinator/transaction/transaction-coordinator.ts';
+import type { TxnProducerIdentity } from '#core/coordinator/transaction/transaction-requests.ts';
 import type { CheckRecorder } from '#core/events/check-recorder.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { ProduceCheck } from '#core/events/produce-checks.ts';
@@ -20,10 +21,7 @@ import type { AddPartitionsToTxnManager } from './add-partitions-to-txn-manager.
  */
 export type TransactionSupportedOperation = 'defaultError' | 'abortableError' | 'implicitAdd';
 
-export interface VerificationRequest {
-  readonly transactionalId: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
+export interface VerificationRequest extends TxnProducerIdentity {
   readonly supportedOperation: TransactionSupportedOperation;
   /** Whether an implicit add retries on CONCURRENT_TRANSACTIONS, as it does for Produce. */
   readonly retriesConcurrentTransactions: boolean;
@@ -129,7 +127,7 @@ export class TransactionVerification {
   }
 
   #verifyOnce(request: VerificationRequest): MaybePromise<VerificationResults> {
-    const { transactionalId, producerId, producerEpoch, supportedOperation } = request;
+    const { transactionalId, producerId, producerEpoch, frame, supportedOperation } = request;
     const started = request.partitions.map((target) => {
       const log = this.#replicas.leaderLog(target);
       const { error, guard } = log === undefined ? NOT_LEADER : this.#start(request, target, log);
@@ -145,6 +143,7 @@ export class TransactionVerification {
       transactionalId,
       producerId,
       producerEpoch,
+      frame,
       partitions,
       verifyOnly,
     });

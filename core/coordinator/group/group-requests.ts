@@ -90,9 +90,11 @@ export interface CommitRequest extends MemberIdentity {
   /** Retention time from OffsetCommit v2 to v4; −1 to use the broker's offset retention. */
   readonly retentionMs: number;
   readonly offsets: readonly OffsetToCommit[];
+  /** The broker's number of the request, which is reported in the events that it causes. */
+  readonly frame?: number | undefined;
 }
 
-export interface TransactionalCommitRequest extends MemberIdentity {
+export interface TransactionalCommitRequest extends MemberIdentity, Pick<CommitRequest, 'frame'> {
   readonly groupId: string;
   readonly producerId: number;
   readonly producerEpoch: number;

@@ -38,6 +38,7 @@ import type {
 import type { TransactionEntry } from './transaction-shard.ts';
 import {
   TransactionStateManager,
+  type TransitionOrigin,
   type TransitionResult,
   type TxnRequestInfo,
 } from './transaction-state-manager.ts';
@@ -152,7 +153,7 @@ export class TransactionCoordinator {
   }
 
   initProducerId(request: InitProducerIdRequest): ProducerIdResult {
-    const { transactionalId, producerId, producerEpoch } = request;
+    const { transactionalId, producerId, producerEpoch, frame } = request;
     // Kafka's request layer first rejects a producer ID without an epoch, or an epoch without a producer ID.
     if ((producerId === NONE) !== (producerEpoch === NONE)) return errorResponse('INVALID_REQUEST');
     if (transactionalId === null) {
@@ -161,12 +162,13 @@ export class TransactionCoordinator {
         ? errorResponse('COORDINATOR_LOAD_IN_PROGRESS')
         : { error: 'NONE', producerId: newProducerId, producerEpoch: 0 };
     }
-    const requestInfo = { transactionalId, api: 'InitProducerId', producerId, producerEpoch };
+    const requestInfo = { transactionalId, api: 'InitProducerId', producerId, producerEpoch, frame };
     const validationError = validateInitRequest(transactionalId, request, this.#init.config);
     if (validationError !== 'NONE') return this.#reject(requestInfo, validationError, undefined);
     const partition = this.partitionFor(transactionalId);
     let mustFence = false;
-    const result = this.#stateManager.run(partition, transactionalId, 'initProducerId', (entry) => {
+    const origin = { cause: 'initProducerId', frame } as const;
+    const result = this.#stateManager.run(partition, transactionalId, origin, (entry) => {
       const nowMs = this.#init.clock.nowMs();
       const allocate = (): number | undefined => this.#producerIds.next();
       const decision = decideInitProducerId({
@@ -180,22 +182,24 @@ export class TransactionCoordinator {
       return decision.kind === 'fence' ? { kind: 'accept' } : decision;
     });
     if (!mustFence) return this.#buildResponse(requestInfo, result, result.entry?.metadata);
-    const error = this.#stateManager.fence(partition, transactionalId, 'fence');
+    const error = this.#stateManager.fence(partition, transactionalId, { cause: 'fence', frame });
     return this.#reject(requestInfo, error === 'NONE' ? 'CONCURRENT_TRANSACTIONS' : error, result.entry);
   }
 
   /** Adds partitions; opens the transaction when none is open. */
   addPartitions(request: AddPartitionsRequest): ErrorName {
-    const { transactionalId, producerId, producerEpoch, partitions, clientTransactionVersion } = request;
+    const { transactionalId, producerId, producerEpoch, partitions, clientTransactionVersion, frame } =
+      request;
     const requestInfo = {
       transactionalId,
       api: request.api ?? 'AddPartitionsToTxn',
       producerId,
       producerEpoch,
+      frame,
     };
     if (transactionalId === '') return this.#reject(requestInfo, 'INVALID_REQUEST', undefined).error;
     const nowMs = this.#init.clock.nowMs();
-    const result = this.#run(transactionalId, 'addPartitions', (entry) =>
+    const result = this.#run(transactionalId, { cause: 'addPartitions', frame }, (entry) =>
       decideAddPartitions({ entry, producerId, producerEpoch, partitions, clientTransactionVersion, nowMs }),
     );
     return this.#buildResponse(requestInfo, result, undefined).error;
@@ -217,8 +221,8 @@ export class TransactionCoordinator {
     const errors = verifyPartitionsInTransaction(outcome.response, request, partitions);
     const firstError = errors.find((error) => error !== 'NONE');
     if (firstError !== undefined) {
-      const { producerId, producerEpoch } = request;
-      const requestInfo = { transactionalId, api: 'AddPartitionsToTxn', producerId, producerEpoch };
+      const { producerId, producerEpoch, frame } = request;
+      const requestInfo = { transactionalId, api: 'AddPartitionsToTxn', producerId, producerEpoch, frame };
       this.#stateManager.publishRejection(requestInfo, firstError, outcome.response);
     }
     return errors;
@@ -226,12 +230,12 @@ export class TransactionCoordinator {
 
   /** Commits or aborts a transaction. Under transaction version 2, the response has the next producer ID and epoch. */
   endTransaction(request: EndTransactionRequest): ProducerIdResult {
-    const { transactionalId, producerId, producerEpoch, transactionVersion } = request;
-    const requestInfo = { transactionalId, api: 'EndTxn', producerId, producerEpoch };
+    const { transactionalId, producerId, producerEpoch, transactionVersion, frame } = request;
+    const requestInfo = { transactionalId, api: 'EndTxn', producerId, producerEpoch, frame };
     if (transactionalId === '') return this.#reject(requestInfo, 'INVALID_REQUEST', undefined);
     const nowMs = this.#init.clock.nowMs();
     const allocate = (): number | undefined => this.#producerIds.next();
-    const result = this.#run(transactionalId, 'endTxn', (entry) =>
+    const result = this.#run(transactionalId, { cause: 'endTxn', frame }, (entry) =>
       decideEndTxn({ entry, nowMs, allocate, ...request }),
     );
     const { decision, entry } = result;
@@ -290,7 +294,7 @@ export class TransactionCoordinator {
     for (const shard of [...this.#stateManager.runtime.shards()]) {
       for (const entry of [...shard.entries()].filter((candidate) => isTimedOut(shard, candidate, nowMs))) {
         const { transactionalId } = entry.metadata;
-        this.#stateManager.fence(shard.partition, transactionalId, 'timeout', (current) =>
+        this.#stateManager.fence(shard.partition, transactionalId, { cause: 'timeout' }, (current) =>
           isTimedOut(shard, current, nowMs),
         );
       }
@@ -318,7 +322,7 @@ export class TransactionCoordinator {
     return this.#stateManager.fence(
       this.partitionFor(transactionalId),
       transactionalId,
-      cause,
+      { cause },
       ({ metadata, completion }) => metadata.state === 'Ongoing' && completion === undefined,
     );
   }
@@ -335,10 +339,10 @@ export class TransactionCoordinator {
 
   #run(
     transactionalId: string,
-    cause: 'addPartitions' | 'endTxn',
+    origin: TransitionOrigin<'addPartitions' | 'endTxn'>,
     decide: (entry: TransactionEntry | undefined) => TransactionDecision,
   ): TransitionResult {
-    return this.#stateManager.run(this.partitionFor(transactionalId), transactionalId, cause, decide);
+    return this.#stateManager.run(this.partitionFor(transactionalId), transactionalId, origin, decide);
   }
 
   /** Builds a response. `producer` supplies the client's next producer ID and epoch, for APIs that return them. */

@@ -19,9 +19,11 @@ export interface TxnProducerIdentity {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
+  /** The broker's number of the request, which is reported in the events that it causes. */
+  readonly frame?: number | undefined;
 }
 
-export interface InitProducerIdRequest {
+export interface InitProducerIdRequest extends Pick<TxnProducerIdentity, 'frame'> {
   /** Null for a non-transactional producer. */
   readonly transactionalId: string | null;
   readonly timeoutMs: number;

@@ -16,6 +16,7 @@ import {
   type TransactionDecision,
 } from './transaction-metadata.ts';
 import { canBeStored, getTransactionLogValueVersion, type TransactionRecord } from './transaction-record.ts';
+import type { TxnProducerIdentity } from './transaction-requests.ts';
 import { getPendingPartitions, type TransactionEntry, TransactionShard } from './transaction-shard.ts';
 import { isPrepared, type TransactionState } from './transaction-state.ts';
 
@@ -31,12 +32,15 @@ export type TransactionCause =
   | 'expired'
   | 'loaded';
 
+/** The cause of a state transition, with the number of the request that asked for it, if any. */
+export interface TransitionOrigin<C extends TransactionCause = TransactionCause> {
+  readonly cause: C;
+  readonly frame?: number | undefined;
+}
+
 /** The request details included in a rejection event. */
-export interface TxnRequestInfo {
-  readonly transactionalId: string;
+export interface TxnRequestInfo extends TxnProducerIdentity {
   readonly api: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
 }
 
 export interface TransactionStateManagerInit {
@@ -95,7 +99,7 @@ export class TransactionStateManager {
   run(
     partition: number,
     transactionalId: string,
-    cause: TransactionCause,
+    origin: TransitionOrigin,
     decide: (entry: TransactionEntry | undefined) => TransactionDecision,
   ): TransitionResult {
     const version = getTransactionLogValueVersion(this.#init.transactionVersion());
@@ -109,7 +113,7 @@ export class TransactionStateManager {
     if (outcome.error !== 'NONE') return { error: outcome.error, entry: undefined };
     const { shard, before, decision } = outcome.response;
     if (decision.kind === 'reject') return { error: decision.error, decision, entry: before };
-    if (decision.kind === 'write') this.#onWritten(shard, before, transactionalId, cause);
+    if (decision.kind === 'write') this.#onWritten(shard, before, transactionalId, origin);
     return { error: 'NONE', decision, entry: shard.get(transactionalId) };
   }
 
@@ -117,11 +121,11 @@ export class TransactionStateManager {
   fence(
     partition: number,
     transactionalId: string,
-    cause: 'fence' | 'timeout' | 'admin',
+    origin: TransitionOrigin<'fence' | 'timeout' | 'admin'>,
     shouldFence: (entry: TransactionEntry) => boolean = () => true,
   ): ErrorName {
     const transactionVersion = this.#init.transactionVersion();
-    const result = this.run(partition, transactionalId, cause, (entry) => {
+    const result = this.run(partition, transactionalId, origin, (entry) => {
       if (entry === undefined || !shouldFence(entry)) return { kind: 'accept' };
       const nowMs = this.#init.clock.nowMs();
       const allocate = (): number | undefined => this.#init.producerIds.next();
@@ -147,7 +151,9 @@ export class TransactionStateManager {
     if (outcome.error !== 'NONE') return outcome.error;
     outcome.response.forEach((entry, index) => {
       const offset = outcome.baseOffset + index;
-      this.#publishStateChange(shard, { ...entry, offset }, entry.metadata.state, 'Dead', 'expired');
+      this.#publishStateChange(shard, { ...entry, offset }, entry.metadata.state, 'Dead', {
+        cause: 'expired',
+      });
     });
     return 'NONE';
   }
@@ -168,11 +174,11 @@ export class TransactionStateManager {
     shard: TransactionShard,
     before: TransactionEntry | undefined,
     transactionalId: string,
-    cause: TransactionCause,
+    origin: TransitionOrigin,
   ): void {
     const entry = shard.get(transactionalId);
     if (entry === undefined) return;
-    this.#publishStateChange(shard, entry, before?.metadata.state ?? 'Empty', entry.metadata.state, cause);
+    this.#publishStateChange(shard, entry, before?.metadata.state ?? 'Empty', entry.metadata.state, origin);
     if (isPrepared(entry.metadata.state)) this.#startCompletion(shard, entry);
   }
 
@@ -186,7 +192,7 @@ export class TransactionStateManager {
   }
 
   #complete(shard: TransactionShard, transactionalId: string): ErrorName {
-    return this.run(shard.partition, transactionalId, 'markersWritten', (entry) =>
+    return this.run(shard.partition, transactionalId, { cause: 'markersWritten' }, (entry) =>
       entry?.completion === undefined ? { kind: 'accept' } : { kind: 'write', next: entry.completion },
     ).error;
   }
@@ -207,7 +213,7 @@ export class TransactionStateManager {
   #onLoaded(shard: TransactionShard): void {
     for (const entry of [...shard.entries()]) {
       const { state } = entry.metadata;
-      this.#publishStateChange(shard, entry, state, state, 'loaded');
+      this.#publishStateChange(shard, entry, state, state, { cause: 'loaded' });
       if (isPrepared(state)) this.#startCompletion(shard, entry);
     }
   }
@@ -217,7 +223,7 @@ export class TransactionStateManager {
     entry: TransactionEntry,
     from: TransactionState,
     to: TransactionState,
-    cause: TransactionCause,
+    origin: TransitionOrigin,
   ): void {
     if (!this.#init.bus.isObserved) return;
     const { metadata, offset } = entry;
@@ -227,7 +233,7 @@ export class TransactionStateManager {
       producerEpoch: metadata.producerEpoch,
       from,
       to,
-      cause,
+      ...origin,
       timeoutMs: metadata.timeoutMs,
       startedAtMs: metadata.startedAtMs,
       partitions: getPendingPartitions(entry).map(partitionName),

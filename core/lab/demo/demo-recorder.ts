@@ -38,6 +38,8 @@ export class DemoRecorder {
   #coordinator: EventPayload<'txn.stateChanged'> | undefined;
   /** The producer that initialized last, and thus the only one that can begin a transaction. */
   #owner: DemoRole = 'A';
+  /** The epoch that the partition leader required of the request in progress. It can lag the coordinator's. */
+  #checkedEpoch: number | null = null;
 
   /** @param findClient Returns the record to update for a client ID, or undefined for a client outside the demo. */
   constructor(
@@ -54,11 +56,12 @@ export class DemoRecorder {
   record({ type, data }: AnyEvent): void {
     if (this.isIdTaken) return;
     if (type === 'log.appended') this.#recordAppend(data);
-    if (type === 'produce.rejected') this.#recordFailedCheck(data);
+    if (type === 'produce.rejected') this.#checkedEpoch = findFencingEpoch(data);
     if (type === 'txn.stateChanged' && data.transactionalId === this.#transactionalId)
       this.#recordState(data);
     if (type === 'frame.exchanged' && data.transactionalId === this.#transactionalId)
-      this.#recordRequest(data, this.#coordinator?.producerEpoch);
+      this.#recordRequest(data, this.#checkedEpoch ?? this.#coordinator?.producerEpoch);
+    if (type === 'frame.exchanged') this.#checkedEpoch = null;
   }
 
   /** Records a response that a producer on a remote cluster has reported, given the coordinator's last known epoch. */
@@ -131,16 +134,6 @@ export class DemoRecorder {
       epoch: request.producerEpoch,
       requiredEpoch,
     };
-  }
-
-  /**
-   * Updates the rejection from `#recordWrite` with the epoch that the partition leader checked, which can lag the
-   * coordinator's.
-   */
-  #recordFailedCheck(write: EventPayload<'produce.rejected'>): void {
-    const { rejection } = this;
-    if (rejection === undefined || this.#findClient(write.clientId)?.role !== rejection.producer) return;
-    this.rejection = { ...rejection, requiredEpoch: findFencingEpoch(write) ?? rejection.requiredEpoch };
   }
 
   #updateLast(change: Partial<ObservedTransaction>): void {

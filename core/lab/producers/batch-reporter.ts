@@ -96,9 +96,12 @@ export class BatchReporter {
       });
       this.#release(batch);
     },
-    onResponse: ({ api, nodeId, sizeBytes, errors: [failure] }) => {
+    onResponse: ({ api, correlationId, nodeId, sizeBytes, errors: [failure] }) => {
       if (sizeBytes === 0 && failure)
-        this.#add({ type: 'producer.requestFailed', data: { api, nodeId, error: failure.error } });
+        this.#add({
+          type: 'producer.requestFailed',
+          data: { api, correlationId, nodeId, error: failure.error },
+        });
     },
     onBufferMemory: ({ what, bytes, waitedMs, availableBytes, waitingCount }) => {
       if (what === 'freed') return;

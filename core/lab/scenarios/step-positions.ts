@@ -24,8 +24,7 @@ export function endStepAtRequest(
   endStepAtEvent(
     context,
     step,
-    ({ type, data }) =>
-      (type === 'frame.exchanged' || type === 'produce.rejected') && data.frame === request?.frame,
+    ({ type, data }) => type === 'frame.exchanged' && data.frame === request?.frame,
     panel,
   );
 }

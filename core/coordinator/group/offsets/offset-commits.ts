@@ -197,6 +197,7 @@ function publishCommits(
     const committed = request.offsets[i];
     if (error !== 'NONE' || committed === undefined) return;
     context.bus.publish('group.offsetCommitted', {
+      frame: request.frame,
       groupId: request.groupId,
       topic: committed.topic,
       partition: committed.partition,

@@ -55,8 +55,6 @@ export class ExchangeReplay {
   readonly #lastNoResponse = new Map<string, ClosedExchange>();
   /** The event at which each client's current OS process started. */
   readonly #startSeqs = new Map<number, number>();
-  /** The batches of the request that completed last, to which `produce.rejected` events refer. */
-  #completedAttempts: readonly Attempt[] = [];
 
   /** @param items Receives the items. */
   constructor(
@@ -163,12 +161,12 @@ export class ExchangeReplay {
     const exchange =
       this.#open.get(frame) ??
       (isShownPolling ? this.#addRequest({ ...event, atMs: data.receivedAtMs }, data, null) : undefined);
-    this.#completedAttempts = this.#attempts.get(frame) ?? [];
+    const attempts = this.#attempts.get(frame) ?? [];
     this.#open.delete(frame);
     this.#attempts.delete(frame);
     const isUndeliverable = this.#undeliverable.delete(frame) || this.#abandoned.has(data.connection);
     if (data.responseSize < 0) return;
-    for (const attempt of isUndeliverable ? [] : this.#completedAttempts) {
+    for (const attempt of isUndeliverable ? [] : attempts) {
       attempt.isSettled ||= !partitionErrors.some((error) => isSamePartition(error, attempt.batch));
     }
     if (exchange === undefined) return;
@@ -359,7 +357,7 @@ export class ExchangeReplay {
     const { frame, topic, partition } = data;
     const log = this.#findPartition(data);
     if (log === undefined || this.#findClient(data.clientId) < 0) return;
-    const attempt = this.#completedAttempts.find(({ batch }) => isSamePartition(batch, data));
+    const attempt = this.#attempts.get(frame)?.find(({ batch }) => isSamePartition(batch, data));
     // The retry of an abandoned request may already be stored, and without idempotence the two are not linked.
     if (attempt?.appends.offsets.length === 0 && !this.#abandoned.has(attempt.request.connection))
       log.outcome = { kind: 'rejected', batch: attempt.batch };
@@ -376,21 +374,13 @@ export class ExchangeReplay {
       check,
       ...log.describeProducers(data.producerId),
     };
-    // The rejection is published after the response that reports it.
-    const last = this.#items.at(-1);
-    this.#items.splice(last?.kind === 'response' && last.frame === frame ? -1 : this.#items.length, 0, item);
+    this.#items.push(item);
   }
 
   #onOffsetCommitted({ seq, atMs, data }: LabEvent<'group.offsetCommitted'>): void {
-    const { groupId, topic, partition, offset } = data;
+    const { frame = -1, topic, partition, offset } = data;
     const isPending = data.producerId >= 0;
-    const frame = [...this.#open.values()].findLast(
-      ({ request, held }) =>
-        held === undefined &&
-        request.api === (isPending ? 'TxnOffsetCommit' : 'OffsetCommit') &&
-        request.details?.groupId === groupId,
-    )?.request.frame;
-    if (frame !== undefined)
+    if (this.#open.has(frame))
       this.#items.push({ kind: 'offsetCommitted', seq, atMs, frame, topic, partition, offset, isPending });
   }
 
