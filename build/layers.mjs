@@ -7,6 +7,7 @@ export const LAYERS = {
   'core/config': ['core/base'],
   'core/events': ['core/base', 'core/protocol'],
   'core/format': ['core/base', 'core/protocol'],
+  'core/history': ['core/base', 'core/protocol', 'core/events'],
   'core/log': [...protocolAndBelow, 'core/format'],
   'core/inspect': ['core/base', 'core/protocol', 'core/format'],
   'core/coordinator': protocolAndBelow,
@@ -18,6 +19,7 @@ export const LAYERS = {
   'core/platform': ['core/base'],
   'core/lab': [
     ...protocolAndBelow,
+    'core/history',
     'core/faults',
     'core/format',
     'core/log',
@@ -60,7 +62,7 @@ export const LAYERS = {
 
 /** Folders from which a layer may additionally import with `import type`. */
 export const TYPE_ONLY_IMPORTS = {
-  'core/lab-api': ['core/config', 'core/inspect/views'],
+  'core/lab-api': ['core/config', 'core/history', 'core/inspect/views'],
   renderer: ['core/config', 'core/inspect/views'],
 };
 

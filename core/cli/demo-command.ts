@@ -174,7 +174,8 @@ function collectJsonFields(
       return {
         produceCode: values.rejectedCode,
         produceError: values.rejectedError,
-        refusedRecords: lab.rejectedWrites.list(values.topic, 0).at(-1)?.recordCount,
+        refusedRecords: lab.history.rejections.list({ topic: values.topic, partition: 0 }).at(-1)
+          ?.recordCount,
         endTxnCode: values.endTxnCode,
         endTxnError: values.endTxnError,
       };

@@ -21,13 +21,17 @@ export class Journal {
   readonly #unsubscribe: Cancel;
   /** Index of the oldest event. */
   #oldest = 0;
-  /** Sequence number of the most recently evicted event. */
   #lastEvictedSeq = 0;
 
   constructor(bus: EventBus, { eventsMax = EVENTS_MAX, accepts = () => true }: JournalOptions = {}) {
     this.#eventsMax = eventsMax;
     this.#accepts = accepts;
     this.#unsubscribe = bus.subscribe((event) => this.#append(event));
+  }
+
+  /** The sequence number of the most recently evicted event, or 0. */
+  get lastEvictedSeq(): number {
+    return this.#lastEvictedSeq;
   }
 
   /** Returns true if no event after `seq` has been evicted. */

@@ -1,10 +1,11 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { Scope } from '#core/base/scope.ts';
-import { EventBus } from '#core/events/event-bus.ts';
+import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
+import { History } from '#core/history/history.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { formatDiagnostics } from '#core/lab-api/diagnostics.ts';
@@ -25,12 +26,9 @@ import { ConsumerPool } from './consumers/consumer-pool.ts';
 import type { Delivery, Isolation } from './consumers/lab-consumer.ts';
 import { createFaultInjector } from './create-fault-injector.ts';
 import { Demo } from './demo/demo.ts';
-import type { RecordedEvents } from './diagrams/recorded-events.ts';
 import { ExperimentRunner } from './experiments/experiment-runner.ts';
 import { FrameStore, IDLE_FRAMES_MAX } from './frames/frame-store.ts';
-import { EpochHistory } from './history/epoch-history.ts';
 import { ExternalClients } from './history/external-clients.ts';
-import { ProducerHistory } from './history/producer-history.ts';
 import type { Installation } from './installation.ts';
 import {
   createProcessConnection,
@@ -39,7 +37,6 @@ import {
   writeSeedRecords,
 } from './lab-clients.ts';
 import { type ClusterLogs, withHistory } from './logs/log-source.ts';
-import { RejectedWrites } from './logs/rejected-writes.ts';
 import { LogSourceRegistry } from './opened/log-source-registry.ts';
 import { RecentPaths } from './opened/recent-paths.ts';
 import type { ProcessLauncher } from './producers/launcher.ts';
@@ -119,9 +116,7 @@ export class Lab implements LabContext {
   /** The user's faults. They apply to sandbox and external clients only. */
   readonly faults: FaultInjector;
   readonly snapshots: SnapshotService | undefined;
-  readonly rejectedWrites: RejectedWrites;
-  readonly history: ProducerHistory;
-  readonly epochHistory: EpochHistory;
+  readonly history: History;
   readonly processes: ProcessManager;
   readonly externalClients: ExternalClients;
   readonly workspaces: Workspaces;
@@ -190,8 +185,6 @@ export class Lab implements LabContext {
       .finally(unsubscribe);
     const lab = new Lab(options, { bus, journal, frames, cluster });
     lab.scope.add(release);
-    // The coordinator may have resumed writing markers while the broker was starting.
-    for (const event of journal.since(0)) lab.history.markerCauses.record(event);
     try {
       await lab.workspaces.clear('demo');
     } catch (error) {
@@ -210,7 +203,7 @@ export class Lab implements LabContext {
       options;
     const { clock, disk } = platform;
     const { clientPlatform } = cluster;
-    const findProcessId = (clientId: string | null): string | null => this.findProcessId(clientId);
+    const history = new History((clientId) => this.findProcessId(clientId));
     this.platform = platform;
     this.clock = clock;
     this.directory = directory;
@@ -242,35 +235,26 @@ export class Lab implements LabContext {
       (clientId) => isLabConsumer(clientId) || this.workspaces.isTemporaryClient(clientId),
     );
     this.snapshots = snapshotPlatform && new SnapshotService(this, snapshotPlatform);
-    this.history = new ProducerHistory(bus, findProcessId, (id) => cluster.metadata.findTransactionalId(id));
-    this.epochHistory = new EpochHistory(bus, findProcessId);
-    this.rejectedWrites = new RejectedWrites(bus, findProcessId, this.epochHistory);
+    this.history = history;
     this.processes = new ProcessManager({
       clock,
       bus,
       launcher,
       connection: createProcessConnection(cluster),
-      findFrame: (clientId, api, errorCode) => this.history.findLastFrame(clientId, api, errorCode),
+      findFrame: (clientId, api, errorCode) => history.clients.findLastFrame(clientId, api, errorCode),
       admit: (workspace, settings) => {
         this.requireWritable();
         this.workspaces.admit(workspace, settings);
       },
     });
     const namePrefix = local && `${SHARED_NAME_PREFIX}${platform.random.nextBytes(3).toString('hex')}-`;
-    const { processes, epochHistory, state } = this;
+    const { processes, state } = this;
     const keepsDemoTopic = this.remote.createDemoTopicCheck(cluster);
-    this.workspaces = new Workspaces({ cluster, processes, epochHistory, state, namePrefix, keepsDemoTopic });
+    this.workspaces = new Workspaces({ cluster, processes, history, state, namePrefix, keepsDemoTopic });
     this.externalClients = new ExternalClients(bus, cluster, (id) => this.workspaces.isLabClient(id));
     this.consumers = new ConsumerPool({ platform: clientPlatform, bus, cluster });
-    this.logs = withHistory(cluster.logs, this.history);
-    this.lanes = new LaneViews({
-      bus,
-      clock,
-      history: this.history,
-      rejectedWrites: this.rejectedWrites,
-      consumers: this.consumers,
-      logs: this.logs,
-    });
+    this.logs = withHistory(cluster.logs, history, (id) => cluster.metadata.findTransactionalId(id));
+    this.lanes = new LaneViews({ bus, clock, history, consumers: this.consumers, logs: this.logs });
     this.scanWorker = options.scanWorker ?? new InlineScanWorker(platform);
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
@@ -293,10 +277,12 @@ export class Lab implements LabContext {
   }
 
   #subscribe(): void {
-    const { cluster, bus, frames } = this;
+    const { cluster, bus, frames, journal, history } = this;
     const topicNames = createTopicResolver(cluster);
     cluster.brokerEvents?.observe((exchange) => frames.add(exchange, topicNames));
-    this.scope.add(bus.subscribe((event) => frames.record(event)));
+    // The coordinators load their state, and may resume writing markers, while the brokers start.
+    for (const event of journal.since(0)) history.add(event);
+    this.scope.add(bus.subscribe((event) => this.#record(event)));
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);
@@ -305,14 +291,18 @@ export class Lab implements LabContext {
     for (const listener of [
       this.journal,
       this.#idleJournal,
-      this.history,
-      this.rejectedWrites,
-      this.epochHistory,
       this.processes,
       this.externalClients,
       this.lanes,
     ])
       this.scope.add(() => listener.close());
+  }
+
+  #record(event: AnyEvent): void {
+    const { frames, journal, history } = this;
+    frames.record(event);
+    if (isUserVisibleEvent(event)) history.add(event, frames.isIdleEvent(event));
+    history.follow(journal.lastEvictedSeq);
   }
 
   get isStopped(): boolean {
@@ -365,14 +355,7 @@ export class Lab implements LabContext {
       throw error;
     });
     await this.cluster.files?.removeDeleted();
-    for (const store of [
-      this.journal,
-      this.#idleJournal,
-      this.frames,
-      this.epochHistory,
-      this.externalClients,
-      this.rejectedWrites,
-    ])
+    for (const store of [this.journal, this.#idleJournal, this.frames, this.history, this.externalClients])
       store.clear();
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
@@ -391,9 +374,9 @@ export class Lab implements LabContext {
     return lesson ? createLabSource(lesson) : createOpenedSource(this.opened.get(id), this.platform);
   }
 
-  recordedEvents(): RecordedEvents {
-    const events = [...this.journal.since(0), ...this.#idleJournal.since(0)].sort((a, b) => a.seq - b.seq);
-    return { events, isComplete: this.journal.hasAllSince(0) };
+  /** Returns the retained events, including the latest idle exchanges, oldest first. */
+  listEvents(): readonly AnyEvent[] {
+    return [...this.journal.since(0), ...this.#idleJournal.since(0)].sort((a, b) => a.seq - b.seq);
   }
 
   /** Returns the contents of a diagnostics file. `error` is a result of `createErrorReport`. */

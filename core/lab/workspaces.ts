@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { ignoreDiskError } from '#core/base/disk-error.ts';
 import type { Message } from '#core/base/message.ts';
 import type { Task } from '#core/base/task.ts';
+import type { History } from '#core/history/history.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
@@ -15,7 +16,6 @@ import type { RequestData } from '#core/protocol/schema/api.ts';
 import type { Cluster, ClusterTopic, TopicSpec } from './cluster/cluster.ts';
 import { isLabConsumer } from './consumers/consumer-client-id.ts';
 import { findFreeName } from './free-name.ts';
-import type { EpochHistory } from './history/epoch-history.ts';
 import { ADMIN_CLIENT_ID, SEED_CLIENT_ID } from './lab-clients.ts';
 import type { ProcessManager } from './producers/process-manager.ts';
 import type { StateStore } from './state-store.ts';
@@ -47,7 +47,7 @@ type ProducerResources = Pick<ProducerSettings, 'topic' | 'transactionalId' | 'c
 interface WorkspacesOptions {
   readonly cluster: Cluster;
   readonly processes: ProcessManager;
-  readonly epochHistory: EpochHistory;
+  readonly history: History;
   readonly state: StateStore;
   /** Set on a cluster that the lab shares with other applications: the start of every name that the lab chooses. */
   readonly namePrefix?: string | undefined;
@@ -324,9 +324,9 @@ export class Workspaces {
 
   /** Returns the ID of the lab process that received the current epoch. If it is null, an application may have adopted the ID. */
   findEpochHolder(transactionalId: string): string | null {
-    const { cluster, epochHistory } = this.#options;
+    const { cluster, history } = this.#options;
     const current = cluster.metadata.transaction(transactionalId);
-    const entry = epochHistory
+    const entry = history.epochs
       .list(transactionalId)
       .findLast(
         ({ producerId, epoch, process }) =>

@@ -32,12 +32,17 @@ describe("a run's recording", () => {
     const sim = await SimLab.start();
     const calls = createLabHandlers(sim.lab);
     const run = await sim.run(atLeastOnce.id, KAFKA_4_TV2);
-    const { events } = sim.getRunLab(run).recordedEvents();
+    const events = sim.getRunLab(run).listEvents();
     expect(events.filter(({ type }) => type === 'fault.applied')).toHaveLength(2);
     expect(
       events.find(({ type, data }) => type === 'broker.stateChanged' && data.state === 'stopping')?.seq,
     ).toBeGreaterThan(run.endSeq);
-    const scope = { source: toRunSourceId(run.runId), clientIds: [], topics: [], untilSeq: run.endSeq };
+    const scope = {
+      source: toRunSourceId(run.runId),
+      clientIds: [],
+      topics: [],
+      at: run.endSeq ?? undefined,
+    };
     expect((await calls['diagrams.sequence'](scope)).logs).toHaveLength(2);
     await sim.run(atLeastOnce.id, KAFKA_4_TV2);
     await expect(calls['diagrams.sequence'](scope)).rejects.toThrow('is not open');
@@ -108,7 +113,7 @@ describe('a run with edited settings', () => {
     const settings = { 'max.in.flight.requests.per.connection': '1' };
     const { runId, positions } = await sim.run('order-kept', KAFKA_4_TV2, settings);
     const untilSeq = positions.findLast(({ step }) => step === 'send')?.untilSeq ?? 0;
-    const { events } = sim.getRunLab({ runId }).recordedEvents();
+    const events = sim.getRunLab({ runId }).listEvents();
     expect(events.filter(({ type, seq }) => type === 'log.appended' && seq <= untilSeq)).toHaveLength(3);
   });
 
@@ -178,8 +183,8 @@ describe('a run on a temporary cluster', () => {
     expect(sim.listClusterDirectories()).toHaveLength(1);
     const appends = sim
       .getRunLab({ runId }, runner)
-      .recordedEvents()
-      .events.filter(({ type }) => type === 'log.appended');
+      .listEvents()
+      .filter(({ type }) => type === 'log.appended');
     expect(appends).toMatchObject([{ nodeId: 3 }]);
     expect(runner.getExport(runId).selection).toMatchObject({ source: toRunSourceId(runId) });
     expect(sim.lab.journal.since(0).filter(({ nodeId }) => nodeId !== undefined)).toEqual([]);
@@ -206,7 +211,7 @@ describe('a run on a temporary cluster', () => {
     });
     expect(JSON.stringify(await sim.settle(Promise.resolve(page)))).toContain('"E"');
     // In both topics, the first copy of record D was lost in the failover.
-    const scope = { source, clientIds: [], topics: [topic], untilSeq: null };
+    const scope = { source, clientIds: [], topics: [topic] };
     const { items, truncations } = await calls['diagrams.sequence'](scope);
     expect(truncations.filter((each) => topics.includes(each.topic))).toHaveLength(2);
     const lost = items

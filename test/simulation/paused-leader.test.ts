@@ -35,7 +35,6 @@ test('the lanes receive records as soon as the successor of a paused leader has 
     const diagram = await calls['diagrams.replicas']({
       clientIds: [],
       topics: [PARTITION.topic],
-      untilSeq: null,
       partition: 0,
     });
     const { leader } = requireNonNull(diagram, 'diagram').leadership;

@@ -24,9 +24,9 @@ async function start(config: Config, { partitions = 1, release = '4.3', topicCon
   await sim.lab.cluster.admin.createTopic({ name: topic, partitions, overrides: topicConfig });
   const { process, ready } = await sim.settle(run.startProducer({ name: 'orders', topic, config, release }));
   await sim.settle(ready);
-  const draw = (untilSeq: number | null = null) => {
-    const scope = { clientIds: [process.clientId], topics: [], untilSeq };
-    return requireNonNull(buildProducerDiagram({ events: sim.lab.journal.since(0) }, scope), 'a diagram');
+  const draw = (at?: number) => {
+    const scope = { clientIds: [process.clientId], topics: [], at };
+    return requireNonNull(buildProducerDiagram(sim.lab.history, scope), 'a diagram');
   };
   const read = (partition: number) =>
     requireCapability(sim.lab.cluster, 'files').readBatches({ topic, partition }, 0);

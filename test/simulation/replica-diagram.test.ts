@@ -1,9 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { buildReplicaView } from '#core/lab/diagrams/replica/replica-view.ts';
+import type { Lab } from '#core/lab/lab.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
@@ -12,12 +13,12 @@ import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { isWriteLost } from '../../renderer/features/diagrams/sequence/lost-writes.ts';
 import { describeLastWrite } from '../../renderer/features/sandbox/status/last-write.ts';
+import { replayHistory } from '../support/history/events.ts';
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
 
 const QUERY: InputOf<'diagrams.replicas'> = {
   clientIds: [],
   topics: ['payments'],
-  untilSeq: null,
   partition: 0,
 };
 const ACKS_1 = { config: { acks: '1', 'enable.idempotence': 'false' } };
@@ -47,8 +48,8 @@ async function startCluster(settings: Partial<ProducerSettings>) {
     ...settings,
     config: { 'request.timeout.ms': '20000', ...settings.config },
   });
-  const draw = async (untilSeq: number | null = null) =>
-    requireNonNull(await calls['diagrams.replicas']({ ...QUERY, untilSeq }), 'diagram');
+  const draw = async (at?: number) =>
+    requireNonNull(await calls['diagrams.replicas']({ ...QUERY, at }), 'diagram');
   const [leader = -1, successor = -1] = (await draw()).leadership.replicas;
   const waitForLane = (nodeId: number, lane: string) =>
     sim.waitFor(async () => expect(formatLane(await draw(), nodeId)).toBe(lane));
@@ -180,16 +181,15 @@ test('shows no ACK for a timed-out request that a resumed leader appends', async
   await sim.settle(timedOut);
   await sim.settle(control.resume(leader));
   await sim.settle(sent);
-  // The simulated network discards the timed-out request, so the retry is moved to its connection.
-  const recorded = lab.recordedEvents();
-  const connection = recorded.events.find((event) => event.type === 'frame.received')?.data.connection;
-  const events = recorded.events.map((event) =>
-    event.type.startsWith('frame.') && 'api' in event.data && event.data.api === 'Produce'
-      ? ({ ...event, data: { ...event.data, connection } } as AnyEvent)
-      : event,
+  // The simulated network discards the timed-out request, so the retry takes its correlation ID.
+  const recorded = lab.listEvents();
+  const { correlationId } = (await timedOut).data;
+  const retry = recorded.findLast((event) => event.type === 'frame.received');
+  const events = recorded.map((event) =>
+    event === retry ? ({ ...event, data: { ...event.data, correlationId } } as AnyEvent) : event,
   );
   expect((await draw()).acknowledgedCount).toBe(2);
-  vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events });
+  replaceHistory(lab, events);
   expect(await draw()).toMatchObject({
     acknowledgedCount: 1,
     acks: [{ status: 'acknowledged' }, { status: 'noResponse' }],
@@ -216,14 +216,14 @@ test.each([
     await sim.settle(sent);
     await sim.settle(control.resume(leader));
     // A real socket keeps the timed-out request until the broker resumes. The simulated network discards it.
-    const recorded = lab.recordedEvents();
-    const produces = recorded.events
+    const recorded = lab.listEvents();
+    const produces = recorded
       .filter((event) => event.type === 'frame.received' || event.type === 'frame.exchanged')
       .filter(({ data }) => data.api === 'Produce');
     const partitionErrors = [{ topic: 'payments', partition: 0, errorCode: 6 }];
     const fields = {
       frame: 9999,
-      correlationId: -1,
+      correlationId: (await timedOut).data.correlationId,
       connection: produces[0]?.data.connection,
       errorCode: 6,
       partitionErrors,
@@ -242,7 +242,7 @@ test.each([
           data: { ...event?.data, ...fields },
         }) as AnyEvent,
     );
-    vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events: [...recorded.events, ...late] });
+    replaceHistory(lab, [...recorded, ...late]);
     const { items, logs } = await driver.view(producer);
     expect(logs[0]?.outcome).toBeNull();
     const requests = items.filter((item) => item.kind === 'request').filter(({ api }) => api === 'Produce');
@@ -256,8 +256,8 @@ test.each([
     expect((await draw()).rejection).toBeNull();
 
     // The late request is also recognised if it is the first Produce request on its connection.
-    const withoutFirst = recorded.events.filter((event) => event !== produces[0] && event !== produces[1]);
-    vi.spyOn(lab, 'recordedEvents').mockReturnValue({ ...recorded, events: [...withoutFirst, ...late] });
+    const withoutFirst = recorded.filter((event) => event !== produces[0] && event !== produces[1]);
+    replaceHistory(lab, [...withoutFirst, ...late]);
     expect((await driver.view(producer)).items.at(-3)).toMatchObject({ delivery: 'delayed' });
     expect((await draw()).rejection).toBeNull();
   },
@@ -303,7 +303,7 @@ test('holds the marker of any coordinator, and moves its badge after a failover'
   await cluster.expectDiskToMatch();
 });
 
-test('bounds its columns, and reports what evicted events would have shown as unknown', async () => {
+test('bounds its columns, and reports what was not recorded as unknown', async () => {
   const { driver, sim, lab, control, producer, leader, successor, draw } = await startCluster({});
   await driver.send(producer, 'first');
   await sim.waitFor(async () => expect((await draw()).highWatermark).toBe(1));
@@ -319,10 +319,9 @@ test('bounds its columns, and reports what evicted events would have shown as un
   );
   expect(formatLane(complete, successor)).toBe('first LEO 1');
 
-  const events = lab.recordedEvents().events.filter((event) => event.seq > seq);
-  const drawFrom = (kept: typeof events, live?: typeof lab.cluster) =>
-    buildReplicaView({ events: kept, isComplete: false }, QUERY, live, { yieldIfDue: () => undefined });
-  const recorded = requireNonNull(await drawFrom(events), 'diagram');
+  const drawFrom = (keeps: (event: AnyEvent) => boolean, live?: typeof lab.cluster) =>
+    requireNonNull(buildReplicaView(replayHistory(lab.listEvents().filter(keeps)), QUERY, live), 'diagram');
+  const recorded = drawFrom((event) => event.seq > seq);
   expect(recorded).toMatchObject({
     isComplete: false,
     leadership: { leader },
@@ -330,9 +329,16 @@ test('bounds its columns, and reports what evicted events would have shown as un
     loss: null,
   });
   expect(formatLane(recorded, successor)).toBe('LEO null');
-  const live = requireNonNull(await drawFrom([], lab.cluster), 'diagram');
+  const live = drawFrom(
+    (event) => event.type.startsWith('broker.') || (event.seq > seq && event.type === 'partition.changed'),
+    lab.cluster,
+  );
   expect([leader, successor].map((nodeId) => formatLane(live, nodeId))).toEqual(['LEO 10', 'LEO 1']);
   expect(live).toMatchObject({ isComplete: false, columns: [{ offset: 0, isGap: true }] });
+
+  // The end of each log is present state, and outlives the horizon.
+  lab.history.trim(seq);
+  expect(await draw()).toMatchObject({ isComplete: false, brokers: complete.brokers });
 });
 
 test('does not attribute a record lost with acks=1 to a later producer with acks=all', async () => {
@@ -362,3 +368,8 @@ test("draws the pause of a broker that is still paused at a client's first reque
   const { items } = await driver.view(producer);
   expect(items.flatMap((item) => (item.kind === 'broker' ? item.change : []))).toEqual(['paused', 'resumed']);
 });
+
+/** Makes a lab's diagrams draw other events. */
+function replaceHistory(lab: Lab, events: readonly AnyEvent[]): void {
+  Object.assign(lab, { history: replayHistory(events, (clientId) => lab.findProcessId(clientId)) });
+}

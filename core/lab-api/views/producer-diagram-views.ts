@@ -1,44 +1,21 @@
 /** View types for the producer diagram. */
+
 import type { BatchCloseReason } from '#core/events/batching.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { BatchProgress, ProducerBatchState } from '#core/history/accumulator.ts';
 
 /** A record as the producer appended it. */
 export type AppendedRecordView = EventPayload<'producer.recordAppended'>;
 
-/** The stage of a producer batch. */
-export type ProducerBatchState =
-  | 'open'
-  | 'closed'
-  | 'inFlight'
-  | 'retrying'
-  | 'acknowledged'
-  /** Completed without an offset, as with acks=0. */
-  | 'unconfirmed'
-  | 'failed'
-  | 'split'
-  /** The process ended before the batch was sent. */
-  | 'lost'
-  /** The process ended after the batch was sent and before it completed. */
-  | 'abandoned';
+export type { ProducerBatchState };
 
 /** A batch as its producer reported it. */
-export type ProducerBatchView = {
+export type ProducerBatchView = BatchProgress & {
   readonly batch: number;
   readonly partition: number;
-  readonly state: ProducerBatchState;
   readonly createdAtMs: number;
-  readonly recordCount: number;
   /** The first few records. Empty for a batch created by a split. */
   readonly records: readonly AppendedRecordView[];
-  /** The size that counts towards batch.size, which is an estimate with compression. */
-  readonly filledBytes: number;
-  /** The size on the wire. Null until sent. */
-  readonly sentBytes: number | null;
-  readonly closed: { readonly reason: BatchCloseReason; readonly waitedMs: number } | null;
-  /** The error that failed the batch or caused the pending retry. */
-  readonly error: string | null;
-  /** Null until acknowledged. */
-  readonly baseOffset: number | null;
   /** The latest request that carried the batch, once the broker has completed it. */
   readonly frame: number | null;
 };

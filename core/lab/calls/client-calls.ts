@@ -42,7 +42,7 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
     'consumers.setCommitMode': ({ process, commitMode }) =>
       lab.processes.get(process).setCommitMode(commitMode),
     'clients.external': (ref) =>
-      withSequence(lab.bus, requirePresentLab(lab, ref).externalClients.list(lab.epochHistory)),
+      withSequence(lab.bus, requirePresentLab(lab, ref).externalClients.list(lab.history.epochs)),
   };
 }
 

@@ -1,4 +1,3 @@
-import { Task } from '#core/base/task.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -8,37 +7,22 @@ import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
 import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
-/** Returns the handlers that build diagrams from recorded events. */
+/** Returns the handlers that draw a source's history. */
 export function createDiagramCalls(lab: Lab): NamespaceHandlers<'diagrams'> {
-  const findLiveCluster = ({ source, untilSeq }: DiagramScope) =>
-    source === undefined && untilSeq === null ? lab.cluster : undefined;
-  const getLab = async ({ source }: DiagramScope) => {
-    const { lab: owner } = await lab.getSource({ source });
-    if (owner !== undefined) return owner;
+  const findLive = ({ source, at }: DiagramScope) =>
+    source === undefined && at === undefined ? lab.cluster : undefined;
+  const getHistory = async ({ source }: DiagramScope) => {
+    const recording = await (await lab.getSource({ source })).readRecording();
+    if (recording !== null) return recording.history;
     throw labError('BAD_INPUT', labMessage('lab.noDiagram'));
   };
   return {
-    'diagrams.replicas': async (query) =>
-      buildReplicaView(
-        (await getLab(query)).recordedEvents(),
-        query,
-        findLiveCluster(query),
-        new Task({ clock: lab.clock }),
-      ),
-    'diagrams.producer': async (scope) => buildProducerDiagram((await getLab(scope)).recordedEvents(), scope),
-    'diagrams.sequence': async (query) => {
-      const recorded = await getLab(query);
-      return buildSequenceView(
-        recorded.recordedEvents(),
-        query,
-        {
-          findProcessId: (clientId) => recorded.processes.findProcessId(clientId),
-          epochHistory: recorded.epochHistory,
-          startedAtMs: lab.startedAtMs,
-          live: findLiveCluster(query),
-        },
-        new Task({ clock: lab.clock }),
-      );
-    },
+    'diagrams.replicas': async (query) => buildReplicaView(await getHistory(query), query, findLive(query)),
+    'diagrams.producer': async (scope) => buildProducerDiagram(await getHistory(scope), scope),
+    'diagrams.sequence': async (query) =>
+      buildSequenceView(await getHistory(query), query, {
+        startedAtMs: lab.startedAtMs,
+        live: findLive(query)?.metadata,
+      }),
   };
 }

@@ -12,10 +12,10 @@ export function createDoctorCalls(lab: Lab): NamespaceHandlers<'doctor'> {
   const { clock } = lab;
   return {
     'doctor.diagnose': async ({ verifiesFiles, errorText, ...ref }, control) => {
-      const { logs: source, cluster, stoppedAtMs, readHistory } = await lab.getSource(ref);
+      const { logs: source, cluster, stoppedAtMs, readRecording } = await lab.getSource(ref);
       const scanWorker = verifiesFiles ? lab.scanWorker : undefined;
       return withUserErrors(source.path, async () => {
-        const history = (await readHistory()) ?? undefined;
+        const history = (await readRecording()) ?? undefined;
         return diagnose({ ...control, source, cluster, stoppedAtMs, clock, scanWorker, history, errorText });
       });
     },

@@ -5,10 +5,10 @@ import type { CallName, LabHandlers } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
-import type { SourceHistory } from '../history/source-history.ts';
 import type { Lab } from '../lab.ts';
 import type { LogSource } from '../logs/log-source.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
+import type { Recording } from '../sources/recording.ts';
 import type { Source } from '../sources/source.ts';
 
 /** The handlers of the calls in the given namespaces, such as `logs` for `logs.*`. */
@@ -50,8 +50,8 @@ export function createSourceReader(lab: Lab) {
 }
 
 /** Returns the recorded events and requests of the source that a call names, or null if it has only logs. */
-export async function readHistory(lab: Lab, ref: SourceRef): Promise<SourceHistory | null> {
-  return (await lab.getSource(ref)).readHistory();
+export async function readRecording(lab: Lab, ref: SourceRef): Promise<Recording | null> {
+  return (await lab.getSource(ref)).readRecording();
 }
 
 /** Returns the lab, for a call that reads neither other sources nor earlier positions. @throws {LabError} NO_HISTORY */

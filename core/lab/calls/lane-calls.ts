@@ -1,9 +1,11 @@
+import { PRESENT } from '#core/history/timeline.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
 import { listLaneMembers } from '../views/consumer-views.ts';
+import { listDuplicates, toRejectedWriteView } from '../views/write-views.ts';
 import {
   type NamespaceHandlers,
-  readHistory,
+  readRecording,
   readWithSequence,
   requirePresentLab,
 } from './handler-support.ts';
@@ -28,17 +30,20 @@ export function createLaneCalls(lab: Lab): NamespaceHandlers<'lanes' | 'rejected
               return {
                 ...lane,
                 members: listLaneMembers(log, lane.fromOffset, lab.processes.all(), groups),
-                duplicates: lab.history.duplicates.list(lane),
+                duplicates: listDuplicates(lab.history.partitions.find(lane), lane.fromOffset, PRESENT),
               };
             }),
         );
       }),
-    'rejectedWrites.find': async ({ id, ...ref }) =>
-      (await readHistory(lab, ref))?.rejectedWrites.find(id) ?? null,
+    'rejectedWrites.find': async ({ id, ...ref }) => {
+      const write = (await readRecording(lab, ref))?.history.rejections.find(id);
+      return write ? { ...write, id } : null;
+    },
     'rejectedWrites.withoutLane': (ref) =>
       requirePresentLab(lab, ref)
-        .rejectedWrites.listLatest()
+        .history.rejections.listLatest()
         .filter(({ clientId }) => !lab.workspaces.isTemporaryClient(clientId))
-        .filter((write) => isInternalTopic(write.topic) || metadata.partition(write) === undefined),
+        .filter((write) => isInternalTopic(write.topic) || metadata.partition(write) === undefined)
+        .map(toRejectedWriteView),
   };
 }

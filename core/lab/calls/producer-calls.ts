@@ -98,7 +98,7 @@ function describeProcess(lab: LabContext, process: LabProcess): ProcessView {
   return {
     ...toProcessView(process, lab.history, (id) => metadata.transaction(id)),
     consumption: toConsumptionView(process, metadata),
-    fencing: reported && lab.epochHistory.findFencing(reported.producerId, reported.producerEpoch),
+    fencing: reported && lab.history.epochs.findFencing(reported.producerId, reported.producerEpoch),
   };
 }
 

@@ -13,7 +13,7 @@ import { listRequests, toRequestView } from '../frames/list-requests.ts';
 import type { Lab } from '../lab.ts';
 import { toTimelineItems } from '../views/timeline-items.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
-import { readHistory } from './handler-support.ts';
+import { readRecording } from './handler-support.ts';
 
 const ITEMS_MAX = 5_000;
 
@@ -22,7 +22,7 @@ export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 're
   return {
     'timeline.read': (input) => readTimeline(lab, input),
     'requests.list': async (filter) => {
-      const history = await readHistory(lab, filter);
+      const history = await readRecording(lab, filter);
       const findProcessId = (clientId: string | null) => history?.findProcessId(clientId) ?? null;
       return listRequests(
         history?.frames.list() ?? [],
@@ -44,7 +44,7 @@ async function readTimeline(
   lab: Lab,
   { source, sinceSeq }: InputOf<'timeline.read'>,
 ): Promise<OutputOf<'timeline.read'>> {
-  const history = await readHistory(lab, { source });
+  const history = await readRecording(lab, { source });
   const items: TimelineItem[] = [];
   for (const event of history?.journal.since(sinceSeq) ?? []) {
     // A log snapshot stores idle exchanges among its events.
@@ -81,7 +81,7 @@ async function readFrameBytes(
 
 async function requireFrame(lab: Lab, { frame, ...ref }: InputOf<'requests.read'>) {
   const source = await lab.getSource(ref);
-  const history = await source.readHistory();
+  const history = await source.readRecording();
   const stored = history?.frames.get(frame);
   if (history && stored) return { stored, history, cluster: source.cluster };
   if (source.cluster === undefined)

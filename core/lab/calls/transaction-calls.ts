@@ -12,9 +12,9 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
       readWithSequence(bus, () =>
         read(input, async (logs, task, source) => {
           const transactions = await logs.listTransactions(task);
-          const epochHistory = (await source.readHistory())?.epochHistory;
+          const history = (await source.readRecording())?.history;
           const processes = source.lab?.processes.all() ?? [];
-          const views = transactions?.map((each) => toTransactionView(each, epochHistory, processes));
+          const views = transactions?.map((each) => toTransactionView(each, history, processes));
           return views?.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)) ?? null;
         }),
       ),

@@ -70,7 +70,7 @@ export class DemoPoller {
   }
 
   #listTransactions({ transactionalId, producerId }: ClusterTransaction): ObservedTransaction[] {
-    const epochs = this.#options.run.lab.epochHistory.list(transactionalId);
+    const epochs = this.#options.run.lab.history.epochs.list(transactionalId);
     const transactions: ObservedTransaction[] = [];
     for (const batch of this.#batches.filter((candidate) => candidate.producerId === producerId)) {
       const { baseOffset, lastOffset, producerEpoch: epoch, marker } = batch;
@@ -93,7 +93,7 @@ export class DemoPoller {
   }
 
   #findProducer(producerId: number, epoch: number) {
-    const id = this.#options.run.lab.history.findProcessId(producerId, epoch);
+    const id = this.#options.run.lab.history.producerIds.findOwner(producerId, epoch);
     return this.#options.producers.find(({ process }) => process.id === id);
   }
 

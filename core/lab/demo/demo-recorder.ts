@@ -1,8 +1,8 @@
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import { findFencingEpoch } from '#core/history/handlers/rejections.ts';
 import type { DemoRole } from '#core/lab-api/views/demo-views.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
-import { findFencingEpoch } from '../logs/rejected-writes.ts';
 import type { ObservedRejection, ObservedTransaction } from './observation.ts';
 
 const EPOCH_ERRORS: readonly number[] = [ERRORS.INVALID_PRODUCER_EPOCH.code, ERRORS.PRODUCER_FENCED.code];

@@ -131,8 +131,7 @@ export class Demo {
       atMs: lab.clock.nowMs(),
       view,
       processes: processes.map((process) => toProcessView(process, lab.history, () => transaction)),
-      transaction:
-        transaction === undefined ? null : toTransactionView(transaction, lab.epochHistory, processes),
+      transaction: transaction === undefined ? null : toTransactionView(transaction, lab.history, processes),
       lanes: await Promise.all(
         lab.cluster.metadata.partitions(topic).map((log) => lab.lanes.read(log, CHECKPOINT_RECORDS)),
       ),

@@ -1,13 +1,14 @@
 import type { BatchCloseReason } from '#core/events/batching.ts';
-import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import { type Accumulator, isIncomplete, type ProducerBatch } from '#core/history/accumulator.ts';
+import type { History } from '#core/history/history.ts';
+import { isBy, PRESENT, type Seq, sliceBy } from '#core/history/timeline.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type {
   PartitionQueueView,
+  ProduceRequestView,
   ProducerBatchView,
   ProducerDiagramView,
 } from '#core/lab-api/views/producer-diagram-views.ts';
-import { AccumulatorReplay, isIncomplete } from './accumulator-replay.ts';
-import type { RecordedEvents } from './recorded-events.ts';
 
 const RECORDS_MAX = 5;
 const PARTITIONS_MAX = 12;
@@ -17,36 +18,38 @@ const BATCHES_MAX = 100;
 const NO_TOTALS = { reservedBytes: 0, appendedRecords: 0, waitingRecords: 0, sentRecords: 0 };
 
 /**
- * Returns the diagram of the producer in `scope` that appended a record last, or null if no record was recorded. At a
- * position before the first record, the diagram has that producer's limits and empty partitions.
+ * Returns the diagram of the producer in `scope` that appended a record last, or null if there is none. At a lesson's position before
+ * the first record, the diagram has that producer's limits and empty partitions.
  */
-export function buildProducerDiagram(
-  { events }: Pick<RecordedEvents, 'events'>,
-  scope: DiagramScope,
-): ProducerDiagramView | null {
-  const isAtOrBeforePosition = ({ seq }: AnyEvent) => scope.untilSeq === null || seq <= scope.untilSeq;
-  const appends = events
-    .filter((event) => event.type === 'producer.recordAppended')
-    .filter(
-      ({ data }) => matchesScope(scope.clientIds, data.clientId) && matchesScope(scope.topics, data.topic),
-    );
-  const anchor = appends.findLast(isAtOrBeforePosition) ?? appends[0];
-  if (anchor === undefined) return null;
-  const own = listInstanceEvents(events, anchor);
-  const limits = own.find((event) => event.type === 'producer.accumulatorChanged');
-  if (limits === undefined) return null;
+export function buildProducerDiagram(history: History, scope: DiagramScope): ProducerDiagramView | null {
+  const { at = PRESENT } = scope;
+  const appends = history.accumulators
+    .list()
+    .filter(({ instance }) => matchesScope(scope.clientIds, instance.clientId))
+    .flatMap((accumulator) => accumulator.records.map((each) => ({ accumulator, ...each })))
+    .filter(({ record }) => matchesScope(scope.topics, record.topic))
+    .sort((a, b) => a.seq - b.seq);
+  const anchor = sliceBy(appends, at).at(-1) ?? (scope.source === undefined ? undefined : appends[0]);
+  const limits = anchor?.accumulator.totals.latest;
+  if (anchor === undefined || limits === undefined) return null;
 
-  const replay = new AccumulatorReplay(own.filter(isAtOrBeforePosition));
-  const batches = [...replay.batches.values()];
-  const requests = [...replay.requests.values()];
-  const { topic, partitionCount } = anchor.data;
-  const positionMs = scope.untilSeq === null ? null : (events.findLast(isAtOrBeforePosition) ?? anchor).atMs;
+  const { accumulator } = anchor;
+  const { ended } = accumulator;
+  const views = toBatchViews(accumulator, at);
+  const batches = [...views.values()];
+  const records = sliceBy(accumulator.records, at).flatMap(({ record, batch }) => {
+    const view = views.get(batch);
+    return view === undefined ? [] : { record, batch: view };
+  });
+  const requests = listRequests(accumulator, views, at);
+  const { topic, partitionCount, batch: anchorBatch } = anchor.record;
+  const positionMs = at === PRESENT ? undefined : history.timeAt(at);
   return {
     topic,
-    accumulator: replay.accumulator ?? { ...limits.data, ...NO_TOTALS },
-    stoppedAtMs: replay.endedAtMs ?? positionMs,
-    records: replay.records.slice(-RECORDS_MAX),
-    queues: listQueues(replay, partitionCount),
+    accumulator: accumulator.totals.at(at) ?? { ...limits, ...NO_TOTALS },
+    stoppedAtMs: (isBy(ended, at) ? ended?.atMs : positionMs) ?? null,
+    records: records.slice(-RECORDS_MAX),
+    queues: listQueues(batches, records, partitionCount),
     partitionCount,
     requests:
       requests.flatMap((request) => request.batches).length > REQUEST_LINES_MAX
@@ -55,10 +58,8 @@ export function buildProducerDiagram(
     requestCount: requests.length,
     reasons: countReasons(batches),
     batches: batches.slice(-BATCHES_MAX).map((batch) => ({ ...batch, records: [] })),
-    blockedSend: replay.blockedSend,
-    isPartial:
-      batches.length <
-      Math.max(isAtOrBeforePosition(anchor) ? anchor.data.batch : 0, batches.at(-1)?.batch ?? 0),
+    blockedSend: accumulator.blockedSend.at(at) ?? null,
+    isPartial: batches.length < Math.max(isBy(anchor, at) ? anchorBatch : 0, batches.at(-1)?.batch ?? 0),
   };
 }
 
@@ -66,34 +67,66 @@ function matchesScope(names: readonly string[], name: string): boolean {
   return names.length === 0 || names.includes(name);
 }
 
-/**
- * Returns the events of the OS process that reported `anchor`. Events from before or after a restart are excluded,
- * because a new process reuses batch numbers and correlation IDs.
- */
-function listInstanceEvents(
-  events: readonly AnyEvent[],
-  anchor: LabEvent<'producer.recordAppended'>,
-): readonly AnyEvent[] {
-  const { process, clientId } = anchor.data;
-  const own = events.filter(({ type, data }) =>
-    type === 'frame.exchanged'
-      ? data.clientId === clientId && data.api === 'Produce'
-      : 'process' in data && data.process === process,
+function toBatchViews(accumulator: Accumulator, at: Seq): ReadonlyMap<ProducerBatch, ProducerBatchView> {
+  const frames = new Map(
+    accumulator.sends.flatMap(({ seq, batch, report }) =>
+      seq <= at && isBy(report?.request?.completed, at) ? [[batch, report?.request?.frame]] : [],
+    ),
   );
-  const start = own.findLastIndex(({ type, seq }) => type === 'process.started' && seq < anchor.seq);
-  const end = own.findIndex(({ type, seq }) => type === 'process.started' && seq > anchor.seq);
-  return own.slice(start + 1, end < 0 ? undefined : end);
+  const clockOffsetMs = accumulator.clockOffsetMs.at(at) ?? 0;
+  const views = new Map<ProducerBatch, ProducerBatchView>();
+  for (const batch of accumulator.batches) {
+    const progress = batch.progress.at(at);
+    if (progress === undefined) break;
+    const records = sliceBy(batch.records, at).map(({ record }) => record);
+    const [first] = records;
+    views.set(batch, {
+      batch: batch.number,
+      partition: batch.partition,
+      createdAtMs: first?.recordIndex === 0 ? first.monotonicMs + clockOffsetMs : batch.atMs,
+      records,
+      frame: frames.get(batch) ?? null,
+      ...progress,
+    });
+  }
+  return views;
 }
 
-function listQueues(replay: AccumulatorReplay, partitionCount: number): readonly PartitionQueueView[] {
-  const used = replay.records.map(({ record }) => record.partition).reverse();
+function listRequests(
+  { sends }: Accumulator,
+  views: ReadonlyMap<ProducerBatch, ProducerBatchView>,
+  at: Seq,
+): readonly ProduceRequestView[] {
+  const requests = new Map<number, ProduceRequestView>();
+  for (const { sent, batch, report } of sliceBy(sends, at)) {
+    const view = views.get(batch);
+    if (view === undefined) continue;
+    const { correlationId, nodeId, attempt } = sent;
+    const { batches = [], isRetry = false } = requests.get(correlationId) ?? {};
+    const frame = report?.request && isBy(report.request.completed, at) ? report.request.frame : null;
+    requests.set(correlationId, {
+      correlationId,
+      nodeId,
+      frame,
+      isRetry: isRetry || attempt > 1,
+      batches: [...batches, view],
+    });
+  }
+  return [...requests.values()];
+}
+
+function listQueues(
+  batches: readonly ProducerBatchView[],
+  records: ProducerDiagramView['records'],
+  partitionCount: number,
+): readonly PartitionQueueView[] {
+  const used = records.map(({ record }) => record.partition).reverse();
   const first = Array.from({ length: Math.min(partitionCount, PARTITIONS_MAX) }, (_, partition) => partition);
   // With too many partitions, the last column shows the number of hidden ones.
   const shown = [...new Set([...used, ...first])].slice(
     0,
     partitionCount > PARTITIONS_MAX ? PARTITIONS_MAX - 1 : PARTITIONS_MAX,
   );
-  const batches = [...replay.batches.values()];
   return shown
     .sort((a, b) => a - b)
     .map((partition) => {

@@ -10,8 +10,8 @@ import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { FINDING_CODES, type FindingCode } from '#core/lab-api/views/diagnosis-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { countLag } from '../groups/count-lag.ts';
-import type { SourceHistory } from '../history/source-history.ts';
 import type { LoadedDirectory, LogSource } from '../logs/log-source.ts';
+import type { Recording } from '../sources/recording.ts';
 import type { Coverage } from './coverage.ts';
 import type { CorruptFileEvidence, Evidence, OpenTransactionEvidence } from './evidence.ts';
 import { readRequestHistory } from './read-request-history.ts';
@@ -53,7 +53,7 @@ export interface DiagnosisOptions extends TaskControl {
   /** Set if the cluster has stopped for good. Ages are then measured from this time. */
   readonly stoppedAtMs?: number | undefined;
   /** The requests and epoch bumps that the lab recorded for this source. */
-  readonly history?: SourceHistory | undefined;
+  readonly history?: Recording | undefined;
   /** An exception, log excerpt or error name to explain. */
   readonly errorText?: string | undefined;
   /** If given, verifies every batch. Otherwise only the corruption that the source has already found is reported. */
@@ -229,7 +229,7 @@ async function readTransactionStateHistories(
   if (logs.some((log) => countOffsets(log) > TAIL_OFFSETS))
     coverage.skip(HISTORY_CHECKS, diagnosisMessage('diagnosis.skip.history', { count: TAIL_OFFSETS }));
   const records = await coverage.readEach(HISTORY_CHECKS, logs, (log) => sampleStateLog(source, log, task));
-  return groupStateRecords(records.flat(), history?.epochHistory);
+  return groupStateRecords(records.flat(), history?.history.epochs);
 }
 
 async function readLags(context: Context, partitions: Partitions): Promise<Evidence['lags']> {

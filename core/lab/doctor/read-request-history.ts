@@ -1,7 +1,7 @@
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { SourceHistory } from '../history/source-history.ts';
+import type { Recording } from '../sources/recording.ts';
 import type { Rejection, RequestHistory } from './evidence.ts';
 
 const TRANSACTION_APIS = [
@@ -26,10 +26,10 @@ type Request = Pick<Rejection, 'api' | 'transactionalId' | 'producerId' | 'produ
 
 /** Extracts the latest rejected producer requests from a source's history. */
 export function readRequestHistory(
-  history: SourceHistory,
+  history: Recording,
   cluster?: Pick<Cluster, 'brokerEvents'>,
 ): RequestHistory {
-  const { journal, epochHistory } = history;
+  const { journal } = history;
   const injected = new Set<number>();
   /** Holds only the latest of identical rejections, so that a retry loop cannot displace the others. */
   const rejections = new Map<string, Rejection>();
@@ -37,7 +37,7 @@ export function readRequestHistory(
     const code = codes.find((each) => !IGNORED_CODES.includes(each));
     if (code === undefined || ERRORS[errorName(code)].retriable) return;
     const { api, clientId, transactionalId, producerId, producerEpoch, topic, frame } = request;
-    const fencing = epochHistory.findFencing(producerId, producerEpoch);
+    const fencing = history.history.epochs.findFencing(producerId, producerEpoch);
     const key = JSON.stringify([api, clientId, transactionalId, producerId, producerEpoch, topic, code]);
     rejections.delete(key);
     rejections.set(key, {

@@ -1,12 +1,12 @@
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { Epochs } from '#core/history/handlers/epochs.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
-import type { EpochHistory } from '../history/epoch-history.ts';
 import type { Evidence, Expiry, StateRecord } from './evidence.ts';
 
 /** Groups records of `__transaction_state` by transactional ID, in the order of the IDs. A tombstone ends an ID's history. */
 export function groupStateRecords(
   records: readonly TransactionRecordView[],
-  epochHistory?: EpochHistory,
+  epochs?: Epochs,
 ): Pick<Evidence, 'histories' | 'expiries'> {
   const histories = new Map<string, StateRecord[]>();
   const expiries = new Map<string, Expiry>();
@@ -19,7 +19,7 @@ export function groupStateRecords(
     }
     const { partitions, ...state } = value;
     const topics = [...new Set(partitions.flatMap((name) => parsePartitionName(name)?.topic ?? []))];
-    const epochCause = epochHistory
+    const epochCause = epochs
       ?.list(transactionalId)
       .find(
         ({ producerId, epoch }) => producerId === state.producerId && epoch === state.producerEpoch,

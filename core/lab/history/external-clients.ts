@@ -1,11 +1,11 @@
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { Epochs } from '#core/history/handlers/epochs.ts';
 import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type { ClientRole, ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { EpochHistory } from './epoch-history.ts';
 
 /**
  * The maximum number of listed clients. At the limit, the oldest disconnected client is evicted; if all are connected, a
@@ -65,12 +65,11 @@ export class ExternalClients {
   }
 
   /** Returns the clients in order of appearance. */
-  list(epochHistory: EpochHistory): readonly ExternalClientView[] {
+  list(epochs: Epochs): readonly ExternalClientView[] {
     return [...this.#clients.values()].map((client) => {
       const { clientId, producer } = client;
-      const own =
-        producer === null ? undefined : epochHistory.findFencing(producer.producerId, producer.epoch);
-      const fencing = own ?? epochHistory.findFencingBy(createExternalProcessId(clientId)) ?? null;
+      const own = producer === null ? undefined : epochs.findFencing(producer.producerId, producer.epoch);
+      const fencing = own ?? epochs.findFencingBy(createExternalProcessId(clientId)) ?? null;
       return { ...client, fencing, isFenced: own !== undefined };
     });
   }

@@ -1,6 +1,8 @@
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { History } from '#core/history/history.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
@@ -10,7 +12,6 @@ import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
-import type { ProducerHistory } from '../history/producer-history.ts';
 
 /**
  * A set of partition logs: those of a cluster, or of an opened directory or log snapshot. Methods that take a partition throw
@@ -70,13 +71,20 @@ export interface ClusterLogs extends Omit<LogSource, 'listTransactions' | 'listG
   ) => Promise<PartitionReader>;
 }
 
-/** Adds what the lab observed but logs do not store: the process, the transactional ID and the cause of a marker. */
-export function withHistory(logs: ClusterLogs, history: ProducerHistory): ClusterLogs {
+/**
+ * Adds what the lab observed but logs do not store: the process, the transactional ID and the cause of a marker.
+ * @param findStoredId Looks up a transactional ID in the coordinator's state, which includes earlier launches.
+ */
+export function withHistory(
+  logs: ClusterLogs,
+  { producerIds, partitions }: History,
+  findStoredId: (producerId: number) => string | undefined,
+): ClusterLogs {
   const addProcesses = <View extends PartitionView>(view: View): View => ({
     ...view,
     openTransactions: view.openTransactions.map((open) => ({
       ...open,
-      process: history.findProcessId(open.producerId, open.epoch),
+      process: producerIds.findOwner(open.producerId, open.epoch),
     })),
   });
   return {
@@ -86,15 +94,13 @@ export function withHistory(logs: ClusterLogs, history: ProducerHistory): Cluste
     openPartition: async (partition, options) => ({
       ...(await logs.openPartition(partition, options)),
       annotate(batch) {
-        batch.marker &&= {
-          ...batch.marker,
-          cause: history.markerCauses.find(partition, batch.baseOffset) ?? batch.marker.cause,
-        };
+        const { producerId, producerEpoch, marker } = batch;
+        const copy = partitions.find(partition)?.findCopy(batch.baseOffset, PRESENT);
+        batch.marker = marker && { ...marker, cause: copy?.markerCause ?? marker.cause };
         batch.process =
-          batch.producerId < 0
-            ? history.findSender(partition, batch.baseOffset)
-            : history.findProcessId(batch.producerId, batch.producerEpoch);
-        batch.transactionalId = history.findTransactionalId(batch.producerId);
+          producerIds.findOwner(producerId, producerEpoch) ?? copy?.attempt?.request.process ?? null;
+        batch.transactionalId =
+          producerIds.findTransactionalId(producerId) ?? findStoredId(producerId) ?? null;
       },
     }),
   };

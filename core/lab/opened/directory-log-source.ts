@@ -259,8 +259,8 @@ export class DirectoryLogSource implements LogSource {
   });
 
   /** Returns the events and requests of a log snapshot, or null if there are none. */
-  readonly readHistory = this.#cachePerRevision(
-    async (task) => this.#options.archive?.readHistory(task) ?? null,
+  readonly readRecording = this.#cachePerRevision(
+    async (task) => this.#options.archive?.readRecording(task) ?? null,
   );
 
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */

@@ -12,18 +12,12 @@ const REFRESH_DELAY_MS = 150;
  * Records the epochs and the lab's new topics that each cluster poll returns, and triggers an extra poll after activity of a
  * manually controlled producer.
  */
-export function followPolls({
-  bus,
-  clock,
-  cluster,
-  epochHistory,
-  processes,
-  workspaces,
-}: LabContext): Cancel {
+export function followPolls({ bus, clock, cluster, history, processes, workspaces }: LabContext): Cancel {
   let cancelRefresh: Cancel | undefined;
-  const unsubscribe = bus.subscribe(({ type, data, atMs }) => {
+  const unsubscribe = bus.subscribe(({ seq, atMs, type, data }) => {
     if (type === 'cluster.refreshed')
-      for (const polled of cluster.metadata.transactions()) epochHistory.recordPolled(polled, atMs);
+      for (const polled of cluster.metadata.transactions())
+        history.epochs.recordPolled({ seq, atMs }, polled);
     if (type === 'topic.created') ignoreDiskError(() => workspaces.claimCreatedTopics());
     if (type !== 'process.output') return;
     const settings = processes.all().find(({ id }) => id === data.process)?.settings;

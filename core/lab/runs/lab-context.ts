@@ -1,16 +1,14 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { Platform } from '#core/base/platform.ts';
-import type { EventBus } from '#core/events/event-bus.ts';
+import type { AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Delivery, Isolation } from '../consumers/lab-consumer.ts';
-import type { RecordedEvents } from '../diagrams/recorded-events.ts';
-import type { ProducerHistory } from '../history/producer-history.ts';
-import type { SourceHistory } from '../history/source-history.ts';
 import type { PartitionedRecord } from '../lab-clients.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
 import type { ProcessManager } from '../producers/process-manager.ts';
+import type { Recording } from '../sources/recording.ts';
 import type { StateStore } from '../state-store.ts';
 import type { LaneViews } from '../views/lane-views.ts';
 import type { Workspaces } from '../workspaces.ts';
@@ -35,7 +33,7 @@ export interface TemporaryLab {
 }
 
 /** The parts of `Lab` that the demo, scenarios and experiments use. */
-export interface LabContext extends SourceHistory {
+export interface LabContext extends Recording {
   readonly platform: Platform;
   readonly clock: Clock;
   readonly cluster: Cluster;
@@ -47,7 +45,6 @@ export interface LabContext extends SourceHistory {
   readonly processes: ProcessManager;
   readonly state: StateStore;
   readonly workspaces: Workspaces;
-  readonly history: ProducerHistory;
   readonly lanes: LaneViews;
   /** Starts another lab with a cluster of its own. */
   readonly startTemporaryLab: (options: TemporaryLabOptions) => Promise<TemporaryLab>;
@@ -55,8 +52,8 @@ export interface LabContext extends SourceHistory {
   requireWritable(): void;
   /** Writes records with a non-idempotent, non-transactional producer. */
   writeSeedRecords(topic: string, records: readonly PartitionedRecord[]): Promise<void>;
-  /** Returns the lab's latest events. */
-  recordedEvents(): RecordedEvents;
+  /** Returns the retained events, including the latest idle exchanges, oldest first. */
+  listEvents(): readonly AnyEvent[];
   /** Starts reading a topic with the lab's consumers. */
   watch(topic: string): void;
   delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined;

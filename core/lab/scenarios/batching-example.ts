@@ -33,7 +33,6 @@ interface ExampleRecords {
 export class BatchingExample {
   readonly processes: readonly LabProcess[];
   readonly #context: ScenarioContext;
-  readonly #startMark: number;
   #recordCount = 0;
 
   /** Starts the producers and adds their panels, which are shown during `steps`. */
@@ -55,16 +54,14 @@ export class BatchingExample {
 
   private constructor(context: ScenarioContext, processes: readonly LabProcess[]) {
     this.#context = context;
-    this.#startMark = context.mark();
     this.processes = processes;
   }
 
   /** Returns the diagram of each producer that has appended a record. */
   buildDiagrams(): readonly ProducerDiagramView[] {
-    const events = this.#context.events(this.#startMark);
+    const { history } = this.#context.lab;
     return this.processes.flatMap(
-      ({ clientId }) =>
-        buildProducerDiagram({ events }, { clientIds: [clientId], topics: [], untilSeq: null }) ?? [],
+      ({ clientId }) => buildProducerDiagram(history, { clientIds: [clientId], topics: [] }) ?? [],
     );
   }
 

@@ -6,8 +6,8 @@ import { ARCHIVE_FILES } from '#core/snapshot/archive/entries.ts';
 import type { VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
 import { readTimeline } from '#core/snapshot/archive/timeline.ts';
 import { extractFrames } from '#core/snapshot/capture/packet-capture.ts';
-import type { SourceHistory } from '../history/source-history.ts';
-import { restoreHistory } from './restore-history.ts';
+import type { Recording } from '../sources/recording.ts';
+import { restoreRecording } from './restore-recording.ts';
 
 /** A snapshot archive that has been extracted to a temporary directory. */
 export class OpenedArchive {
@@ -50,13 +50,13 @@ export class OpenedArchive {
   }
 
   /** Returns the recorded events and requests, or null if the archive contains no timeline. */
-  async readHistory(task: YieldingTask): Promise<SourceHistory | null> {
+  async readRecording(task: YieldingTask): Promise<Recording | null> {
     const lines = [];
     for await (const line of readTimeline(this.#disk, this.folder, task)) if (line !== null) lines.push(line);
     if (lines.length === 0) return null;
     const captured = await extractFrames(this.#disk, `${this.folder}/${ARCHIVE_FILES.frames}`, task);
     const isComplete = this.view.checks.every(({ check }) => check !== 'timelineForgotten');
-    return restoreHistory({ lines, captured, isComplete }, task);
+    return restoreRecording({ lines, captured, isComplete }, task);
   }
 
   /** Deletes the extracted files. */

@@ -21,7 +21,7 @@ export async function createOpenedExport(
 ): Promise<ExportSource> {
   const { partitionFiles, path: directory, signal } = source;
   const { disk } = source.files;
-  const history = await source.readHistory();
+  const history = await source.readRecording();
   const { archive } = source.view();
   const origin = archive && isFromRunningCluster(archive) ? archive : undefined;
   const note: SnapshotCheck = {

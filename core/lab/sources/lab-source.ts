@@ -18,9 +18,9 @@ export function createLabSource(lab: LabContext): Source {
   return {
     logs: toLogSource({ logs: lab.logs, metadata: cluster.metadata }),
     cluster,
-    stoppedAtMs: lab.isStopped ? lab.journal.since(0).at(-1)?.atMs : undefined,
+    stoppedAtMs: lab.isStopped ? lab.history.timeAt(lab.history.last) : undefined,
     lab,
-    readHistory: async () => lab,
+    readRecording: async () => lab,
     readTransactionRecords: (id, task) => readTransactionRecords(cluster, id, task),
     async readTrace(target, task) {
       if (fetcher) return readRemoteTrace(cluster, { disk, task }, target);
@@ -42,7 +42,7 @@ function createEmbeddedExport(lab: LabContext): ExportSource {
     requireCapability(cluster, 'files').snapshot(partitionFilter);
   return {
     getHistory: () => ({
-      events: lab.recordedEvents().events,
+      events: lab.listEvents(),
       findFrame: (frame) => frames.get(frame),
       findProcessId: (clientId) => processes.findProcessId(clientId),
       brokerPort: cluster.port,

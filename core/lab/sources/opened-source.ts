@@ -10,10 +10,10 @@ import type { Source } from './source.ts';
 export function createOpenedSource(opened: DirectoryLogSource, platform: Platform): Source {
   return {
     logs: opened,
-    readHistory: opened.readHistory,
+    readRecording: opened.readRecording,
     readTransactionRecords: (id, task) => opened.readTransactionRecords(id, task),
     async readTrace(target, task) {
-      const history = await opened.readHistory();
+      const history = await opened.readRecording();
       const { disk } = opened.files;
       const { path, kind } = opened.view();
       // A transaction's other partitions and its coordinator's log are in the enclosing log directory.

@@ -2,10 +2,10 @@ import type { Task } from '#core/base/task.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { SourceHistory } from '../history/source-history.ts';
 import type { LogSource } from '../logs/log-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { ExportSource, SnapshotPlatform } from '../snapshots/export-source.ts';
+import type { Recording } from './recording.ts';
 
 /**
  * Anything that the window can show: the lab's cluster, a lesson's cluster, a remote cluster, or an opened directory or log snapshot.
@@ -20,7 +20,7 @@ export interface Source {
   /** The lab that runs on `cluster`, with its processes. */
   readonly lab?: LabContext;
   /** Returns the recorded events and requests, or null if there are only logs. A log snapshot loads them on first use. */
-  readHistory(): Promise<SourceHistory | null>;
+  readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */
   readTransactionRecords(transactionalId: string, task: Task): Promise<readonly TransactionRecordView[]>;
   /** @throws {LabError} If the target does not exist or cannot be read. */

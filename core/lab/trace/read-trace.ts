@@ -13,7 +13,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
-import type { SourceHistory } from '../history/source-history.ts';
+import type { Recording } from '../sources/recording.ts';
 import { addEvents } from './event-nodes.ts';
 import { findTracedRecord, type TracedRecord } from './find-record.ts';
 import {
@@ -62,7 +62,7 @@ export async function readTrace(source: TraceSource, target: TraceTarget): Promi
 /** Like `readTrace`, for captured log files, which it releases. */
 export function readCapturedTrace(
   source: TraceScanSource & { readonly logs: CapturedLogs },
-  history: Pick<SourceHistory, 'journal' | 'frames' | 'findProcessId'> | null,
+  history: Pick<Recording, 'journal' | 'frames' | 'findProcessId'> | null,
   target: TraceTarget,
 ): Promise<TransactionTraceView> {
   const recorded = history && {

@@ -1,21 +1,20 @@
 import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
+import type { History } from '#core/history/history.ts';
 import { readBatchRange } from '#core/inspect/pages/read-page.ts';
 import { findStart } from '#core/inspect/pages/transaction-outcome.ts';
 import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterPartition } from '../cluster/cluster.ts';
 import type { ConsumerPool } from '../consumers/consumer-pool.ts';
-import type { ProducerHistory } from '../history/producer-history.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
-import type { RejectedWrites } from '../logs/rejected-writes.ts';
+import { toRejectedWriteView } from './write-views.ts';
 
 interface LaneSources {
   readonly bus: EventBus;
   readonly clock: Clock;
-  readonly history: ProducerHistory;
-  readonly rejectedWrites: RejectedWrites;
+  readonly history: History;
   readonly consumers: ConsumerPool;
   readonly logs: ClusterLogs;
 }
@@ -46,8 +45,7 @@ export class LaneViews {
 
   /** Returns a lane that covers the last `recordsMax` offsets of a partition. */
   async read(log: ClusterPartition, recordsMax: number): Promise<LaneView> {
-    const { logs, rejectedWrites, consumers } = this.#sources;
-    const { topic, partition } = log.topicPartition;
+    const { logs, history, consumers } = this.#sources;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
     // Read the offsets before the first `await`, so that they describe the same records as the batches.
     const view = logs.describePartition(log.topicPartition);
@@ -57,7 +55,7 @@ export class LaneViews {
       ...view,
       fromOffset: first,
       batches: batches.map((batch) => ignoreLaterMarker(batch, view)),
-      rejectedWrites: rejectedWrites.list(topic, partition),
+      rejectedWrites: history.rejections.list(log.topicPartition).map(toRejectedWriteView),
       consumers: consumers.views(log, first),
     };
   }
@@ -65,7 +63,7 @@ export class LaneViews {
   #readBatches(log: ClusterPartition, fromOffset: number): Promise<readonly BatchView[]> {
     const { topicId, logStartOffset, lastStableOffset, highWatermark, logEndOffset, sizeBytes } = log;
     const { logs, history, clock } = this.#sources;
-    const { revision } = history;
+    const { revision } = history.producerIds;
     // The cache key includes the size, because compaction changes the size but none of the offsets.
     const key = [
       topicId,

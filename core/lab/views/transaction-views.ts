@@ -1,14 +1,20 @@
-import { partitionName } from '#core/base/topic-partition.ts';
-import type { EpochHistoryEntry, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import type { History } from '#core/history/history.ts';
+import { PRESENT, type Seq, sliceBy } from '#core/history/timeline.ts';
+import type {
+  EpochHistoryEntry,
+  ProcessView,
+  ProducerStatusView,
+  TransactionView,
+} from '#core/lab-api/views/lab-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
-import type { EpochHistory } from '../history/epoch-history.ts';
-import type { ProducerHistory } from '../history/producer-history.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 
 /** Returns the coordinator's state for a transactional ID, with its epoch history and the processes that use it. */
 export function toTransactionView(
   transaction: ClusterTransaction,
-  epochHistory: EpochHistory | undefined,
+  history: History | undefined,
   processes: readonly LabProcess[],
 ): TransactionView {
   const { transactionalId } = transaction;
@@ -26,17 +32,17 @@ export function toTransactionView(
     coordinatorEpoch: transaction.coordinatorEpoch,
     clientTransactionVersion: transaction.clientTransactionVersion,
     processes: instances.map((process) => process.id),
-    epochHistory: listEpochEntries(transaction, epochHistory, instances),
+    epochHistory: listEpochEntries(transaction, history, instances),
   };
 }
 
 /** Returns the epoch history of an ID. An ID from before this lab session has a single entry with an unknown cause. */
 function listEpochEntries(
   { transactionalId, producerId, producerEpoch, lastUpdateMs }: ClusterTransaction,
-  epochHistory: EpochHistory | undefined,
+  history: History | undefined,
   processes: readonly LabProcess[],
 ): readonly EpochHistoryEntry[] {
-  const recorded = epochHistory?.list(transactionalId) ?? [];
+  const recorded = history?.epochs.list(transactionalId) ?? [];
   const fallback = {
     producerId,
     epoch: producerEpoch,
@@ -45,7 +51,7 @@ function listEpochEntries(
     process: null,
   } as const;
   return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
-    fencing: epochHistory?.findFencing(entry.producerId, entry.epoch - 1),
+    fencing: history?.epochs.findFencing(entry.producerId, entry.epoch - 1),
     holders: processes
       .filter(
         ({ reportedState }) =>
@@ -60,17 +66,43 @@ function listEpochEntries(
 /** Returns the view of a process, combining the state it reported with the coordinator's state for its transactional ID. */
 export function toProcessView(
   process: LabProcess,
-  history: ProducerHistory,
+  history: History,
   lookUp: (transactionalId: string) => ClusterTransaction | undefined,
 ): ProcessView {
   const { transactionalId } = process.settings;
   const transaction = transactionalId === null ? undefined : lookUp(transactionalId);
   if (transaction === undefined) return process.view({ coordinatorState: null, openTransaction: null });
   const { producerId, producerEpoch: epoch, state, startedAtMs, timeoutMs } = transaction;
-  const lastMarker = history.findLastMarker(process.reportedState?.producerId ?? producerId, process.id);
-  const isOwnTransaction = state === 'Ongoing' && history.findProcessId(producerId, epoch) === process.id;
+  const lastMarker = findLastMarker(history, transaction.transactionalId, process.id, PRESENT);
+  const isOwnTransaction =
+    state === 'Ongoing' && history.producerIds.findOwner(producerId, epoch) === process.id;
   return process.view({
     coordinatorState: { producerId, epoch, transaction: state, lastMarker },
     openTransaction: isOwnTransaction ? { startedAtMs, timeoutMs } : null,
   });
+}
+
+/** Returns the marker that ended a process's last transaction with records, taken from the partition that sorts first. */
+export function findLastMarker(
+  { transactions, partitions }: History,
+  transactionalId: string,
+  process: string,
+  at: Seq,
+): ProducerStatusView['lastMarker'] {
+  for (const transaction of transactions.list(transactionalId, at).toReversed()) {
+    if (transaction.process !== process) continue;
+    const copies = sliceBy(transaction.copies, at).filter(
+      ({ partition }) => !isInternalTopic(partition.topic) && partitions.find(partition, at) === partition,
+    );
+    const written = new Set(
+      copies.filter(({ append }) => append.marker === '').map(({ partition }) => partition),
+    );
+    const [first] = copies
+      .filter(({ append, partition }) => append.marker !== '' && written.has(partition))
+      .sort((a, b) => comparePartitions(a.partition, b.partition));
+    if (!first?.append.marker) continue;
+    const { topic, partition, baseOffset: offset } = first.append;
+    return { type: first.append.marker, cause: first.markerCause, topic, partition, offset };
+  }
+  return null;
 }

@@ -38,7 +38,7 @@ export class DiagramsStore {
 
   /** Schedules a reload of the diagrams that follow the latest events. */
   invalidate(): void {
-    for (const [view, scope] of this.#mounted) if (scope.untilSeq === null) view.invalidate();
+    for (const [view, scope] of this.#mounted) if (scope.at === undefined) view.invalidate();
   }
 }
 

@@ -86,7 +86,7 @@
 
 {#if shown}
   <ReplicaDiagram
-    {...{ scope: { clientIds: [], topics: [topic.name], untilSeq: null } }}
+    {...{ scope: { clientIds: [], topics: [topic.name] } }}
     partition={shown.partition}
     minIsr={topic.replication?.minIsr}
     {chooser}

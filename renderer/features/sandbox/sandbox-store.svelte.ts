@@ -20,7 +20,7 @@ export const TABS = ['partitions', 'sequence', 'batches', 'replicas'] as const;
 
 /** Returns the diagram scope of one client's live events. */
 export function createClientScope(clientId: string): DiagramScope {
-  return { clientIds: [clientId], topics: [], untilSeq: null };
+  return { clientIds: [clientId], topics: [] };
 }
 
 /** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */

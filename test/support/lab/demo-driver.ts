@@ -90,7 +90,7 @@ function evaluateHeadlines(lab: Lab, { values, processes }: DemoView): { [S in D
   const isCurrent =
     state === 'running' && process?.reportedState?.producerEpoch === coordinator?.producerEpoch;
   const isCommittedOnce = ['o-17,o-18', 'o-17,o-18,o-20,o-21'].includes(committedKeys.join());
-  const epochHistory = lab.epochHistory.list(values.transactionalId);
+  const epochHistory = lab.history.epochs.list(values.transactionalId);
   return {
     ready: process === undefined && coordinator === undefined,
     idle: isCurrent && !isOpen,
@@ -131,7 +131,7 @@ function evaluateSentences(lab: Lab, { values: v, processes }: DemoView): { [S i
     marker?.type === 'ABORT' && marker.offset === v.abortOffset && marker.epoch === v.abortEpoch;
   const isCommit =
     marker?.type === 'COMMIT' && marker.offset === v.commitOffset && marker.epoch === v.commitEpoch;
-  const abortCause = lab.epochHistory
+  const abortCause = lab.history.epochs
     .list(v.transactionalId)
     .find(({ epoch }) => epoch === marker?.epoch)?.cause;
   const holdsEpoch = process?.reportedState?.producerEpoch === v.epoch;

@@ -1,4 +1,5 @@
 import { sleep } from '#core/base/clock.ts';
+import type { LabEvent } from '#core/events/event-bus.ts';
 import type { EventType } from '#core/events/events.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
@@ -56,8 +57,10 @@ export class SequenceLab {
   }
 
   /** Resolves at the next event of a type. Does not advance time. */
-  waitForEvent(wanted: EventType): Promise<void> {
-    return new Promise((resolve) => this.sim.lab.bus.subscribe(({ type }) => type === wanted && resolve()));
+  waitForEvent<T extends EventType>(wanted: T): Promise<LabEvent<T>> {
+    return new Promise((resolve) =>
+      this.sim.lab.bus.subscribe((event: LabEvent) => event.type === wanted && resolve(event as LabEvent<T>)),
+    );
   }
 
   run(process: LabProcess, kind: 'begin' | 'commit' | 'abort'): Promise<unknown> {
@@ -85,7 +88,6 @@ export class SequenceLab {
     return this.calls['diagrams.sequence']({
       clientIds: [clientId],
       topics: [],
-      untilSeq: null,
       ...query,
     });
   }

@@ -1,75 +1,88 @@
-import type { YieldingTask } from '#core/base/task.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { isSamePartition } from '#core/base/topic-partition.ts';
+import type { History } from '#core/history/history.ts';
+import type { Partition } from '#core/history/partition.ts';
+import { findErrorCode } from '#core/history/request.ts';
+import { isBy, PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
-import { ClusterReplay, type LiveCluster } from '../cluster-replay.ts';
-import { LogTruncations } from '../log-truncations.ts';
-import { type RecordedEvents, replayEvents } from '../recorded-events.ts';
-import { findTopicParticipants } from '../sequence/participants.ts';
-import { ReplicaCells } from './replica-cells.ts';
-import { ReplicaReplay } from './replica-replay.ts';
+import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { listTruncations } from '../../views/write-views.ts';
+import { findTopicParticipants } from '../participants.ts';
+import { findRoleBrokers } from '../role-brokers.ts';
+import { type ClientFilter, ReplicaCells } from './replica-cells.ts';
 
 const COORDINATOR_ROLES = ['transactionCoordinator', 'groupCoordinator'] as const;
 
 /**
- * Builds the replica diagram of one partition of the scope's first topic from recorded events, in linear
- * time.
- * @param live Supplies the current leader, ISR, offsets and broker states if the diagram follows the latest
- * events.
+ * Builds the replica diagram of one partition of the scope's first topic.
+ * @param live Supplies the offsets of a log that has not changed since the recording began, if the diagram follows the present.
  * @returns Null if the partition does not exist at that position, or the cluster has one broker.
  */
-export async function buildReplicaView(
-  { events, isComplete }: RecordedEvents,
+export function buildReplicaView(
+  history: History,
   query: InputOf<'diagrams.replicas'>,
-  live: LiveCluster | undefined,
-  task: YieldingTask,
-): Promise<ReplicaDiagramView | null> {
+  live?: Pick<Cluster, 'metadata' | 'control'>,
+): ReplicaDiagramView | null {
+  const { at = PRESENT, clientIds } = query;
   const topicPartition = { topic: query.topics[0] ?? '', partition: query.partition };
-  // Read the current state before yielding, so that it matches the last event.
-  const current = live?.metadata.partition(topicPartition);
-  const endOffsets = current?.replicas.map(
-    (id) => [id, live?.control?.findLogEndOffset(id, topicPartition)] as const,
-  );
-  const cluster = new ClusterReplay(findTopicParticipants(events, query));
-  const createReplay = () => new ReplicaReplay(topicPartition, query.clientIds, cluster.abandonedConnections);
-  const truncations = new LogTruncations();
-  let replay = createReplay();
-  await replayEvents(events, query.untilSeq, task, (event, isLater) => {
-    truncations.apply(event);
-    if (isLater) return;
-    if (event.type === 'topic.deleted' && event.data.topic === topicPartition.topic) replay = createReplay();
-    cluster.apply(event);
-    replay.apply(event);
-  });
-  if (live !== undefined) cluster.update(live);
-  const recorded = cluster.partitions.get(partitionName(topicPartition));
-  const state = live === undefined ? recorded : current;
-  if (state === undefined || cluster.states.size < 2) return null;
-  const { leader, leaderEpoch, replicas, isr } = state;
-  const leaderLog = replay.getLog(leader < 0 ? replay.lastLeader : leader);
-  if (current !== undefined) leaderLog.highWatermark = current.highWatermark;
-  for (const [nodeId, offset] of endOffsets ?? []) replay.getLog(nodeId).logEndOffset ??= offset ?? null;
-  const cells = new ReplicaCells(replay, leaderLog);
+  const partition = history.partitions.find(topicPartition, at);
+  const leadership = partition?.leadership.at(at);
+  if (partition === undefined || leadership === undefined) return null;
+  const { leader, leaderEpoch, replicas, isr, elr } = leadership;
+  const includes: ClientFilter = (clientId) =>
+    clientIds.length === 0 ? !isBrokerClientId(clientId) : clientIds.includes(clientId ?? '');
+  const highWatermark =
+    partition.getOffsets(at).highWatermark ?? live?.metadata.partition(topicPartition)?.highWatermark ?? null;
+  const brokers = history.brokers.states
+    .entries(at)
+    .flatMap(([nodeId, state]) => {
+      if (nodeId === undefined) return [];
+      const replica = partition.getReplica(nodeId);
+      const logEndOffset =
+        replica.getOffsets(at).logEndOffset ??
+        live?.control?.findLogEndOffset(nodeId, topicPartition) ??
+        null;
+      return { nodeId, state, replica, logEndOffset };
+    })
+    .sort((a, b) => a.nodeId - b.nodeId);
+  const cells = new ReplicaCells({ partition, at, includes, highWatermark, brokers });
+  const roleBrokers = findRoleBrokers(history, findTopicParticipants(history, query), at);
   return {
     ...topicPartition,
-    leadership: { leader, leaderEpoch, replicas, isr, elr: recorded?.elr },
-    highWatermark: leaderLog.highWatermark,
+    leadership: { leader, leaderEpoch, replicas, isr, elr },
+    highWatermark,
     columns: cells.columns,
-    brokers: [...cluster.states]
-      .sort(([a], [b]) => a - b)
-      .map(([nodeId, brokerState]) => ({
-        nodeId,
-        // A recording begins with every broker running.
-        state: brokerState ?? (isComplete ? 'running' : null),
-        coordinatorRoles: COORDINATOR_ROLES.filter((role) => cluster.listBrokers(role).includes(nodeId)),
-        logEndOffset: replay.getLog(nodeId).logEndOffset,
-        cells: cells.listStored(replay.getLog(nodeId)),
-      })),
+    brokers: brokers.map(({ replica, ...broker }) => ({
+      ...broker,
+      coordinatorRoles: COORDINATOR_ROLES.filter((role) => roleBrokers[role].includes(broker.nodeId)),
+      cells: cells.listStored(replica),
+    })),
     ...cells.describeAcks(),
     ...cells.describeFetched(),
-    requiredAcks: [...replay.requiredAcks],
-    rejection: replay.rejection,
-    isComplete: replay.isComplete,
-    truncations: truncations.all,
+    ...describeRequests(history, partition, includes, at),
+    isComplete: partition.createdSeq !== undefined && partition.createdSeq > history.first,
+    truncations: listTruncations(history),
+  };
+}
+
+function describeRequests(
+  history: History,
+  partition: Partition,
+  includes: ClientFilter,
+  at: Seq,
+): Pick<ReplicaDiagramView, 'requiredAcks' | 'rejection'> {
+  const attempts = history
+    .listEntries(at)
+    .flatMap((entry) => (entry.kind === 'requestReceived' ? entry.request.attempts : []))
+    .filter(({ sent }) => isSamePartition(sent, partition))
+    .filter(({ request }) => request.seq > (partition.createdSeq ?? 0) && includes(request.clientId));
+  // A request that a resumed broker reads late is older than its retry, and its producer no longer waits for it.
+  const last = attempts.findLast(({ request }) => !request.isLate && isBy(request.completed, at));
+  const completion = last?.baseOffset === undefined ? last?.request.completed?.data : undefined;
+  const errorCode = completion === undefined ? 0 : findErrorCode(completion, partition);
+  return {
+    requiredAcks: [...new Set(attempts.flatMap(({ request }) => request.arrival?.acks ?? []))],
+    rejection: completion === undefined || errorCode === 0 ? null : { frame: completion.frame, errorCode },
   };
 }

@@ -1,5 +1,5 @@
+import type { Request } from '#core/history/request.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
-import type { ProduceReport, ProduceReports } from './produce-reports.ts';
 
 /**
  * Moves each Produce response below the requests that its producer sent before receiving it. The broker reads one
@@ -7,14 +7,15 @@ import type { ProduceReport, ProduceReports } from './produce-reports.ts';
  */
 export function orderPipelinedResponses(
   items: readonly SequenceItem[],
-  reports: ProduceReports,
+  recorded: readonly Request[],
 ): readonly SequenceItem[] {
+  const byFrame = new Map(recorded.map((request) => [request.frame, request]));
   const requests = items.filter((item) => item.kind === 'request');
   return items
     .map((item, index) => {
       if (item.kind !== 'response') return { item, index };
       const concurrent = requests.filter(({ frame }) =>
-        overlaps(reports.get(frame), reports.get(item.frame)),
+        overlaps(byFrame.get(frame), byFrame.get(item.frame)),
       );
       if (concurrent.length < 2) return { item, index };
       const inReplyTo = concurrent.find(({ frame }) => frame === item.frame)?.details?.batches[0]?.records[0];
@@ -27,6 +28,9 @@ export function orderPipelinedResponses(
     .map(({ item }) => item);
 }
 
-function overlaps(a: ProduceReport | undefined, b: ProduceReport | undefined): boolean {
-  return a !== undefined && a.clientId === b?.clientId && a.sentSeq < b.endedSeq && b.sentSeq < a.endedSeq;
+/** Returns true if one producer reported two requests as in flight at the same time. */
+function overlaps(a: Request | undefined, b: Request | undefined): boolean {
+  const isSentBeforeEnd = (sent?: Request, ended?: Request) =>
+    (sent?.report?.sentSeq ?? Number.POSITIVE_INFINITY) < (ended?.report?.endedSeq ?? 0);
+  return a?.clientId === b?.clientId && isSentBeforeEnd(a, b) && isSentBeforeEnd(b, a);
 }

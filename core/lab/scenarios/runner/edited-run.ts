@@ -3,7 +3,9 @@
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, EventBus } from '#core/events/event-bus.ts';
-import type { EventPayload } from '#core/events/events.ts';
+import type { History } from '#core/history/history.ts';
+import type { Copy } from '#core/history/partition.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import {
   AWAITED_DELAY_MAX_MS,
   type LessonOutline,
@@ -12,12 +14,9 @@ import {
 } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { LogTruncations } from '../../diagrams/log-truncations.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Run } from '../../runs/runner.ts';
 import { ScenarioFailure } from './scenario-run.ts';
-
-type Append = EventPayload<'log.appended'>;
 
 const POLL_MS = 250;
 const STALL_TIMEOUT_MS = 5000;
@@ -86,39 +85,26 @@ export async function rejectOnStall(
 }
 
 /** Counts the outcomes of the writes to a topic. */
-export function countWrites(events: readonly AnyEvent[], topic: string): TopicTotals {
-  const totals = { topic, truncatedRecords: 0, deduplicated: 0, failed: 0 };
-  const truncations = new LogTruncations();
-  let stored: Append[] = [];
-  for (const event of events) {
-    const { type, data } = event;
-    if (!('topic' in data) || data.topic !== topic) continue;
-    truncations.apply(event);
-    const truncation = truncations.findLatest(event);
-    if (truncation !== undefined) {
-      const isLost = ({ partition, baseOffset }: Append) =>
-        partition === truncation.partition && baseOffset >= truncation.missingFromOffset;
-      totals.truncatedRecords += countRecords(stored.filter(isLost));
-      stored = stored.filter((append) => !isLost(append));
-    }
-    if (type === 'log.appended') stored.push(data);
-    if (type === 'log.duplicate') totals.deduplicated++;
-    if (type === 'producer.batchCompleted' && data.error !== 'NONE') totals.failed++;
-  }
-  const markers = stored.filter(({ marker }) => marker !== '');
-  const toKey = ({ partition, producerId }: Append) => `${partition} ${producerId}`;
-  const lastMarkerOffsets = new Map(markers.map((marker) => [toKey(marker), marker.baseOffset]));
-  const isOpen = (append: Append) =>
-    append.isTransactional && append.baseOffset > (lastMarkerOffsets.get(toKey(append)) ?? -1);
+export function countWrites(history: History, topic: string): TopicTotals {
+  const copies = history.partitions
+    .list()
+    .flatMap((partition) => (partition.topic === topic ? partition.copies : []));
+  const isStored = (copy: Copy) => copy.partition.isOnLeader(copy, PRESENT);
+  const stored = copies.filter(isStored);
+  const entries = history.listEntries();
   return {
-    ...totals,
+    topic,
     records: countRecords(stored),
-    batches: stored.length - markers.length,
-    openRecords: countRecords(stored.filter(isOpen)),
-    abortMarkers: markers.filter(({ marker }) => marker === 'ABORT').length,
+    batches: stored.filter(({ append }) => append.marker === '').length,
+    openRecords: countRecords(stored.filter((copy) => copy.partition.getStatus(copy, PRESENT) === 'open')),
+    abortMarkers: stored.filter(({ append }) => append.marker === 'ABORT').length,
+    truncatedRecords: countRecords(copies.filter((copy) => !isStored(copy))),
+    deduplicated: entries.filter((entry) => entry.kind === 'deduplicated' && entry.partition.topic === topic)
+      .length,
+    failed: entries.filter((entry) => entry.kind === 'sendFailed' && entry.topic === topic).length,
   };
 }
 
-function countRecords(appends: readonly Append[]): number {
-  return appends.reduce((count, { marker, recordCount }) => count + (marker === '' ? recordCount : 0), 0);
+function countRecords(copies: readonly Copy[]): number {
+  return copies.reduce((count, { append }) => count + (append.marker === '' ? append.recordCount : 0), 0);
 }

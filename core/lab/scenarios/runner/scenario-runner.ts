@@ -210,8 +210,7 @@ export class ScenarioRunner {
       if (lastStep !== undefined) await context.recordStepEnd(lastStep.id);
       throw error;
     } finally {
-      const { events } = run.lab.recordedEvents();
-      const totals = scenarioRun.topics.map((topic) => countWrites(events, topic));
+      const totals = scenarioRun.topics.map((topic) => countWrites(run.lab.history, topic));
       scenarioRun.recording = { endSeq: context.mark(), totals };
     }
   }

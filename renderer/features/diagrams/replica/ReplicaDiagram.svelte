@@ -47,7 +47,7 @@
     if ('frame' in mark) labWindow.selectFrame(mark.frame);
     else if (
       mark.isOnLeader &&
-      !isWriteLost({ ...view, ...mark, seq: scope.untilSeq ?? Infinity }, view.truncations)
+      !isWriteLost({ ...view, ...mark, seq: scope.at ?? Infinity }, view.truncations)
     )
       selection.selectBatch(view, mark.baseOffset, mark.offset);
     else if (mark.produceFrame !== undefined) labWindow.selectFrame(mark.produceFrame);

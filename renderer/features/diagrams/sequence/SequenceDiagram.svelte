@@ -53,7 +53,7 @@
 
   function selectCell(log: TopicPartition, { baseOffset, offset, produceFrame }: LogCell): void {
     clickedKey = null;
-    selectWrite({ ...log, baseOffset, seq: scope.untilSeq ?? Infinity }, produceFrame, offset);
+    selectWrite({ ...log, baseOffset, seq: scope.at ?? Infinity }, produceFrame, offset);
   }
 
   function select({ key, item }: PlacedItem): void {

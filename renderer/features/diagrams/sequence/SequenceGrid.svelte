@@ -40,7 +40,7 @@
   let viewportHeight = $state(0);
 
   const isLive = $derived(
-    scope.source === undefined && scope.untilSeq === null && session.lab?.broker.state === 'running',
+    scope.source === undefined && scope.at === undefined && session.lab?.broker.state === 'running',
   );
   const heads = $derived(describeLifelines(view, text.t));
   const items = $derived(placeItems(view));

@@ -36,7 +36,7 @@
   const shown = $derived(getShownDiagram(diagram, tab));
   const { untilSeq, afterSeq } = $derived(getEventRange(run, page, panel.id));
   const { clientIds, topics } = $derived(panel);
-  const scope = $derived({ source: toRunSourceId(run.runId), clientIds, topics, untilSeq });
+  const scope = $derived({ source: toRunSourceId(run.runId), clientIds, topics, at: untilSeq });
   const recorded = useDiagrams().watch(
     () => scope,
     async () =>

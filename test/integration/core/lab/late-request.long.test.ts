@@ -47,7 +47,6 @@ test('marks the duplicate of a request that a resumed broker appends in every di
     const { logs } = await calls['diagrams.sequence']({
       clientIds,
       topics: ['orders'],
-      untilSeq: null,
     });
     expect
       .soft(

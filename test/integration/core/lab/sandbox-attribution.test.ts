@@ -26,7 +26,7 @@ it('hides the late writes of a removed demo process from the sandbox', async () 
     lab.bus.publish('produce.rejected', write as Required<typeof write>);
   }
 
-  expect(lab.rejectedWrites.listLatest()).toHaveLength(2);
+  expect(lab.history.rejections.listLatest()).toHaveLength(2);
   expect(await calls['rejectedWrites.withoutLane']({})).toMatchObject([{ clientId: 'external' }]);
 });
 

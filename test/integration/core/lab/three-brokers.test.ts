@@ -131,7 +131,7 @@ describe('a lab with three brokers', () => {
     await send();
     expect(lab.faults.held).toEqual([]);
     await kill(1);
-    expect(lab.externalClients.list(lab.epochHistory)).toMatchObject([
+    expect(lab.externalClients.list(lab.history.epochs)).toMatchObject([
       { clientId: 'app', isConnected: true },
     ]);
 

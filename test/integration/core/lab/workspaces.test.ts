@@ -160,7 +160,7 @@ describe('workspaces', () => {
     const after = await sandbox.openTransaction('sandbox', 'payments', 'mine');
     expect([
       after.label,
-      lab.epochHistory.list('mine').length,
+      lab.history.epochs.list('mine').length,
       getPartitionLog(lab, 'payments', 0).logEndOffset,
     ]).toEqual(['A', 1, 1]);
     expect((await sandbox.restart()).lab.cluster.metadata.transaction('mine')?.state).toBe('Ongoing');

@@ -145,7 +145,7 @@ describe('sequence view', () => {
     const folds = items.filter((item) => item.kind === 'fold');
     expect(folds.map(({ counts }) => counts)).toEqual([{ Produce: 4 }]);
     expect((await lab.view(producer, { expanded: folds.map(({ range }) => range) })).items).toHaveLength(18);
-    expect((await lab.view(producer, { untilSeq: items[1]?.seq ?? null })).logs[0]?.cells).toHaveLength(1);
+    expect((await lab.view(producer, { at: items[1]?.seq })).logs[0]?.cells).toHaveLength(1);
   });
 
   it('draws a broker crash, which loses a held ACK, and the deduplicated retry after recovery', async () => {
@@ -206,8 +206,8 @@ describe('sequence view', () => {
     const lab = await SequenceLab.start();
     const producer = await lab.startProducer({});
     expect((await lab.view(producer)).isComplete).toBe(true);
-    const { bus, journal } = lab.sim.lab;
-    while (journal.hasAllSince(0)) bus.publish('demo.changed', {});
+    const { bus, history } = lab.sim.lab;
+    while (history.isComplete) bus.publish('demo.changed', {});
     expect((await lab.view(producer)).isComplete).toBe(false);
   });
 

@@ -3,12 +3,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { BrokerCluster } from '#core/broker/broker-cluster.ts';
 import type { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { History } from '#core/history/history.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import { type BatchPageRequest, readBatchPage, readBatchRange } from '#core/inspect/pages/read-page.ts';
 import { BrokerRouter } from '#core/lab/cluster/embedded/broker-router.ts';
 import { createEmbeddedLogs } from '#core/lab/cluster/embedded/embedded-logs.ts';
 import { createLiveReader } from '#core/lab/cluster/embedded/live-partition-reader.ts';
-import { ProducerHistory } from '#core/lab/history/producer-history.ts';
 import { withHistory } from '#core/lab/logs/log-source.ts';
+import { findLastMarker } from '#core/lab/views/transaction-views.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { startTemporaryBroker } from '../../../../support/broker/temporary-broker.ts';
 import {
@@ -21,7 +23,7 @@ import {
 } from '../../../../support/log-harness.ts';
 
 let testBroker: Awaited<ReturnType<typeof startTemporaryBroker>>;
-let history: ProducerHistory;
+let history: History;
 let log: PartitionLog;
 const producers: KafkaProducer[] = [];
 
@@ -55,7 +57,16 @@ async function waitForLogEnd(offset: number): Promise<void> {
  */
 beforeAll(async () => {
   testBroker = await startTemporaryBroker({ 'num.partitions': '1' });
-  history = new ProducerHistory(testBroker.bus, (clientId) => (clientId === 'client-first' ? 'A' : null));
+  history = new History((clientId) => (clientId === 'client-first' ? 'A' : null));
+  testBroker.bus.subscribe((event) => history.add(event));
+  const started = {
+    process: 'A',
+    clientId: 'client-first',
+    osPid: 1,
+    name: 'client',
+    transactionalId: 'first',
+  };
+  testBroker.bus.publish('process.started', started);
   const plain = testBroker.producer({ 'enable.idempotence': 'false' });
   producers.push(plain);
   await write(plain, 'o-0');
@@ -100,7 +111,7 @@ async function readPage(
     testBroker.platform.disk,
     dirname(log.directory),
   );
-  const reader = await withHistory(logs, history).openPartition(log.topicPartition);
+  const reader = await withHistory(logs, history, () => undefined).openPartition(log.topicPartition);
   return readBatchPage(reader, { ...request, direction }, task);
 }
 
@@ -266,17 +277,16 @@ describe('reading a log during concurrent appends', () => {
   });
 });
 
-describe('ProducerHistory', () => {
-  it('records the last marker and request of a process', async () => {
-    const [, aborted] = await readPage('up', { fromOffset: 0, recordsMax: 3 });
-    expect(history.findLastMarker(aborted?.producerId ?? -1, 'A')).toEqual({
+describe('History', () => {
+  it('records the last marker and request of a process', () => {
+    expect(findLastMarker(history, 'first', 'A', PRESENT)).toEqual({
       type: 'COMMIT',
       cause: 'commit',
       topic: 'orders',
       partition: 0,
       offset: 7,
     });
-    expect(history.findLastFrame('client-first', 'EndTxn')).toBeGreaterThan(0);
-    expect(history.findLastFrame('client-second', 'EndTxn')).toBeNull();
+    expect(history.clients.findLastFrame('client-first', 'EndTxn', 0)).toBeGreaterThan(0);
+    expect(history.clients.findLastFrame('client-second', 'EndTxn', 0)).toBeNull();
   });
 });

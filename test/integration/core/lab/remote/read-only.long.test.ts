@@ -24,7 +24,7 @@ function createInput(name: string, topic: string): unknown {
     ...SELECTION,
     ...fill('partition fromOffset baseOffset offset segment position timestampMs startOffset sinceSeq', 0),
     ...fill('runId frame recordsMax bytesMax partitions', 1),
-    ...fill('partitionsAfter untilSeq untilFrame error', null),
+    ...fill('partitionsAfter untilFrame error', null),
     ...fill('clientIds apis keys', []),
     ...fill('onlyErrors includeIdle verifiesFiles', true),
     ...fill('text file download archiveId groupId', topic),
@@ -114,12 +114,7 @@ test('the password reaches the broker, but no response, event, diagnostics, comm
   const error = createErrorReport(new Error(`Cannot connect with password="${SECRET}"`));
   const diagnostics = await client.call('app.diagnostics', { error });
   expect(diagnostics).toContain('Cannot connect');
-  const visible = [
-    diagnostics,
-    await queryAll(client, topic),
-    local.recordedEvents(),
-    remote.recordedEvents(),
-  ];
+  const visible = [diagnostics, await queryAll(client, topic), local.listEvents(), remote.listEvents()];
   const files = [local.directory, path.dirname(directory)]
     .flatMap((root) => fs.readdirSync(root, { recursive: true }).map((name) => path.join(root, String(name))))
     .filter((file) => fs.statSync(file).isFile())

@@ -25,9 +25,11 @@ async function play(lab: Lab, path: DemoPath) {
   }
   return {
     steps,
-    epochs: lab.epochHistory.list(view.values.transactionalId).map(({ atMs: _, ...entry }) => entry),
-    rejected: lab.rejectedWrites
-      .list(view.values.topic, 0)
+    epochs: lab.history.epochs
+      .list(view.values.transactionalId)
+      .map(({ producerId, epoch, cause, process }) => ({ producerId, epoch, cause, process })),
+    rejected: lab.history.rejections
+      .list({ topic: view.values.topic, partition: 0 })
       .map(({ keys, errorCode, producerEpoch, fencing }) => ({ keys, errorCode, producerEpoch, fencing })),
   };
 }
@@ -56,7 +58,7 @@ test('attributes an abort after the deadline to the timeout', async () => {
   const { id } = await calls['producers.start'](createProducerSettings({ transactionTimeoutMs: 1 }));
   await server.beginAndSend(lab.processes.get(id));
 
-  await vi.waitUntil(() => lab.epochHistory.list('service-1').length > 1, 60_000);
+  await vi.waitUntil(() => lab.history.epochs.list('service-1').length > 1, 60_000);
 
   expect((await calls['producers.list']({})).value[0]?.fencing?.cause).toBe('timeout');
 });

@@ -49,7 +49,7 @@ test("recovers a prepared commit after its own broker is killed, not the lab's",
   const { lab } = running;
   const view = await lab.scenarios.start({ scenario: 'coordinator-survives' }).ended;
   expect(view.totals).toMatchObject([{ records: 4, openRecords: 0, truncatedRecords: 0 }]);
-  const { events } = getRunLab(view).recordedEvents();
+  const events = getRunLab(view).listEvents();
   const changes = events.flatMap(({ type, data }) => {
     if (type === 'broker.stopped') return [data.clean ? 'stopped' : 'killed'];
     return type === 'txn.stateChanged' && data.transactionalId === 'shop-a' ? [data.to] : [];

@@ -29,7 +29,7 @@ test.each(['acks-and-leader-failure', 'below-min-isr', 'prepared-commit-failover
       expect(await readLog(archive.archiveId, topic)).toEqual(await readLog(toRunSourceId(runId), topic));
     expect(archive).toMatchObject({ point: 'closed', scenario: { id } });
     expect(archive.checks.filter(({ outcome }) => outcome !== 'good')).toEqual([]);
-    const history = await (await running.lab.getSource({ source: archive.archiveId })).readHistory();
+    const history = await (await running.lab.getSource({ source: archive.archiveId })).readRecording();
     const append = history?.journal
       .since(0)
       .find((event) => event.type === 'log.appended' && topics.includes(event.data.topic));

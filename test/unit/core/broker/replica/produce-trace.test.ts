@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { EventBus } from '#core/events/event-bus.ts';
-import { EpochHistory } from '#core/lab/history/epoch-history.ts';
-import { RejectedWrites } from '#core/lab/logs/rejected-writes.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { buildProduceRequest, buildValueBatch } from '../../../../support/broker/broker-harness.ts';
 import { ReplayHarness } from '../../../../support/broker/replay-harness.ts';
+import { replayHistory } from '../../../../support/history/events.ts';
 import { CLIENT_VERSIONS, WireProducer } from '../../../../support/protocol/wire-producer.ts';
 
 const TOPIC = {
@@ -18,10 +16,7 @@ const INJECTED = {
 
 /** Returns the latest rejected write as the inspector receives it. */
 function findLatest(harness: ReplayHarness) {
-  const bus = new EventBus(harness.clock);
-  const writes = new RejectedWrites(bus, () => null, new EpochHistory(bus, () => null));
-  for (const { type, data } of harness.events) if (type === 'produce.rejected') bus.publish(type, data);
-  return writes.find(bus.seq);
+  return replayHistory(harness.events).rejections.listLatest().at(-1);
 }
 
 async function send(harness: ReplayHarness, request: ReturnType<typeof buildProduceRequest>): Promise<void> {
@@ -127,7 +122,7 @@ describe('the recorded checks of a rejected write', () => {
     const harness = await ReplayHarness.start(TOPIC);
     harness.broker.interceptor.onResponse(Produce.key, () => INJECTED);
     await send(harness, buildProduceRequest('t', buildValueBatch(['a'])));
-    expect(findLatest(harness)).toBeNull();
+    expect(findLatest(harness)).toBeUndefined();
     harness.broker.interceptor.onRequest(Produce.key, () => INJECTED);
     await send(harness, buildProduceRequest('t', buildValueBatch(['a'])));
     expect(findLatest(harness)).toMatchObject({

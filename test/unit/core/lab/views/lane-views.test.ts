@@ -28,7 +28,7 @@ it.each([
 ] as const)('after a later append, lists a write rejected with %s %i times', async (error, count) => {
   const lab = await SequenceLab.start();
   const producer = await lab.startProducer({ config: { 'enable.idempotence': 'false', retries: '0' } });
-  const listRejected = () => lab.sim.lab.rejectedWrites.list('payments', 0);
+  const listRejected = () => lab.sim.lab.history.rejections.list({ topic: 'payments', partition: 0 });
   await lab.send(producer, 'A');
   await lab.addFault('Produce', { kind: 'error', error });
   await lab.send(producer, 'B').catch(() => undefined);

@@ -1,62 +1,57 @@
 import type { YieldingTask } from '#core/base/task.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
+import { History } from '#core/history/history.ts';
 import { findApiByKey } from '#core/protocol/api-registry.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
 import { FrameStore } from '../frames/frame-store.ts';
-import { EpochHistory } from '../history/epoch-history.ts';
-import type { SourceHistory } from '../history/source-history.ts';
-import { RejectedWrites } from '../logs/rejected-writes.ts';
+import type { Recording } from '../sources/recording.ts';
 
-/** The history as a log snapshot stores it. */
-interface StoredHistory {
+/** A recording as a log snapshot stores it. */
+interface StoredRecording {
   readonly lines: readonly TimelineLine[];
   /** The request and response frames of the packet capture, by the number of each frame's last packet. Consumed by the replay. */
   readonly captured: Map<number, Buffer>;
   readonly isComplete: boolean;
 }
 
-/** Replays a stored history into the stores that the running lab uses. Requests that cannot be decoded are left out. */
-export async function restoreHistory(
-  { lines, captured, isComplete }: StoredHistory,
+/** Replays a stored recording into the stores that the running lab uses. Requests that cannot be decoded are left out. */
+export async function restoreRecording(
+  { lines, captured, isComplete }: StoredRecording,
   task: YieldingTask,
-): Promise<SourceHistory> {
+): Promise<Recording> {
   const frames = new FrameStore();
   const processes = new Map<string | null, string | null | undefined>();
   const topics = new Map<string, string>();
   for (const line of lines) {
     if (line.type === 'topic.created') topics.set(line.data.topicId, line.data.topic);
     if (line.type !== 'frame.exchanged') continue;
-    processes.set(line.data.clientId, line.process);
+    if (!processes.has(line.data.clientId)) processes.set(line.data.clientId, line.process);
     const exchange = tryDecodeExchange(line, captured);
     // An unknown topic keeps its ID, so that a topic filter excludes its records.
     if (exchange !== undefined) frames.add(exchange, { findName: (id) => topics.get(id) ?? id });
     await task.yieldIfDue();
   }
-  const listeners = [(event: AnyEvent) => frames.record(event)];
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
-  const subscribe = (listener: (event: AnyEvent) => void) => {
-    listeners.push(listener);
-    return () => undefined;
-  };
-  const epochHistory = new EpochHistory({ subscribe }, findProcessId);
-  const rejectedWrites = new RejectedWrites({ subscribe }, findProcessId, epochHistory);
+  const history = new History(findProcessId);
+  if (!isComplete) history.trim((lines[0]?.seq ?? 1) - 1);
   for (const line of lines) {
-    for (const listener of listeners) listener(line);
+    // Successive processes can use one client.id.
+    if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
+    else if (line.type === 'frame.exchanged') processes.set(line.data.clientId, line.process);
+    frames.record(line);
+    history.add(line, frames.isIdleEvent(line));
     await task.yieldIfDue();
   }
-  return {
-    journal: { since: (seq) => lines.filter((line) => line.seq > seq), hasAllSince: () => isComplete },
-    frames,
-    epochHistory,
-    rejectedWrites,
-    findProcessId,
+  const journal = {
+    since: (seq: number) => lines.filter((line) => line.seq > seq),
+    hasAllSince: () => isComplete,
   };
+  return { history, journal, frames, findProcessId };
 }
 
 function tryDecodeExchange(
   { data, packets }: TimelineLine & { type: 'frame.exchanged' },
-  captured: StoredHistory['captured'],
+  captured: StoredRecording['captured'],
 ) {
   const api = findApiByKey(data.apiKey);
   const requestFrame = captured.get(packets?.request ?? 0);

@@ -1,6 +1,8 @@
 import { parsePartitionName } from '#core/base/topic-partition.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { History } from '#core/history/history.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { BrokerRole, SequenceClient } from '#core/lab-api/views/sequence-views.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 
@@ -32,7 +34,7 @@ class ClientActivity {
   readonly transactionalIds = new Set<string>();
   readonly groupIds = new Set<string>();
   readonly apis = new Set<string>();
-  process: string | undefined;
+  process: string | null = null;
 
   get role(): SequenceClient['role'] {
     const consumes = this.apis.has('Fetch') || this.groupIds.size > 0;
@@ -57,22 +59,19 @@ function isPartitionInScope({ topics }: DiagramScope, name: string): boolean {
   return topics.length === 0 || topics.includes(parsePartitionName(name)?.topic ?? name);
 }
 
-/**
- * Returns a scope's clients and those that share a transactional ID with them, in order of appearance. `untilSeq` is
- * ignored, so that lifelines keep their positions from step to step.
- */
-export function findParticipants(
-  events: readonly AnyEvent[],
-  scope: DiagramScope,
-  findProcessId: (clientId: string) => string | null,
-): Participants {
-  return selectParticipants([...collectActivity(events)], scope, findProcessId, CLIENTS_MAX);
+/** Returns the index of a client's lifeline, or −1 if it has none. */
+export function findClient({ clients }: Participants, clientId: string | null): number {
+  return clients.findIndex((client) => client.clientId === (clientId ?? ''));
+}
+
+/** Returns a scope's clients and those that share a transactional ID with them, in order of appearance. */
+export function findParticipants(history: History, scope: DiagramScope): Participants {
+  return selectParticipants([...collectActivity(history, scope)], scope, CLIENTS_MAX);
 }
 
 function selectParticipants(
   all: readonly (readonly [string, ClientActivity])[],
   scope: DiagramScope,
-  findProcessId: (clientId: string) => string | null,
   clientsMax: number,
 ): Participants {
   const selected = all.filter(([id, { apis }]) =>
@@ -88,11 +87,7 @@ function selectParticipants(
   return {
     clients: all
       .filter((entry) => kept.includes(entry))
-      .map(([clientId, { process, role }]) => ({
-        clientId,
-        role,
-        process: process ?? findProcessId(clientId),
-      })),
+      .map(([clientId, { process, role }]) => ({ clientId, role, process })),
     omittedClients: selected.length + otherInstances.length - kept.length,
     partitions: new Set(collect('partitions').filter((name) => isPartitionInScope(scope, name))),
     transactionalIds: new Set(collect('transactionalIds')),
@@ -101,33 +96,39 @@ function selectParticipants(
 }
 
 /** Returns the participants of a scope, except the clients that have written or read only other topics. */
-export function findTopicParticipants(events: readonly AnyEvent[], scope: DiagramScope): Participants {
+export function findTopicParticipants(history: History, scope: DiagramScope): Participants {
   const usesOtherTopics = ({ partitions }: ClientActivity) =>
     partitions.size > 0 && ![...partitions].some((name) => isPartitionInScope(scope, name));
-  const all = [...collectActivity(events)].filter(([, activity]) => !usesOtherTopics(activity));
-  return selectParticipants(all, scope, () => null, TOPIC_CLIENTS_MAX);
+  const all = [...collectActivity(history, scope)].filter(([, activity]) => !usesOtherTopics(activity));
+  return selectParticipants(all, scope, TOPIC_CLIENTS_MAX);
 }
 
-function collectActivity(events: readonly AnyEvent[]): ReadonlyMap<string, ClientActivity> {
+/** A finished recording is read to its end, so that lifelines keep their positions from step to step. */
+function collectActivity(
+  history: History,
+  { source, at = PRESENT }: DiagramScope,
+): ReadonlyMap<string, ClientActivity> {
   const byClientId = new Map<string, ClientActivity>();
   const getActivity = (clientId: string | null): ClientActivity => {
     const activity = byClientId.get(clientId ?? '') ?? new ClientActivity();
     byClientId.set(clientId ?? '', activity);
     return activity;
   };
-  for (const { type, data } of events) {
-    if (type === 'process.started') getActivity(data.clientId).process = data.process;
-    if (type !== 'frame.received' && type !== 'frame.exchanged') continue;
-    if (isBrokerClientId(data.clientId)) continue;
-    const activity = getActivity(data.clientId);
-    if (type === 'frame.exchanged' && data.api !== 'Fetch') continue;
-    activity.apis.add(data.api);
+  for (const entry of history.listEntries(source === undefined ? at : PRESENT, true)) {
+    if (entry.kind === 'processChanged') getActivity(entry.instance.clientId).process = entry.process;
+    if (entry.kind !== 'requestReceived' || isBrokerClientId(entry.request.clientId)) continue;
+    const { clientId, process, api, arrival, completed } = entry.request;
+    const activity = getActivity(clientId);
+    if (process !== null && !isExternalProcess(process)) activity.process = process;
+    const details = arrival ?? (api === 'Fetch' ? completed?.data : undefined);
+    if (details === undefined) continue;
+    activity.apis.add(api);
     // FindCoordinator does not show that a client uses the transactional ID, because admin clients send it too.
-    if (data.transactionalId !== null && data.api !== 'FindCoordinator')
-      activity.transactionalIds.add(data.transactionalId);
-    if (type === 'frame.received' && data.groupId !== null) activity.groupIds.add(data.groupId);
-    if (data.api === 'Produce' || data.api === 'Fetch')
-      for (const name of data.partitions) activity.partitions.add(name);
+    if (details.transactionalId !== null && api !== 'FindCoordinator')
+      activity.transactionalIds.add(details.transactionalId);
+    if (arrival?.groupId) activity.groupIds.add(arrival.groupId);
+    if (api === 'Produce' || api === 'Fetch')
+      for (const name of details.partitions) activity.partitions.add(name);
   }
   return byClientId;
 }

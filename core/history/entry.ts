@@ -1,0 +1,103 @@
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import type { ProcessState } from '#core/events/process-state.ts';
+import type { Attempt } from './batch.ts';
+import type { BrokerChange, BrokerState } from './handlers/brokers.ts';
+import type { ProcessChange, ProcessInstance } from './handlers/clients.ts';
+import type { RejectedWrite } from './handlers/rejections.ts';
+import type { Copy, Leadership, Partition, ProducerStates } from './partition.ts';
+import type { Fault, Request } from './request.ts';
+import type { Stamp } from './timeline.ts';
+import type { Transaction } from './transaction.ts';
+
+type EntryFields = {
+  /** A request arrived. For an API that is recorded only on completion, this directly precedes its next entry. */
+  requestReceived: { readonly request: Request };
+  faultApplied: { readonly request: Request; readonly fault: Fault };
+  /** A held request or response was delivered or dropped. */
+  faultReleased: { readonly request: Request; readonly fault: Fault };
+  requestCompleted: { readonly request: Request; readonly completion: EventPayload<'frame.exchanged'> };
+  /** The caller stopped waiting before the broker had responded. */
+  requestAbandoned: { readonly request: Request };
+  /** A producer's `send()` failed for good, with the name of an error or a Java exception. */
+  sendFailed: { readonly clientId: string; readonly topic: string | undefined; readonly error: string };
+
+  appended: { readonly copy: Copy; readonly producers: ProducerStates };
+  /** The leader acknowledged a retry with its original offset, and wrote nothing. */
+  deduplicated: {
+    readonly partition: Partition;
+    readonly attempt: Attempt | undefined;
+    readonly duplicate: EventPayload<'log.duplicate'>;
+    readonly producers: ProducerStates;
+  };
+  rejected: {
+    readonly write: RejectedWrite;
+    readonly attempt: Attempt | undefined;
+    readonly producers: ProducerStates;
+  };
+  leadershipChanged: {
+    readonly partition: Partition;
+    readonly leadership: Leadership;
+    readonly previous: Leadership | undefined;
+    /** The first recorded offset that the previous leader had and the new one lacks. */
+    readonly missingFromOffset: number | undefined;
+  };
+  /** Copies that a leader had appended left the partition, from an offset upwards. */
+  copiesRemoved: { readonly partition: Partition; readonly missingFromOffset: number };
+  replicaTruncated: {
+    readonly nodeId: number | undefined;
+    readonly truncation: EventPayload<'log.truncated'>;
+  };
+
+  transactionChanged: {
+    readonly change: EventPayload<'txn.stateChanged'>;
+    /** The transaction that is open or has just ended, if any. */
+    readonly transaction: Transaction | undefined;
+    /** The request that caused the change. Undefined if the coordinator acted by itself. */
+    readonly request: Request | undefined;
+    /** The coordinator's broker. Undefined if there is one broker. */
+    readonly nodeId: number | undefined;
+  };
+  /** A partition leader checked with the coordinator before a transaction's first write. */
+  verified: { readonly verification: EventPayload<'txn.verified'> };
+  coordinatorRejected: {
+    readonly rejection: EventPayload<'txn.refused'>;
+    readonly request: Request | undefined;
+  };
+  markerRejected: { readonly rejection: EventPayload<'txn.markerRefused'> };
+  offsetCommitted: TopicPartition & {
+    readonly offset: number;
+    /** True if it takes effect only when its transaction commits. */
+    readonly isPending: boolean;
+    readonly request: Request | undefined;
+  };
+
+  processChanged: {
+    readonly process: string;
+    /** Undefined for a change that is only a phase of starting or closing. */
+    readonly change: ProcessChange | undefined;
+    readonly state: ProcessState;
+    readonly instance: ProcessInstance;
+    /** The signal that ended it, if any. */
+    readonly signal: string | null;
+  };
+  /** A process called `beginTransaction()`, which sends no request. */
+  transactionBegun: { readonly process: string };
+  processPrinted: { readonly process: string; readonly text: string };
+  brokerChanged: {
+    /** Undefined if there is one broker. */
+    readonly nodeId: number | undefined;
+    /** Undefined when a change that has an entry already is completed. */
+    readonly change: BrokerChange | undefined;
+    /** Undefined for the start and stop of a single broker, whose state changes have their own entries. */
+    readonly state: BrokerState | undefined;
+  };
+};
+
+/** Something that happened, joined with the entities that it concerns. One event yields at most one entry of each kind. */
+export type Entry<Kind extends keyof EntryFields = keyof EntryFields> = {
+  [K in Kind]: Stamp & { readonly kind: K } & EntryFields[K];
+}[Kind];
+
+/** Appends an entry to a history. */
+export type AddEntry = (entry: Entry) => void;

@@ -1,0 +1,159 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { ProcessState } from '#core/events/process-state.ts';
+import type { AddEntry } from '../entry.ts';
+import type { CallerReport } from '../request.ts';
+import type { Stamp } from '../timeline.ts';
+
+const PROCESSES_MAX = 1_000;
+/** A report is needed only until the broker's and the producer's events about its request have all arrived. */
+const REPORTS_MAX = 4_096;
+const LAST_FRAMES_MAX = 4_096;
+
+/** What happened to a lab process. `failed`: a fatal error, such as being fenced, made its client unusable. */
+export type ProcessChange = 'restarted' | 'paused' | 'resumed' | 'killed' | 'exited' | 'failed';
+
+/** One OS process of a lab process. Correlation IDs and batch numbers restart with each. Its stamp is that of its start. */
+export interface ProcessInstance extends Stamp {
+  readonly process: string;
+  readonly clientId: string;
+  readonly osPid: number;
+}
+
+/** Returns the ID of the lab process or external client that now uses a client.id; null for an internal or anonymous one. */
+export type ProcessLookup = (clientId: string | null) => string | null;
+
+interface LatestState {
+  readonly instance: ProcessInstance;
+  state: ProcessState;
+  transactionState?: string;
+}
+
+type RequestKey = {
+  readonly clientId: string | null;
+  readonly api: string;
+  readonly correlationId?: number | undefined;
+};
+
+/** Follows the lab's processes, and collects what they report about their requests. */
+export class Clients {
+  readonly findProcessId: ProcessLookup;
+  readonly #add: AddEntry;
+  readonly #processes = new BoundedMap<string | null, LatestState>(PROCESSES_MAX);
+  readonly #reports = new BoundedMap<string, CallerReport>(REPORTS_MAX);
+  /** The report of each batch's latest attempt. */
+  readonly #batchReports = new BoundedMap<string, CallerReport>(REPORTS_MAX);
+  readonly #lastFrames = new BoundedMap<string, number>(LAST_FRAMES_MAX);
+
+  constructor(add: AddEntry, findProcessId: ProcessLookup) {
+    this.#add = add;
+    this.findProcessId = findProcessId;
+  }
+
+  /** Returns the latest instance of a lab process, or undefined for any other client. */
+  findInstance(process: string | null): ProcessInstance | undefined {
+    return this.#processes.get(process)?.instance;
+  }
+
+  /** Returns the report about a request, which is empty until the producer reports. Undefined unless a lab process sent it. */
+  getReport({ clientId, api, correlationId }: RequestKey): CallerReport | undefined {
+    const instance = this.findInstance(this.findProcessId(clientId));
+    if (instance === undefined || correlationId === undefined) return undefined;
+    const key = `${instance.seq} ${api} ${correlationId}`;
+    const report = this.#reports.get(key) ?? {};
+    this.#reports.set(key, report);
+    return report;
+  }
+
+  /** Returns the number of a lab process's latest request to `api` whose response had an error code, or 0, at any level. */
+  findLastFrame(clientId: string, api: string, errorCode: number): number | null {
+    return this.#lastFrames.get(`${api} ${errorCode} ${clientId}`) ?? null;
+  }
+
+  handle(event: AnyEvent): void {
+    const { seq, atMs, type, data } = event;
+    if (type === 'process.started') this.#onStarted(event);
+    else if (type === 'process.stateChanged') this.#onStateChanged(event);
+    else if (type === 'process.belief') this.#onReported(event);
+    else if (type === 'process.output') this.#add({ kind: 'processPrinted', seq, atMs, ...data });
+    else if (type === 'frame.exchanged') this.#onExchanged(event);
+    else if (type === 'producer.batchSent') this.#onBatchSent(event);
+    else if (type === 'producer.batchRetried' || type === 'producer.batchCompleted') this.#endAttempt(event);
+    if (type === 'producer.recordRejected' || (type === 'producer.batchCompleted' && data.error !== 'NONE')) {
+      const topic = 'topic' in data ? data.topic : undefined;
+      this.#add({ kind: 'sendFailed', seq, atMs, clientId: data.clientId, topic, error: data.error });
+    }
+  }
+
+  #onExchanged({ data }: LabEvent<'frame.exchanged'>): void {
+    if (this.findInstance(this.findProcessId(data.clientId)) === undefined) return;
+    for (const { errorCode } of [data, ...data.partitionErrors])
+      this.#lastFrames.set(`${data.api} ${errorCode} ${data.clientId}`, data.frame);
+  }
+
+  #onStarted({ seq, atMs, data: { process, clientId, osPid } }: LabEvent<'process.started'>): void {
+    const instance = { seq, atMs, process, clientId, osPid };
+    const change = this.#processes.delete(process) ? 'restarted' : undefined;
+    const state = 'starting';
+    this.#processes.set(process, { instance, state });
+    this.#add({ kind: 'processChanged', seq, atMs, process, change, state, instance, signal: null });
+  }
+
+  #onStateChanged({ seq, atMs, data }: LabEvent<'process.stateChanged'>): void {
+    const { process, state, signal } = data;
+    // A log snapshot may begin after the process did.
+    const latest = this.#processes.get(process) ?? {
+      instance: { seq, atMs, process, clientId: '', osPid: -1 },
+      state,
+    };
+    const change = toChange(data, latest.state);
+    latest.state = state;
+    this.#processes.set(process, latest);
+    this.#add({
+      kind: 'processChanged',
+      seq,
+      atMs,
+      process,
+      change,
+      state,
+      instance: latest.instance,
+      signal,
+    });
+  }
+
+  #onReported({ seq, atMs, data: { process, state } }: LabEvent<'process.belief'>): void {
+    const latest = this.#processes.get(process);
+    if (latest === undefined || latest.transactionState === state) return;
+    latest.transactionState = state;
+    if (state === 'IN_TRANSACTION') this.#add({ kind: 'transactionBegun', seq, atMs, process });
+  }
+
+  #onBatchSent({ seq, data }: LabEvent<'producer.batchSent'>): void {
+    const report = this.getReport({ ...data, api: 'Produce' });
+    if (report === undefined) return;
+    report.sentSeq = seq;
+    report.isRetry ||= data.attempt > 1;
+    this.#batchReports.set(this.#toBatchKey(data), report);
+  }
+
+  #endAttempt({ seq, data }: LabEvent<'producer.batchRetried' | 'producer.batchCompleted'>): void {
+    const key = this.#toBatchKey(data);
+    const report = this.#batchReports.get(key);
+    this.#batchReports.delete(key);
+    if (report !== undefined) report.endedSeq ??= seq;
+  }
+
+  #toBatchKey({ process, batch }: { readonly process: string; readonly batch: number }): string {
+    return `${this.findInstance(process)?.seq} ${batch}`;
+  }
+}
+
+function toChange(
+  { state, signal }: LabEvent<'process.stateChanged'>['data'],
+  previous: ProcessState,
+): ProcessChange | undefined {
+  if (state === 'dead') return signal === null ? 'exited' : 'killed';
+  if (state === 'paused') return 'paused';
+  if (previous === 'paused') return 'resumed';
+  return state === 'fenced' ? 'failed' : undefined;
+}

@@ -1,0 +1,218 @@
+import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
+import type { Attempt } from '../batch.ts';
+import type { AddEntry } from '../entry.ts';
+import { type Copy, Partition } from '../partition.ts';
+import { PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline.ts';
+import type { Requests } from './requests.ts';
+import type { Transactions } from './transactions.ts';
+
+const READS_MAX = 8;
+const EMPTY_LOG = { logStartOffset: 0, logEndOffset: 0, highWatermark: 0, lastStableOffset: 0 };
+
+/** Follows each partition's leadership and each replica's log. */
+export class Partitions {
+  readonly #add: AddEntry;
+  readonly #requests: Requests;
+  readonly #transactions: Transactions;
+  /** By partition name. */
+  readonly #partitions = new TimelineMap<string, Partition>();
+  /** The position at which each topic was created, if that was recorded. */
+  readonly #createdSeqs = new TimelineMap<string, Seq>();
+
+  constructor(add: AddEntry, requests: Requests, transactions: Transactions) {
+    this.#add = add;
+    this.#requests = requests;
+    this.#transactions = transactions;
+  }
+
+  /** Returns the partition that had a name at a position, or undefined if no event had concerned it. */
+  find(topicPartition: TopicPartition, at: Seq = PRESENT): Partition | undefined {
+    return this.#partitions.get(partitionName(topicPartition), at);
+  }
+
+  /** Returns the partitions that existed at a position and that an event had concerned. */
+  list(at: Seq = PRESENT): readonly Partition[] {
+    return this.#partitions.entries(at).map(([, partition]) => partition);
+  }
+
+  /** Returns the position at which the topic that had a name at `at` was created, if that was recorded. */
+  findCreation(topic: string, at: Seq): Seq | undefined {
+    return this.#createdSeqs.get(topic, at);
+  }
+
+  handle(event: AnyEvent): void {
+    const { seq, nodeId, type, data } = event;
+    if (type === 'topic.created') this.#createdSeqs.set(data.topic, seq, seq);
+    else if (type === 'topic.deleted') this.#onDeleted(event);
+    else if (type === 'partition.changed') this.#onChanged(event);
+    else if (type === 'log.appended') this.#onAppended(event);
+    else if (type === 'log.duplicate') this.#onDeduplicated(event);
+    else if (type === 'frame.exchanged') this.#onFetched(event);
+    else if (type === 'group.offsetCommitted') this.#onOffsetCommitted(event);
+    else if (type === 'replica.appended') this.#onReplicated(event);
+    else if (type === 'replica.highWatermarkChanged') this.#onHighWatermarkChanged(event);
+    else if (type === 'log.truncated' || type === 'log.recovered') this.#onTruncated(event);
+    else if (type === 'log.startRaised')
+      this.#getOrCreate(seq, data)
+        .getReplica(nodeId)
+        .setOffsets(seq, { logStartOffset: data.logStartOffset });
+  }
+
+  trim(horizon: Seq): void {
+    this.#createdSeqs.trim(horizon);
+    for (const partition of this.#partitions.trim(horizon)) partition.trim(horizon);
+  }
+
+  #onDeleted(event: LabEvent<'topic.deleted'>): void {
+    const { seq, data } = event;
+    this.#createdSeqs.set(data.topic, seq, undefined);
+    for (const [name, partition] of this.#partitions.entries()) {
+      if (partition.topic !== data.topic) continue;
+      this.#partitions.set(name, seq, undefined);
+      if (partition.copies.length > 0) this.#reportRemoval(event, partition, 0);
+    }
+  }
+
+  #onChanged({ seq, atMs, data: leadership }: LabEvent<'partition.changed'>): void {
+    const isCreated = leadership.cause === 'created';
+    const partition = this.#getOrCreate(seq, leadership, isCreated);
+    const previous = partition.leadership.latest;
+    const oldLeader = partition.leader.latest;
+    const leader = leadership.leader === NONE ? oldLeader : partition.getReplica(leadership.leader);
+    partition.leadership.set(seq, leadership);
+    if (leader !== undefined) partition.leader.set(seq, leader);
+    if (leadership.isUnclean) partition.committedOffset.set(seq, 0);
+    if (isCreated)
+      for (const nodeId of leadership.replicas) partition.getReplica(nodeId).setOffsets(seq, EMPTY_LOG);
+    const missingFromOffset = leader && oldLeader?.findDivergence(leader);
+    this.#add({ kind: 'leadershipChanged', seq, atMs, partition, leadership, previous, missingFromOffset });
+    this.#reportRemoval({ seq, atMs }, partition, missingFromOffset);
+  }
+
+  #onAppended({ seq, atMs, nodeId, data: append }: LabEvent<'log.appended'>): void {
+    const partition = this.#getOrCreate(seq, append);
+    const replica = partition.getReplica(nodeId);
+    const attempt = this.#findAttempt(append);
+    const transaction = append.isTransactional
+      ? this.#transactions.findCurrent(append.producerId)
+      : undefined;
+    // Apart from the coordinator, only a WriteTxnMarkers request can write a marker (KIP-664).
+    const markerCause =
+      append.marker === '' ? null : transaction?.decision ? transaction.decision.cause : 'admin';
+    const copy: Copy = {
+      seq,
+      atMs,
+      partition,
+      append,
+      attempt,
+      transaction,
+      markerCause,
+      placements: [],
+      reads: [],
+    };
+    if (attempt !== undefined) Object.assign(attempt, { copy, baseOffset: append.baseOffset });
+    transaction?.copies.push(copy);
+    if (partition.leader.latest === undefined) partition.leader.set(seq, replica);
+    partition.copies.push(copy);
+    partition.updateProducer(append);
+    // A crash can also remove the end of a log without an event, if that end had not reached the disk.
+    this.#reportRemoval({ seq, atMs }, partition, replica.truncate(seq, append.baseOffset));
+    replica.store(seq, copy);
+    const { logEndOffset, highWatermark, lastStableOffset } = append;
+    replica.setOffsets(seq, { logEndOffset, highWatermark, lastStableOffset });
+    this.#add({
+      kind: 'appended',
+      seq,
+      atMs,
+      copy,
+      producers: partition.describeProducers(append.producerId),
+    });
+  }
+
+  #onDeduplicated({ seq, atMs, nodeId, data: duplicate }: LabEvent<'log.duplicate'>): void {
+    const partition = this.#getOrCreate(seq, duplicate);
+    const attempt = this.#findAttempt(duplicate);
+    const { baseOffset } = duplicate;
+    if (attempt !== undefined)
+      Object.assign(attempt, { original: partition.getReplica(nodeId).find(baseOffset), baseOffset });
+    const producers = partition.describeProducers(duplicate.producerId);
+    this.#add({ kind: 'deduplicated', seq, atMs, partition, attempt, duplicate, producers });
+  }
+
+  #onReplicated({ seq, nodeId, data }: LabEvent<'replica.appended'>): void {
+    const partition = this.#getOrCreate(seq, data);
+    const replica = partition.getReplica(nodeId);
+    const isFetched = ({ append }: Copy) =>
+      append.baseOffset === data.baseOffset && append.leaderEpoch === data.leaderEpoch;
+    const onLeader = partition.leader.latest?.find(data.baseOffset);
+    // The response to a fetch can arrive after the leader has changed.
+    const copy = onLeader && isFetched(onLeader) ? onLeader : partition.copies.findLast(isFetched);
+    replica.truncate(seq, data.baseOffset);
+    if (copy !== undefined) replica.store(seq, copy);
+    replica.setOffsets(seq, { logEndOffset: data.lastOffset + 1 });
+  }
+
+  #onFetched({ seq, nodeId, data: { clientId, fetched } }: LabEvent<'frame.exchanged'>): void {
+    if (fetched === undefined) return;
+    const { isReadCommitted } = fetched;
+    const isRepeated = (read: Copy['reads'][number]) =>
+      read.clientId === clientId && read.isReadCommitted === isReadCommitted;
+    for (const range of fetched.ranges)
+      for (const { reads } of this.find(range)
+        ?.getReplica(nodeId)
+        .readRange(range.fromOffset, range.toOffset) ?? [])
+        if (reads.length < READS_MAX && !reads.some(isRepeated))
+          reads.push({ seq, clientId, isReadCommitted });
+  }
+
+  #onOffsetCommitted({ seq, atMs, data }: LabEvent<'group.offsetCommitted'>): void {
+    const { topic, partition, offset } = data;
+    const request = this.#requests.findOpen(data.frame);
+    const isPending = data.producerId !== NONE;
+    this.#add({ kind: 'offsetCommitted', seq, atMs, topic, partition, offset, isPending, request });
+  }
+
+  #onHighWatermarkChanged({ seq, nodeId, data }: LabEvent<'replica.highWatermarkChanged'>): void {
+    const { highWatermark, lastStableOffset } = data;
+    const partition = this.#getOrCreate(seq, data);
+    partition.getReplica(nodeId).setOffsets(seq, { highWatermark, lastStableOffset });
+    if (data.isLeader && highWatermark > (partition.committedOffset.latest ?? 0))
+      partition.committedOffset.set(seq, highWatermark);
+  }
+
+  #onTruncated(event: Extract<AnyEvent, { type: 'log.truncated' | 'log.recovered' }>): void {
+    const { seq, atMs, nodeId, type, data } = event;
+    const { logEndOffset } = data;
+    const partition = this.#getOrCreate(seq, data);
+    const replica = partition.getReplica(nodeId);
+    if (type === 'log.truncated')
+      this.#add({ kind: 'replicaTruncated', seq, atMs, nodeId, truncation: data });
+    const removedFromOffset = replica.truncate(seq, logEndOffset);
+    if (replica === partition.leader.latest) this.#reportRemoval(event, partition, removedFromOffset);
+    // A follower that has fallen behind the leader's log start offset begins again from there.
+    const isRestarted = type === 'log.truncated' && logEndOffset > data.previousEndOffset;
+    replica.setOffsets(seq, isRestarted ? { logStartOffset: logEndOffset, logEndOffset } : { logEndOffset });
+  }
+
+  #reportRemoval({ seq, atMs }: Stamp, partition: Partition, missingFromOffset: number | undefined): void {
+    if (missingFromOffset !== undefined)
+      this.#add({ kind: 'copiesRemoved', seq, atMs, partition, missingFromOffset });
+  }
+
+  #findAttempt(effect: TopicPartition & { readonly frame?: number | undefined }): Attempt | undefined {
+    return this.#requests.findOpen(effect.frame)?.attempts.find(({ sent }) => isSamePartition(sent, effect));
+  }
+
+  #getOrCreate(seq: Seq, topicPartition: TopicPartition, isCreated = false): Partition {
+    const existing = this.find(topicPartition);
+    if (existing !== undefined) return existing;
+    const partition = new Partition(
+      topicPartition,
+      isCreated ? seq : this.#createdSeqs.get(topicPartition.topic),
+    );
+    this.#partitions.set(partitionName(topicPartition), seq, partition);
+    return partition;
+  }
+}

@@ -1,0 +1,71 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { Clients } from './clients.ts';
+
+const PRODUCER_IDS_MAX = 20_000;
+const RANGES_MAX = 1_000;
+
+interface ProducerId {
+  transactionalId: string | null;
+  /** Ranges of epochs, because transaction.version 2 uses an epoch per transaction. */
+  readonly owners: { readonly process: string; readonly first: number; last: number }[];
+}
+
+/** Records which process used each PID and epoch. A stored batch keeps its PID, so this does not depend on the position. */
+export class ProducerIds {
+  readonly #clients: Clients;
+  readonly #byId = new BoundedMap<number, ProducerId>(PRODUCER_IDS_MAX);
+  #revision = 0;
+
+  constructor(clients: Clients) {
+    this.#clients = clients;
+  }
+
+  /** Increases whenever the result of `findOwner` or `findTransactionalId` may have changed. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  /** Returns the ID of the lab process or external client that used a PID and epoch, or null. */
+  findOwner(producerId: number, epoch: number): string | null {
+    const owners = this.#byId.get(producerId)?.owners;
+    return owners?.findLast(({ first, last }) => first <= epoch && epoch <= last)?.process ?? null;
+  }
+
+  findTransactionalId(producerId: number): string | null {
+    return this.#byId.get(producerId)?.transactionalId ?? null;
+  }
+
+  handle({ type, data }: AnyEvent): void {
+    if (type === 'process.belief') this.#setOwner(data.producerId, data.producerEpoch, data.process);
+    else if (type === 'txn.stateChanged') this.#setTransactionalId(data.producerId, data.transactionalId);
+    else if ((type === 'frame.received' || type === 'frame.exchanged') && data.producerId >= 0) {
+      const process = this.#clients.findProcessId(data.clientId);
+      if (process === null) return;
+      this.#setOwner(data.producerId, data.producerEpoch, process);
+      if (data.transactionalId !== null) this.#setTransactionalId(data.producerId, data.transactionalId);
+    }
+  }
+
+  /** Attributes an epoch to the first process seen using it. A zombie that uses it later is that same process. */
+  #setOwner(producerId: number, epoch: number, process: string): void {
+    if (producerId < 0 || epoch < 0 || this.findOwner(producerId, epoch) !== null) return;
+    const { owners } = this.#getOrCreate(producerId);
+    const latest = owners.at(-1);
+    if (latest?.process === process && latest.last === epoch - 1) latest.last = epoch;
+    else if (owners.push({ process, first: epoch, last: epoch }) > RANGES_MAX) owners.shift();
+    this.#revision++;
+  }
+
+  #setTransactionalId(producerId: number, transactionalId: string): void {
+    if (producerId < 0 || this.findTransactionalId(producerId) === transactionalId) return;
+    this.#getOrCreate(producerId).transactionalId = transactionalId;
+    this.#revision++;
+  }
+
+  #getOrCreate(producerId: number): ProducerId {
+    const entry = this.#byId.get(producerId) ?? { transactionalId: null, owners: [] };
+    this.#byId.set(producerId, entry);
+    return entry;
+  }
+}

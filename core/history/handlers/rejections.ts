@@ -1,0 +1,138 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import { ERRORS, errorName } from '#core/protocol/errors.ts';
+import type { AddEntry } from '../entry.ts';
+import { NO_PRODUCER_STATES } from '../partition.ts';
+import { countBy, PRESENT, type Seq, type Stamp, trimList } from '../timeline.ts';
+import type { Fencing } from '../transaction.ts';
+import type { Clients } from './clients.ts';
+import type { Epochs } from './epochs.ts';
+import type { Partitions } from './partitions.ts';
+import type { Requests } from './requests.ts';
+
+const LISTED_WRITES_MAX = 50;
+/** The latest rejected writes outlive the horizon, because a lane shows them as its present state. */
+const KEPT_WRITES = 200;
+/** Clients can write to any number of partitions that do not exist. */
+const PARTITIONS_MAX = 500;
+
+/** A batch that a broker rejected, and why. */
+export type RejectedWrite = Stamp &
+  EventPayload<'produce.rejected'> & {
+    /** Position among the partition's rejected writes, from 1. */
+    readonly ordinal: number;
+    readonly process: string | null;
+    /** The newer epoch that the failed check compared it with. Null if the rejection had another cause. */
+    readonly currentEpoch: number | null;
+    /** The fencing that invalidated its epoch, if that was recorded. */
+    readonly fencing: Fencing | undefined;
+    /** True if fault injection returned the error instead of the broker. */
+    readonly isInjected: boolean;
+  };
+
+interface Sources {
+  readonly requests: Requests;
+  readonly clients: Clients;
+  readonly partitions: Partitions;
+  readonly epochs: Epochs;
+}
+
+/** Collects the rejected writes of all partitions, including those that do not exist. */
+export class Rejections {
+  readonly #add: AddEntry;
+  readonly #sources: Sources;
+  readonly #writes: RejectedWrite[] = [];
+  /** The position at which a write's topic was deleted or created, after which it concerns another log. */
+  readonly #endSeqs = new WeakMap<RejectedWrite, Seq>();
+  readonly #latest = new BoundedMap<string, RejectedWrite>(PARTITIONS_MAX);
+
+  constructor(add: AddEntry, sources: Sources) {
+    this.#add = add;
+    this.#sources = sources;
+  }
+
+  /**
+   * Returns the latest rejected writes of a partition at a position, oldest first. Omits retriable errors, such as
+   * NOT_LEADER_OR_FOLLOWER, once the partition has accepted a later write.
+   */
+  list(topicPartition: TopicPartition, at: Seq = PRESENT): readonly RejectedWrite[] {
+    const copies = this.#sources.partitions.find(topicPartition, at)?.copies ?? [];
+    const lastAppendSeq = copies[countBy(copies, at) - 1]?.seq ?? 0;
+    return this.#writes
+      .filter((write) => isSamePartition(write, topicPartition) && this.#isCurrent(write, at))
+      .slice(-LISTED_WRITES_MAX)
+      .filter(({ seq, errorCode }) => seq > lastAppendSeq || !ERRORS[errorName(errorCode)].retriable);
+  }
+
+  /** Returns the latest rejected write of each partition at a position, oldest first. */
+  listLatest(at: Seq = PRESENT): readonly RejectedWrite[] {
+    const current = this.#writes.filter((write) => this.#isCurrent(write, at));
+    const latest = new Map(current.map((write) => [partitionName(write), write]));
+    return [...latest.values()].sort((a, b) => a.seq - b.seq).slice(-PARTITIONS_MAX);
+  }
+
+  /** Returns the write that was rejected at a position, if it is retained. */
+  find(seq: Seq): RejectedWrite | undefined {
+    const write = this.#writes[countBy(this.#writes, seq) - 1];
+    return write?.seq === seq ? write : undefined;
+  }
+
+  handle(event: AnyEvent): void {
+    if (event.type === 'produce.rejected') this.#onRejected(event);
+    else if (event.type === 'topic.deleted' || event.type === 'topic.created') {
+      for (const write of this.#writes)
+        if (write.topic === event.data.topic && !this.#endSeqs.has(write))
+          this.#endSeqs.set(write, event.seq);
+    }
+  }
+
+  trim(horizon: Seq): void {
+    trimList(this.#writes, horizon, KEPT_WRITES);
+  }
+
+  clear(): void {
+    this.#writes.length = 0;
+    this.#latest.clear();
+  }
+
+  #isCurrent(write: RejectedWrite, at: Seq): boolean {
+    const endSeq = this.#endSeqs.get(write);
+    return write.seq <= at && (endSeq === undefined || at < endSeq);
+  }
+
+  #onRejected({ seq, atMs, data }: LabEvent<'produce.rejected'>): void {
+    const { requests, clients, partitions, epochs } = this.#sources;
+    const previous = this.#latest.get(partitionName(data));
+    const write = {
+      ...data,
+      seq,
+      atMs,
+      process: clients.findProcessId(data.clientId),
+      ordinal: previous === undefined || this.#endSeqs.has(previous) ? 1 : previous.ordinal + 1,
+      currentEpoch: findFencingEpoch(data),
+      fencing: epochs.findFencing(data.producerId, data.producerEpoch),
+      isInjected: data.checks.some(({ check }) => check === 'faultInjection'),
+    };
+    this.#writes.push(write);
+    this.#latest.set(partitionName(data), write);
+    const attempt = requests.findOpen(data.frame)?.attempts.find(({ sent }) => isSamePartition(sent, data));
+    const producers = partitions.find(data)?.describeProducers(data.producerId) ?? NO_PRODUCER_STATES;
+    this.#add({ kind: 'rejected', seq, atMs, write, attempt, producers });
+  }
+}
+
+/** Returns the higher epoch that the failed check compared a write with, or null if it was rejected for another reason. */
+export function findFencingEpoch({
+  checks,
+  errorCode,
+  producerEpoch,
+}: EventPayload<'produce.rejected'>): number | null {
+  const compared = checks.at(-1)?.inputs['currentEpoch'];
+  const isFenced =
+    errorCode === ERRORS.INVALID_PRODUCER_EPOCH.code &&
+    typeof compared === 'number' &&
+    compared > producerEpoch;
+  return isFenced ? compared : null;
+}

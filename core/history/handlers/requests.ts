@@ -1,0 +1,164 @@
+import { BoundedMap } from '#core/base/bounded-map.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import type { AddEntry } from '../entry.ts';
+import { getBrokerOutcome, type Request } from '../request.ts';
+import { PRESENT, type Stamp } from '../timeline.ts';
+import type { Clients } from './clients.ts';
+
+/** Limits the open requests and connections, whose ends a stored history may lack. */
+const OPEN_MAX = 10_000;
+
+interface Connection {
+  readonly nodeId: number | undefined;
+  /** The request that awaits a response. A broker reads one request of a connection at a time. */
+  awaited: Request | undefined;
+  /** True once the client has closed it. A paused or stalled broker still reads the queued requests later. */
+  isAbandoned: boolean;
+}
+
+type Origin = Pick<EventPayload<'fault.applied'>, 'frame' | 'clientId' | 'api'>;
+
+/** Joins the arrival, faults and completion of each request by its number, and its caller's report by its correlation ID. */
+export class Requests {
+  readonly #add: AddEntry;
+  readonly #clients: Clients;
+  readonly #open = new BoundedMap<number | undefined, Request>(OPEN_MAX);
+  readonly #connections = new BoundedMap<number, Connection>(OPEN_MAX);
+
+  constructor(add: AddEntry, clients: Clients) {
+    this.#add = add;
+    this.#clients = clients;
+  }
+
+  /** Returns a request that the broker has not completed, or whose completion is being handled. */
+  findOpen(frame: number | undefined): Request | undefined {
+    return this.#open.get(frame);
+  }
+
+  /** Returns the requests that brokers have not completed, oldest first. */
+  listOpen(): readonly Request[] {
+    return [...this.#open.values()];
+  }
+
+  handle(event: AnyEvent): void {
+    const { type, data } = event;
+    if (type === 'frame.received') this.#onReceived(event);
+    else if (type === 'frame.exchanged') this.#onExchanged(event);
+    else if (type === 'fault.applied') this.#onFaultApplied(event);
+    else if (type === 'fault.released') this.#onFaultReleased(event);
+    else if (type === 'connection.closed') this.#onClosed(event, data.connection);
+    else if (type === 'producer.requestFailed') this.#onCallerFailed(event);
+    else if (type === 'broker.stateChanged' && data.isKill) this.#interrupt(event);
+    else if (type === 'broker.stopped') this.#onStopped(event);
+  }
+
+  /** Forgets a completed request, once every handler has seen its completion. */
+  release({ type, data }: AnyEvent): void {
+    if (type === 'frame.exchanged') this.#open.delete(data.frame);
+  }
+
+  #onReceived(event: LabEvent<'frame.received'>): void {
+    const { seq, nodeId, data } = event;
+    const connection = this.#connections.get(data.connection) ?? {
+      nodeId,
+      awaited: undefined,
+      isAbandoned: false,
+    };
+    this.#connections.set(data.connection, connection);
+    const report = this.#clients.getReport(data);
+    connection.isAbandoned ||= report?.failure !== undefined;
+    const request = this.#create(event, data, data, connection.isAbandoned);
+    request.report = report;
+    if (report !== undefined) report.request = request;
+    if (request.isLate) request.abandoned = { seq };
+    else if (data.acks !== 0) connection.awaited = request;
+  }
+
+  #onExchanged({ seq, atMs, nodeId, data }: LabEvent<'frame.exchanged'>): void {
+    const request =
+      this.#open.get(data.frame) ?? this.#create({ seq, nodeId, atMs: data.receivedAtMs }, data, null, false);
+    request.completed = { seq, data };
+    const connection = this.#connections.get(data.connection);
+    if (connection?.awaited === request && getBrokerOutcome(request, PRESENT) === 'responded')
+      connection.awaited = undefined;
+    this.#add({ kind: 'requestCompleted', seq, atMs, request, completion: data });
+  }
+
+  #onFaultApplied(event: LabEvent<'fault.applied'>): void {
+    const { seq, atMs, data } = event;
+    const request = this.#open.get(data.frame) ?? this.#create(event, data, null, false);
+    const fault = { seq, atMs, action: data.action, phase: data.phase };
+    request.faults.push(fault);
+    this.#add({ kind: 'faultApplied', seq, atMs, request, fault });
+  }
+
+  #onFaultReleased({ seq, atMs, data }: LabEvent<'fault.released'>): void {
+    const request = this.#open.get(data.frame);
+    const fault = request?.faults.findLast(({ action }) => action === 'hold');
+    if (request === undefined || fault === undefined || request.interrupted !== undefined) return;
+    fault.release = { seq, atMs, outcome: data.outcome };
+    this.#add({ kind: 'faultReleased', seq, atMs, request, fault });
+  }
+
+  #onClosed(stamp: Stamp, number: number): void {
+    const request = this.#connections.get(number)?.awaited;
+    this.#connections.delete(number);
+    if (request !== undefined) this.#abandon(stamp, request);
+  }
+
+  /** The broker cannot see that a client has closed a connection while it is paused, or while requests are queued on it. */
+  #onCallerFailed(event: LabEvent<'producer.requestFailed'>): void {
+    const report = this.#clients.getReport(event.data);
+    if (report === undefined) return;
+    report.failure = { seq: event.seq, isTimeout: event.data.error === 'REQUEST_TIMED_OUT' };
+    const { request } = report;
+    if (!request?.arrival) return;
+    const connection = this.#connections.get(request.arrival.connection);
+    if (connection !== undefined) connection.isAbandoned = true;
+    this.#abandon(event, request);
+  }
+
+  #abandon({ seq, atMs }: Stamp, request: Request): void {
+    if (request.abandoned !== undefined) return;
+    request.abandoned = { seq };
+    if (getBrokerOutcome(request, seq) !== 'responded')
+      this.#add({ kind: 'requestAbandoned', seq, atMs, request });
+  }
+
+  #interrupt({ seq, nodeId }: LabEvent): void {
+    for (const request of this.#open.values()) if (request.nodeId === nodeId) request.interrupted ??= { seq };
+  }
+
+  #onStopped(event: LabEvent): void {
+    this.#interrupt(event);
+    for (const [frame, { nodeId }] of this.#open) if (nodeId === event.nodeId) this.#open.delete(frame);
+    for (const [number, { nodeId }] of this.#connections)
+      if (nodeId === event.nodeId) this.#onClosed(event, number);
+  }
+
+  #create(
+    { seq, atMs, nodeId }: Stamp & { readonly nodeId?: number | undefined },
+    { frame, clientId, api }: Origin,
+    arrival: Request['arrival'],
+    isLate: boolean,
+  ): Request {
+    const process = this.#clients.findProcessId(clientId);
+    const request = {
+      seq,
+      atMs,
+      frame,
+      nodeId,
+      clientId,
+      process,
+      api,
+      arrival,
+      isLate,
+      faults: [],
+      attempts: [],
+    };
+    this.#open.set(frame, request);
+    this.#add({ kind: 'requestReceived', seq, atMs, request });
+    return request;
+  }
+}

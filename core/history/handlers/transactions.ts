@@ -1,0 +1,121 @@
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import type { AddEntry } from '../entry.ts';
+import { PRESENT, type Seq, sliceBy, Timeline, TimelineMap, trimList } from '../timeline.ts';
+import type { MarkerCause, Transaction } from '../transaction.ts';
+import type { Clients } from './clients.ts';
+import type { ProducerIds } from './producer-ids.ts';
+import type { Requests } from './requests.ts';
+
+/** A lab process's latest transactions outlive the horizon, because a demo can stand still for a whole talk. */
+const KEPT_TRANSACTIONS = 32;
+const KEPT_COPIES = 32;
+
+type StateChange = EventPayload<'txn.stateChanged'>;
+
+interface TransactionalId {
+  readonly states: Timeline<StateChange>;
+  readonly transactions: Transaction[];
+}
+
+/** Follows the coordinator's state of each transactional ID, and divides it into transactions. */
+export class Transactions {
+  readonly #add: AddEntry;
+  readonly #requests: Requests;
+  readonly #clients: Clients;
+  readonly #producerIds: ProducerIds;
+  readonly #byId = new TimelineMap<string, TransactionalId>();
+  /** The transactions that are not completed, by PID. */
+  readonly #current = new Map<number, Transaction>();
+
+  constructor(add: AddEntry, requests: Requests, clients: Clients, producerIds: ProducerIds) {
+    this.#add = add;
+    this.#requests = requests;
+    this.#clients = clients;
+    this.#producerIds = producerIds;
+  }
+
+  /** Returns the coordinator's state of an ID at a position, or undefined if it had none or none was recorded. */
+  findState(transactionalId: string, at: Seq = PRESENT): StateChange | undefined {
+    return this.#byId.get(transactionalId, at)?.states.at(at);
+  }
+
+  /** Returns the transactions of an ID that had begun at a position, oldest first. */
+  list(transactionalId: string, at: Seq = PRESENT): readonly Transaction[] {
+    return sliceBy(this.#byId.get(transactionalId, at)?.transactions ?? [], at);
+  }
+
+  /** Returns the transaction of a PID that is now open or completing. */
+  findCurrent(producerId: number): Transaction | undefined {
+    return this.#current.get(producerId);
+  }
+
+  handle(event: AnyEvent): void {
+    const { seq, atMs, type, data } = event;
+    if (type === 'txn.stateChanged') this.#onStateChanged(event);
+    else if (type === 'txn.verified') this.#add({ kind: 'verified', seq, atMs, verification: data });
+    else if (type === 'txn.markerRefused') this.#add({ kind: 'markerRejected', seq, atMs, rejection: data });
+    else if (type === 'txn.refused') {
+      const request = this.#requests.findOpen(data.frame);
+      this.#add({ kind: 'coordinatorRejected', seq, atMs, rejection: data, request });
+    }
+  }
+
+  trim(horizon: Seq): void {
+    for (const { states, transactions } of this.#byId.trim(horizon)) {
+      const isLabProcess = this.#clients.findInstance(transactions.at(-1)?.process ?? null) !== undefined;
+      states.trim(horizon);
+      trimList(transactions, horizon, isLabProcess ? KEPT_TRANSACTIONS : 1);
+      for (const { copies } of transactions) trimList(copies, horizon, isLabProcess ? KEPT_COPIES : 0);
+    }
+  }
+
+  /** Forgets every transactional ID. */
+  clear(): void {
+    this.#byId.clear();
+    this.#current.clear();
+  }
+
+  #onStateChanged(event: LabEvent<'txn.stateChanged'>): void {
+    const { seq, atMs, nodeId, data: change } = event;
+    const id = this.#byId.get(change.transactionalId) ?? {
+      states: new Timeline<StateChange>(),
+      transactions: [],
+    };
+    this.#byId.set(change.transactionalId, seq, change.to === 'Dead' ? undefined : id);
+    id.states.set(seq, change);
+    const transaction = this.#advance(id.transactions, event);
+    const request = this.#requests.findOpen(change.frame);
+    this.#add({ kind: 'transactionChanged', seq, atMs, change, transaction, request, nodeId });
+  }
+
+  /** Applies a state change to the transaction that it begins, continues or ends, and returns that transaction. */
+  #advance(
+    transactions: Transaction[],
+    { seq, atMs, data }: LabEvent<'txn.stateChanged'>,
+  ): Transaction | undefined {
+    const { transactionalId, producerId, producerEpoch: epoch, to } = data;
+    const isPrepared = to.startsWith('Prepare');
+    let transaction = transactions.at(-1)?.completed === undefined ? transactions.at(-1) : undefined;
+    // A coordinator can load a prepared transaction whose beginning was not recorded.
+    const isLoaded = isPrepared && transaction === undefined && data.partitions.length > 0;
+    if (isLoaded || (to === 'Ongoing' && (transaction === undefined || transaction.decision !== undefined))) {
+      const process = this.#producerIds.findOwner(producerId, epoch);
+      transaction = { seq, atMs, transactionalId, producerId, epoch, process, copies: [] };
+      transactions.push(transaction);
+      this.#current.set(producerId, transaction);
+    }
+    if (transaction === undefined || to === 'Ongoing') return transaction;
+    transaction.decision ??= { seq, isCommit: to.endsWith('Commit'), cause: toMarkerCause(data) };
+    if (!isPrepared) {
+      transaction.completed = { seq };
+      this.#current.delete(transaction.producerId);
+    }
+    return transaction;
+  }
+}
+
+function toMarkerCause({ cause, to }: StateChange): MarkerCause | null {
+  if (cause === 'endTxn') return to.endsWith('Commit') ? 'commit' : 'abort';
+  return cause === 'fence' || cause === 'timeout' || cause === 'admin' ? cause : null;
+}

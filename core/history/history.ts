@@ -1,0 +1,143 @@
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { Entry } from './entry.ts';
+import { Accumulators } from './handlers/accumulators.ts';
+import { Batches } from './handlers/batches.ts';
+import { Brokers } from './handlers/brokers.ts';
+import { Clients, type ProcessLookup } from './handlers/clients.ts';
+import { Epochs } from './handlers/epochs.ts';
+import { Partitions } from './handlers/partitions.ts';
+import { ProducerIds } from './handlers/producer-ids.ts';
+import { Rejections } from './handlers/rejections.ts';
+import { Requests } from './handlers/requests.ts';
+import { Transactions } from './handlers/transactions.ts';
+import { countBy, PRESENT, type Seq, type Stamp, sliceBy, trimList } from './timeline.ts';
+
+/** Two for each of the latest 1,000 idle requests. */
+const IDLE_ENTRIES_MAX = 2_000;
+const TRIMMED_SHARE = 1 / 16;
+
+/** Builds the entities of one kind from events. */
+interface Handler {
+  handle(event: AnyEvent): void;
+  /** Discards what is needed only for positions before `horizon`. */
+  trim?(horizon: Seq): void;
+  /** Discards what no event would end when the lab is reset. */
+  clear?(): void;
+}
+
+/**
+ * The model of what happened in one recording. Each handler reads each event once and builds one kind of entity, which can then be
+ * read at any position from `first` to `last`. Views project these entities and never interpret events.
+ *
+ * It is pure and has no Node dependencies: the same events give the same history in the lab, in a log snapshot and in a page.
+ */
+export class History {
+  readonly clients: Clients;
+  readonly accumulators: Accumulators;
+  readonly producerIds: ProducerIds;
+  readonly requests: Requests;
+  readonly epochs: Epochs;
+  readonly transactions: Transactions;
+  readonly partitions: Partitions;
+  readonly rejections: Rejections;
+  readonly brokers: Brokers;
+  /** In dependency order. */
+  readonly #handlers: readonly Handler[];
+  readonly #entries: Entry[] = [];
+  /** Heartbeats and empty fetches. They continue while nothing happens, so they must not move the horizon. */
+  readonly #idleEntries: Entry[] = [];
+  readonly #stamps: Stamp[] = [];
+  #isIdle = false;
+  #first: Seq = 0;
+  #last: Seq = 0;
+  #isComplete = true;
+
+  constructor(findProcessId: ProcessLookup) {
+    const add = (entry: Entry) => (this.#isIdle ? this.#idleEntries : this.#entries).push(entry);
+    this.clients = new Clients(add, findProcessId);
+    this.accumulators = new Accumulators(this.clients);
+    this.producerIds = new ProducerIds(this.clients);
+    this.requests = new Requests(add, this.clients);
+    this.epochs = new Epochs(this.requests);
+    this.transactions = new Transactions(add, this.requests, this.clients, this.producerIds);
+    this.partitions = new Partitions(add, this.requests, this.transactions);
+    this.rejections = new Rejections(add, this);
+    this.brokers = new Brokers(add);
+    this.#handlers = [
+      this.clients,
+      this.accumulators,
+      this.producerIds,
+      this.requests,
+      new Batches(this.requests),
+      this.epochs,
+      this.transactions,
+      this.partitions,
+      this.rejections,
+      this.brokers,
+    ];
+  }
+
+  /** The horizon: the earliest position that can be read. */
+  get first(): Seq {
+    return this.#first;
+  }
+
+  /** The position of the latest event. */
+  get last(): Seq {
+    return this.#last;
+  }
+
+  /** False if events before the horizon were discarded. */
+  get isComplete(): boolean {
+    return this.#isComplete;
+  }
+
+  /**
+   * Returns what happened between the horizon and a position, in order.
+   * @param includesIdle Adds the latest heartbeats and empty fetches.
+   */
+  listEntries(at: Seq = PRESENT, includesIdle = false): readonly Entry[] {
+    const entries = sliceBy(this.#entries, at);
+    return includesIdle
+      ? [...entries, ...sliceBy(this.#idleEntries, at)].sort((a, b) => a.seq - b.seq)
+      : entries;
+  }
+
+  /** Returns the time (epoch ms) of the latest event at a position, or of the first event if there is none. */
+  timeAt(at: Seq): number | undefined {
+    return this.#stamps[Math.max(0, countBy(this.#stamps, at) - 1)]?.atMs;
+  }
+
+  /**
+   * Adds the next event. Sequence numbers must increase.
+   * @param isIdle True for a heartbeat or an empty fetch.
+   */
+  add(event: AnyEvent, isIdle = false): void {
+    this.#last = event.seq;
+    this.#isIdle = isIdle;
+    if (!isIdle) this.#stamps.push(event);
+    for (const handler of this.#handlers) handler.handle(event);
+    this.requests.release(event);
+    if (this.#idleEntries.length >= 2 * IDLE_ENTRIES_MAX) this.#idleEntries.splice(0, IDLE_ENTRIES_MAX);
+  }
+
+  /** Moves the horizon up to a position once that frees enough, so that the cost per event stays constant. */
+  follow(horizon: Seq): void {
+    if (horizon - this.#first > (this.#last - this.#first) * TRIMMED_SHARE) this.trim(horizon);
+  }
+
+  /** Moves the horizon forward. Each entity keeps its state at the horizon. */
+  trim(horizon: Seq): void {
+    this.#first = horizon;
+    this.#isComplete = false;
+    for (const items of [this.#entries, this.#idleEntries, this.#stamps]) trimList(items, horizon);
+    for (const handler of this.#handlers) handler.trim?.(horizon);
+  }
+
+  /** Begins a new recording at the latest position, after the lab has deleted its topics and transactional IDs. */
+  clear(): void {
+    this.trim(this.#last);
+    this.#isComplete = true;
+    for (const handler of this.#handlers) handler.clear?.();
+  }
+}

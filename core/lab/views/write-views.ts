@@ -1,0 +1,54 @@
+/** The views of what became of writes, which lanes and diagrams share. */
+
+import { type Evidence, findDuplicateEvidence } from '#core/history/batch.ts';
+import type { RejectedWrite } from '#core/history/handlers/rejections.ts';
+import type { History } from '#core/history/history.ts';
+import type { Copy, Partition } from '#core/history/partition.ts';
+import type { Seq } from '#core/history/timeline.ts';
+import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+import type { LogCell, ResendConfidence, Truncation } from '#core/lab-api/views/sequence-views.ts';
+
+/** Returns a rejected write without the checks that the broker ran. */
+export function toRejectedWriteView({ seq, checks: _checks, ...write }: RejectedWrite): RejectedWriteView {
+  return { ...write, id: seq };
+}
+
+/** Reduces the evidence that a batch was sent before to the two levels that the window distinguishes. */
+export function toConfidence(evidence: Evidence | null): ResendConfidence | null {
+  return evidence && (evidence === 'sameContent' ? 'likely' : 'certain');
+}
+
+/** Returns the duplicates that a partition had at a position, by base offset, from `fromOffset` on. */
+export function listDuplicates(
+  partition: Partition | undefined,
+  fromOffset: number,
+  at: Seq,
+): Record<number, ResendConfidence> {
+  return Object.fromEntries(
+    (partition?.copies ?? []).flatMap((copy) => {
+      const confidence =
+        copy.append.lastOffset >= fromOffset && toConfidence(findDuplicateEvidence(copy, at));
+      return confidence ? [[copy.append.baseOffset, confidence]] : [];
+    }),
+  );
+}
+
+/** Returns every loss of appended offsets in a history, oldest first. */
+export function listTruncations(history: History): readonly Truncation[] {
+  return history.listEntries().flatMap((entry) => {
+    if (entry.kind !== 'copiesRemoved') return [];
+    const { topic, partition } = entry.partition;
+    return { seq: entry.seq, topic, partition, missingFromOffset: entry.missingFromOffset };
+  });
+}
+
+/** Returns a cell per record of a copy if all of them have previews, and otherwise one cell for the batch. */
+export function splitIntoCells({
+  append,
+  attempt,
+}: Copy): Pick<LogCell, 'offset' | 'lastOffset' | 'record'>[] {
+  const { baseOffset, lastOffset, recordCount } = append;
+  const records = attempt?.sent.records ?? [];
+  if (records.length < recordCount) return [{ offset: baseOffset, lastOffset, record: records[0] ?? null }];
+  return records.map((record, i) => ({ offset: baseOffset + i, lastOffset: baseOffset + i, record }));
+}

@@ -1,0 +1,112 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { getFate } from '#core/history/batch.ts';
+import { getBrokerOutcome, getCallerOutcome } from '#core/history/request.ts';
+import { PRESENT } from '#core/history/timeline.ts';
+import { buildSequenceView } from '#core/lab/diagrams/sequence/sequence-view.ts';
+import { listDuplicates } from '#core/lab/views/write-views.ts';
+import { EventScript, ORDERS } from '../../../support/history/events.ts';
+
+let script: EventScript;
+
+beforeEach(() => {
+  script = new EventScript();
+});
+
+const findAttempt = (offset: number, at = PRESENT) =>
+  requireNonNull(script.history.partitions.find(ORDERS)?.findCopy(offset, at)?.attempt, 'an attempt');
+
+/** Returns the duplicates by offset, after checking that the lane and the sequence diagram agree on them. */
+function findDuplicates() {
+  const inLane = listDuplicates(script.history.partitions.find(ORDERS), 0, PRESENT);
+  const { logs } = buildSequenceView(script.history, { clientIds: [], topics: [] }, { startedAtMs: 0 });
+  const cells = logs[0]?.cells.filter(({ duplicate }) => duplicate !== null) ?? [];
+  expect(Object.fromEntries(cells.map(({ offset, duplicate }) => [offset, duplicate]))).toEqual(inLane);
+  return inLane;
+}
+
+/** Appends a batch at offset 0 and loses its response. */
+function loseAck(): void {
+  const frame = script.produce('a', 100);
+  script.append(0, { frame });
+  script.respond(frame, { responseSize: -1 });
+  script.add('connection.closed', { connection: 1 });
+}
+
+function write(value: string, crc: number, connection: number, offset: number): void {
+  const frame = script.produce(value, crc, { connection });
+  script.append(offset, { frame });
+  script.respond(frame);
+}
+
+describe('a batch without a PID', () => {
+  it('is stored for the broker and indeterminate for its producer after a lost ACK', () => {
+    loseAck();
+    const { request, batch } = findAttempt(0);
+    expect([getBrokerOutcome(request, PRESENT), getCallerOutcome(request, PRESENT)]).toEqual([
+      'dropped',
+      'indeterminate',
+    ]);
+    expect(getFate(batch, PRESENT)).toMatchObject({ outcome: 'plain', isAcknowledged: false });
+  });
+
+  it('is duplicated by its retry, but only from that position on', () => {
+    loseAck();
+    const beforeRetry = script.history.last;
+    write('a', 100, 2, 1);
+    expect(findDuplicates()).toEqual({ 1: 'certain' });
+    expect([beforeRetry, PRESENT].map((at) => getFate(findAttempt(1).batch, at).outcome)).toEqual([
+      'plain',
+      'duplicated',
+    ]);
+  });
+
+  it('is not duplicated if log recovery removed the first copy', () => {
+    loseAck();
+    script.add('broker.stopped', { clean: false });
+    script.add('log.recovered', { ...ORDERS, logEndOffset: 0 });
+    write('a', 100, 2, 0);
+    expect(findDuplicates()).toEqual({});
+    expect(getFate(findAttempt(0).batch, PRESENT)).toMatchObject({ outcome: 'plain', isAcknowledged: true });
+  });
+
+  it('is duplicated even if its first attempt has left the horizon', () => {
+    loseAck();
+    script.history.trim(script.history.last);
+    write('a', 100, 2, 1);
+    expect(findDuplicates()).toEqual({ 1: 'certain' });
+  });
+
+  it('is lost if log recovery removed it after its ACK', () => {
+    write('a', 100, 1, 0);
+    const { batch } = findAttempt(0);
+    script.add('log.recovered', { ...ORDERS, logEndOffset: 0 });
+    expect(getFate(batch, PRESENT)).toEqual({ outcome: 'lost', isAcknowledged: true, copies: [] });
+  });
+
+  it('keeps its sender when another broker stops', () => {
+    const frame = script.produce('a', 100, { nodeId: 1 });
+    script.add('broker.stopped', { clean: true }, 3);
+    script.append(0, { frame });
+    expect(findAttempt(0).request.process).toBe('A');
+  });
+
+  // Only a real socket retains queued requests after its client has closed it.
+  it.each([
+    ['REQUEST_TIMED_OUT', { 2: 'certain' }],
+    [undefined, { 2: 'likely' }],
+  ])('is classified when it repeats behind a held request, after the error %s', (error, expected) => {
+    script.add('process.started', { process: 'A', clientId: 'A' });
+    const held = script.produce('a', 100);
+    script.append(0, { frame: held });
+    script.add('fault.applied', { frame: held, action: 'hold', phase: 'response' });
+    if (error)
+      script.add('producer.requestFailed', { clientId: 'A', api: 'Produce', correlationId: held, error });
+    write('b', 200, 2, 1);
+    script.respond(held);
+    write('b', 200, 1, 2);
+    // A new batch with the same records is not a retry.
+    write('b', 300, 2, 3);
+    expect(findDuplicates()).toEqual(expected);
+  });
+});
