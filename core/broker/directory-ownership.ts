@@ -3,6 +3,7 @@
  * `fencepost broker` adds them to a Kafka directory and log snapshots contain `fencepost.json`. Their contents do: a directory is the
  * lab's if Fencepost formatted it while it held no logs, and has created every topic in it.
  */
+import { LAB_SETTINGS } from '#core/base/broker-directory.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { type ClusterState, readClusterState } from '#core/log/directory/cluster-file.ts';
@@ -27,7 +28,7 @@ export function requireOwnDirectory(disk: Disk, directory: string): void {
     if (disk.stat(directory)?.isDirectory !== true) return;
     const state = readClusterState(disk, directory);
     if (state?.members === undefined) requireSingleBroker(disk, directory, state);
-    if (state?.hasUnknownDefaults || isFormattedByKafka(disk, directory))
+    if (isFormattedByKafka(disk, directory) || (state !== undefined && isImported(disk, directory, state)))
       throw new ForeignDirectoryError(directory);
     const foreign = disk
       .list(directory)
@@ -36,6 +37,17 @@ export function requireOwnDirectory(disk: Disk, directory: string): void {
   } catch (error) {
     throw toLogDirectoryError(directory, error);
   }
+}
+
+/**
+ * Returns true if the topics come from Kafka or from a log snapshot. A lab that is older than the `hasUnknownDefaults` field has that
+ * flag too, but unlike a snapshot it has a settings file or no topics.
+ */
+function isImported(disk: Disk, directory: string, state: ClusterState): boolean {
+  if (state.importedMetadataOffset !== undefined) return true;
+  return (
+    state.hasUnknownDefaults && state.topics.length > 0 && !disk.exists(`${directory}/${LAB_SETTINGS}.json`)
+  );
 }
 
 /** Java writes the date into a properties file, and Fencepost does not. The broker reports a malformed file. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { LAB_SETTINGS } from '#core/base/broker-directory.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Json } from '#core/events/events.ts';
@@ -27,7 +28,7 @@ export class StateStore {
    * Loads `<name>.json`. The caller must be the directory's only user. The store creates no folders, because Kafka ignores unknown
    * files in a log directory but fails on unknown folders.
    */
-  constructor(disk: Disk, directory: string, name = 'fencepost-lab') {
+  constructor(disk: Disk, directory: string, name: string = LAB_SETTINGS) {
     this.#disk = disk;
     this.#stem = `${directory}/${name}`;
     this.#load();

@@ -64,6 +64,15 @@ function addUserFile(folder: string): string {
   return file;
 }
 
+/** Sets the flag that marks imported logs. The first versions did not write it, and later ones then stored it as true. */
+function setUnknownDefaults(hasUnknownDefaults: true | undefined): void {
+  const file = path.join(data, 'fencepost.json');
+  fs.writeFileSync(
+    file,
+    JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), hasUnknownDefaults }),
+  );
+}
+
 describe('the lab rejects, without writing,', () => {
   it.each([
     ['topic-settings', 1],
@@ -94,6 +103,13 @@ describe('the lab rejects, without writing,', () => {
     },
   );
 
+  it('an extracted log snapshot', async () => {
+    await (await startWithOrders()).stop();
+    setUnknownDefaults(true);
+    fs.rmSync(path.join(data, 'fencepost-lab.json'), { force: true });
+    await expectRejection();
+  });
+
   it('a Kafka directory that has the name of its directory for three brokers', async () => {
     await (await start()).stop();
     copyFixture('topic-settings', `${data}-3-brokers`);
@@ -102,6 +118,13 @@ describe('the lab rejects, without writing,', () => {
 });
 
 describe('in its own directory, the lab', () => {
+  it.each([undefined, true] as const)('starts if an early version created it (flag: %s)', async (flag) => {
+    await (await startWithOrders()).stop();
+    setUnknownDefaults(flag);
+    fs.writeFileSync(path.join(data, 'fencepost-lab.json'), '{}');
+    expect((await start()).lab.topicNames()).toEqual(['orders']);
+  });
+
   it('starts after a crash that followed a topic deletion', async () => {
     const { lab, stop } = await startWithOrders();
     await lab.createTopic('deleted', 2);
