@@ -26,10 +26,8 @@ export function holdsPartition(disk: Disk, directory: string): boolean {
  * still identifies the rest after a crash.
  */
 export function listRemovablePaths(disk: Disk, directory: string): readonly string[] {
-  if (!disk.exists(directory)) return [directory];
-  const nameStart = directory.lastIndexOf('/');
-  const pathUnlessLink = disk.realPath(directory.slice(0, nameStart)) + directory.slice(nameStart);
-  if (disk.realPath(directory) !== pathUnlessLink) return [directory];
+  const stat = disk.stat(directory, { followsLinks: false });
+  if (stat === undefined || stat.isLink) return [directory];
   const entries = disk.list(directory);
   const files = entries.filter(isPartitionFile).map(({ name }) => name);
   if (files.length === entries.length) return [directory];
