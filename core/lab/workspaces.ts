@@ -111,7 +111,7 @@ export class Workspaces {
 
   /** Creates a topic under exactly the given name, and claims it. */
   async createClaimedTopic(workspace: ClaimingWorkspace, topic: TopicSpec): Promise<void> {
-    // The response may never arrive. No other application uses this session's random prefix, so the name identifies the topic.
+    // The response may never arrive. No other application uses this random prefix, so the name identifies the topic.
     if (this.isShared && topic.name.startsWith(this.namePrefix) && this.isForeign('topicName', topic.name))
       this.#claim({ workspace, kind: 'topicName', id: topic.name });
     const creation = this.#options.cluster.admin.createTopic(topic);
@@ -269,7 +269,7 @@ export class Workspaces {
     const remaining = {
       groupId: await admin.listGroups(),
       topicId: metadata.topics().map(({ id }) => id),
-      // A request of this session may still reach the controller.
+      // A pending CreateTopics request with this prefix may still reach the controller.
       topicName: claims.map(({ id }) => id).filter((id) => id.startsWith(this.namePrefix)),
       // Kafka keeps a transactional ID until it expires. The sandbox keeps its claim until then, so that the user can
       // reuse the ID.
