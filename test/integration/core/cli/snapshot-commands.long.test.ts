@@ -1,7 +1,9 @@
 import { spawn } from 'node:child_process';
 import {
+  copyFileSync,
   cpSync,
   existsSync,
+  linkSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -64,6 +66,18 @@ describe('fencepost export and open', { timeout: 60_000 }, () => {
     expect([timeline.events, frames.count, scenario]).toEqual([0, 0, null]);
     const text = await fencepost('open', archive);
     expect(text.out).toContain('orders-0: log start 0, LSO 24, LEO 24; aborted 7, committed 7');
+  });
+
+  it('never replaces its source, even with --force', async () => {
+    const segment = join(folder, '00000000000000000000.log');
+    const out = join(folder, 'linked.csv');
+    copyFileSync(join(data, 'orders-0', '00000000000000000000.log'), segment);
+    linkSync(segment, out);
+    const args = ['--format', 'csv', '--partition', 'orders-0', '--force'];
+    expect(await fencepost('export', segment, '--out', out, ...args)).toMatchObject({
+      status: 1,
+      err: expect.stringContaining(`it would replace ${segment}`),
+    });
   });
 
   it('replaces an existing file only with --force', async () => {
