@@ -60,7 +60,7 @@ export async function* readLines(
 
 /** Parses JSON. Returns undefined if it is malformed, nested too deeply or has too many values. */
 export function tryParseJson(bytes: Buffer): unknown {
-  if (isTooComplex(bytes)) return undefined;
+  if (countJsonValues(bytes) === Infinity) return undefined;
   try {
     return JSON.parse(bytes.toString('utf8'));
   } catch {
@@ -68,8 +68,8 @@ export function tryParseJson(bytes: Buffer): unknown {
   }
 }
 
-/** Measures JSON text without parsing it, because `JSON.parse` has no limits. */
-function isTooComplex(bytes: Buffer): boolean {
+/** Counts the values of JSON text without parsing it, because `JSON.parse` has no limits. Returns Infinity if it is too complex to parse. */
+export function countJsonValues(bytes: Buffer): number {
   let depth = 0;
   let values = 0;
   let isInString = false;
@@ -84,5 +84,5 @@ function isTooComplex(bytes: Buffer): boolean {
       values++;
     }
   }
-  return depth > JSON_DEPTH_MAX || values > JSON_VALUES_MAX;
+  return depth > JSON_DEPTH_MAX || values > JSON_VALUES_MAX ? Infinity : values;
 }

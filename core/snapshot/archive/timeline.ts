@@ -24,10 +24,12 @@ import type { FramePackets } from '../capture/packet-capture.ts';
 import { isCoordinatorTopic } from '../source/log-snapshot.ts';
 import { createTopicFilter, hasPart, isFiltered } from '../source/resolve-selection.ts';
 import { ARCHIVE_FILES, ENTRY_BYTES_MAX, readExtracted } from './entries.ts';
-import { readLines, tryParseJson } from './text-entry.ts';
+import { countJsonValues, readLines, tryParseJson } from './text-entry.ts';
 
 /** The lab retains 20,000 events and 1,000 idle exchanges. */
 const LIMITS = { name: ARCHIVE_FILES.timeline, linesMax: 30_000, lineBytesMax: 1024 * 1024 };
+/** Views and exports process the whole timeline at once. A typical event has 15 values. */
+const VALUES_MAX = 1_500_000;
 
 /** The fields of a line other than `type` and `data`. */
 const ENVELOPE = struct({
@@ -112,16 +114,18 @@ export function toTimelineLine(value: unknown): TimelineLine | undefined {
 /** Returns how many of the oldest lines must be omitted for a timeline to stay within the limits of `readTimeline`. */
 export function countExcessLines(lines: readonly Buffer[]): number {
   let bytes = 0;
-  const lastTooLarge = lines.findLastIndex(({ length }) => {
-    bytes += length;
-    return bytes > ENTRY_BYTES_MAX[ARCHIVE_FILES.timeline];
+  let values = 0;
+  const lastTooLarge = lines.findLastIndex((line) => {
+    bytes += line.length;
+    values += countJsonValues(line);
+    return values > VALUES_MAX || bytes > ENTRY_BYTES_MAX[ARCHIVE_FILES.timeline];
   });
   return Math.max(lastTooLarge + 1, lines.length - LIMITS.linesMax);
 }
 
 /**
  * Yields the events of the snapshot extracted to `folder`, and null for each line that is too long, invalid, of an unknown
- * type or out of order.
+ * type, out of order or beyond the limit on values.
  * @throws {InvalidSnapshotError} If there are too many lines.
  */
 export async function* readTimeline(
@@ -130,8 +134,12 @@ export async function* readTimeline(
   task: YieldingTask,
 ): AsyncGenerator<TimelineLine | null, void> {
   let lastSeq = 0;
+  let valuesLeft = VALUES_MAX;
   for await (const line of readLines(readExtracted(disk, folder, LIMITS.name), LIMITS, task)) {
-    const event = toTimelineLine(line && tryParseJson(line));
+    const values = line === null ? Infinity : countJsonValues(line);
+    const isWithinLimit = line !== null && values <= valuesLeft;
+    if (isWithinLimit) valuesLeft -= values;
+    const event = isWithinLimit ? toTimelineLine(tryParseJson(line)) : undefined;
     const isValid = event !== undefined && event.seq > lastSeq;
     if (isValid) lastSeq = event.seq;
     yield isValid ? event : null;

@@ -112,6 +112,21 @@ describe('a snapshot with invalid contents', () => {
     expect(listSkipped(result)).toEqual([{ file: TIMELINE, count: 5 }]);
   });
 
+  it('skips and reports the events beyond the limit on values', async () => {
+    const result = await exerciseEdited((entries) => {
+      const data = {
+        transactionalId: 'a',
+        partitions: Array(9_990).fill(''),
+        isVerifyOnly: true,
+        errorCode: 0,
+      };
+      const toLine = (_: unknown, i: number) =>
+        JSON.stringify({ seq: i + 1, atMs: 0, type: 'txn.verified', data });
+      setLines(entries, TIMELINE, Array.from({ length: 160 }, toLine));
+    });
+    expect(listSkipped(result)).toEqual([{ file: TIMELINE, count: 10 }]);
+  });
+
   it('skips and reports unknown and incomplete checks', async () => {
     const checks = ['<b>', 'constructor', 'cutTail'].map((check) => ({ check, outcome: 'bad', params: {} }));
     const result = await exerciseEdited((entries) => editManifest(entries, { checks }));
