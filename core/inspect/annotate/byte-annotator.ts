@@ -30,6 +30,9 @@ export interface ByteAnnotations {
   readonly error: DecodeFailureView | null;
 }
 
+/** Bytes after this many fields are shown without annotations. A field can be as small as one byte. */
+const FIELDS_MAX = 30_000;
+
 /** Thrown to stop annotating at the end of the displayed range. It does not indicate corruption. */
 class EndOfRange extends Error {
   override readonly name = 'EndOfRange';
@@ -102,6 +105,7 @@ export class ByteAnnotator {
   }
 
   #assertInRange(at: number): void {
+    if (this.fields.length >= FIELDS_MAX) throw new EndOfRange();
     if (at >= this.#shownBytesMax && at < this.reader.buffer.length) throw new EndOfRange();
   }
 }

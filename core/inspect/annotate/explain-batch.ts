@@ -10,7 +10,7 @@ import {
   LegacyMessage,
 } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { DECOMPRESSED_BYTES_MAX } from '../read/bounded-records.ts';
+import { BATCH_BYTES_MAX, LEGACY_BYTES_MAX } from '../read/bounded-records.ts';
 import type { ByteView } from '../views/byte-views.ts';
 import { annotateBatch, annotateRecords } from './annotate-batch.ts';
 import { annotateLegacyMessage } from './annotate-legacy.ts';
@@ -75,10 +75,10 @@ async function annotateDecompressed(batch: RecordBatch | LegacyMessage, options:
 /** Returns the decompressed bytes and a function that annotates them. */
 async function decompressRecords(batch: RecordBatch | LegacyMessage, topic: string | null) {
   if (batch instanceof RecordBatch) {
-    const bytes = await readRecordBytesAsync(batch, DECOMPRESSED_BYTES_MAX);
+    const bytes = await readRecordBytesAsync(batch, BATCH_BYTES_MAX);
     return { bytes, walk: (annotator: ByteAnnotator) => annotateRecords(annotator, batch, topic) };
   }
-  const bytes = decompressWrapper(batch, batch.content().value, DECOMPRESSED_BYTES_MAX);
+  const bytes = decompressWrapper(batch, batch.content().value, LEGACY_BYTES_MAX);
   const offsetBase = computeInnerBaseOffset(batch, bytes);
   function* walk(annotator: ByteAnnotator): Generator<void> {
     for (let i = 0; annotator.reader.remaining > 0; i++) {

@@ -5,8 +5,8 @@ import { iterateTransactionIndex, TXN_INDEX_ENTRY } from '#core/format/indexes.t
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { BATCH_BYTES_MAX } from '../read/bounded-records.ts';
 import type { PartitionFiles } from '../read/partition-files.ts';
-import { LOADABLE_BATCH_SIZE_MAX } from '../scan/batch-verifier.ts';
 import { readAbortedRanges } from '../summary/auxiliary-state.ts';
 import type { TrackedBatch } from './batch-view-builder.ts';
 import { findLogPosition, findOffsetByTimestamp } from './index-lookup.ts';
@@ -83,7 +83,7 @@ export async function loadBatch(
   task: YieldingTask,
 ): ReturnType<ScannedBatch['load']> {
   const { position, size, magic } = scanner.head;
-  if (size > LOADABLE_BATCH_SIZE_MAX) return undefined;
+  if (size > BATCH_BYTES_MAX) return undefined;
   if (magic < 2) return scanner.message();
   if (size <= SINGLE_READ_MAX) return scanner.batch();
   const bytes = Buffer.allocUnsafe(size);

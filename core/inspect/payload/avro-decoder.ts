@@ -99,13 +99,13 @@ function stringifyBounded(decoded: unknown, lengthMax: number): string {
 /**
  * Compiles an Avro schema to a function that returns a value as JSON, or throws if it does not match or is too large.
  * @param references The schemas that define the named types it uses, dependencies first.
- * @param budget The number of nested types that may still be compiled. It is reduced by those of this schema.
+ * @param budget The nested types and schema text that may still be compiled. It is reduced by those of this schema.
  * @throws If a schema is invalid or too large.
  */
 export function createAvroDecoder(
   schema: string,
   references: readonly string[],
-  budget = { typesLeft: NESTED_TYPES_MAX },
+  budget = { typesLeft: NESTED_TYPES_MAX, charactersLeft: Infinity },
 ): (bytes: Buffer) => string {
   let typeCount = 0;
   const revive = (key: string, value: unknown): unknown => {
@@ -116,7 +116,11 @@ export function createAvroDecoder(
     return reviveSchema(key, value);
   };
   const options = { registry: {}, logicalTypes: { counted: CountedValue }, typeHook: substituteType };
-  const compile = (text: string) => avro.Type.forSchema(JSON.parse(text, revive), options);
+  const compile = (text: string) => {
+    budget.charactersLeft -= text.length;
+    if (budget.charactersLeft < 0) throw new RangeError('too much Avro schema text');
+    return avro.Type.forSchema(JSON.parse(text, revive), options);
+  };
   for (const reference of references) compile(reference);
   const type = compile(schema);
   return (bytes) => {

@@ -4,14 +4,14 @@ import * as v from 'valibot';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { PartitionReader } from '../pages/partition-reader.ts';
 import { readScannedRecords } from '../pages/scanned-records.ts';
-import type { SchemaDecoder } from './decode-payload.ts';
+import { DECODED_BYTES_MAX, type SchemaDecoder } from './decode-payload.ts';
 
 /** The registry's log. */
 export const SCHEMAS_PARTITION = { topic: '_schemas', partition: 0 } as const;
 
 const SCHEMA_BYTES_MAX = 32 * 1024 * 1024;
-/** Limits the memory of a source's compiled schemas. Values whose schema exceeds it are shown as bytes. */
-const COMPILED_TYPES_MAX = 50_000;
+/** Limits the time and memory that a source's schemas take to compile. Values whose schema exceeds it are shown as bytes. */
+const COMPILE_BUDGET = { typesLeft: 50_000, charactersLeft: 4 * 1024 * 1024 };
 const subjectVersion = { subject: v.optional(v.string()), version: v.optional(v.number()) };
 const SCHEMA_RECORD = v.pipe(
   v.string(),
@@ -33,6 +33,7 @@ export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingT
   for await (const batch of reader.scan(reader.logStartOffset, task).batches) {
     for (const { value } of (await readScannedRecords(batch)) ?? []) {
       bytesLeft -= value?.length ?? 0;
+      if ((value?.length ?? 0) > DECODED_BYTES_MAX) continue;
       const parsed = v.safeParse(SCHEMA_RECORD, value?.toString());
       if (parsed.success) schemas.push(parsed.output);
     }
@@ -41,7 +42,7 @@ export async function loadSchemaDecoder(reader: PartitionReader, task: YieldingT
   const { createAvroDecoder } = await import('./avro-decoder.ts');
   const byId = new Map(schemas.map((schema) => [schema.id, schema]));
   const byVersion = new Map(schemas.map((schema) => [toVersionKey(schema), schema]));
-  const budget = { typesLeft: COMPILED_TYPES_MAX };
+  const budget = { ...COMPILE_BUDGET };
   const decoders = new Map<number, (bytes: Buffer) => string | null>();
   return (id, bytes) => {
     const schema = byId.get(id);

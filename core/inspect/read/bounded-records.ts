@@ -13,18 +13,26 @@ import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
 import { BatchTooLargeError } from '../scan/corruption.ts';
 
-/** The limit on the decompressed size of a batch. */
-export const DECOMPRESSED_BYTES_MAX = 64 * 1024 * 1024;
+/** The limit on the size of a batch, both as stored and decompressed. */
+export const BATCH_BYTES_MAX = 32 * 1024 * 1024;
 /** Lower, because all inner messages of a legacy wrapper are decoded at once, without yielding. */
-const LEGACY_BYTES_MAX = 8 * 1024 * 1024;
+export const LEGACY_BYTES_MAX = 8 * 1024 * 1024;
 /** A header takes as little as two bytes in a batch, but about a hundred when decoded. */
-const HEADERS_MAX = 100_000;
+const RECORD_HEADERS_MAX = 10_000;
+const BATCH_HEADERS_MAX = 1_000_000;
+/** Readers process all headers of a record at once. */
+const HEADER_BYTES_MAX = 2 * 1024 * 1024;
 
-/** A cursor whose `next` throws `BatchTooLargeError` at a record with too many headers. */
+/** A cursor whose `next` throws `BatchTooLargeError` at the record whose headers exceed a limit. */
 export class BoundedRecordCursor extends RecordCursor {
+  #headersLeft = BATCH_HEADERS_MAX;
+
   override next(): boolean {
     if (!super.next()) return false;
-    if (this.headerCount > HEADERS_MAX) throw new BatchTooLargeError(this.bytes.length);
+    this.#headersLeft -= this.headerCount;
+    const headerBytes = this.end - this.valuePosition - this.valueSize;
+    if (this.headerCount > RECORD_HEADERS_MAX || this.#headersLeft < 0 || headerBytes > HEADER_BYTES_MAX)
+      throw new BatchTooLargeError(this.bytes.length);
     return true;
   }
 }
@@ -36,8 +44,8 @@ export class BoundedRecordCursor extends RecordCursor {
 export function openBoundedRecords(batch: RecordBatch): RecordCursor | Promise<RecordCursor> {
   const toCursor = (bytes: Buffer) => new BoundedRecordCursor(bytes, batch.recordCount);
   return canReadSync(batch)
-    ? toCursor(readRecordBytes(batch, DECOMPRESSED_BYTES_MAX))
-    : readRecordBytesAsync(batch, DECOMPRESSED_BYTES_MAX).then(toCursor);
+    ? toCursor(readRecordBytes(batch, BATCH_BYTES_MAX))
+    : readRecordBytesAsync(batch, BATCH_BYTES_MAX).then(toCursor);
 }
 
 /**

@@ -17,7 +17,7 @@ import { readControlKey, readMarkerValue } from '#core/protocol/records/control-
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_LOG_OVERHEAD, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import type { SegmentCorruption } from '../scan/corruption.ts';
+import { BatchTooLargeError, type SegmentCorruption } from '../scan/corruption.ts';
 import { SegmentScanner } from '../scan/segment-scanner.ts';
 import { BoundedRecordCursor, openBoundedRecords, readBoundedLegacyRecords } from './bounded-records.ts';
 import type { LogFile } from './preallocation.ts';
@@ -86,12 +86,14 @@ export class SegmentReadFailure extends Error {
 /**
  * Yields the batches of a `.log` that a consumer can read, then closes the file.
  * @param segment Base offset of the segment.
- * @throws {SegmentReadFailure} At the first corrupt or unreadable batch.
+ * @param batchBytesMax The limit on the stored size of a batch, which is loaded whole.
+ * @throws {SegmentReadFailure} At the first corrupt, unreadable or oversized batch.
  */
 export async function* decodeSegment(
   file: LogFile,
   segment: number,
   task?: YieldingTask,
+  batchBytesMax = Infinity,
 ): AsyncGenerator<LazyBatch, void> {
   let position = 0;
   try {
@@ -101,6 +103,8 @@ export async function* decodeSegment(
       if (scanner.ioError !== undefined) throw scanner.ioError;
       if (scanner.corruption !== null)
         throw new DecodeError(describeFailure(file, size, scanner.corruption), 0);
+      if (step === 'batch' && scanner.head.size > batchBytesMax)
+        throw new BatchTooLargeError(scanner.head.size);
       if (step === 'batch') yield validateControlRecords(await decodeBatch(scanner, segment, task));
       position = scanner.position;
       await task?.yieldIfDue();

@@ -7,7 +7,8 @@ import { LAST_OFFSET_DELTA, LENGTH, MAGIC, RECORD_COUNT } from '#core/protocol/r
 import { SIZE_UP_TO_MAGIC } from '#core/protocol/records/batch-reader.ts';
 import { crc32, crc32c, formatChecksum } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
-import type { SegmentCorruption } from './corruption.ts';
+import { BATCH_BYTES_MAX } from '../read/bounded-records.ts';
+import { isTooLarge, type SegmentCorruption } from './corruption.ts';
 import { MutableBatchHeader } from './mutable-batch-header.ts';
 
 const MAGIC_MAX = 2;
@@ -22,8 +23,6 @@ const CHUNK_SIZE = 1 << 20;
  * reads and checksums `CHUNK_SIZE` bytes, so the whole batch is never in memory.
  */
 const UNCHUNKED_CRC_BYTES_MAX = 1 << 22;
-/** Larger batches are never loaded into memory in full. */
-export const LOADABLE_BATCH_SIZE_MAX = 1 << 25;
 
 const END_OF_FILE = corruptionMessage('lab.corruption.endOfFile');
 const ZEROS = corruptionMessage('lab.corruption.zeros');
@@ -91,7 +90,7 @@ export class BatchVerifier {
     const { position, size, magic } = this.head;
     const { at, from, compute } = magic === MAGIC_MAX ? CRC : LEGACY_CRC;
     // Use a higher size threshold for a legacy message, which must be loaded in full anyway to read its offsets.
-    const isChunked = size > (magic === MAGIC_MAX ? UNCHUNKED_CRC_BYTES_MAX : LOADABLE_BATCH_SIZE_MAX);
+    const isChunked = size > (magic === MAGIC_MAX ? UNCHUNKED_CRC_BYTES_MAX : BATCH_BYTES_MAX);
     if (isChunked && !this.#checksumNextChunk()) return undefined;
     const start = this.#cursor.ensureBuffered(position, isChunked ? BATCH_HEADER_SIZE : size);
     if (start < 0)
@@ -168,7 +167,8 @@ export class BatchVerifier {
       return true;
     } catch (error) {
       if (!(error instanceof DecodeError)) throw error;
-      return this.#fail('records', 0, corruptionMessage('lab.corruption.messages'), error.description);
+      const kind = isTooLarge(error) ? 'too-large' : 'records';
+      return this.#fail(kind, 0, corruptionMessage('lab.corruption.messages'), error.description);
     }
   }
 

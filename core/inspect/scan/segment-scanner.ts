@@ -27,9 +27,9 @@ import { type Marker, readMarker } from '#core/protocol/records/control-record.t
 import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
 import { BATCH_HEADER_SIZE, RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { RecordCursor } from '#core/protocol/records/record-cursor.ts';
-import { openBoundedRecords } from '../read/bounded-records.ts';
+import { BATCH_BYTES_MAX, openBoundedRecords } from '../read/bounded-records.ts';
 import { checkUnusedTail, type LogFile } from '../read/preallocation.ts';
-import { BatchVerifier, LOADABLE_BATCH_SIZE_MAX } from './batch-verifier.ts';
+import { BatchVerifier } from './batch-verifier.ts';
 import { BatchTooLargeError, isTooLarge, type ResumePosition, type SegmentCorruption } from './corruption.ts';
 import type { MutableBatchHeader } from './mutable-batch-header.ts';
 
@@ -187,7 +187,7 @@ export class SegmentScanner {
    */
   batch(): RecordBatch {
     const { size } = this.head;
-    if (size > LOADABLE_BATCH_SIZE_MAX) throw new BatchTooLargeError(size);
+    if (size > BATCH_BYTES_MAX) throw new BatchTooLargeError(size);
     const start = this.#load();
     return new RecordBatch(this.#cursor.bytes, start);
   }

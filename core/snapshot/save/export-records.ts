@@ -9,6 +9,7 @@ import { stringify } from 'csv-stringify/sync';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { isUtf8 } from '#core/base/utf8.ts';
+import { BATCH_BYTES_MAX } from '#core/inspect/read/bounded-records.ts';
 import {
   decodeSegment,
   type InspectedRecord,
@@ -108,12 +109,14 @@ export async function* exportRecords(options: RecordExportOptions): AsyncGenerat
     for (const record of batch.records()) {
       if (!isInRange(record, options)) continue;
       const exported = toExportedRecord(batch, record, outcomes);
-      lines +=
-        format === 'csv' ? formatCsvRow(exported) : `${isFirst ? '\n' : ',\n'}${JSON.stringify(exported)}`;
+      if (format === 'json') lines += isFirst ? '\n' : ',\n';
       isFirst = false;
-      if (lines.length >= CHUNK_SIZE) {
+      for (const piece of format === 'csv' ? formatCsvRow(exported) : formatJsonObject(exported)) {
+        lines += piece;
+        if (lines.length < CHUNK_SIZE) continue;
         yield Buffer.from(lines);
         lines = '';
+        await task.yieldIfDue();
       }
       if (++recordsSinceYield < RECORDS_PER_YIELD) continue;
       recordsSinceYield = 0;
@@ -142,7 +145,7 @@ async function* readBatches(
   for (const { path, baseOffset, isPreallocated = false } of segments) {
     const file = Object.assign(disk.open(path, 'read'), { isPreallocated });
     try {
-      for await (const batch of decodeSegment(file, baseOffset, task)) {
+      for await (const batch of decodeSegment(file, baseOffset, task, BATCH_BYTES_MAX)) {
         // Stop at the end offset: a running broker may be appending beyond it.
         if (batch.baseOffset >= (toOffset ?? Infinity)) return;
         yield batch;
@@ -205,9 +208,53 @@ function encodeBytes(bytes: Buffer | null): readonly [string | null, Encoding] {
     : [text, 'utf8'];
 }
 
-/** Formats a record as a CSV row in `COLUMNS` order. */
-function formatCsvRow(record: ExportedRecord): string {
-  const cells = COLUMNS.map((column) => record[column]);
-  // By default, a lone CR or LF is not quoted when rows end in CRLF.
-  return stringify([cells], { record_delimiter: 'windows', quoted_match: /[\r\n]/, escape_formulas: true });
+/** By default, a lone CR or LF is not quoted when rows end in CRLF. */
+const CSV_OPTIONS = { record_delimiter: 'windows', quoted_match: /[\r\n]/, escape_formulas: true } as const;
+
+/** Yields a record as a CSV row in `COLUMNS` order. */
+function* formatCsvRow(record: ExportedRecord): Generator<string, void> {
+  const cells = COLUMNS.map((column) =>
+    column === 'headers' ? JSON.stringify(record.headers) : record[column],
+  );
+  if (!cells.some(isLongText)) return yield stringify([cells], CSV_OPTIONS);
+  const quote = (piece: string, isFirst: boolean): string =>
+    stringify([[piece]], { quoted: true, eof: false, escape_formulas: isFirst });
+  for (const [index, cell] of cells.entries()) {
+    if (isLongText(cell)) yield* quoteInPieces(cell, quote);
+    else yield stringify([[cell]], { ...CSV_OPTIONS, eof: false });
+    yield index === cells.length - 1 ? '\r\n' : ',';
+  }
+}
+
+function* formatJsonObject(record: ExportedRecord): Generator<string, void> {
+  if (!isLongText(record.key) && !isLongText(record.value)) return yield JSON.stringify(record);
+  for (const [index, column] of COLUMNS.entries()) {
+    const cell = record[column];
+    yield `${index === 0 ? '{' : ','}"${column}":`;
+    if (isLongText(cell)) yield* quoteInPieces(cell, (piece) => JSON.stringify(piece));
+    else yield JSON.stringify(cell);
+  }
+  yield '}';
+}
+
+function isLongText(cell: unknown): cell is string {
+  return typeof cell === 'string' && cell.length > CHUNK_SIZE;
+}
+
+/**
+ * Yields a long text as one quoted string. Escaping it at once would block, and take many times its size in memory.
+ * @param quote Returns a piece escaped and in double quotes.
+ */
+function* quoteInPieces(
+  text: string,
+  quote: (piece: string, isFirst: boolean) => string,
+): Generator<string, void> {
+  yield '"';
+  for (let start = 0; start < text.length; ) {
+    // Keep a surrogate pair in one piece.
+    const end = start + CHUNK_SIZE + Number((text.codePointAt(start + CHUNK_SIZE - 1) ?? 0) > 0xffff);
+    yield quote(text.slice(start, end), start === 0).slice(1, -1);
+    start = end;
+  }
+  yield '"';
 }

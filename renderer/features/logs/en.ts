@@ -154,7 +154,7 @@ export const logsEn = {
   'corruption.titleFile': '{file} is corrupt.',
   'corruption.titleMissing': '{file} is missing.',
   'corruption.titleMissingSegment': 'A segment is missing before {file}.',
-  'corruption.titleTooLarge': 'The batch at byte {byte} is too large to decompress.',
+  'corruption.titleTooLarge': 'The batch at byte {byte} is too large to show.',
   'corruption.titleUnreadable': '{file} cannot be read.',
   'corruption.kind.cut':
     'The file ends in the middle of a batch. It was copied while the broker was writing, or the broker crashed.',
@@ -164,7 +164,7 @@ export const logsEn = {
   'corruption.kind.crc': 'The checksum does not match: a byte of the batch was changed.',
   'corruption.kind.records': 'The batch header is valid, but the records cannot be decoded.',
   'corruption.kind.too-large':
-    'Kafka accepts this batch, but its decompressed records exceed the viewer’s memory limit. Consumers may also run out of memory.',
+    'Kafka accepts this batch, but its decoded records exceed the viewer’s memory limit. Consumers may also run out of memory.',
   'corruption.kind.zeros': 'Found zeros instead of a batch, typical of a preallocated file after a crash.',
   'corruption.kind.order': 'This batch’s offsets do not follow those of the previous batch.',
   'corruption.kind.below-segment': 'This batch’s offsets are below the segment’s base offset.',

@@ -152,7 +152,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'corruption.titleFile': '{file} 파일이 손상되었습니다.',
   'corruption.titleMissing': '{file} 파일이 없습니다.',
   'corruption.titleMissingSegment': '{file} 앞의 세그먼트가 없습니다.',
-  'corruption.titleTooLarge': '바이트 위치 {byte}에 있는 배치는 너무 커서 압축을 풀 수 없습니다.',
+  'corruption.titleTooLarge': '바이트 위치 {byte}에 있는 배치는 너무 커서 표시할 수 없습니다.',
   'corruption.titleUnreadable': '{file} 파일을 읽을 수 없습니다.',
   'corruption.kind.cut':
     '파일이 배치 중간에서 끝납니다. 기록 중인 파일을 복사했거나 브로커가 비정상 종료된 것입니다.',
@@ -162,7 +162,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'corruption.kind.crc': '체크섬이 맞지 않습니다. 배치의 바이트가 바뀌었습니다.',
   'corruption.kind.records': '배치 헤더는 온전하지만 레코드를 읽을 수 없습니다.',
   'corruption.kind.too-large':
-    'Kafka에서는 유효한 배치지만 압축을 풀면 뷰어의 메모리 한도를 넘어 표시하지 않습니다. 컨슈머에서도 메모리가 부족할 수 있습니다.',
+    'Kafka에서는 유효한 배치지만 디코딩하면 뷰어의 메모리 한도를 넘어 표시하지 않습니다. 컨슈머에서도 메모리가 부족할 수 있습니다.',
   'corruption.kind.zeros':
     '배치가 있어야 할 위치가 0으로 채워져 있습니다. 미리 할당한 파일이 비정상 종료 뒤에 남았을 때 흔히 나타납니다.',
   'corruption.kind.order': '이 배치의 오프셋이 앞 배치에서 이어지지 않습니다.',

@@ -125,3 +125,9 @@ test.each([
 ])('rejects an Avro value that expands through %s', (_, schema, longs, reason) => {
   expect(() => createAvroDecoder(JSON.stringify(schema), [])(toAvroLongs(...longs))).toThrow(reason);
 });
+
+test('stops compiling Avro schemas when their text exceeds the budget', () => {
+  const budget = { typesLeft: 100, charactersLeft: 10 };
+  createAvroDecoder('"null"', [], budget);
+  expect(() => createAvroDecoder('"null"', [], budget)).toThrow('too much');
+});

@@ -65,6 +65,36 @@ describe('export of records as CSV or JSON', () => {
     },
   );
 
+  function writePartition(value: Buffer): void {
+    mkdirSync(harness.path('large-0'));
+    const batch = buildBatch({ records: [{ timestamp: 1, key: null, value }] });
+    appendFileSync(harness.path('large-0/00000000000000000000.log'), batch);
+  }
+
+  it('writes a long value in several chunks without changing it', async () => {
+    const value = `=${'😀'.repeat(300_000)}${'"='.repeat(300_000)}`;
+    writePartition(Buffer.from(value));
+    const [files] = findPartitions(harness.disk, harness.path('large-0'));
+    if (files === undefined) throw new Error('no partition');
+    const read = async (format: 'csv' | 'json'): Promise<string> => {
+      const options = { disk: harness.disk, files, format, fromOffset: 0, toOffset: null };
+      const chunks: Buffer[] = [];
+      for await (const chunk of exportRecords({ ...options, task: harness.createTask() })) chunks.push(chunk);
+      expect(chunks.length).toBeGreaterThan(3);
+      return Buffer.concat(chunks).toString();
+    };
+    const row = `\r\n0,1,plain,-1,-1,-1,,,,null,"'${value.replaceAll('"', '""')}",utf8,[]\r\n`;
+    expect((await read('csv')).endsWith(row)).toBe(true);
+    expect(JSON.parse(await read('json'))).toMatchObject([{ offset: 0, key: null, value, headers: [] }]);
+  });
+
+  it('stops at a batch that is too large to load', async () => {
+    writePartition(Buffer.alloc(32 * 1024 * 1024));
+    const reasons: string[] = [];
+    await exportCsvLines(harness.disk, ({ reason }) => reasons.push(reason.text), 'large-0');
+    expect(reasons).toEqual([expect.stringContaining('too large')]);
+  });
+
   it('stops at a control record with an invalid key', async () => {
     mkdirSync(harness.path('control-0'));
     const records = [{ timestamp: 1, key: Buffer.from([0xff, 0, 0, 1]), value: Buffer.alloc(6) }];

@@ -4,12 +4,15 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
+import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import type { CallName } from '#core/lab-api/contract.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { BatchBuilder, NO_PRODUCER } from '#core/protocol/records/batch-builder.ts';
+import { crc32 } from '#core/protocol/records/checksum.ts';
 import { type ExerciseResult, exerciseSource } from '../../../../support/lab/exercise-source.ts';
 import { createMutatedDirectory } from '../../../../support/lab/mutate-directory.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
@@ -151,15 +154,47 @@ it('reports oversized files without reading them', async () => {
     expect(formatOutcomes(result, call)).toContain('it is far larger than Kafka would make it');
 });
 
-it('reports a record with too many headers as too large', async () => {
+function buildWithHeaders(recordCount: number, headerCount: number, key = ''): Buffer {
   const builder = new BatchBuilder();
-  const headers = Array.from({ length: 100_001 }, () => ({ key: '', value: null }));
-  builder.append({ timestamp: 1, key: null, value: null, headers });
+  const headers = Array.from({ length: headerCount }, () => ({ key, value: null }));
+  for (let i = 0; i < recordCount; i++) builder.append({ timestamp: 1, key: null, value: null, headers });
+  return builder.close(NO_PRODUCER);
+}
+
+function buildLegacyMessage(codec: number, value: Buffer): Buffer {
+  const bytes = Buffer.concat([Buffer.alloc(26), value]);
+  bytes.writeInt32BE(bytes.length - 12, 8);
+  bytes.writeInt8(codec, 17);
+  bytes.writeInt32BE(-1, 18);
+  bytes.writeInt32BE(value.length, 22);
+  bytes.writeUInt32BE(crc32(bytes.subarray(16)), 12);
+  return bytes;
+}
+
+function exerciseBatch(batch: Buffer): Promise<ExerciseResult> {
   fs.mkdirSync(path.join(directory, 'orders-0'), { recursive: true });
-  fs.writeFileSync(vacate(`orders-0/${SEGMENT}.log`), builder.close(NO_PRODUCER));
-  expect(formatOutcomes(await exerciseSource(client, directory), 'logs.summary')).toContain(
-    '"kind":"too-large"',
-  );
+  fs.writeFileSync(vacate(`orders-0/${SEGMENT}.log`), batch);
+  return exerciseSource(client, directory);
+}
+
+it.each([
+  ['a record with too many headers', () => buildWithHeaders(1, 10_001)],
+  ['a batch with too many headers', () => buildWithHeaders(101, 10_000)],
+  ['a huge header', () => buildWithHeaders(1, 1, 'a'.repeat(3 << 20))],
+  [
+    'a huge legacy wrapper',
+    () => buildLegacyMessage(1, gzipSync(buildLegacyMessage(0, Buffer.alloc(9 << 20)))),
+  ],
+])('reports %s as too large, not as corrupt', async (_, build) => {
+  const summary = formatOutcomes(await exerciseBatch(build()), 'logs.summary');
+  expect(summary).toContain('"kind":"too-large"');
+  expect(summary).not.toContain('"kind":"records"');
+});
+
+it('limits the fields of a hex view', async () => {
+  const { responses } = await exerciseBatch(buildWithHeaders(3, 10_000));
+  const view = responses.find(({ call }) => call === 'logs.batchBytes')?.value as ByteView;
+  expect([view.fields.length, view.error]).toEqual([30_000, null]);
 });
 
 describe('generated directories', () => {

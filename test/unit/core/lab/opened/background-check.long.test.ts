@@ -266,7 +266,7 @@ describe('the background integrity check', () => {
         kind: 'too-large',
         position: 350,
         cleanStart: 'unnoticed',
-        messages: { found: { key: 'lab.decode.tooLarge', params: { codec: 'gzip', most: '67108864' } } },
+        messages: { found: { key: 'lab.decode.tooLarge', params: { codec: 'gzip', most: '33554432' } } },
       },
     ]);
   });
