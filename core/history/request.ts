@@ -13,6 +13,9 @@ export type BrokerOutcome = 'handling' | 'held' | 'responded' | 'dropped';
 /** What the caller knows. As with Jepsen's `:info`, an `indeterminate` request may or may not have taken effect. */
 export type CallerOutcome = 'waiting' | 'ok' | 'failed' | 'indeterminate';
 
+/** The summary of a completed request and its response. */
+export type Completion = EventPayload<'frame.exchanged'>;
+
 /** A fault that was injected into a request or its response. */
 export interface Fault extends Stamp, Pick<EventPayload<'fault.applied'>, 'action' | 'phase'> {
   /** The end of a hold. */
@@ -49,7 +52,7 @@ export interface Request extends Stamp {
   /** The batches of a Produce request. */
   readonly attempts: Attempt[];
   report?: CallerReport | undefined;
-  completed?: { readonly seq: Seq; readonly data: EventPayload<'frame.exchanged'> };
+  completed?: { readonly seq: Seq; readonly data: Completion };
   /** Set if the broker was killed or stopped while it had the request. */
   interrupted?: Pick<Stamp, 'seq'>;
   /** Set once it is known that no response has reached or will reach the caller. */
@@ -81,7 +84,7 @@ export function getCallerOutcome(request: Request, at: Seq, partition?: TopicPar
 
 /** Returns a response's top-level error code or, if that is 0, that of `partition` or of the first partition that has one. */
 export function findErrorCode(
-  { errorCode, partitionErrors }: Pick<EventPayload<'frame.exchanged'>, 'errorCode' | 'partitionErrors'>,
+  { errorCode, partitionErrors }: Pick<Completion, 'errorCode' | 'partitionErrors'>,
   partition?: TopicPartition,
 ): number {
   const failed = partitionErrors.find(

@@ -379,25 +379,46 @@ export type FrameView = {
   readonly partitions: readonly string[];
 };
 
-type ClusterEventType = 'broker.stateChanged' | 'partition.changed' | 'log.truncated';
-
 /** A timeline item for a change of a broker's state, of a partition's leader or ISR, or for a follower's truncation. */
 export type ClusterEventItem = {
-  [Type in ClusterEventType]: {
-    readonly kind: 'cluster';
-    readonly id: string;
-    readonly type: Type;
-    readonly data: EventPayload<Type>;
-    /** The broker that published the event. Undefined for the controller and for a single broker. */
-    readonly nodeId?: number | undefined;
-    readonly atMs: number;
-    readonly seq: number;
-  };
-}[ClusterEventType];
+  readonly kind: 'cluster';
+  readonly id: string;
+  /** The broker concerned. Undefined for a change of leadership and for a single broker. */
+  readonly nodeId?: number | undefined;
+  readonly atMs: number;
+  readonly seq: number;
+} & (
+  | { readonly type: 'broker'; readonly state: 'running' | 'paused' | 'stopped' | 'crashed' }
+  | {
+      readonly type: 'leadership';
+      readonly topic: string;
+      readonly partition: number;
+      readonly leader: number;
+      readonly leaderEpoch: number;
+      readonly isr: readonly number[];
+      readonly isUnclean: boolean;
+    }
+  | {
+      readonly type: 'truncation';
+      readonly topic: string;
+      readonly partition: number;
+      readonly previousEndOffset: number;
+      readonly logEndOffset: number;
+    }
+);
+
+/** A timeline item for a fault that was injected into a request or its response. */
+export type FaultItem = Pick<EventPayload<'fault.applied'>, 'action' | 'api' | 'clientId'> & {
+  readonly kind: 'fault';
+  readonly id: string;
+  readonly atMs: number;
+  readonly seq: number;
+};
 
 /** An item on the timeline. */
 export type TimelineItem =
   | ClusterEventItem
+  | FaultItem
   | {
       readonly kind: 'process';
       readonly id: string;
@@ -433,7 +454,15 @@ export type TimelineItem =
       readonly lastOffset: number;
       readonly producerId: number;
       readonly producerEpoch: number;
-      readonly mark: 'plain' | 'transactional' | 'marker-commit' | 'marker-abort' | 'rejected' | 'duplicate';
+      /** A `duplicate` was written a second time. A `deduplicated` retry was acknowledged without being written again. */
+      readonly mark:
+        | 'plain'
+        | 'transactional'
+        | 'marker-commit'
+        | 'marker-abort'
+        | 'rejected'
+        | 'duplicate'
+        | 'deduplicated';
       readonly atMs: number;
       readonly seq: number;
     };

@@ -1,4 +1,5 @@
 import { Task } from '#core/base/task.ts';
+import { countBy } from '#core/history/timeline.ts';
 import { toFrameHexView } from '#core/inspect/pages/hex-view.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { InputOf, OutputOf } from '#core/lab-api/contract.ts';
@@ -11,7 +12,7 @@ import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.
 import { FieldTreeBuilder } from '../frames/field-tree.ts';
 import { listRequests, toRequestView } from '../frames/list-requests.ts';
 import type { Lab } from '../lab.ts';
-import { toTimelineItems } from '../views/timeline-items.ts';
+import { toTimelineItem } from '../views/timeline-items.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { readRecording } from './handler-support.ts';
 
@@ -37,20 +38,18 @@ export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 're
 }
 
 /**
- * Returns a page of timeline items after `sinceSeq`. A page never splits an event; its `seq` is the cursor for the next
+ * Returns a page of timeline items after `sinceSeq`. Its `seq` is the cursor for the next
  * page. The last page has the lab's current sequence number, whatever the source.
  */
 async function readTimeline(
   lab: Lab,
   { source, sinceSeq }: InputOf<'timeline.read'>,
 ): Promise<OutputOf<'timeline.read'>> {
-  const history = await readRecording(lab, { source });
+  const entries = (await readRecording(lab, { source }))?.history.listEntries() ?? [];
   const items: TimelineItem[] = [];
-  for (const event of history?.journal.since(sinceSeq) ?? []) {
-    // A log snapshot stores idle exchanges among its events.
-    if (history?.frames.isIdleEvent(event)) continue;
-    items.push(...toTimelineItems(event, (clientId) => history?.findProcessId(clientId) ?? null));
-    if (items.length >= ITEMS_MAX) return { seq: event.seq, value: items };
+  for (const entry of entries.slice(countBy(entries, sinceSeq))) {
+    const item = toTimelineItem(entry);
+    if (item !== undefined && items.push(item) >= ITEMS_MAX) return { seq: item.seq, value: items };
   }
   return { seq: lab.bus.seq, value: items };
 }

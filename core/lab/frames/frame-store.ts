@@ -1,11 +1,11 @@
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import { findErrorCode } from '#core/history/request.ts';
 import type { RequestView } from '#core/lab-api/views/request-views.ts';
 import type { CompletedExchange } from '#core/protocol/interceptor.ts';
 import { findTopicName, listTopics, type TopicNameResolver } from '#core/protocol/request-resources.ts';
 import type { ApiDefinition } from '#core/protocol/schema/api.ts';
 import { isLabConsumer } from '../consumers/consumer-client-id.ts';
-import { findFirstErrorCode } from '../views/timeline-items.ts';
 import { isIdleExchange } from './idle-exchange.ts';
 
 const BYTES_MAX = 32 * 1024 * 1024;
@@ -72,7 +72,7 @@ export class FrameStore {
    */
   isIdleEvent({ type, data }: AnyEvent): boolean {
     if (type !== 'frame.exchanged') return false;
-    return this.get(data.frame)?.isIdle ?? (data.fetchedBytes === 0 && findFirstErrorCode(data) === 0);
+    return this.get(data.frame)?.isIdle ?? (data.fetchedBytes === 0 && findErrorCode(data) === 0);
   }
 
   /** Discards all stored exchanges. */

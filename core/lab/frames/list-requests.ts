@@ -1,9 +1,11 @@
 import type { YieldingTask } from '#core/base/task.ts';
+import type { ProcessLookup } from '#core/history/handlers/clients.ts';
+import { findErrorCode } from '#core/history/request.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { RequestListView, RequestView } from '#core/lab-api/views/request-views.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import { findFirstErrorCode, type ProcessLookup, toFrameView } from '../views/timeline-items.ts';
+import { toFrameView } from '../views/timeline-items.ts';
 import type { StoredFrame } from './frame-store.ts';
 
 const REQUESTS_MAX = 500;
@@ -52,7 +54,7 @@ export function toRequestView(stored: StoredFrame, findProcessId: ProcessLookup)
     partitions: [],
   };
   return {
-    ...toFrameView(summary, findProcessId),
+    ...toFrameView(summary, findProcessId(stored.clientId)),
     nodeId: stored.nodeId,
     topics,
     faults,
@@ -80,7 +82,7 @@ function matches(stored: StoredFrame, filter: RequestFilter): boolean {
 
 function hasErrorOrFault(stored: StoredFrame): boolean {
   if (stored.faults.length > 0 || getOutcome(stored) === 'noResponse') return true;
-  return stored.completion !== null && findFirstErrorCode(stored.completion) !== 0;
+  return stored.completion !== null && findErrorCode(stored.completion) !== 0;
 }
 
 function containsText(
@@ -88,7 +90,7 @@ function containsText(
   text: string,
 ): boolean {
   if (text === '') return true;
-  const error = completion && response && errorName(findFirstErrorCode(completion));
+  const error = completion && response && errorName(findErrorCode(completion));
   const names = [api.name, clientId, topics, completion?.partitions, completion?.transactionalId, error];
   return (
     names.join(' ').toLowerCase().includes(text.toLowerCase()) ||

@@ -3,12 +3,12 @@
 import { findFirstIndex } from '#core/base/find-first-index.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import { findErrorCode } from '#core/history/request.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { TraceMessageId } from '#core/lab-api/views/trace-messages.ts';
 import type { TraceMessage, TraceNode, TracePhase } from '#core/lab-api/views/trace-views.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
-import { findFirstErrorCode } from '../views/timeline-items.ts';
 import { toBatchNodeId, toMarkerNodeId, toStateNodeId } from './log-nodes.ts';
 import { type FrameEvent, getPhaseAt, isLateRejection, isWithin, type TraceBounds } from './trace-bounds.ts';
 import { createTraceMessage, type TraceGraph } from './trace-graph.ts';
@@ -67,7 +67,7 @@ function addFrames(
     if (first === undefined || last === undefined) continue;
     const { data, seq } = first;
     const process = recorded.findProcessId(data.clientId);
-    const code = findFirstErrorCode(data);
+    const code = findErrorCode(data);
     const isRejected = code !== 0 && !ERRORS[errorName(code)].retriable;
     const cause = processNodes.get(process ?? '')?.findLast((mark) => mark.seq < seq)?.id;
     const params = {
@@ -120,7 +120,7 @@ function groupFrames(
 ): readonly (readonly FrameEvent[])[] {
   const groups: FrameEvent[][] = [];
   const toGroupKey = (frame: FrameEvent): string =>
-    `${frame.data.api} ${findFirstErrorCode(frame.data)} ${recorded.findProcessId(frame.data.clientId)} ${frame.data.producerEpoch}`;
+    `${frame.data.api} ${findErrorCode(frame.data)} ${recorded.findProcessId(frame.data.clientId)} ${frame.data.producerEpoch}`;
   for (const frame of frames) {
     const group = groups.at(-1);
     const [before] = group ?? [];

@@ -1,8 +1,8 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import { findErrorCode } from '#core/history/request.ts';
 import type { TracePhase } from '#core/lab-api/views/trace-views.ts';
-import { findFirstErrorCode } from '../views/timeline-items.ts';
 import { toStateNodeId } from './log-nodes.ts';
 import type { TraceEvents } from './trace-source.ts';
 
@@ -54,7 +54,7 @@ export function isLateRejection(
   if (event.type !== 'frame.exchanged' && event.type !== 'txn.refused') return false;
   const { data } = event;
   if (data.producerId !== producerId || data.producerEpoch !== epoch) return false;
-  return event.type !== 'frame.exchanged' || findFirstErrorCode(event.data) !== 0;
+  return event.type !== 'frame.exchanged' || findErrorCode(event.data) !== 0;
 }
 
 /** Returns the phase of the transaction in which an event occurred. */

@@ -1,105 +1,118 @@
-import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import { findDuplicateEvidence } from '#core/history/batch.ts';
+import type { Entry } from '#core/history/entry.ts';
+import type { Copy } from '#core/history/partition.ts';
+import { type Completion, findErrorCode } from '#core/history/request.ts';
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
 
-/** Returns the ID of the process that uses a client ID. */
-export type ProcessLookup = (clientId: string | null) => string | null;
+type AppendItem = Extract<TimelineItem, { kind: 'append' }>;
 
-/** Converts an event to its timeline items, if any. */
-export function toTimelineItems(event: AnyEvent, findProcessId: ProcessLookup): readonly TimelineItem[] {
-  const { seq, atMs } = event;
-  const id = `e${seq}`;
-  switch (event.type) {
-    case 'process.started':
-      return [{ kind: 'process', id, seq, atMs, process: event.data.process, state: 'starting' }];
-    case 'process.stateChanged': {
-      const { process, state } = event.data;
-      return [{ kind: 'process', id, seq, atMs, process, state }];
+/** Converts an entry of the history to its timeline item, if it has one. At most one entry of each position does. */
+export function toTimelineItem(entry: Entry): TimelineItem | undefined {
+  const stamp = { id: `e${entry.seq}`, seq: entry.seq, atMs: entry.atMs };
+  const toAppendItem = (
+    mark: AppendItem['mark'],
+    {
+      topic,
+      partition,
+      producerId,
+      producerEpoch,
+    }: Pick<AppendItem, 'topic' | 'partition' | 'producerId' | 'producerEpoch'>,
+    baseOffset: number,
+    lastOffset = baseOffset,
+  ): AppendItem => ({
+    kind: 'append',
+    ...stamp,
+    topic,
+    partition,
+    baseOffset,
+    lastOffset,
+    producerId,
+    producerEpoch,
+    mark,
+  });
+  switch (entry.kind) {
+    case 'processChanged':
+      return { kind: 'process', ...stamp, process: entry.process, state: entry.state };
+    case 'requestCompleted': {
+      const frame = toFrameView(entry.completion, entry.request.process);
+      return { kind: 'frame', ...stamp, atMs: frame.atMs, frame };
     }
-    case 'frame.exchanged':
-      return [
-        {
-          kind: 'frame',
-          id,
-          seq,
-          atMs: event.data.receivedAtMs,
-          frame: toFrameView(event.data, findProcessId),
-        },
-      ];
-    case 'produce.rejected': {
-      const { topic, partition, producerId, producerEpoch } = event.data;
-      const position = { topic, partition, baseOffset: -1, lastOffset: -1 };
-      return [{ kind: 'append', id, seq, atMs, ...position, producerId, producerEpoch, mark: 'rejected' }];
+    case 'faultApplied': {
+      const { api, clientId } = entry.request;
+      return { kind: 'fault', ...stamp, action: entry.fault.action, api, clientId };
     }
-    case 'txn.stateChanged': {
-      const { transactionalId, to, producerEpoch, producerId, cause } = event.data;
-      return [
-        { kind: 'state', id, seq, atMs, transactionalId, state: to, epoch: producerEpoch, producerId, cause },
-      ];
+    case 'transactionChanged': {
+      const { transactionalId, to, producerEpoch, producerId, cause } = entry.change;
+      return { kind: 'state', ...stamp, transactionalId, state: to, epoch: producerEpoch, producerId, cause };
     }
-    case 'log.appended':
-      return [toAppendItem(event)];
-    case 'log.duplicate': {
-      const { topic, partition, baseOffset, producerId, producerEpoch } = event.data;
-      const position = { topic, partition, baseOffset, lastOffset: baseOffset };
-      return [{ kind: 'append', id, seq, atMs, ...position, producerId, producerEpoch, mark: 'duplicate' }];
+    case 'appended': {
+      const { append } = entry.copy;
+      return toAppendItem(toMark(entry.copy), append, append.baseOffset, append.lastOffset);
     }
-    case 'broker.stateChanged':
-      return ['starting', 'stopping'].includes(event.data.state) ? [] : [{ kind: 'cluster', id, ...event }];
-    case 'partition.changed':
+    case 'deduplicated':
+      return toAppendItem('deduplicated', entry.duplicate, entry.duplicate.baseOffset);
+    case 'rejected':
+      return toAppendItem('rejected', entry.write, NONE);
+    case 'brokerChanged': {
+      const { nodeId, state } = entry;
+      if (state === undefined || state === 'starting' || state === 'stopping') return undefined;
+      return { kind: 'cluster', ...stamp, type: 'broker', nodeId, state };
+    }
+    case 'leadershipChanged': {
+      const { topic, partition, leader, leaderEpoch, isr, isUnclean, cause } = entry.leadership;
       // One broker failure changes all 100 partitions of the internal topics.
-      if (isInternalTopic(event.data.topic) || ['created', 'clusterStarted'].includes(event.data.cause))
-        return [];
-      return [{ kind: 'cluster', id, ...event }];
-    case 'log.truncated':
-      return [{ kind: 'cluster', id, ...event }];
+      if (isInternalTopic(topic) || cause === 'created' || cause === 'clusterStarted') return undefined;
+      return {
+        kind: 'cluster',
+        ...stamp,
+        type: 'leadership',
+        topic,
+        partition,
+        leader,
+        leaderEpoch,
+        isr,
+        isUnclean,
+      };
+    }
+    case 'replicaTruncated': {
+      const { topic, partition, previousEndOffset, logEndOffset } = entry.truncation;
+      const truncation = { nodeId: entry.nodeId, topic, partition, previousEndOffset, logEndOffset };
+      return { kind: 'cluster', ...stamp, type: 'truncation', ...truncation };
+    }
     default:
-      return [];
+      return undefined;
   }
 }
 
-function toAppendItem({ seq, atMs, data }: LabEvent<'log.appended'>): TimelineItem {
-  const { topic, partition, baseOffset, lastOffset, producerId, producerEpoch, marker, isTransactional } =
-    data;
-  const mark =
-    marker === 'COMMIT'
-      ? 'marker-commit'
-      : marker === 'ABORT'
-        ? 'marker-abort'
-        : isTransactional
-          ? 'transactional'
-          : 'plain';
-  const position = { topic, partition, baseOffset, lastOffset };
-  return { kind: 'append', id: `e${seq}`, seq, atMs, ...position, producerId, producerEpoch, mark };
+/** Returns the mark of a copy as of its append, because the window loads each item only once. */
+function toMark(copy: Copy): AppendItem['mark'] {
+  if (findDuplicateEvidence(copy, copy.seq) !== null) return 'duplicate';
+  const { marker, isTransactional } = copy.append;
+  if (marker !== '') return marker === 'COMMIT' ? 'marker-commit' : 'marker-abort';
+  return isTransactional ? 'transactional' : 'plain';
 }
 
 /** Converts an exchange to a row of the request list. */
-export function toFrameView(
-  data: LabEvent<'frame.exchanged'>['data'],
-  findProcessId: ProcessLookup,
-): FrameView {
+export function toFrameView(data: Completion, process: string | null): FrameView {
   return {
     frame: data.frame,
     atMs: data.receivedAtMs,
     tookMs: data.tookMs,
     connection: data.connection,
     clientId: data.clientId,
-    process: findProcessId(data.clientId),
+    process,
     apiKey: data.apiKey,
     api: data.api,
     version: data.version,
     correlationId: data.correlationId,
     requestSize: data.requestSize,
     responseSize: data.responseSize,
-    errorCode: findFirstErrorCode(data),
+    errorCode: findErrorCode(data),
     transactionalId: data.transactionalId,
     producerId: data.producerId,
     producerEpoch: data.producerEpoch,
     partitions: data.partitions,
   };
-}
-
-/** Returns a response's top-level error code or, if that is 0, its first partition error. */
-export function findFirstErrorCode(data: LabEvent<'frame.exchanged'>['data']): number {
-  return data.errorCode !== 0 ? data.errorCode : (data.partitionErrors[0]?.errorCode ?? 0);
 }

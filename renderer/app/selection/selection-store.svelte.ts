@@ -1,5 +1,5 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { ClusterEventItem, FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterEventItem, FaultItem, FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
 
 /** A timeline item for a transaction state change. */
@@ -10,7 +10,7 @@ export type SelectedItem =
   | { readonly kind: 'claim'; readonly claim: ClaimId }
   | { readonly kind: 'frame'; readonly frame: FrameView }
   | { readonly kind: 'state'; readonly state: StateChangeItem }
-  | { readonly kind: 'clusterEvent'; readonly item: ClusterEventItem }
+  | { readonly kind: 'clusterEvent'; readonly item: ClusterEventItem | FaultItem }
   | { readonly kind: 'transaction'; readonly transactionalId: string }
   | {
       readonly kind: 'batch';

@@ -36,6 +36,9 @@ export const timelineEn = {
   'timeline.describeRequest':
     '{api} v{version} from {client}{code, select, none {} other { returned {code}}}, {took} ms',
   'timeline.cluster': 'brokers',
+  'timeline.kindFault': 'fault',
+  'timeline.describeFault':
+    '{api} {action, select, loseRequest {request lost} loseResponse {response lost} hold {held} delay {delayed} disconnect {disconnected} other {failed}} by an injected fault',
   'timeline.kindBroker': 'broker',
   'timeline.kindReplica': 'replication',
   'timeline.describeBroker':
@@ -49,6 +52,7 @@ export const timelineEn = {
   'timeline.describeAppend':
     '{mark}{offsetCount, plural, =0 {} one { at offset {offsets}} other { at offsets {offsets}}}{hasProducer, select, yes {, PID {producerId}, epoch {epoch}} other {}}',
   'timeline.transactional': 'transactional records',
+  'timeline.deduplicated': 'deduplicated retry',
   'timeline.connection': 'connection {connection}',
   'timeline.process': 'producer {process}',
 };

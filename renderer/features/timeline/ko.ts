@@ -37,6 +37,9 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
   'timeline.describeRequest':
     '{api} v{version}, 클라이언트 {client}{code, select, none {} other {, 응답 {code}}}, {took} ms 소요',
   'timeline.cluster': '브로커',
+  'timeline.kindFault': '장애',
+  'timeline.describeFault':
+    '장애 주입으로 {api} {action, select, loseRequest {요청 유실} loseResponse {응답 유실} hold {보류} delay {지연} disconnect {연결 끊김} other {오류 발생}}',
   'timeline.kindBroker': '브로커',
   'timeline.kindReplica': '복제',
   'timeline.describeBroker':
@@ -50,6 +53,7 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
   'timeline.describeAppend':
     '{mark}{offsetCount, plural, =0 {} other {, 오프셋 {offsets}}}{hasProducer, select, yes {, PID {producerId}, 에포크 {epoch}} other {}}',
   'timeline.transactional': '트랜잭션 레코드',
+  'timeline.deduplicated': '중복 제거된 재시도',
   'timeline.connection': '{connection}번 연결',
   'timeline.process': '프로듀서 {process}',
 };

@@ -33,10 +33,10 @@ export function filterItems(items: readonly TimelineItem[], filter: TimelineFilt
   return items.filter((item) => {
     if (item.kind === 'process') return processes.has(item.process);
     if (item.kind === 'frame') return matchesFrame(item);
+    if (item.kind === 'fault') return true;
     if (item.kind === 'cluster')
       return (
-        item.type === 'broker.stateChanged' ||
-        (filter.kind === 'partition' && partitionName(item.data) === filter.partition)
+        item.type === 'broker' || (filter.kind === 'partition' && partitionName(item) === filter.partition)
       );
     if (item.kind === 'state') {
       return filter.kind === 'producerId'
@@ -104,7 +104,8 @@ export function scopeTimeline(
       return process === null || processes.has(process);
     }
     if (item.kind === 'state') return transactionalIds.has(item.transactionalId);
+    if (item.kind === 'fault') return workspace === null || workspace === 'sandbox';
     if (item.kind === 'append') return isInScope(item.topic);
-    return item.type === 'broker.stateChanged' || isInScope(item.data.topic);
+    return item.type === 'broker' || isInScope(item.topic);
   });
 }

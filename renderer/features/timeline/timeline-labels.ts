@@ -38,8 +38,10 @@ export function formatItemKind(item: TimelineItem, t: Translate): string {
       return t('timeline.kindRequest');
     case 'state':
       return t('timeline.kindState');
+    case 'fault':
+      return t('timeline.kindFault');
     case 'cluster':
-      return t(item.type === 'broker.stateChanged' ? 'timeline.kindBroker' : 'timeline.kindReplica');
+      return t(item.type === 'broker' ? 'timeline.kindBroker' : 'timeline.kindReplica');
     case 'append':
       return t(item.mark === 'rejected' ? 'glyph.rejected' : 'timeline.kindAppend');
   }
@@ -54,8 +56,10 @@ export function formatItemSource(item: TimelineItem): string {
       return toProcessLabel(item.frame.process) ?? item.frame.clientId ?? '';
     case 'state':
       return item.transactionalId;
+    case 'fault':
+      return item.clientId ?? '';
     case 'cluster':
-      return item.type === 'broker.stateChanged' ? `broker-${item.nodeId ?? 1}` : partitionName(item.data);
+      return item.type === 'broker' ? `broker-${item.nodeId ?? 1}` : partitionName(item);
     case 'append':
       return partitionName(item);
   }
@@ -87,10 +91,15 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
         producerId: item.producerId,
         epoch: item.epoch,
       });
+    case 'fault':
+      return t('timeline.describeFault', { api: item.api, action: item.action });
     case 'cluster':
       return formatClusterEvent(item, t);
     case 'append': {
-      const mark = item.mark === 'transactional' ? t('timeline.transactional') : t(`glyph.${item.mark}`);
+      const mark =
+        item.mark === 'transactional' || item.mark === 'deduplicated'
+          ? t(`timeline.${item.mark}`)
+          : t(`glyph.${item.mark}`);
       return t('timeline.describeAppend', {
         mark,
         offsetCount:
@@ -104,17 +113,18 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
   }
 }
 
-function formatClusterEvent({ type, data, nodeId = 1 }: ClusterEventItem, t: Translate): string {
-  if (type === 'broker.stateChanged') return t('timeline.describeBroker', { nodeId, state: data.state });
-  const partition = partitionName(data);
-  if (type === 'log.truncated')
+function formatClusterEvent(item: ClusterEventItem, t: Translate): string {
+  const { nodeId = 1 } = item;
+  if (item.type === 'broker') return t('timeline.describeBroker', { nodeId, state: item.state });
+  const partition = partitionName(item);
+  if (item.type === 'truncation')
     return t('timeline.describeTruncation', {
       nodeId,
       partition,
-      from: String(data.previousEndOffset),
-      to: String(data.logEndOffset),
+      from: String(item.previousEndOffset),
+      to: String(item.logEndOffset),
     });
-  const { leader, leaderEpoch, isr, isUnclean } = data;
+  const { leader, leaderEpoch, isr, isUnclean } = item;
   return t('timeline.describeLeader', {
     partition,
     leader,

@@ -1,6 +1,5 @@
 import { findFirstIndex } from '#core/base/find-first-index.ts';
-import type { RecordStatus } from '#core/inspect/views/log-views.ts';
-import type { ClusterEventItem, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterEventItem, FaultItem, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { getErrorColour } from '../../drawings/error-labels.ts';
 import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
 import { getStateStyle } from '../../drawings/glyphs/state-style.ts';
@@ -9,6 +8,7 @@ import { measureText } from '../../drawings/marks/text-width.ts';
 import { formatSeconds } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import type {
+  AppendStatus,
   FrameItem,
   ProcessItem,
   StateItem,
@@ -171,7 +171,10 @@ function drawFrames(frames: readonly FrameItem[], context: RowContext): RowDrawi
 }
 
 /** Draws a tick per event. Those of a broker's state are taller and show its node ID. */
-function drawClusterEvents(events: readonly ClusterEventItem[], context: RowContext): RowDrawing {
+function drawClusterEvents(
+  events: readonly (ClusterEventItem | FaultItem)[],
+  context: RowContext,
+): RowDrawing {
   const marks: Mark[] = [];
   const hits: HitArea[] = [];
   const { y } = context;
@@ -181,7 +184,7 @@ function drawClusterEvents(events: readonly ClusterEventItem[], context: RowCont
     const half = isTall ? 7 : 4;
     marks.push(drawLine([x, y - half], [x, y + half], { stroke: colour, width: 2 }));
     hits.push({ x: x - 3, y: y - 7, w: 6, h: 14, item });
-    if (isTall && item.nodeId !== undefined)
+    if (isTall && item.kind === 'cluster' && item.nodeId !== undefined)
       marks.push(
         drawText(String(item.nodeId), [x - 4, y + 3.5], {
           size: LABEL_FONT_SIZE,
@@ -219,7 +222,7 @@ function drawStates(spans: readonly StateSpan<string, StateItem>[], context: Row
   return { marks, hits };
 }
 
-const FILLED_STATUSES: ReadonlySet<RecordStatus> = new Set(['committed', 'plain', 'marker-commit']);
+const FILLED_STATUSES: ReadonlySet<AppendStatus> = new Set(['committed', 'plain', 'marker-commit']);
 
 function drawAppends(appends: readonly TimelineAppend[], context: RowContext): RowDrawing {
   const baseline: Mark = drawLine(
@@ -243,7 +246,7 @@ function drawAppends(appends: readonly TimelineAppend[], context: RowContext): R
 }
 
 /** Draws a small status symbol for an append. Markers are taller. */
-function drawAppend(status: RecordStatus, x: number, y: number): Mark[] {
+function drawAppend(status: AppendStatus, x: number, y: number): Mark[] {
   const stroke = GLYPH_COLOURS[status];
   const fill = FILLED_STATUSES.has(status) ? stroke : 'bg-0';
   switch (status) {
@@ -254,6 +257,7 @@ function drawAppend(status: RecordStatus, x: number, y: number): Mark[] {
       ];
     case 'rejected':
     case 'duplicate':
+    case 'holds':
     case 'gap':
       return [{ kind: 'glyph', name: status, x: x - 6, y: y - 6, size: 12 }];
     default: {

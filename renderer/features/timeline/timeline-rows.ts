@@ -3,7 +3,12 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { RecordStatus } from '#core/inspect/views/log-views.ts';
 import { isExternalProcess } from '#core/lab-api/process-id.ts';
-import type { ClusterEventItem, ProcessState, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type {
+  ClusterEventItem,
+  FaultItem,
+  ProcessState,
+  TimelineItem,
+} from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 
 export type ProcessItem = TimelineItem & { kind: 'process' };
@@ -26,15 +31,22 @@ export interface StateSpan<S, I> {
   readonly item: I;
 }
 
+/** The glyph of an append. As in the sequence diagram, a deduplicated retry has the check mark `holds`. */
+export type AppendStatus = RecordStatus | 'holds';
+
 /** An append and its transaction status. */
 export interface TimelineAppend {
   readonly item: AppendItem;
   readonly atMs: number;
-  readonly status: RecordStatus;
+  readonly status: AppendStatus;
 }
 
 export type TimelineRow =
-  | { readonly kind: 'cluster'; readonly key: string; readonly events: readonly ClusterEventItem[] }
+  | {
+      readonly kind: 'cluster';
+      readonly key: string;
+      readonly events: readonly (ClusterEventItem | FaultItem)[];
+    }
   | {
       readonly kind: 'process';
       readonly key: string;
@@ -72,7 +84,7 @@ export function buildTimelineRows(
 ): TimelineRow[] {
   const byProcess = new Map<string, ProcessItem[]>(processes.map(({ id }) => [id, []]));
   const frames: FrameItem[] = [];
-  const events: ClusterEventItem[] = [];
+  const events: (ClusterEventItem | FaultItem)[] = [];
   const byClient = new Map<string, FrameItem[]>();
   const byId = new Map<string, StateItem[]>(expectedIds.map((id) => [id, []]));
   const byPartition = new Map<string, AppendItem[]>();
@@ -82,7 +94,7 @@ export function buildTimelineRows(
       push(byClient, item.frame.process, item);
     else if (item.kind === 'frame') frames.push(item);
     else if (item.kind === 'state') push(byId, item.transactionalId, item);
-    else if (item.kind === 'cluster') events.push(item);
+    else if (item.kind === 'cluster' || item.kind === 'fault') events.push(item);
     else push(byPartition, partitionName(item), item);
   }
   const workspaces = new Map(processes.map(({ id, workspace }) => [id, workspace]));
@@ -145,8 +157,8 @@ function toSpans<S, I extends { readonly state: S; readonly atMs: number }>(
 
 /** Assigns each append its status. A transactional one is open until a marker with its producer ID follows. */
 function resolveStatuses(items: readonly AppendItem[]): TimelineAppend[] {
-  const appends: { item: AppendItem; atMs: number; status: RecordStatus }[] = [];
-  const open = new Map<number, { status: RecordStatus }[]>();
+  const appends: { item: AppendItem; atMs: number; status: AppendStatus }[] = [];
+  const open = new Map<number, { status: AppendStatus }[]>();
   for (const item of items) {
     const append = { item, atMs: item.atMs, status: toInitialStatus(item.mark) };
     appends.push(append);
@@ -161,7 +173,8 @@ function resolveStatuses(items: readonly AppendItem[]): TimelineAppend[] {
   return appends;
 }
 
-function toInitialStatus(mark: AppendItem['mark']): RecordStatus {
+function toInitialStatus(mark: AppendItem['mark']): AppendStatus {
+  if (mark === 'deduplicated') return 'holds';
   return mark === 'transactional' ? 'open' : mark;
 }
 
@@ -170,7 +183,7 @@ export function isRelated(row: TimelineRow, selected: TimelineItem | undefined):
   if (selected === undefined) return false;
   switch (row.kind) {
     case 'cluster':
-      return selected.kind === 'cluster';
+      return selected.kind === 'cluster' || selected.kind === 'fault';
     case 'process':
       return selected.kind === 'process'
         ? selected.process === row.process.id

@@ -12,6 +12,7 @@ export function toSelection(item: TimelineItem): SelectedItem {
     case 'state':
       return { kind: 'state', state: item };
     case 'cluster':
+    case 'fault':
       return { kind: 'clusterEvent', item };
     case 'append': {
       const { topic, partition, baseOffset } = item;

@@ -15,18 +15,20 @@ export function getTickStyle(item: TimelineItem): { readonly colour: string; rea
   switch (item.kind) {
     case 'append':
       if (item.mark === 'transactional' || item.mark === 'plain') return { colour: 'text-2', isTall: false };
-      return { colour: GLYPH_COLOURS[item.mark], isTall: true };
+      return { colour: GLYPH_COLOURS[item.mark === 'deduplicated' ? 'holds' : item.mark], isTall: true };
     case 'frame':
       return item.frame.errorCode === 0
         ? { colour: 'text-3', isTall: false }
         : { colour: getErrorColour(item.frame.errorCode), isTall: false };
     case 'cluster': {
-      if (item.type === 'partition.changed') return { colour: 'text-2', isTall: false };
-      const state = item.type === 'log.truncated' ? undefined : item.data.state;
+      if (item.type === 'leadership') return { colour: 'text-2', isTall: false };
+      const state = item.type === 'truncation' ? undefined : item.state;
       const colour =
         state === 'running' ? 'process-running' : state === 'paused' ? 'process-paused' : 'status-aborted';
       return { colour, isTall: state !== undefined };
     }
+    case 'fault':
+      return { colour: 'status-open', isTall: true };
     case 'process':
       return { colour: GLYPH_COLOURS[item.state], isTall: false };
     case 'state':

@@ -1,8 +1,8 @@
 <script lang="ts">
   /**
-   * Inspector panel for a change of a broker's state, of a partition's leader or ISR, or for a truncation.
+   * Inspector panel for a change of a broker's state, of a partition's leader or ISR, for a truncation or for an injected fault.
    */
-  import type { ClusterEventItem } from '#core/lab-api/views/lab-views.ts';
+  import type { ClusterEventItem, FaultItem } from '#core/lab-api/views/lab-views.ts';
   import { createTimeRow } from '../../../app/inspector/common-rows.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -12,7 +12,7 @@
   import TermText from '../../../ui/terms/TermText.svelte';
   import { formatItemSource, formatTimelineItem } from '../timeline-labels.ts';
 
-  const { item }: { readonly item: ClusterEventItem } = $props();
+  const { item }: { readonly item: ClusterEventItem | FaultItem } = $props();
   const labWindow = useLabWindow();
   const text = useText();
 </script>

@@ -140,8 +140,8 @@ describe('a lab with three brokers', () => {
     await settle(sleep(lab.clock, FETCH_WAIT_MS));
     expect((await calls['timeline.read']({ sinceSeq })).value).toEqual([]);
     expect(items.filter(({ kind }) => kind === 'cluster')).toMatchObject([
-      { type: 'partition.changed', data: { topic: 'orders', isr: [2, 3] } },
-      { type: 'broker.stateChanged', nodeId: 1, data: { state: 'crashed' } },
+      { type: 'leadership', topic: 'orders', isr: [2, 3] },
+      { type: 'broker', nodeId: 1, state: 'crashed' },
     ]);
     expect(lab.frames.list().find(({ api }) => api.name === 'Produce')?.nodeId).toBe(2);
     await settle(producer.close(0));

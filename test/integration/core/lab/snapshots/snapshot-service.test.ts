@@ -193,6 +193,20 @@ describe('the snapshot service', () => {
     expect((await client.call('opened.list', null)).value).toEqual([]);
   });
 
+  it('reads the timeline of a snapshot that has no request arrivals', async () => {
+    await withArchive(fixturePath('snapshots/failover-retry.fence'), async ({ archiveId }) => {
+      const items = await readTimeline(archiveId);
+      expect(new Set(items.map(({ kind }) => kind))).toEqual(
+        new Set(['process', 'frame', 'append', 'fault', 'cluster']),
+      );
+      expect(items.flatMap((item) => (item.kind === 'append' ? item.mark : []))).toEqual([
+        'plain',
+        'plain',
+        'deduplicated',
+      ]);
+    });
+  });
+
   it('omits frames and events of unselected topics', async () => {
     const path = join(folder, 'chosen.fence');
     await exportTo(path, ['orders']);
