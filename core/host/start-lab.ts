@@ -6,6 +6,7 @@ import type { Platform } from '#core/base/platform.ts';
 import { DEFAULT_PORT } from '#core/config/broker/listeners.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
+import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
@@ -87,6 +88,7 @@ async function startWithProcesses(
       Lab.start({
         ...launch,
         launcher,
+        scenarios: CATALOGUE,
         scanWorker,
         createClusterDirectory() {
           const path = createTemporaryDirectory('broker');

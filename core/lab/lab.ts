@@ -46,6 +46,7 @@ import { RemoteConnection } from './remote/remote-connection.ts';
 import type { LabContext } from './runs/lab-context.ts';
 import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
+import type { Scenario } from './scenarios/runner/scenario.ts';
 import { ScenarioRunner } from './scenarios/runner/scenario-runner.ts';
 import type { SnapshotPlatform } from './snapshots/export-source.ts';
 import { SnapshotService } from './snapshots/snapshot-service.ts';
@@ -64,6 +65,8 @@ export interface LabOptions {
   readonly createClusterDirectory: () => TemporaryDirectory;
   /** The data directory, in Kafka's layout. See `claimClusterDirectory`. */
   readonly directory: string;
+  /** The course's scenarios, in order. Defaults to none. */
+  readonly scenarios?: readonly Scenario[];
   /** The first broker's port; 0 picks a free one. */
   readonly port: number;
   /** Defaults to 1. */
@@ -260,7 +263,7 @@ export class Lab implements LabContext {
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
     this.installation = installation;
     this.demo = new Demo(this);
-    this.scenarios = new ScenarioRunner(this);
+    this.scenarios = new ScenarioRunner(this, options.scenarios ?? []);
     this.experiments = new ExperimentRunner(this, machine);
     this.#subscribe();
   }

@@ -1,6 +1,5 @@
 import { requireCapability, requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
-import { COURSE_TEXT } from '../scenarios/catalogue.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
 
 /** Returns the handlers that control the demo, the scenarios and the experiments. */
@@ -26,7 +25,7 @@ export function createRunCalls({
     },
 
     'scenarios.list': () => withSequence(bus, scenarios.list()),
-    'scenarios.text': () => COURSE_TEXT,
+    'scenarios.text': () => scenarios.getText(),
     'scenarios.run': ({ scenario, variant, settings }) => {
       requireLocalLab();
       experiments.assertIdle();

@@ -1,7 +1,7 @@
-import type { CourseText, ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
+import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
 import { CHAPTERS } from '#core/lab-api/views/scenario-views.ts';
 import * as scenarios from './all-scenarios.ts';
-import type { Scenario } from './runner/scenario.ts';
+import { collectCourseText, type Scenario } from './runner/scenario.ts';
 
 /** All scenarios in course order: by chapter, then by first claim. The scenario that defines a claim precedes the others. */
 export const CATALOGUE: readonly Scenario[] = Object.values(scenarios).sort(
@@ -13,11 +13,4 @@ export const CATALOGUE: readonly Scenario[] = Object.values(scenarios).sort(
 );
 
 /** The text of every scenario in the catalogue and of its claims. */
-export const COURSE_TEXT: CourseText = { en: collectText('en'), ko: collectText('ko') };
-
-function collectText(language: ScenarioLanguage): CourseText[ScenarioLanguage] {
-  return {
-    claims: Object.fromEntries(CATALOGUE.flatMap(({ text }) => Object.entries(text[language].claims ?? {}))),
-    scenarios: Object.fromEntries(CATALOGUE.map(({ id, text }) => [id, text[language]])),
-  };
-}
+export const COURSE_TEXT: CourseText = collectCourseText(CATALOGUE);

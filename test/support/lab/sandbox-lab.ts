@@ -8,6 +8,7 @@ import type { MarkerCause } from '#core/inspect/views/log-views.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
@@ -32,6 +33,7 @@ export class SandboxLab {
     const lab = await Lab.start({
       platform,
       launcher: new WorkerLauncher(platform),
+      scenarios: CATALOGUE,
       createClusterDirectory: () => {
         throw new Error('Temporary clusters are not supported.');
       },

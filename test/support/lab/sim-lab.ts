@@ -7,6 +7,7 @@ import { describeInstallation } from '#core/host/installation.ts';
 import { describeMachine } from '#core/host/start-lab.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { LabContext } from '#core/lab/runs/lab-context.ts';
+import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
@@ -39,6 +40,7 @@ export class SimLab {
     const starting = Lab.start({
       platform,
       launcher: new WorkerLauncher(platform),
+      scenarios: CATALOGUE,
       createClusterDirectory() {
         const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
         clusterDirectories.push(temporary);

@@ -6,6 +6,7 @@ import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import { CLAIM_OUTCOME } from '#core/lab-api/stored-run.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
+import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
 import type {
   ClaimOutcome,
   ScenarioRunView,
@@ -16,9 +17,8 @@ import type {
 import type { SnapshotScenario, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import type { LabContext, TemporaryLab } from '../../runs/lab-context.ts';
 import { type Run, Runner } from '../../runs/runner.ts';
-import { CATALOGUE } from '../catalogue.ts';
 import { countWrites, EditedRunComplete, rejectOnStall, resolveEdits } from './edited-run.ts';
-import type { Scenario } from './scenario.ts';
+import { collectCourseText, type Scenario } from './scenario.ts';
 import { ScenarioContext } from './scenario-context.ts';
 import { type ScenarioOutline, ScenarioRun } from './scenario-run.ts';
 
@@ -58,11 +58,16 @@ export class ScenarioRunner {
   #nextRunId = 1;
   #queue: ScenarioRunRequest[] = [];
 
-  constructor(lab: LabContext, catalogue: readonly Scenario[] = CATALOGUE) {
+  constructor(lab: LabContext, catalogue: readonly Scenario[]) {
     this.#lab = lab;
     this.#runner = new Runner(lab);
     this.#catalogue = catalogue;
     this.#progress = lab.state.read(PROGRESS_KEY, PROGRESS_SCHEMA) ?? {};
+  }
+
+  /** Returns the text of every scenario and claim, in both languages. */
+  getText(): CourseText {
+    return collectCourseText(this.#catalogue);
   }
 
   list(): ScenariosView {

@@ -1,5 +1,5 @@
 import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
-import type { ScenarioLanguage, ScenarioText } from '#core/lab-api/views/scenario-text.ts';
+import type { CourseText, ScenarioLanguage, ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { ScenarioContext } from './scenario-context.ts';
 import type { ScenarioOutline } from './scenario-run.ts';
@@ -9,6 +9,15 @@ export interface Scenario extends ScenarioOutline {
   readonly text: { readonly [L in ScenarioLanguage]: ScenarioText };
   /** Runs all steps. Checks must rely on events, frames and stored bytes, never on private state. */
   readonly run: (context: ScenarioContext) => Promise<void>;
+}
+
+/** Returns the text of scenarios and of their claims, in both languages. */
+export function collectCourseText(scenarios: readonly Scenario[]): CourseText {
+  const collect = (language: ScenarioLanguage) => ({
+    claims: Object.fromEntries(scenarios.flatMap(({ text }) => Object.entries(text[language].claims ?? {}))),
+    scenarios: Object.fromEntries(scenarios.map(({ id, text }) => [id, text[language]])),
+  });
+  return { en: collect('en'), ko: collect('ko') };
 }
 
 /** Returns a variant whose client follows the last release of a generation. */
