@@ -4,12 +4,14 @@
  */
 
 import path from 'node:path';
+import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { verbatim } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { parsePartitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { tryStat } from '#core/inspect/read/file-access.ts';
 import {
   findPartitions,
   NotALogError,
@@ -51,7 +53,6 @@ import {
 import { type ExportInput, openClusterInput, openDirectoryInput } from './export-input.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { ReadProgress } from './progress-line.ts';
-import { rejectSnapshotFile } from './reject-snapshot-file.ts';
 import { loadClusterSettings, type SourceArguments } from './source-options.ts';
 
 const platform = createNodePlatform();
@@ -303,4 +304,17 @@ function formatExportError(error: unknown, { out, partition }: ExportArguments):
   const location = 'path' in error && typeof error.path === 'string' ? error.path : undefined;
   if (location === undefined || location.startsWith(path.resolve(out))) return describeDiskError(error).text;
   return `${location} cannot be read: ${describeDiskError(error).text}`;
+}
+
+/**
+ * Rejects a `.fence` file passed where Kafka's log files are expected.
+ * @throws {NotALogError} With a message that suggests `fencepost open`.
+ */
+function rejectSnapshotFile(disk: Disk, path: string): void {
+  if (!/\.fence$/i.test(path) || tryStat(disk, path)?.isFile !== true) return;
+  throw new NotALogError(
+    verbatim(
+      `${path} is a log snapshot; read it with "fencepost open ${path}", and add --extract DIR to get its log directory`,
+    ),
+  );
 }

@@ -2,9 +2,9 @@ import type { ProducerConfig } from '#core/config/client/producer-config.ts';
 import { readProducerConfig } from '#core/config/client/read-client-config.ts';
 import type { RawConfig } from '#core/config/definition/raw-config.ts';
 import { CODEC, type CodecName, getCompressionLevel } from '#core/protocol/compression/compression.ts';
-import { nextClientNumber } from '../client-number.ts';
 import type { ClientObserver } from '../client-observer.ts';
 import type { ClientPlatform } from '../client-platform.ts';
+import { nextClientNumber } from '../client-platform.ts';
 import {
   getProducerBehavior,
   type ProducerBehavior,

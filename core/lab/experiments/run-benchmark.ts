@@ -4,9 +4,9 @@ import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import type { LoadResult } from '../producers/load-plan.ts';
-import { assignReplicas } from '../runs/assign-replicas.ts';
 import { type Load, sendLoad } from '../runs/producer-actions.ts';
 import type { Run } from '../runs/runner.ts';
+import { assignReplicas } from '../runs/temporary-lab.ts';
 import { type BenchmarkVariantPlan, toVariantView } from './summary-stats.ts';
 
 /** Maximum wait for the broker to append records sent with acks=0. */

@@ -3,10 +3,12 @@ import type { EventPayload } from '#core/events/events.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import type { RequestView } from '#core/lab-api/views/request-views.ts';
 import type { CompletedExchange } from '#core/protocol/interceptor.ts';
+import { Fetch } from '#core/protocol/messages/01-fetch.ts';
+import { Heartbeat } from '#core/protocol/messages/12-heartbeat.ts';
+import { ConsumerGroupHeartbeat } from '#core/protocol/messages/68-consumer-group-heartbeat.ts';
 import { findTopicName, listTopics, type TopicNameResolver } from '#core/protocol/request-resources.ts';
-import type { ApiDefinition } from '#core/protocol/schema/api.ts';
+import type { ApiDefinition, ResponseData } from '#core/protocol/schema/api.ts';
 import { isLabConsumer } from '../consumers/consumer-client-id.ts';
-import { isIdleExchange } from './idle-exchange.ts';
 
 const BYTES_MAX = 32 * 1024 * 1024;
 /** The maximum number of stored frames. A byte limit alone is not enough, because each frame has a memory overhead. */
@@ -185,4 +187,19 @@ function listExchangeTopics({ request, response }: CompletedExchange, names: Top
       ...entries.flatMap((entry) => findTopicName(entry, names) ?? []),
     ]),
   ];
+}
+
+/** Returns true for what an idle consumer or follower keeps sending: a successful heartbeat or a fetch that returns no records. */
+function isIdleExchange({ api, request, response }: CompletedExchange): boolean {
+  if (response === null || response['errorCode']) return false;
+  // Under KIP-848, heartbeats also join (epoch 0), leave (negative epoch) and deliver assignments.
+  if (api === ConsumerGroupHeartbeat) return Number(request['memberEpoch']) > 0 && !response['assignment'];
+  if (api !== Fetch) return api === Heartbeat;
+  const { responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
+  return responses.every(({ partitions }) =>
+    partitions.every(
+      ({ errorCode, records, divergingEpoch }) =>
+        !errorCode && !records?.length && (divergingEpoch?.epoch ?? -1) < 0,
+    ),
+  );
 }

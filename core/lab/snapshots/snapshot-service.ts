@@ -1,9 +1,11 @@
 import type { Clock } from '#core/base/clock.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { type Message, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import type { Task, TaskControl } from '#core/base/task.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
-import { baseName } from '#core/inspect/read/partition-files.ts';
+import { baseName, NotALogError } from '#core/inspect/read/partition-files.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
@@ -16,7 +18,9 @@ import type {
 } from '#core/lab-api/views/snapshot-views.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
@@ -24,7 +28,6 @@ import type { ExportSource, SnapshotPlatform } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
 import { OpenedArchive } from './opened-archive.ts';
-import { toSnapshotError } from './snapshot-errors.ts';
 
 /** The parts of `Lab` that `SnapshotService` uses. */
 interface SnapshotServiceContext extends LogExportContext {
@@ -232,4 +235,20 @@ function getExportFileName({ topic, partition, part }: LogPartSelection): string
     case 'records':
       return `${topic}-${partition}.${part.format}`;
   }
+}
+
+/**
+ * Converts a known export or open failure to a `LabError`. Returns other errors unchanged.
+ *
+ * @param wrap Wraps the reason in a message that names the failed operation.
+ */
+export function toSnapshotError(error: unknown, wrap: (reason: Message) => Message): unknown {
+  if (error instanceof TaskCancelledError) return labError('CANCELLED', labMessage('lab.cancelled'));
+  if (error instanceof InvalidSnapshotError)
+    return labError('INVALID_SNAPSHOT', wrap(error.description), 'hint.invalidSnapshot');
+  if (error instanceof UnsafeOutputPathError)
+    return labError('UNSAFE_OUTPUT_PATH', wrap(error.description), 'hint.otherLocation');
+  if (error instanceof SnapshotChangedError) return labError('SOURCE_CHANGED', wrap(error.description));
+  if (error instanceof NotALogError) return labError('NOT_A_LOG', wrap(error.description));
+  return isDiskError(error) ? labError('DISK_FAILED', wrap(describeDiskError(error))) : error;
 }

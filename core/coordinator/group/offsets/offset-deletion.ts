@@ -12,7 +12,7 @@ import type { GroupRecord } from '../group-records.ts';
 import type { GroupResult } from '../group-result.ts';
 import { GroupResultDraft, responseOnly } from '../group-result.ts';
 import type { GroupShard } from '../group-shard.ts';
-import { subscribedTopicFilter } from './subscribed-topic-filter.ts';
+import { subscribedTopicFilter } from './offset-expiry.ts';
 
 /** The result of OffsetDelete. An `error` other than NONE applies to all partitions. */
 export interface OffsetDeletionResult {

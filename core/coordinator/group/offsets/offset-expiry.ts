@@ -12,10 +12,10 @@
 import type { ClassicGroup } from '../classic/classic-group.ts';
 import { CONSUMER_PROTOCOL_TYPE } from '../classic/classic-group.ts';
 import { createConsumerGroupTombstones } from '../consumer/member-records.ts';
+import { computeSubscribedTopics } from '../consumer/subscriptions.ts';
 import type { GroupRecord, OffsetEntry } from '../group-records.ts';
 import type { Group, GroupTable } from '../group-table.ts';
 import type { OffsetStore } from './offset-store.ts';
-import { subscribedTopicFilter } from './subscribed-topic-filter.ts';
 
 /** Tombstones for expired offsets and groups. */
 export interface OffsetExpiryResult {
@@ -85,4 +85,11 @@ function getRetentionStart(group: Group): RetentionStart | undefined {
   const hasKnownSubscription =
     group.protocolType === CONSUMER_PROTOCOL_TYPE && group.subscribedTopics !== undefined;
   return hasKnownSubscription && group.isInState('Stable') ? sinceCommit : undefined;
+}
+
+/** Returns a predicate for the topics that a group subscribes to, whose offsets must be retained. */
+export function subscribedTopicFilter(group: Group): (topic: string) => boolean {
+  if (group.type === 'classic') return (topic) => group.isSubscribedTo(topic);
+  const topics = computeSubscribedTopics(group.members.values(), group.resolvedRegexes);
+  return (topic) => topics.has(topic);
 }

@@ -28,9 +28,9 @@ import {
 import { createFaultInjector } from '../../create-fault-injector.ts';
 import type { LabProcess } from '../../producers/lab-process.ts';
 import type { StartedProcess } from '../../producers/process-manager.ts';
-import { assignReplicas } from '../../runs/assign-replicas.ts';
 import type { LabContext } from '../../runs/lab-context.ts';
 import type { Probe, Run, RunProducerSettings } from '../../runs/runner.ts';
+import { assignReplicas } from '../../runs/temporary-lab.ts';
 import { sendRawRequest } from '../raw-request.ts';
 import { EditedRunComplete } from './edited-run.ts';
 import { ScenarioFailure, type ScenarioOutline, type ScenarioRun } from './scenario-run.ts';

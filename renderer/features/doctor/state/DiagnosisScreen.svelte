@@ -14,10 +14,9 @@
   import Panel from '../../../ui/Panel.svelte';
   import ScreenHeader from '../../../ui/ScreenHeader.svelte';
   import AbortDialog from './AbortDialog.svelte';
+  import { formatTitles, listPassedChecks } from './checks.ts';
   import { useDiagnosis } from './diagnosis-store.svelte.ts';
   import FindingCard from './FindingCard.svelte';
-  import { formatTitles } from './finding-labels.ts';
-  import { listPassedChecks } from './passed-checks.ts';
 
   const { source } = useLabWindow();
   const diagnosis = useDiagnosis();

@@ -2,8 +2,8 @@
   /** Marks a partition that has findings with the glyph of the most severe one. */
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { formatTitles } from './checks.ts';
   import { useDiagnosis } from './diagnosis-store.svelte.ts';
-  import { formatTitles } from './finding-labels.ts';
   import SeverityIcon from './SeverityIcon.svelte';
 
   interface Props {

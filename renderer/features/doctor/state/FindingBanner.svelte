@@ -4,8 +4,8 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
+  import { formatTitles } from './checks.ts';
   import { useDiagnosis } from './diagnosis-store.svelte.ts';
-  import { formatTitles } from './finding-labels.ts';
   import SeverityIcon from './SeverityIcon.svelte';
 
   interface Props {

@@ -10,7 +10,7 @@
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
-  import { formatTitles } from './finding-labels.ts';
+  import { formatTitles } from './checks.ts';
   import SeverityIcon from './SeverityIcon.svelte';
 
   interface Props {

@@ -6,8 +6,8 @@ import type { ProducedBatch } from '../../produce-frames.ts';
 import { ORDER_RECORD } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
+import { sendRecord } from '../delivery-helpers.ts';
 import { rejectProduce } from '../faults.ts';
-import { sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
 /** The acks values, with the expected Produce response count. acks=1 has no panel: without followers it behaves like acks=all. */

@@ -3,9 +3,8 @@ import { ORDER_RECORD } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { endStepAtRequest } from '../../step-positions.ts';
-import { startComparedProducer } from '../compared-producer.ts';
+import { type SentRecord, sendRecord, startComparedProducer } from '../delivery-helpers.ts';
 import { loseNextAck, loseNextRequest } from '../faults.ts';
-import { type SentRecord, sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
 /**

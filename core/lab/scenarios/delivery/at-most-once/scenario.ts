@@ -3,9 +3,8 @@ import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
 import { listProducedBatches } from '../../produce-frames.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { startComparedProducer } from '../compared-producer.ts';
+import { sendRecord, startComparedProducer } from '../delivery-helpers.ts';
 import { loseNextRequest } from '../faults.ts';
-import { sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
 /** Claim C18: without retries, the records of a lost request are lost. */

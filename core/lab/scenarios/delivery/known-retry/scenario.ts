@@ -4,10 +4,13 @@ import { ORDER_RECORD } from '../../producer-helpers.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import { formatValue, type ScenarioContext } from '../../runner/scenario-context.ts';
 import { endStepAtEvent, endStepAtRequest } from '../../step-positions.ts';
-import { startComparedProducer } from '../compared-producer.ts';
+import {
+  type SentRecord,
+  sendRecord,
+  startComparedProducer,
+  waitForProducerId,
+} from '../delivery-helpers.ts';
 import { loseNextAck } from '../faults.ts';
-import { waitForProducerId } from '../producer-id.ts';
-import { type SentRecord, sendRecord } from '../send-record.ts';
 import { text } from './text.ts';
 
 /**

@@ -2,7 +2,7 @@ import { listBatchRefs } from '../../log-contents.ts';
 import { KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
 import { endStepAtRequest } from '../../step-positions.ts';
-import { startComparedProducer } from '../compared-producer.ts';
+import { startComparedProducer } from '../delivery-helpers.ts';
 import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../three-batches.ts';
 import { text } from './text.ts';
 

@@ -2,7 +2,7 @@ import type { LabProcess } from '../../../producers/lab-process.ts';
 import { send } from '../../../runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '../../runner/scenario.ts';
 import type { ScenarioContext } from '../../runner/scenario-context.ts';
-import { waitForProducerId } from '../producer-id.ts';
+import { waitForProducerId } from '../delivery-helpers.ts';
 import { text } from './text.ts';
 
 /** Claim C28: a producer without a transactional ID receives a new producer ID each time it starts. */

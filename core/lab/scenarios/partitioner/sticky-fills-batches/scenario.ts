@@ -1,9 +1,9 @@
 import type { EventPayload } from '#core/events/events.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { AcknowledgedRecord } from '../../../producers/producer-messages.ts';
-import { assignReplicas } from '../../../runs/assign-replicas.ts';
 import { send, sendLoad } from '../../../runs/producer-actions.ts';
 import type { Run } from '../../../runs/runner.ts';
+import { assignReplicas } from '../../../runs/temporary-lab.ts';
 import { createBar } from '../../benchmark-helpers.ts';
 import {
   BATCH_SETTINGS,

@@ -1,9 +1,13 @@
+/** Lists and names the checks of a diagnosis. */
+
+import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import {
   type DiagnosisView,
   FINDING_CODES,
   type FindingCode,
   REPLICA_CODES,
 } from '#core/lab-api/views/diagnosis-views.ts';
+import type { Translator } from '../../../i18n/use-text.svelte.ts';
 
 /** Returns the checks that ran and whose problem does not exist in the source. */
 export function listPassedChecks({ isLive, findings, skipped, unobservable }: DiagnosisView): FindingCode[] {
@@ -13,4 +17,11 @@ export function listPassedChecks({ isLive, findings, skipped, unobservable }: Di
   const worst = isLive ? REPLICA_CODES.findIndex((code) => found.includes(code)) : 0;
   if (worst >= 0) for (const code of REPLICA_CODES.slice(worst)) excluded.add(code);
   return FINDING_CODES.filter((code) => !excluded.has(code));
+}
+
+/** Returns the titles of checks or findings as a list without repetitions. */
+export function formatTitles(codes: readonly FindingCode[], text: Translator): string {
+  return [...new Set(codes)]
+    .map((code) => text.format(diagnosisMessage(`diagnosis.title.${code}`)))
+    .join(', ');
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type DiagnosisView, REPLICA_CODES } from '#core/lab-api/views/diagnosis-views.ts';
-import { listPassedChecks } from '../../../../../renderer/features/doctor/state/passed-checks.ts';
+import { listPassedChecks } from '../../../../../renderer/features/doctor/state/checks.ts';
 
 it.each([
   [true, 'lso-blocked', REPLICA_CODES],
