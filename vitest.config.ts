@@ -5,7 +5,8 @@ const LONG_TESTS = 'test/**/*.long.test.ts';
 export default defineConfig({
   test: {
     pool: 'forks',
-    maxWorkers: 2,
+    // One more than CI has cores, because tests with real processes spend much of their time waiting.
+    maxWorkers: 3,
     // Loading the broker again for every file would take a third of the run. Tests must restore any global they change.
     isolate: false,
     // These limits only end a test that hangs. Speed is measured in test/bench.

@@ -49,16 +49,20 @@ async function drainQueue() {
   }
 }
 
+async function runSerialSuites() {
+  const electron = await runPlaywright('test/electron', suites);
+  const guide = suites.includes('long') ? await runPlaywright('test/screens', ['long']) : [];
+  return [...electron, ...guide];
+}
+
 // Two at a time: a type checker needs about 1 GB of memory.
 await Promise.all([drainQueue(), drainQueue()]);
 
 if (results.some(({ name, status }) => name === 'build' && status === 'passed')) {
   results.push(...(await runVitest(suites)));
-  results.push(...(await runPlaywright('test/e2e', suites)));
-  // These two have one worker each, so they run together.
-  const electron = runPlaywright('test/electron', suites);
-  const guide = suites.includes('long') ? runPlaywright('test/screens', ['long']) : [];
-  results.push(...(await electron), ...(await guide));
+  // Browser tests often wait for the page, so the suites that have only one worker run at the same time.
+  const [browser, serial] = await Promise.all([runPlaywright('test/e2e', suites), runSerialSuites()]);
+  results.push(...browser, ...serial);
 }
 
 console.log(`\n${formatSummary(results)}`);
