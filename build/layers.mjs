@@ -46,6 +46,7 @@ export const LAYERS = {
     ...protocolAndBelow,
     'core/faults',
     'core/format',
+    'core/history',
     'core/platform',
     'core/log',
     'core/broker',

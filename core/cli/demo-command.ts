@@ -1,8 +1,11 @@
 /** `fencepost demo`: runs the fencing demo on a temporary broker or a remote cluster, and prints its narration and the producers' output. */
 
 import { IntlMessageFormat } from 'intl-messageformat';
+import { listOutput } from '#core/history/handlers/processes.ts';
+import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { chooseAction, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
 import { CommandError, EXIT_FAILED, EXIT_OK, printError, printLine } from './command.ts';
 import { type ClusterArguments, loadClusterSettings, selectsCluster } from './source-options.ts';
@@ -56,12 +59,13 @@ async function connect({ remote, platform }: Lab, args: DemoArguments): Promise<
 async function runSteps(lab: Lab, { kill, json }: DemoArguments): Promise<number> {
   const transactionVersion = lab.cluster.metadata.transactionVersion();
   const path = kill ? 'kill' : 'pause';
-  const printedLineCounts = new Map<string, number>();
+  let printedSeq = 0;
   const jsonFields = {};
   let step = 0;
   let view = await lab.demo.describe();
   const printStep = (title: string, narration: readonly string[], ok = true): void => {
-    const output = takeNewOutput(lab, printedLineCounts);
+    const output = listNewOutput(lab, printedSeq);
+    printedSeq = lab.bus.seq;
     step++;
     if (json) printLine(JSON.stringify({ step, ok, situation: view.situation, output, facts: jsonFields }));
     else printLine([`\n${step} ${title}`, ...output.map((line) => `  ${line}`), ...narration].join('\n  '));
@@ -81,7 +85,8 @@ async function runSteps(lab: Lab, { kill, json }: DemoArguments): Promise<number
     printStep(formatText(DEMO_TEXT[`demo.action.${action.kind}`], action), formatNarration(view));
   }
   const ok = view.situation === (kill ? 'recovered' : 'rejected');
-  const offsets = lab.delivery(view.values.topic, 0, 'read_committed')?.offsets;
+  const delivery = lab.history.deliveries.find({ topic: view.values.topic, partition: 0 }, 'read_committed');
+  const offsets = delivery?.received.list(0, 0, PRESENT);
   const delivered = offsets?.join(' ');
   Object.assign(jsonFields, { deliveredCount: offsets?.length, delivered });
   printStep(
@@ -106,18 +111,19 @@ function formatNarration({ situation, sentences, values }: DemoView): readonly s
   return templates.map((template) => formatText(template, toTextParams(values)));
 }
 
-/** Returns the lines that the processes have printed since the last step, as `A (OS process 4711)  acked demo-orders-0 @5..6`. */
-function takeNewOutput(lab: Lab, printedLineCounts: Map<string, number>): readonly string[] {
-  return lab.processes
-    .all()
-    .flatMap((process) => {
-      const from = printedLineCounts.get(process.id) ?? 0;
-      printedLineCounts.set(process.id, process.output.length);
-      return process.output
-        .slice(from)
-        .map(({ atMs, text }) => ({ atMs, line: `${process.label} (OS process ${process.osPid})  ${text}` }));
-    })
-    .sort((a, b) => a.atMs - b.atMs)
+/** Returns the lines that the processes have printed after a position, as `A (OS process 4711)  acked demo-orders-0 @5..6`. */
+function listNewOutput({ history }: Lab, afterSeq: Seq): readonly string[] {
+  return history.processes
+    .list()
+    .flatMap((process) =>
+      listOutput(process, PRESENT)
+        .filter(({ seq }) => seq > afterSeq)
+        .map(({ seq, text }) => ({
+          seq,
+          line: `${toProcessLabel(process.id)} (OS process ${process.osPid})  ${text}`,
+        })),
+    )
+    .sort((a, b) => a.seq - b.seq)
     .map(({ line }) => line);
 }
 
@@ -166,8 +172,8 @@ function collectJsonFields(
     case 'recovered':
       return { restartCommitOffset: commitOffset, finalEpoch: values.coordinatorEpoch };
     case 'zombie': {
-      const checkpoint = lab.demo.findCheckpoint(steps.findIndex((step) => step.situation === 'paused'));
-      const paused = checkpoint?.processes.find(({ id }) => id === processes.A);
+      const step = steps.find((each) => each.situation === 'paused');
+      const paused = step && lab.history.processes.find(processes.A ?? '', step.seq);
       return { frozenMs: paused && lab.clock.nowMs() - paused.sinceMs, nextKeys: pendingKeys.join(' ') };
     }
     case 'rejected':

@@ -10,6 +10,16 @@ import * as v from 'valibot';
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { BATCH_CLOSE_REASON, PARTITION_RULE } from './batching.ts';
 import {
+  ISOLATION,
+  MEMBER_STATUS,
+  OFFSET_RUN,
+  OUTPUT_TONE,
+  PROCESS_SETTINGS,
+  RECEIVED_RECORD,
+  WORKSPACE,
+} from './client-fields.ts';
+import { GROUP_STATE, PARTITION_STATE, TOPIC_STATE, TRANSACTIONAL_ID_STATE } from './cluster-fields.ts';
+import {
   decimal,
   type Field,
   type Fields,
@@ -69,6 +79,9 @@ const BATCH_ORIGIN = {
   /** The batch number within this producer, starting at 1. */
   batch: integer,
 };
+
+/** A fault rule and its ID, which older log snapshots lack. */
+const ACTIVE_RULE = { id: optional(integer), rule: metadata(FAULT_RULE) };
 
 const DIRECT_EVENTS = {
   'broker.started': event(
@@ -178,6 +191,9 @@ const DIRECT_EVENTS = {
       ),
       /** The node ID of the first coordinator in a FindCoordinator response. */
       coordinatorId: optional(integer),
+      groupId: optional(nullable(name)),
+      /** The client library's name and version in an ApiVersions request (KIP-511). */
+      software: optional(name),
     },
     'The broker completed a request.',
     'high',
@@ -215,14 +231,11 @@ const DIRECT_EVENTS = {
     'high',
   ),
 
-  'fault.added': event({ rule: metadata(FAULT_RULE) }, 'A fault rule became active.'),
-  'fault.removed': event(
-    { rule: metadata(FAULT_RULE) },
-    'A fault rule was removed, or a one-time rule was applied.',
-  ),
+  'fault.added': event(ACTIVE_RULE, 'A fault rule became active.'),
+  'fault.removed': event(ACTIVE_RULE, 'A fault rule was removed, or a one-time rule was applied.'),
   'fault.applied': event(
     {
-      rule: metadata(FAULT_RULE),
+      ...ACTIVE_RULE,
       /**
        * Number of the request. Its `frame.exchanged` event is published later; for a held message, after
        * `fault.released`.
@@ -244,6 +257,15 @@ const DIRECT_EVENTS = {
   'topic.created': event({ topic: name, topicId: name, partitions: integer }, 'A topic was created.'),
   'topic.partitionsAdded': event({ topic: name }, 'More partitions of a topic became available.'),
   'topic.deleted': event({ topic: name }, 'A topic was deleted.'),
+  'topic.described': event(
+    {
+      topic: name,
+      /** Absent if the topic is no longer recorded. */
+      state: optional(TOPIC_STATE),
+      changed: list(PARTITION_STATE),
+    },
+    'The lab recorded the state of a topic and of some partitions, which the earlier events do not imply.',
+  ),
 
   'partition.changed': event(
     {
@@ -427,12 +449,18 @@ const DIRECT_EVENTS = {
     {
       topic: name,
       partition: integer,
-      isolation: oneOf('read_committed', 'read_uncommitted'),
+      isolation: ISOLATION,
       /** The next offset that the consumer will fetch. */
       position: integer,
       deliveredCount: integer,
+      /** The offsets received since the previous event. */
+      runs: optional(list(OFFSET_RUN)),
+      /** Set until the consumer has caught up once, and while it cannot read the partition. */
+      status: optional(oneOf('reading', 'failed')),
+      /** The first offset counted, if the start of a large log was skipped. */
+      countedFrom: optional(integer),
     },
-    "One of the lab's consumers advanced in a partition, or failed to read it.",
+    "One of the lab's consumers began to read a partition, advanced in it, or failed to read it.",
     'high',
   ),
 
@@ -460,8 +488,21 @@ const DIRECT_EVENTS = {
       /** The `__transaction_state` partition that contains the state record. */
       logPartition: integer,
       logOffset: integer,
+      lastUpdateMs: optional(time),
+      coordinatorEpoch: optional(integer),
+      clientTransactionVersion: optional(integer),
     },
     'A transaction state change was written to __transaction_state.',
+  ),
+  'txn.described': event(
+    {
+      transactionalId: name,
+      /** The topics in `state`. */
+      topics: list(name),
+      /** Absent if the ID is no longer recorded. */
+      state: optional(TRANSACTIONAL_ID_STATE),
+    },
+    'The lab recorded the state of a transactional ID, which the earlier events do not imply.',
   ),
   'txn.verified': event(
     {
@@ -531,6 +572,16 @@ const DIRECT_EVENTS = {
     },
     'A group moved to another state.',
   ),
+  'group.described': event(
+    {
+      groupId: name,
+      /** The topics in `state`. */
+      topics: list(name),
+      /** Absent if the group is no longer recorded. */
+      state: optional(GROUP_STATE),
+    },
+    "The lab recorded a change of a group's state, members or offsets.",
+  ),
   'group.offsetCommitted': event(
     {
       /** Number of the OffsetCommit or TxnOffsetCommit request. */
@@ -547,7 +598,7 @@ const DIRECT_EVENTS = {
 
   'client.changed': event(
     { clientId: name },
-    'An external client connected or disconnected, or its role, producer ID, group or topics changed.',
+    'An external client changed. Only log snapshots of earlier versions contain it.',
   ),
 
   'cluster.refreshed': event({}, 'The last known state of a remote cluster changed.'),
@@ -604,6 +655,18 @@ const DIRECT_EVENTS = {
     'An experiment advanced or ended.',
   ),
 
+  'process.configured': event(
+    {
+      process: name,
+      workspace: WORKSPACE,
+      clientId: name,
+      pauseMethod: oneOf('signal', 'pipe'),
+      /** True if a new OS process is about to start. */
+      isLaunch: flag,
+      ...PROCESS_SETTINGS,
+    },
+    'A lab process is being launched, or its auto mode or commit mode changed.',
+  ),
   'process.started': event(
     {
       process: name,
@@ -620,16 +683,42 @@ const DIRECT_EVENTS = {
       state: PROCESS_STATE,
       exitCode: nullable(integer),
       signal: nullable(name),
+      /** The exception that caused the `fenced` state. */
+      exception: optional(name),
     },
     'A lab process was paused, resumed, fenced or killed, or it exited.',
   ),
   'process.removed': event({ process: name }, 'A terminated process was removed from the lab.'),
   'process.polled': event(
-    { process: name, recordCount: integer },
+    {
+      process: name,
+      recordCount: integer,
+      topic: optional(name),
+      status: optional(MEMBER_STATUS),
+      runs: optional(list(OFFSET_RUN)),
+      /** The last of the records. */
+      records: optional(list(RECEIVED_RECORD)),
+    },
     'A consumer or processor received records, or its assignment or position changed.',
     'high',
   ),
-  'process.output': event({ process: name, text: freeText }, 'A lab process printed a line.', 'high'),
+  'process.counted': event(
+    { process: name, pendingRecords: integer },
+    "The number of a producer's records that are neither acknowledged nor failed changed.",
+    'high',
+  ),
+  'process.output': event(
+    {
+      process: name,
+      text: freeText,
+      tone: optional(OUTPUT_TONE),
+      /** Number of the request whose response the line reports. */
+      frame: optional(integer),
+    },
+    'A lab process printed a line.',
+    'high',
+  ),
+  'process.signalled': event({ process: name, text: name }, 'The lab paused or killed a process.'),
   'producer.accumulatorChanged': event(
     {
       ...PRODUCER_ORIGIN,

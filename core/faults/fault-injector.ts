@@ -2,7 +2,7 @@ import { Scope } from '#core/base/scope.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { createErrorResponse } from '#core/protocol/error-response.ts';
-import type { ActiveFault, FaultPhase, FaultRule } from '#core/protocol/fault-rule.ts';
+import { type ActiveFault, type FaultRule, getFaultPhase, isRepeating } from '#core/protocol/fault-rule.ts';
 import { type Exchange, type InterceptAction, type Interceptor, PASS } from '#core/protocol/interceptor.ts';
 import {
   listTopics,
@@ -90,8 +90,8 @@ export class FaultInjector {
       );
     }
     const id = ++this.#lastId;
-    this.#rules.set(id, { id, rule, phase: getPhase(rule), matchedCount: 0, appliedCount: 0 });
-    bus.publish('fault.added', { rule });
+    this.#rules.set(id, { id, rule, phase: getFaultPhase(rule), matchedCount: 0, appliedCount: 0 });
+    bus.publish('fault.added', { id, rule });
     return id;
   }
 
@@ -101,7 +101,7 @@ export class FaultInjector {
     if (state === undefined) return;
     this.#rules.delete(id);
     if (this.#rules.size === 0) this.#hooks.close();
-    this.#options.bus.publish('fault.removed', { rule: state.rule });
+    this.#options.bus.publish('fault.removed', { id, rule: state.rule });
     if (!state.rule.match.fromBroker) return;
     for (const [frame, { faultId }] of this.#held) if (faultId === id) this.release(frame, 'released');
   }
@@ -144,8 +144,16 @@ export class FaultInjector {
     const { id, rule } = due;
     due.appliedCount++;
     onApplied?.(exchange);
-    bus.publish('fault.applied', { rule, frame, clientId, api: api.name, action: rule.action.kind, phase });
-    if (rule.when?.kind !== 'always' && rule.when?.kind !== 'probability') this.remove(id);
+    bus.publish('fault.applied', {
+      id,
+      rule,
+      frame,
+      clientId,
+      api: api.name,
+      action: rule.action.kind,
+      phase,
+    });
+    if (!isRepeating(rule)) this.remove(id);
     return this.#apply(rule, { faultId: id, exchange, response });
   }
 
@@ -175,11 +183,6 @@ export class FaultInjector {
       this.release(frame, 'dropped');
     }
   }
-}
-
-function getPhase({ action }: FaultRule): FaultPhase {
-  if (action.kind === 'loseResponse') return 'response';
-  return action.kind === 'loseRequest' ? 'request' : (action.phase ?? 'request');
 }
 
 function matches({ match }: FaultRule, exchange: Exchange, topics: TopicNameResolver): boolean {

@@ -4,8 +4,13 @@ import { Accumulators } from './handlers/accumulators.ts';
 import { Batches } from './handlers/batches.ts';
 import { Brokers } from './handlers/brokers.ts';
 import { Clients, type ProcessLookup } from './handlers/clients.ts';
+import { ClusterState } from './handlers/cluster-state.ts';
+import { Deliveries } from './handlers/deliveries.ts';
 import { Epochs } from './handlers/epochs.ts';
+import { ExternalClients } from './handlers/external-clients.ts';
+import { Faults } from './handlers/faults.ts';
 import { Partitions } from './handlers/partitions.ts';
+import { Processes } from './handlers/processes.ts';
 import { ProducerIds } from './handlers/producer-ids.ts';
 import { Rejections } from './handlers/rejections.ts';
 import { Requests } from './handlers/requests.ts';
@@ -41,6 +46,11 @@ export class History {
   readonly partitions: Partitions;
   readonly rejections: Rejections;
   readonly brokers: Brokers;
+  readonly cluster: ClusterState;
+  readonly externalClients: ExternalClients;
+  readonly processes = new Processes();
+  readonly deliveries = new Deliveries();
+  readonly faults = new Faults();
   /** In dependency order. */
   readonly #handlers: readonly Handler[];
   readonly #entries: Entry[] = [];
@@ -63,6 +73,8 @@ export class History {
     this.partitions = new Partitions(add, this.requests, this.transactions);
     this.rejections = new Rejections(add, this);
     this.brokers = new Brokers(add);
+    this.cluster = new ClusterState(this.producerIds);
+    this.externalClients = new ExternalClients(this.clients);
     this.#handlers = [
       this.clients,
       this.accumulators,
@@ -74,6 +86,11 @@ export class History {
       this.partitions,
       this.rejections,
       this.brokers,
+      this.cluster,
+      this.externalClients,
+      this.processes,
+      this.deliveries,
+      this.faults,
     ];
   }
 

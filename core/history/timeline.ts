@@ -73,6 +73,11 @@ export class TimelineMap<K, V> {
     });
   }
 
+  /** Returns the values at a position, in the order of `entries`. */
+  values(at: Seq = PRESENT): V[] {
+    return this.entries(at).map(([, value]) => value);
+  }
+
   /** Sets a key's value from `seq` on; undefined deletes it. */
   set(key: K, seq: Seq, value: V | undefined): void {
     const timeline = this.#timelines.get(key) ?? new Timeline();

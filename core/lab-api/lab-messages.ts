@@ -47,6 +47,10 @@ export const labMessage = defineMessages({
   'lab.processRunning': 'Producer {process} is still running.',
   'lab.processNotStarted': 'Producer {process} could not start ({reason}).',
   'lab.scenarioStalled': 'A request, response or record that the scenario was waiting for did not arrive.',
+  'lab.positionEvicted': 'That position is no longer in the history, which keeps only the latest events.',
+  'lab.presentOnly':
+    'This examines the files and brokers as they are now, so it is unavailable at an earlier position.',
+  'lab.partitionNotRecorded': 'Partition {partition} did not exist or was not recorded at this position.',
   'lab.noHistory': 'No earlier state of this source was recorded.',
   'lab.noDiagram': 'Diagrams are available for the lab and its scenarios, but not for opened files.',
   'lab.scenarioEvicted': 'The scenario caused more requests and events than the lab retains.',

@@ -6,12 +6,14 @@ import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import { History } from '#core/history/history.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import { InlineScanWorker, type ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { formatDiagnostics } from '#core/lab-api/diagnostics.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
+import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { type Cluster, createTopicResolver } from './cluster/cluster.ts';
@@ -22,13 +24,11 @@ import {
 } from './cluster/embedded/cluster-directories.ts';
 import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
 import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
-import { ConsumerPool } from './consumers/consumer-pool.ts';
-import type { Delivery, Isolation } from './consumers/lab-consumer.ts';
+import { ISOLATION_LEVELS, LabConsumer } from './consumers/lab-consumer.ts';
 import { createFaultInjector } from './create-fault-injector.ts';
 import { Demo } from './demo/demo.ts';
 import { ExperimentRunner } from './experiments/experiment-runner.ts';
 import { FrameStore, IDLE_FRAMES_MAX } from './frames/frame-store.ts';
-import { ExternalClients } from './history/external-clients.ts';
 import type { Installation } from './installation.ts';
 import {
   createProcessConnection,
@@ -53,6 +53,7 @@ import { SnapshotService } from './snapshots/snapshot-service.ts';
 import { createLabSource } from './sources/lab-source.ts';
 import { createOpenedSource } from './sources/opened-source.ts';
 import type { Source } from './sources/source.ts';
+import { StateReporter } from './state-reporter.ts';
 import { StateStore } from './state-store.ts';
 import { LaneViews } from './views/lane-views.ts';
 import { Workspaces } from './workspaces.ts';
@@ -121,9 +122,9 @@ export class Lab implements LabContext {
   readonly snapshots: SnapshotService | undefined;
   readonly history: History;
   readonly processes: ProcessManager;
-  readonly externalClients: ExternalClients;
   readonly workspaces: Workspaces;
-  readonly consumers: ConsumerPool;
+  readonly stateReporter: StateReporter;
+  readonly #consumers: readonly LabConsumer[];
   /** The cluster's logs, annotated with the lab's history. */
   readonly logs: ClusterLogs;
   readonly lanes: LaneViews;
@@ -253,11 +254,20 @@ export class Lab implements LabContext {
     const namePrefix = local && `${SHARED_NAME_PREFIX}${platform.random.nextBytes(3).toString('hex')}-`;
     const { processes, state } = this;
     const keepsDemoTopic = this.remote.createDemoTopicCheck(cluster);
-    this.workspaces = new Workspaces({ cluster, processes, history, state, namePrefix, keepsDemoTopic });
-    this.externalClients = new ExternalClients(bus, cluster, (id) => this.workspaces.isLabClient(id));
-    this.consumers = new ConsumerPool({ platform: clientPlatform, bus, cluster });
-    this.logs = withHistory(cluster.logs, history, (id) => cluster.metadata.findTransactionalId(id));
-    this.lanes = new LaneViews({ bus, clock, history, consumers: this.consumers, logs: this.logs });
+    this.workspaces = new Workspaces({
+      cluster,
+      processes,
+      history,
+      state,
+      namePrefix,
+      keepsDemoTopic,
+      onChange: () => this.stateReporter.request(),
+    });
+    this.#consumers = ISOLATION_LEVELS.map(
+      (level) => new LabConsumer(level, { platform: clientPlatform, bus, cluster }),
+    );
+    this.logs = withHistory(cluster.logs, history, cluster.metadata, PRESENT);
+    this.lanes = new LaneViews(this);
     this.scanWorker = options.scanWorker ?? new InlineScanWorker(platform);
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
@@ -266,6 +276,7 @@ export class Lab implements LabContext {
     this.scenarios = new ScenarioRunner(this, options.scenarios ?? []);
     this.experiments = new ExperimentRunner(this, machine);
     this.#subscribe();
+    this.stateReporter = new StateReporter(this);
   }
 
   #createRemoteLab(options: LabOptions, cluster: Cluster, bus: EventBus): Lab {
@@ -291,14 +302,9 @@ export class Lab implements LabContext {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);
       }),
     );
-    for (const listener of [
-      this.journal,
-      this.#idleJournal,
-      this.processes,
-      this.externalClients,
-      this.lanes,
-    ])
+    for (const listener of [this.journal, this.#idleJournal, this.processes, this.lanes])
       this.scope.add(() => listener.close());
+    this.scope.add(() => this.stateReporter.close());
   }
 
   #record(event: AnyEvent): void {
@@ -326,7 +332,7 @@ export class Lab implements LabContext {
       await this.#launcher.close();
       await this.opened.closeAll();
     }
-    await this.consumers.close();
+    await Promise.all(this.#consumers.map((consumer) => consumer.close()));
     await this.cluster.close().finally(() => this.scope.close());
   }
 
@@ -358,8 +364,8 @@ export class Lab implements LabContext {
       throw error;
     });
     await this.cluster.files?.removeDeleted();
-    for (const store of [this.journal, this.#idleJournal, this.frames, this.history, this.externalClients])
-      store.clear();
+    this.stateReporter.flush();
+    for (const store of [this.journal, this.#idleJournal, this.frames, this.history]) store.clear();
     this.launchTarget = null;
     this.startedAtMs = this.clock.nowMs();
     await this.demo.reset();
@@ -368,13 +374,15 @@ export class Lab implements LabContext {
 
   /**
    * Returns a lesson's cluster, an opened directory or log snapshot, or by default this lab's cluster.
-   * @throws {LabError} NOT_OPENED or NO_HISTORY
+   * @throws {LabError} NOT_OPENED, or NO_HISTORY if nothing is recorded at the position.
    */
   async getSource({ source: id, at }: SourceRef): Promise<Source> {
-    if (at !== undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
-    if (id === undefined) return createLabSource(this);
+    if (id === undefined) return createLabSource(this, at);
     const lesson = this.scenarios.findTemporaryLab(id);
-    return lesson ? createLabSource(lesson) : createOpenedSource(this.opened.get(id), this.platform);
+    if (lesson) return createLabSource(lesson, at);
+    const opened = this.opened.get(id);
+    if (at !== undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
+    return createOpenedSource(opened, this.platform);
   }
 
   /** Returns the retained events, including the latest idle exchanges, oldest first. */
@@ -390,7 +398,8 @@ export class Lab implements LabContext {
 
   /** Returns the process ID of a lab process or external client; null for the lab's internal clients. */
   findProcessId(clientId: string | null): string | null {
-    return this.processes.findProcessId(clientId) ?? this.externalClients.findProcessId(clientId);
+    const isExternal = clientId && !this.workspaces.isLabClient(clientId);
+    return isExternal ? createExternalProcessId(clientId) : this.processes.findProcessId(clientId);
   }
 
   /** Returns the sorted names of the topics that the Lab area shows. */
@@ -410,10 +419,7 @@ export class Lab implements LabContext {
   }
 
   watch(topic: string): void {
-    this.consumers.watch(this.cluster.metadata.partitions(topic));
-  }
-
-  delivery(topic: string, partition: number, isolation: Isolation): Delivery | undefined {
-    return this.consumers.delivery(topic, partition, isolation);
+    for (const log of this.cluster.metadata.partitions(topic))
+      for (const consumer of this.#consumers) consumer.watch(log);
   }
 }

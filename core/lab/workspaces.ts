@@ -53,6 +53,8 @@ interface WorkspacesOptions {
   readonly namePrefix?: string | undefined;
   /** Called before a demo topic on a shared cluster is deleted. If it returns true, the topic becomes foreign instead. */
   readonly keepsDemoTopic?: (topic: ClusterTopic, task: Task | undefined) => Promise<boolean>;
+  /** Called when a claim has changed. */
+  readonly onChange?: () => void;
 }
 
 /**
@@ -458,5 +460,6 @@ export class Workspaces {
   #store(claims: readonly OwnershipClaim[]): void {
     this.#options.state.write(this.#stateKey, claims);
     this.#claims = claims;
+    this.#options.onChange?.();
   }
 }

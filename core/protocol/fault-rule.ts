@@ -100,3 +100,14 @@ export type ActiveFault = {
   readonly phase: FaultPhase;
   readonly appliedCount: number;
 };
+
+/** Returns the point at which a rule applies. */
+export function getFaultPhase({ action }: FaultRule): FaultPhase {
+  if (action.kind === 'loseResponse') return 'response';
+  return action.kind === 'loseRequest' ? 'request' : (action.phase ?? 'request');
+}
+
+/** Returns true if a rule stays active after it has been applied. */
+export function isRepeating({ when }: FaultRule): boolean {
+  return when?.kind === 'always' || when?.kind === 'probability';
+}

@@ -68,6 +68,7 @@ export function toExchangeEvent(
   topics: TopicNameResolver,
 ): EventPayload<'frame.exchanged'> {
   const { api, request, response, responseFrame } = exchange;
+  const software = request['clientSoftwareName'];
   const partitionErrors: { topic: string; partition: number; errorCode: number }[] = [];
   visitPartitions(response ?? {}, topics, (entry) => {
     if (entry.errorCode !== 0) partitionErrors.push(entry);
@@ -89,6 +90,8 @@ export function toExchangeEvent(
     transactionalId: listTransactionalIds(exchange)[0] ?? null,
     ...findProducer(exchange),
     partitions: listPartitions(request, topics),
+    groupId: (request['groupId'] as string | undefined) || undefined,
+    software: software ? `${software} ${request['clientSoftwareVersion']}` : undefined,
     ...describeResult(exchange, topics),
   };
 }

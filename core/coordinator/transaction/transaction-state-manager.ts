@@ -239,6 +239,9 @@ export class TransactionStateManager {
       partitions: getPendingPartitions(entry).map(partitionName),
       logPartition: shard.partition,
       logOffset: offset,
+      lastUpdateMs: metadata.lastUpdateMs,
+      coordinatorEpoch: shard.coordinatorEpoch,
+      clientTransactionVersion: metadata.clientTransactionVersion,
     });
   }
 }

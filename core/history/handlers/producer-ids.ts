@@ -1,5 +1,6 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
+import { PRESENT, type Seq, Timeline } from '../timeline.ts';
 import type { Clients } from './clients.ts';
 
 const PRODUCER_IDS_MAX = 20_000;
@@ -9,9 +10,11 @@ interface ProducerId {
   transactionalId: string | null;
   /** Ranges of epochs, because transaction.version 2 uses an epoch per transaction. */
   readonly owners: { readonly process: string; readonly first: number; last: number }[];
+  /** The highest epoch whose owner was known. A marker can be written before its producer receives that epoch. */
+  readonly highestOwned: Timeline<number>;
 }
 
-/** Records which process used each PID and epoch. A stored batch keeps its PID, so this does not depend on the position. */
+/** Records which process used each PID and epoch. This outlives the horizon, because a stored batch keeps its PID. */
 export class ProducerIds {
   readonly #clients: Clients;
   readonly #byId = new BoundedMap<number, ProducerId>(PRODUCER_IDS_MAX);
@@ -26,31 +29,37 @@ export class ProducerIds {
     return this.#revision;
   }
 
-  /** Returns the ID of the lab process or external client that used a PID and epoch, or null. */
-  findOwner(producerId: number, epoch: number): string | null {
-    const owners = this.#byId.get(producerId)?.owners;
-    return owners?.findLast(({ first, last }) => first <= epoch && epoch <= last)?.process ?? null;
+  /** Returns the ID of the lab process or external client that was known to use a PID and epoch at a position, or null. */
+  findOwner(producerId: number, epoch: number, at: Seq = PRESENT): string | null {
+    const known = this.#byId.get(producerId);
+    if (known === undefined || epoch > (known.highestOwned.at(at) ?? -1)) return null;
+    return known.owners.findLast(({ first, last }) => first <= epoch && epoch <= last)?.process ?? null;
   }
 
   findTransactionalId(producerId: number): string | null {
     return this.#byId.get(producerId)?.transactionalId ?? null;
   }
 
-  handle({ type, data }: AnyEvent): void {
-    if (type === 'process.belief') this.#setOwner(data.producerId, data.producerEpoch, data.process);
+  handle({ seq, type, data }: AnyEvent): void {
+    if (type === 'process.belief') this.#setOwner(seq, data.producerId, data.producerEpoch, data.process);
     else if (type === 'txn.stateChanged') this.#setTransactionalId(data.producerId, data.transactionalId);
     else if ((type === 'frame.received' || type === 'frame.exchanged') && data.producerId >= 0) {
       const process = this.#clients.findProcessId(data.clientId);
       if (process === null) return;
-      this.#setOwner(data.producerId, data.producerEpoch, process);
+      this.#setOwner(seq, data.producerId, data.producerEpoch, process);
       if (data.transactionalId !== null) this.#setTransactionalId(data.producerId, data.transactionalId);
     }
   }
 
+  trim(horizon: Seq): void {
+    for (const { highestOwned } of this.#byId.values()) highestOwned.trim(horizon);
+  }
+
   /** Attributes an epoch to the first process seen using it. A zombie that uses it later is that same process. */
-  #setOwner(producerId: number, epoch: number, process: string): void {
+  #setOwner(seq: Seq, producerId: number, epoch: number, process: string): void {
     if (producerId < 0 || epoch < 0 || this.findOwner(producerId, epoch) !== null) return;
-    const { owners } = this.#getOrCreate(producerId);
+    const { owners, highestOwned } = this.#getOrCreate(producerId);
+    highestOwned.set(seq, Math.max(epoch, highestOwned.latest ?? 0));
     const latest = owners.at(-1);
     if (latest?.process === process && latest.last === epoch - 1) latest.last = epoch;
     else if (owners.push({ process, first: epoch, last: epoch }) > RANGES_MAX) owners.shift();
@@ -64,7 +73,11 @@ export class ProducerIds {
   }
 
   #getOrCreate(producerId: number): ProducerId {
-    const entry = this.#byId.get(producerId) ?? { transactionalId: null, owners: [] };
+    const entry = this.#byId.get(producerId) ?? {
+      transactionalId: null,
+      owners: [],
+      highestOwned: new Timeline(),
+    };
     this.#byId.set(producerId, entry);
     return entry;
   }

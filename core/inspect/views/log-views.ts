@@ -49,6 +49,11 @@ export type BatchView = {
   readonly isNonMarkerControl?: true | undefined;
   /** Aborted, but missing from the transaction index, so read_committed does not skip it. */
   readonly isAbortUnindexed?: true | undefined;
+  /**
+   * Set at an earlier position if the batch has since left the log. `records` then has only the first keys and values, with −1 as their
+   * timestamps and sizes. With the status `gap`, it stands for a range of offsets about which nothing was recorded.
+   */
+  readonly isRemoved?: true | undefined;
   /** First offset of its transaction in this partition. */
   readonly transactionFirstOffset: number | null;
   /** The lab process that wrote it, if one did. */

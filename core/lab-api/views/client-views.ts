@@ -1,5 +1,7 @@
 /** Views of the sandbox's consumers and processors, and of clients that run outside the lab. */
 
+import type { ReceivedRecord } from '#core/events/client-fields.ts';
+
 /** The kind of a client. A processor consumes, transforms and produces. */
 export type ClientRole = 'producer' | 'consumer' | 'processor';
 
@@ -12,14 +14,6 @@ export type ConsumerSettings = {
   readonly isolation: 'read_committed' | 'read_uncommitted';
   /** `auto` commits after every poll. `manual` waits for the user, so a processor's transaction stays open. */
   readonly commitMode: 'auto' | 'manual';
-};
-
-/** A record that `poll()` returned. Its key and value are previews. */
-export type ReceivedRecord = {
-  readonly partition: number;
-  readonly offset: number;
-  readonly key: string | null;
-  readonly value: string | null;
 };
 
 /** A consumer's progress in one partition of its input topic. */

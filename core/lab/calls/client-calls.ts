@@ -3,7 +3,8 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import { rejectInternalTopic } from '../sandbox/sandbox-topics.ts';
-import { type NamespaceHandlers, requirePresentLab, withSequence } from './handler-support.ts';
+import { listExternalClients } from '../views/process-views.ts';
+import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 
 /** The producer settings of every processor. */
@@ -41,8 +42,10 @@ export function createClientCalls(lab: Lab): NamespaceHandlers<'consumers' | 'cl
     },
     'consumers.setCommitMode': ({ process, commitMode }) =>
       lab.processes.get(process).setCommitMode(commitMode),
-    'clients.external': (ref) =>
-      withSequence(lab.bus, requirePresentLab(lab, ref).externalClients.list(lab.history.epochs)),
+    'clients.external': async (ref) => {
+      const { state } = await lab.getSource(ref);
+      return withSequence(lab.bus, state === undefined ? [] : listExternalClients(state));
+    },
   };
 }
 

@@ -5,6 +5,7 @@ import { planAbort } from '../doctor/plan-abort.ts';
 import type { Lab } from '../lab.ts';
 import { withAdmin } from '../lab-clients.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
+import { requirePresent } from '../sources/source.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the `doctor.*` calls. */
@@ -12,6 +13,7 @@ export function createDoctorCalls(lab: Lab): NamespaceHandlers<'doctor'> {
   const { clock } = lab;
   return {
     'doctor.diagnose': async ({ verifiesFiles, errorText, ...ref }, control) => {
+      requirePresent(ref);
       const { logs: source, cluster, stoppedAtMs, readRecording } = await lab.getSource(ref);
       const scanWorker = verifiesFiles ? lab.scanWorker : undefined;
       return withUserErrors(source.path, async () => {

@@ -3,7 +3,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES } from '#core/protocol/fault-rule.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
-import { type NamespaceHandlers, requirePresentLab, withSequence } from './handler-support.ts';
+import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
 const RULES_MAX = 100;
 
@@ -11,21 +11,17 @@ const RULES_MAX = 100;
 export function createFaultCalls(lab: Lab): NamespaceHandlers<'faults'> {
   const { faults, bus, cluster } = lab;
   return {
-    'faults.list': (ref) =>
-      withSequence(bus, {
-        rules: requirePresentLab(lab, ref).faults.rules,
-        // The messages of a `fromBroker` rule are released together, by removing the rule.
-        held: faults.held
-          .filter(
-            ({ faultId }) => !faults.rules.some(({ id, rule }) => id === faultId && rule.match.fromBroker),
-          )
-          .map(({ exchange: { frame, clientId, api }, response }) => ({
-            frame,
-            clientId,
-            api: api.name,
-            phase: response === undefined ? 'request' : 'response',
-          })),
-      }),
+    'faults.list': async (ref) => {
+      const { state, at } = await lab.getSource(ref);
+      const recorded = state?.history.faults;
+      return withSequence(bus, {
+        rules: recorded?.rules.values(at) ?? [],
+        held:
+          recorded?.held
+            .values(at)
+            .map(({ frame, clientId, api, phase }) => ({ frame, clientId, api, phase })) ?? [],
+      });
+    },
     'faults.choices': () => ({
       apis: FAULT_APIS.toSorted(),
       errors: FAULT_ERRORS.toSorted(),

@@ -2,8 +2,6 @@ import { Task, type TaskControl, withEitherSignal } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { CallName, LabHandlers } from '#core/lab-api/contract.ts';
-import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import type { LogSource } from '../logs/log-source.ts';
@@ -52,10 +50,4 @@ export function createSourceReader(lab: Lab) {
 /** Returns the recorded events and requests of the source that a call names, or null if it has only logs. */
 export async function readRecording(lab: Lab, ref: SourceRef): Promise<Recording | null> {
   return (await lab.getSource(ref)).readRecording();
-}
-
-/** Returns the lab, for a call that reads neither other sources nor earlier positions. @throws {LabError} NO_HISTORY */
-export function requirePresentLab(lab: Lab, { source, at }: SourceRef): Lab {
-  if (source === undefined && at === undefined) return lab;
-  throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
 }

@@ -1,11 +1,12 @@
 import { requireNonNull } from '#core/base/assert.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { CAPABILITIES, type LabView, type SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import { type BrokerControl, requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { listConnections } from './connection-calls.ts';
-import { type NamespaceHandlers, requirePresentLab } from './handler-support.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
 
 /** The Apache Kafka version whose behaviour the broker implements. */
 const KAFKA_VERSION = '4.3.1';
@@ -22,7 +23,8 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'source' | '
     'broker.pause': ({ nodeId }) => requireControl().pause(nodeId),
     'broker.resume': ({ nodeId }) => requireControl().resume(nodeId),
     'lab.describe': () => toLabView(lab),
-    'lab.ownership': (ref) => requirePresentLab(lab, ref).workspaces.describe(),
+    'lab.ownership': async (ref) =>
+      (await lab.getSource(ref)).state?.describeOwnership() ?? { topics: [], transactionalIds: [] },
     'lab.reset': (options) => lab.reset(options),
     'lab.setBrokerCount': ({ brokerCount }) => {
       // The new lab would not continue a run.
@@ -44,14 +46,27 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'source' | '
   };
 }
 
-async function describeSource(lab: Lab, ref: SourceRef): Promise<SourceStateView> {
-  const { cluster, stoppedAtMs } = await lab.getSource(ref);
+async function describeSource(lab: Lab, { source, at: wanted }: SourceRef): Promise<SourceStateView> {
+  const horizon = (await lab.getSource({ source })).state?.history.first ?? 0;
+  const position = wanted === undefined ? undefined : Math.max(wanted, horizon);
+  const { cluster, state, at, stoppedAtMs } = await lab.getSource({ source, at: position });
+  const history = state?.history;
+  const present = cluster?.control?.brokers() ?? [];
+  const brokers = present.map((broker) => {
+    if (at === PRESENT) return broker;
+    return {
+      ...broker,
+      state: history?.brokers.states.get(present.length > 1 ? broker.nodeId : undefined, at) ?? 'running',
+    };
+  });
+  const states = brokers.map((broker) => broker.state);
   return {
-    brokers: cluster?.control?.brokers() ?? [],
-    brokerState: cluster === undefined ? 'stopped' : (cluster.control?.state() ?? 'running'),
-    transactionVersion: (cluster ?? lab.cluster).metadata.transactionVersion(),
-    atMs: stoppedAtMs ?? lab.clock.nowMs(),
-    range: null,
+    brokers,
+    brokerState:
+      cluster === undefined ? 'stopped' : states.includes('running') ? 'running' : (states[0] ?? 'running'),
+    transactionVersion: (state ?? lab.cluster).metadata.transactionVersion(),
+    atMs: (at === PRESENT ? stoppedAtMs : history?.timeAt(at)) ?? lab.clock.nowMs(),
+    range: history === undefined ? null : { first: history.first, last: history.last },
   };
 }
 

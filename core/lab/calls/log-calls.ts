@@ -9,6 +9,7 @@ import { type LogPosition, walkBatches } from '#core/inspect/pages/walk-batches.
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { searchRecords } from '#core/inspect/search-records.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -17,6 +18,7 @@ import type { Lab } from '../lab.ts';
 import type { LogFiles, LogSource } from '../logs/log-source.ts';
 import { createSchemaCache } from '../logs/schema-cache.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
+import { requirePresent } from '../sources/source.ts';
 import {
   createSourceReader,
   type NamespaceHandlers,
@@ -85,7 +87,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
     'logs.batchBytes': (input) => read(input, (source, task) => readBatchBytes(source, input, task)),
     'logs.fileBytes': ({ topic, partition, file, position, ...input }) =>
       read(input, async (source, task) => {
-        const files = requireFiles(source);
+        const files = requireFiles(source, input);
         const { directory } = topic === null ? files : await files.findPartition({ topic, partition });
         const path = `${directory}/${file}`;
         const kind = detectFileKind(file);
@@ -98,7 +100,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
       }),
     'logs.nextBatch': (input) =>
       read(input, async (source, task) => {
-        const { disk, findPartition } = requireFiles(source);
+        const { disk, findPartition } = requireFiles(source, input);
         const files = await findPartition(input);
         // Rejects a position in a segment that no longer exists.
         getSegmentPath(files, input.segment);
@@ -110,7 +112,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
     'logs.summary': ({ topic, partition, ...input }, { signal, onProgress = () => undefined } = {}) =>
       readWithSequence(bus, () =>
         read(input, (source) =>
-          requireFiles(source).summarize((options) => {
+          requireFiles(source, input).summarize((options) => {
             const { result, cancel } = lab.scanWorker.startSummary(
               { ...options, topic, partition },
               onProgress,
@@ -122,7 +124,8 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
   };
 }
 
-function requireFiles({ files, path }: LogSource): LogFiles {
+function requireFiles({ files, path }: LogSource, ref: SourceRef = {}): LogFiles {
+  requirePresent(ref);
   if (files !== undefined) return files;
   const message = labMessage('lab.missingCapability', { bootstrap: path, capability: 'files' });
   throw labError('MISSING_CAPABILITY', message, 'hint.useEmbeddedBroker');
@@ -147,12 +150,15 @@ async function readBatchBytes(
     );
   };
   const reader = await source.openPartition(input);
+  if (!('baseOffset' in input)) requirePresent(input);
   if (!('baseOffset' in input) || ('position' in input && !reader.isLive)) return readFile(input);
   const { baseOffset } = input;
   for await (const { head, segment, load } of reader.scan(baseOffset, task).batches) {
     if (head.baseOffset === baseOffset) {
-      const fetched = source.files === undefined ? await load() : undefined;
-      return fetched === undefined
+      const fetched = reader.isLive || source.files === undefined ? await load() : undefined;
+      // The log no longer has this batch of an earlier position.
+      if (reader.isLive && fetched === undefined) break;
+      return fetched === undefined || source.files !== undefined
         ? readFile({ segment, position: head.position })
         : toFetchedHexView(fetched.bytes.subarray(fetched.start, fetched.start + fetched.size), input, task);
     }

@@ -4,11 +4,11 @@ import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-view
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { Lab } from '../lab.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
+import { createNoProcessError } from '../producers/process-manager.ts';
 import { validateProducer } from '../producers/validate-producer.ts';
-import type { LabContext } from '../runs/lab-context.ts';
 import { ensureTopic } from '../sandbox/sandbox-topics.ts';
-import { toConsumptionView } from '../views/consumer-views.ts';
-import { toProcessView } from '../views/transaction-views.ts';
+import { createPresentState } from '../sources/lab-state.ts';
+import { toProcessView } from '../views/process-views.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
 type ProcessAction = ProcessView['availableCommands'][number];
@@ -19,14 +19,17 @@ export function createProducerCalls(lab: Lab): NamespaceHandlers<'producers'> {
   const toView = (process: LabProcess): ProcessView => describeProcess(lab, process);
   const act = async (id: string, action: ProcessAction, run: (process: LabProcess) => Promise<unknown>) => {
     const process = processes.get(id);
-    if (!process.availableCommands().includes(action)) throw createUnavailableError(process, action);
+    if (!toView(process).availableCommands.includes(action)) throw createUnavailableError(process, action);
     await run(process);
     return toView(process);
   };
   return {
     'producers.list': async (ref) => {
-      const { lab: owner } = await lab.getSource(ref);
-      return withSequence(bus, owner?.processes.all().map((each) => describeProcess(owner, each)) ?? []);
+      const { state } = await lab.getSource(ref);
+      return withSequence(
+        bus,
+        state?.history.processes.list(state.at).map((each) => toProcessView(each, state)) ?? [],
+      );
     },
     'producers.validate': async (settings) => {
       lab.workspaces.checkAccess('sandbox', settings);
@@ -92,14 +95,11 @@ async function prepareLaunch(lab: Lab, settings: ProducerSettings, workspace: Wo
   await ensureTopic(lab, settings.topic);
 }
 
-function describeProcess(lab: LabContext, process: LabProcess): ProcessView {
-  const { metadata } = lab.cluster;
-  const reported = process.reportedState;
-  return {
-    ...toProcessView(process, lab.history, (id) => metadata.transaction(id)),
-    consumption: toConsumptionView(process, metadata),
-    fencing: reported && lab.history.epochs.findFencing(reported.producerId, reported.producerEpoch),
-  };
+/** @throws {LabError} NO_SUCH_PROCESS if it was removed while a command ran. */
+function describeProcess(lab: Lab, { id }: LabProcess): ProcessView {
+  const process = lab.history.processes.find(id);
+  if (process === undefined) throw createNoProcessError(id);
+  return toProcessView(process, createPresentState(lab));
 }
 
 function createUnavailableError(process: LabProcess, action: string): Error {

@@ -26,7 +26,7 @@ export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 're
       const history = await readRecording(lab, filter);
       const findProcessId = (clientId: string | null) => history?.findProcessId(clientId) ?? null;
       return listRequests(
-        history?.frames.list() ?? [],
+        history?.frames.list(filter.at) ?? [],
         filter,
         findProcessId,
         new Task({ clock: lab.clock }),
@@ -81,7 +81,7 @@ async function readFrameBytes(
 async function requireFrame(lab: Lab, { frame, ...ref }: InputOf<'requests.read'>) {
   const source = await lab.getSource(ref);
   const history = await source.readRecording();
-  const stored = history?.frames.get(frame);
+  const stored = history?.frames.get(frame, ref.at);
   if (history && stored) return { stored, history, cluster: source.cluster };
   if (source.cluster === undefined)
     throw labError('NO_SUCH_FRAME', labMessage('lab.frameNotCaptured', { frame }));

@@ -9,13 +9,16 @@ import {
   deleteSandboxTopic,
   listSandboxTopics,
 } from '../sandbox/sandbox-topics.ts';
-import { type NamespaceHandlers, requirePresentLab } from './handler-support.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 
 /** Returns the handlers of the `sandbox.*` and `topics.*` calls. */
 export function createSandboxCalls(lab: Lab): NamespaceHandlers<'sandbox' | 'topics'> {
   return {
-    'topics.list': (ref) => listSandboxTopics(requirePresentLab(lab, ref)),
+    'topics.list': async (ref) => {
+      const { state } = await lab.getSource(ref);
+      return state === undefined ? [] : listSandboxTopics(state);
+    },
     'topics.create': ({ topic, partitions, replication }) =>
       createSandboxTopic(lab, topic, partitions, replication),
     'topics.grow': async ({ topic, partitions }) => {

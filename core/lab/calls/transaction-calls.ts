@@ -13,8 +13,7 @@ export function createTransactionCalls(lab: Lab): NamespaceHandlers<'transaction
         read(input, async (logs, task, source) => {
           const transactions = await logs.listTransactions(task);
           const history = (await source.readRecording())?.history;
-          const processes = source.lab?.processes.all() ?? [];
-          const views = transactions?.map((each) => toTransactionView(each, history, processes));
+          const views = transactions?.map((each) => toTransactionView(each, history, source.at));
           return views?.sort((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1)) ?? null;
         }),
       ),

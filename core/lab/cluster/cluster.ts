@@ -123,6 +123,8 @@ export interface BrokerControl {
   brokers(): readonly BrokerView[];
   /** Returns the log end offset of one broker's replica, also while it is down, or undefined if it has none. */
   findLogEndOffset(nodeId: number, partition: TopicPartition): number | undefined;
+  /** Returns a topic's effective `min.insync.replicas`. */
+  getMinIsr(topic: string): number;
   /** Returns `running` if any broker is running, and otherwise the state of the first. */
   state(): BrokerState;
   /** Returns the broker's addresses that other machines can reach without authentication. */

@@ -4,9 +4,10 @@ import { preview } from '#core/base/preview.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import type { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import type { MemberStatus } from '#core/events/client-fields.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import { createPipelineConsumerConfig, type Pipeline } from '../producers/pipeline.ts';
-import type { MemberStatus, ProducerCommand, ProducerReport } from '../producers/producer-messages.ts';
+import type { ProducerCommand, ProducerReport } from '../producers/producer-messages.ts';
 
 /** The timeout of `poll()`, and so the longest delay before the user's commit or abort starts. */
 const POLL_MS = 200;

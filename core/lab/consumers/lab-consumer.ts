@@ -8,6 +8,7 @@ import type { Cancel } from '#core/base/clock.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import { type OffsetRun, toOffsetRuns } from '#core/events/client-fields.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import {
   type Cluster,
@@ -17,10 +18,11 @@ import {
 } from '../cluster/cluster.ts';
 import { getLabConsumerClientId } from './consumer-client-id.ts';
 
-/** A value of `isolation.level`. */
-export type Isolation = 'read_committed' | 'read_uncommitted';
+/** The values of `isolation.level`. The lab has one consumer for each. */
+export const ISOLATION_LEVELS = ['read_committed', 'read_uncommitted'] as const;
+export type Isolation = (typeof ISOLATION_LEVELS)[number];
 
-/** Received offsets retained per partition; the most that a lane can request. */
+/** The most offsets that a lane can request. */
 const OFFSETS_MAX = 5_000;
 /** A partition that is already larger when it is first watched is read from its last OFFSETS_MAX offsets only. */
 const BACKLOG_BYTES_MAX = 64 * 1024 * 1024;
@@ -36,23 +38,18 @@ interface Progress extends Pick<ClusterPartition, 'topicPartition' | 'topicId'> 
   readonly backlogEnd: number;
   position: number;
   count: number;
-  /** The latest received offsets, ascending. */
-  offsets: number[];
   emptyPolls: number;
   hasFailed: boolean;
 }
 
-/** The records that a consumer has received from one partition. */
-export type Delivery = Readonly<Progress>;
-
 /** Dependencies of the lab's consumers. */
-export interface LabConsumerOptions {
+interface LabConsumerOptions {
   readonly platform: ClientPlatform;
   readonly bus: EventBus;
   readonly cluster: Cluster;
 }
 
-/** The lab's consumer for one isolation level. Publishes `log.delivered` when it advances or fails. */
+/** The lab's consumer for one isolation level. Publishes `log.delivered` when it begins, advances or fails. */
 export class LabConsumer {
   readonly isolation: Isolation;
   readonly #options: LabConsumerOptions;
@@ -91,7 +88,7 @@ export class LabConsumer {
 
   /** Starts reading a partition, unless it is already being read. */
   watch(log: ClusterPartition): void {
-    const known = this.find(log.topicPartition);
+    const known = this.#find(log.topicPartition);
     if (this.#isClosed || known?.topicId === log.topicId) return;
     if (known !== undefined) this.#forget(log.topicPartition.topic);
     const tailOffset = log.logEndOffset - OFFSETS_MAX;
@@ -104,11 +101,11 @@ export class LabConsumer {
       backlogEnd: this.#readableEnd(log),
       position: countedFrom ?? log.logStartOffset,
       count: 0,
-      offsets: [],
       emptyPolls: 0,
       hasFailed: false,
     };
     this.#partitions.set(partitionName(log.topicPartition), progress);
+    this.#publish(progress);
     this.#enqueue(progress);
   }
 
@@ -122,11 +119,6 @@ export class LabConsumer {
     }
   }
 
-  /** Returns what was received from a partition, or undefined if it is not watched. */
-  find(partition: TopicPartition): Delivery | undefined {
-    return this.#partitions.get(partitionName(partition));
-  }
-
   /** Stops reading and closes the connection. */
   async close(): Promise<void> {
     this.#isClosed = true;
@@ -137,12 +129,16 @@ export class LabConsumer {
     await this.#disconnect();
   }
 
+  #find(partition: TopicPartition): Progress | undefined {
+    return this.#partitions.get(partitionName(partition));
+  }
+
   #readableEnd(log: ClusterPartition): number {
     return this.isolation === 'read_committed' ? log.lastStableOffset : log.highWatermark;
   }
 
   #hasUnread(progress: Progress): boolean {
-    if (this.find(progress.topicPartition) !== progress) return false;
+    if (this.#find(progress.topicPartition) !== progress) return false;
     const log = this.#options.cluster.metadata.partition(progress.topicPartition);
     return log?.topicId === progress.topicId && progress.position < this.#readableEnd(log);
   }
@@ -183,10 +179,9 @@ export class LabConsumer {
       if (position === progress.position) return ++progress.emptyPolls < EMPTY_POLLS_MAX;
       progress.position = position;
       progress.count += records.length;
-      progress.offsets = [...progress.offsets, ...records.map(({ offset }) => offset)].slice(-OFFSETS_MAX);
       progress.emptyPolls = 0;
       progress.hasFailed = false;
-      this.#publish(progress);
+      this.#publish(progress, toOffsetRuns(records));
       return true;
     } catch {
       // A poll that was interrupted by a topic deletion, a failover or close() is not a failure of this partition.
@@ -205,13 +200,20 @@ export class LabConsumer {
     });
   }
 
-  #publish({ topicPartition: { topic, partition }, position, count }: Progress): void {
+  #publish(progress: Progress, runs: readonly OffsetRun[] = []): void {
+    const { topicPartition, position, count, countedFrom, backlogEnd, hasFailed } = progress;
+    // A poll can end after its topic was deleted.
+    if (this.#find(topicPartition) !== progress) return;
+    const { topic, partition } = topicPartition;
     this.#options.bus.publish('log.delivered', {
       topic,
       partition,
       isolation: this.isolation,
       position,
       deliveredCount: count,
+      runs,
+      status: hasFailed ? 'failed' : position < backlogEnd ? 'reading' : undefined,
+      countedFrom: countedFrom ?? undefined,
     });
   }
 

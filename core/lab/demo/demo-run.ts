@@ -98,7 +98,8 @@ export class DemoRun {
       topic,
       transactionalId,
       log: this.#isTopicDeleted ? undefined : this.run.lab.cluster.metadata.partitions(topic)[0],
-      consumerPosition: this.run.lab.delivery(topic, 0, 'read_committed')?.position,
+      consumerPosition: this.run.lab.history.deliveries.find({ topic, partition: 0 }, 'read_committed')
+        ?.position,
       coordinator: this.run.lab.cluster.metadata.transaction(transactionalId),
       producers: this.#producers.map(observeProducer),
       transactions,

@@ -1,3 +1,4 @@
+import { type Seq, Timeline } from '#core/history/timeline.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import {
@@ -9,7 +10,9 @@ import {
 } from '#core/lab-api/views/demo-views.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { Runner } from '../runs/runner.ts';
-import { toProcessView, toTransactionView } from '../views/transaction-views.ts';
+import { createPresentState } from '../sources/lab-state.ts';
+import { toProcessView } from '../views/process-views.ts';
+import { toTransactionView } from '../views/transaction-views.ts';
 import { DemoRun, SEED_ORDERS, ZOMBIE_ORDERS } from './demo-run.ts';
 import { narrate } from './narrate.ts';
 
@@ -21,6 +24,8 @@ export class Demo {
   readonly #lab: LabContext;
   #demoRun: DemoRun | undefined;
   #checkpoints: readonly DemoCheckpoint[] = [];
+  /** The views that were returned during the current run. */
+  #views = new Timeline<DemoView>();
   readonly #runner: Runner;
 
   constructor(lab: LabContext) {
@@ -33,10 +38,10 @@ export class Demo {
     return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));
   }
 
-  /** Returns the view of the last step that the run had reached at a position. @throws {LabError} NO_HISTORY before the run. */
-  getEarlierView(at: number): DemoView {
-    const checkpoint = this.#checkpoints.findLast(({ view }) => view.steps.every(({ seq }) => seq <= at));
-    if (checkpoint !== undefined) return checkpoint.view;
+  /** Returns the view that was current at a position. @throws {LabError} NO_HISTORY before the current run. */
+  getEarlierView(at: Seq): DemoView {
+    const view = this.#views.at(at);
+    if (view !== undefined) return view;
     throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
   }
 
@@ -85,6 +90,7 @@ export class Demo {
     const run = this.#runner.begin();
     this.#demoRun = undefined;
     this.#checkpoints = [];
+    this.#views = new Timeline();
     await lab.workspaces.clear('demo');
     run.task.throwIfCancelled();
     const startedAtMs = lab.clock.nowMs();
@@ -99,6 +105,7 @@ export class Demo {
 
   /** Returns the current view and stores it as the latest checkpoint. Returning to an earlier step drops the steps after it. */
   async #capture(demoRun: DemoRun): Promise<DemoView> {
+    this.#lab.stateReporter.flush();
     this.#lab.watch(demoRun.topic);
     const narration = narrate(demoRun.observe());
     const { situation, values, actions } = narration;
@@ -110,11 +117,12 @@ export class Demo {
       pendingKeys: actions.some(({ kind }) => kind === 'send') ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
       steps,
     };
-    if (isInProgress(situation)) return current;
+    if (isInProgress(situation)) return this.#record(current);
     const view = {
       ...current,
       steps: moveToStep(steps, { situation, producer: values.producer, seq: this.#lab.bus.seq }),
     };
+    this.#record(view);
     this.#checkpoints = [
       ...this.#checkpoints.slice(0, view.steps.length - 1),
       await this.#createCheckpoint(view),
@@ -122,16 +130,24 @@ export class Demo {
     return view;
   }
 
+  #record(view: DemoView): DemoView {
+    const { bus, history } = this.#lab;
+    if (JSON.stringify(view) !== JSON.stringify(this.#views.latest)) this.#views.set(bus.seq, view);
+    this.#views.trim(history.first);
+    return view;
+  }
+
   async #createCheckpoint(view: DemoView): Promise<DemoCheckpoint> {
     const lab = this.#lab;
+    const state = createPresentState(lab);
     const { topic, transactionalId } = view.values;
-    const processes = lab.processes.all().filter(({ workspace }) => workspace === 'demo');
+    const processes = lab.history.processes.list().filter(({ workspace }) => workspace === 'demo');
     const transaction = lab.cluster.metadata.transaction(transactionalId);
     return {
       atMs: lab.clock.nowMs(),
       view,
-      processes: processes.map((process) => toProcessView(process, lab.history, () => transaction)),
-      transaction: transaction === undefined ? null : toTransactionView(transaction, lab.history, processes),
+      processes: processes.map((process) => toProcessView(process, state)),
+      transaction: transaction === undefined ? null : toTransactionView(transaction, lab.history, state.at),
       lanes: await Promise.all(
         lab.cluster.metadata.partitions(topic).map((log) => lab.lanes.read(log, CHECKPOINT_RECORDS)),
       ),

@@ -1,6 +1,7 @@
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { findErrorCode } from '#core/history/request.ts';
+import { PRESENT, type Seq, sliceBy } from '#core/history/timeline.ts';
 import type { RequestView } from '#core/lab-api/views/request-views.ts';
 import type { CompletedExchange } from '#core/protocol/interceptor.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
@@ -43,9 +44,11 @@ export interface StoredFrame {
   readonly expectsResponse: boolean;
   /** True for a successful heartbeat or an empty fetch without an injected fault. */
   readonly isIdle: boolean;
-  faults: RequestView['faults'];
+  faults: readonly (RequestView['faults'][number] & { readonly seq: Seq })[];
   /** Null while a fault holds or delays the request or its response. */
   completion: EventPayload<'frame.exchanged'> | null;
+  /** The position of `completion`. */
+  completedSeq: Seq;
 }
 
 /** A bounded store of recent requests and responses. Idle ones have their own limits, so they never evict the others. */
@@ -59,13 +62,16 @@ export class FrameStore {
     this.#active = new FramePool(bytesMax, FRAMES_MAX);
   }
 
-  get(frame: number): StoredFrame | undefined {
-    return this.#active.frames.get(frame) ?? this.#idle.frames.get(frame);
+  get(frame: number, at: Seq = PRESENT): StoredFrame | undefined {
+    const stored = this.#active.frames.get(frame) ?? this.#idle.frames.get(frame);
+    return stored && rewind(stored, at);
   }
 
-  /** Returns the exchanges that have not been evicted, the last to arrive first. */
-  list(): readonly StoredFrame[] {
-    return [...this.#active.frames.values(), ...this.#idle.frames.values()].sort((a, b) => b.frame - a.frame);
+  /** Returns the exchanges at a position that have not been evicted, the last to arrive first. */
+  list(at: Seq = PRESENT): readonly StoredFrame[] {
+    return [...this.#active.frames.values(), ...this.#idle.frames.values()]
+      .flatMap((stored) => rewind(stored, at) ?? [])
+      .sort((a, b) => b.frame - a.frame);
   }
 
   /**
@@ -110,19 +116,30 @@ export class FrameStore {
       isIdle,
       faults,
       completion: null,
+      completedSeq: PRESENT,
     };
     (isIdle ? this.#idle : this.#active).add(stored);
   }
 
   /** Attaches a fault or completion event to its stored exchange, so that it remains available after the journal evicts it. */
-  record({ type, data }: AnyEvent): void {
+  record({ seq, type, data }: AnyEvent): void {
     if (type !== 'frame.exchanged' && type !== 'fault.applied') return;
     const stored = this.get(data.frame);
     if (stored === undefined) return;
-    if (type === 'frame.exchanged') stored.completion = data;
-    else if (stored.faults.length < FAULTS_MAX)
-      stored.faults = [...stored.faults, { action: data.action, phase: data.phase }];
+    if (type === 'frame.exchanged') {
+      stored.completion = data;
+      stored.completedSeq = seq;
+    } else if (stored.faults.length < FAULTS_MAX)
+      stored.faults = [...stored.faults, { seq, action: data.action, phase: data.phase }];
   }
+}
+
+/** Returns an exchange as it was at a position. Until it completed, it was stored only if a fault had been applied to it. */
+function rewind(stored: StoredFrame, at: Seq): StoredFrame | undefined {
+  if (stored.completedSeq <= at) return stored;
+  const faults = sliceBy(stored.faults, at);
+  if (faults.length === 0) return undefined;
+  return { ...stored, faults, tookMs: 0, response: null, lostResponse: undefined, completion: null };
 }
 
 /** Frames within a size and a count limit. The oldest are evicted first. */

@@ -57,7 +57,7 @@ export function toRequestView(stored: StoredFrame, findProcessId: ProcessLookup)
     ...toFrameView(summary, findProcessId(stored.clientId)),
     nodeId: stored.nodeId,
     topics,
-    faults,
+    faults: faults.map(({ action, phase }) => ({ action, phase })),
     outcome: getOutcome(stored),
   };
 }

@@ -1,8 +1,8 @@
-import type { Cluster } from '../cluster/cluster.ts';
+import type { LabState } from '../sources/lab-state.ts';
 import type { LogSource } from './log-source.ts';
 
 /** Combines a cluster's logs with the last known state of its coordinators. Opening an offline partition fails at once. */
-export function toLogSource({ logs, metadata }: Pick<Cluster, 'logs' | 'metadata'>): LogSource {
+export function toLogSource({ logs, metadata }: Pick<LabState, 'logs' | 'metadata'>): LogSource {
   return {
     ...logs,
     openPartition: (partition) => logs.openPartition(partition, { failsIfOffline: true }),

@@ -2,7 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { History } from '#core/history/history.ts';
-import { PRESENT } from '#core/history/timeline.ts';
+import type { Seq } from '#core/history/timeline.ts';
 import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
@@ -60,6 +60,9 @@ export type StartSummary = (
   options: Pick<OffsetSummaryOptions, 'path' | 'depth' | 'liveOffsets'>,
 ) => RunningScan<OffsetSummaryView>;
 
+/** The load status of a partition whose state a broker holds in memory. Its log gets no background integrity check. */
+export const LOADED = { isEndKnown: true, isLsoKnown: true, isChecked: false, corruptions: [] };
+
 /** The logs of a running cluster. */
 export interface ClusterLogs extends Omit<LogSource, 'listTransactions' | 'listGroups'> {
   /** Returns the last known state of one partition without reading its batches. */
@@ -73,35 +76,40 @@ export interface ClusterLogs extends Omit<LogSource, 'listTransactions' | 'listG
 
 /**
  * Adds what the lab observed but logs do not store: the process, the transactional ID and the cause of a marker.
- * @param findStoredId Looks up a transactional ID in the coordinator's state, which includes earlier launches.
+ * @param metadata Provides the transactional IDs of earlier launches.
  */
 export function withHistory(
   logs: ClusterLogs,
   { producerIds, partitions }: History,
-  findStoredId: (producerId: number) => string | undefined,
+  metadata: { findTransactionalId(producerId: number): string | undefined },
+  at: Seq,
 ): ClusterLogs {
   const addProcesses = <View extends PartitionView>(view: View): View => ({
     ...view,
     openTransactions: view.openTransactions.map((open) => ({
       ...open,
-      process: producerIds.findOwner(open.producerId, open.epoch),
+      process: producerIds.findOwner(open.producerId, open.epoch, at),
     })),
   });
   return {
     ...logs,
     describePartition: (partition) => addProcesses(logs.describePartition(partition)),
     listPartitions: async (task) => (await logs.listPartitions(task)).map(addProcesses),
-    openPartition: async (partition, options) => ({
-      ...(await logs.openPartition(partition, options)),
-      annotate(batch) {
-        const { producerId, producerEpoch, marker } = batch;
-        const copy = partitions.find(partition)?.findCopy(batch.baseOffset, PRESENT);
-        batch.marker = marker && { ...marker, cause: copy?.markerCause ?? marker.cause };
-        batch.process =
-          producerIds.findOwner(producerId, producerEpoch) ?? copy?.attempt?.request.process ?? null;
-        batch.transactionalId =
-          producerIds.findTransactionalId(producerId) ?? findStoredId(producerId) ?? null;
-      },
-    }),
+    openPartition: async (partition, options) => {
+      const reader = await logs.openPartition(partition, options);
+      return {
+        ...reader,
+        annotate(batch) {
+          reader.annotate?.(batch);
+          const { producerId, producerEpoch, marker } = batch;
+          const copy = partitions.find(partition, at)?.findCopy(batch.baseOffset, at);
+          batch.marker = marker && { ...marker, cause: copy?.markerCause ?? marker.cause };
+          batch.process =
+            producerIds.findOwner(producerId, producerEpoch, at) ?? copy?.attempt?.request.process ?? null;
+          batch.transactionalId =
+            producerIds.findTransactionalId(producerId) ?? metadata.findTransactionalId(producerId) ?? null;
+        },
+      };
+    },
   };
 }

@@ -1,20 +1,13 @@
-import { unreachable } from '#core/base/assert.ts';
 import { type Clock, sleep } from '#core/base/clock.ts';
+import { RECEIVED_RECORDS_MAX, toOffsetRuns } from '#core/events/client-fields.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
 import type { Json } from '#core/events/events.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
-import type {
-  LabFailure,
-  OutputLine,
-  ProcessState,
-  ProcessView,
-  ProducerSettings,
-} from '#core/lab-api/views/lab-views.ts';
+import type { LabFailure, ProcessState, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import { Consumption } from '../consumers/consumption.ts';
 import {
   type LaunchedProcess,
   LINE_CHARACTERS_MAX,
@@ -31,10 +24,6 @@ import type {
   ProducerReport,
 } from './producer-messages.ts';
 
-/** Output lines retained; the oldest are dropped. */
-const LINES_MAX = 300;
-/** Output lines included in a view. Kept small, because views are read many times per second. */
-const SHOWN_LINES_MAX = 80;
 /** Maximum wait for a process to confirm a pause or resume, which can be slow on a loaded machine. */
 const CONFIRMATION_TIMEOUT_MS = 1_000;
 
@@ -63,7 +52,8 @@ type Command = DistributiveOmit<ProducerCommand, 'id'>;
 type CommandResult = Extract<ProducerReport, { kind: 'done' }>;
 
 /**
- * The lab's handle on one producer process: its lifecycle state, output, reported producer state and pending commands.
+ * The lab's handle on one producer process: its lifecycle state, reported producer state and pending commands. It publishes
+ * everything that the window shows about the process.
  *
  *   starting → running ⇄ paused
  *   any → fenced (fatal producer error; the process keeps running)
@@ -77,10 +67,6 @@ export class LabProcess implements ProcessListener {
   readonly clientId: string;
   /** The settings for the next launch. */
   settings: ProducerSettings;
-  /** The records that a consumer or processor has received. Empty for a producer. */
-  readonly consumption = new Consumption();
-  /** Time of the first launch. */
-  readonly startedAtMs: number;
   /** The state letter that the OS reported at the last pause, such as `T`; null if it reports none. */
   pausedOsState: string | null = null;
   readonly #options: LabProcessOptions;
@@ -89,7 +75,6 @@ export class LabProcess implements ProcessListener {
     number,
     { resolve(result: CommandResult): void; reject(error: LabError): void }
   >();
-  readonly #output: OutputLine[] = [];
   #nextCommandId = 1;
   #generatedCount = 0;
   #pendingRecords = 0;
@@ -99,11 +84,9 @@ export class LabProcess implements ProcessListener {
   #state: ProcessState = 'starting';
   /** The state to restore on resume. */
   #stateBeforePause: ProcessState = 'running';
-  #sinceMs: number;
   #reportedState: ReportedProducerState | undefined;
   #fatalException: string | undefined;
   #exit: ProcessExit | null = null;
-  #endedAtMs: number | null = null;
   #isKillRequested = false;
   #ended: Promise<void> = Promise.resolve();
   #resolveEnded: () => void = () => undefined;
@@ -117,8 +100,6 @@ export class LabProcess implements ProcessListener {
     this.clientId = options.clientId;
     this.settings = options.settings;
     this.#options = options;
-    this.startedAtMs = this.#options.clock.nowMs();
-    this.#sinceMs = this.startedAtMs;
   }
 
   get state(): ProcessState {
@@ -142,14 +123,12 @@ export class LabProcess implements ProcessListener {
   get configNotes(): readonly string[] {
     return this.#configNotes;
   }
-  get output(): readonly OutputLine[] {
-    return this.#output;
-  }
 
   /** Spawns the OS process, initially or after it has died. `ready` resolves when the producer is initialised. */
   async launch(launcher: ProcessLauncher): Promise<{ readonly ready: Promise<unknown> }> {
     this.#pauseMethod = launcher.pauseMethod;
     this.#prepareLaunch();
+    this.#publishSettings({ isLaunch: true });
     try {
       this.#launched = await launcher.launch(this);
     } catch (error) {
@@ -181,11 +160,9 @@ export class LabProcess implements ProcessListener {
   /** Discards the state of the previous OS process, if there was one. */
   #prepareLaunch(): void {
     this.#state = 'starting';
-    this.#sinceMs = this.#options.clock.nowMs();
     this.#launched = undefined;
     this.#reportedState = undefined;
     this.#exit = null;
-    this.#endedAtMs = null;
     this.#configNotes = [];
     this.#pendingRecords = 0;
     this.#isKillRequested = false;
@@ -207,6 +184,7 @@ export class LabProcess implements ProcessListener {
   /** Changes auto mode without waiting: a paused or busy process applies the change later, and a dead one at its restart. */
   setAuto(changes: Partial<AutoSettings>): void {
     this.settings = { ...this.settings, ...changes };
+    this.#publishSettings({ isLaunch: false });
     this.command({ kind: 'setAuto', auto: this.settings }).catch(() => undefined);
     const rate = this.settings.transactionsPerSecond;
     this.#print(rate > 0 ? `auto mode: ${rate} per second` : 'auto mode off');
@@ -217,8 +195,22 @@ export class LabProcess implements ProcessListener {
     const { consumer } = this.settings;
     if (consumer === undefined) return;
     this.settings = { ...this.settings, consumer: { ...consumer, commitMode } };
+    this.#publishSettings({ isLaunch: false });
     this.command({ kind: 'setCommitMode', commitMode }).catch(() => undefined);
     this.#print(`commit mode: ${commitMode}`);
+  }
+
+  #publishSettings({ isLaunch }: { readonly isLaunch: boolean }): void {
+    const { id: process, workspace, clientId, settings } = this;
+    const pauseMethod = this.#pauseMethod;
+    this.#options.bus.publish('process.configured', {
+      process,
+      workspace,
+      clientId,
+      pauseMethod,
+      isLaunch,
+      ...settings,
+    });
   }
 
   #send(command: Command): Promise<CommandResult> {
@@ -247,9 +239,8 @@ export class LabProcess implements ProcessListener {
     this.pausedOsState = osState;
     if (this.#pauseMethod === 'pipe') await this.#waitFor(stopped);
     const open = this.#reportedState?.state === 'IN_TRANSACTION' ? 'transaction open' : 'no transaction open';
-    this.#appendLine(`${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`, {
-      tone: 'signal',
-    });
+    const text = `${this.#pauseMethod === 'signal' ? 'SIGSTOP' : 'pause'}: stopped, ${open}`;
+    this.#options.bus.publish('process.signalled', { process: this.id, text });
     if (this.#state !== 'dead') this.#transitionTo('paused');
     return osState;
   }
@@ -276,7 +267,7 @@ export class LabProcess implements ProcessListener {
     if (this.#state === 'dead' || this.#isKillRequested) return this.#ended;
     this.#isKillRequested = true;
     this.#launched?.kill();
-    this.#appendLine('SIGKILL: killed', { tone: 'signal' });
+    this.#options.bus.publish('process.signalled', { process: this.id, text: 'SIGKILL: killed' });
     return this.#ended;
   }
 
@@ -306,7 +297,9 @@ export class LabProcess implements ProcessListener {
       }
       case 'recordCounts':
         this.#generatedCount = report.generated;
+        if (report.pending === this.#pendingRecords) return;
         this.#pendingRecords = report.pending;
+        this.#options.bus.publish('process.counted', { process: this.id, pendingRecords: report.pending });
         return;
       case 'batches':
         for (const { type, data } of report.notices) {
@@ -319,9 +312,14 @@ export class LabProcess implements ProcessListener {
         return;
       }
       case 'polled':
-        this.consumption.status = report.status;
-        this.consumption.add(report.records);
-        this.#options.bus.publish('process.polled', { process: this.id, recordCount: report.records.length });
+        this.#options.bus.publish('process.polled', {
+          process: this.id,
+          recordCount: report.records.length,
+          topic: this.settings.consumer?.topic,
+          status: report.status,
+          runs: toOffsetRuns(report.records),
+          records: report.records.slice(-RECEIVED_RECORDS_MAX),
+        });
         return;
       case 'paused':
         this.#onPaused();
@@ -338,75 +336,10 @@ export class LabProcess implements ProcessListener {
 
   onExit(exit: ProcessExit): void {
     this.#exit = exit;
-    this.#endedAtMs = this.#options.clock.nowMs();
     this.#transitionTo('dead');
     for (const { reject } of this.#pending.values()) reject(createProcessEndedError(this.label));
     this.#pending.clear();
     this.#resolveEnded();
-  }
-
-  view(brokerState: Pick<ProcessView, 'coordinatorState' | 'openTransaction'>): ProcessView {
-    const reported = this.#reportedState;
-    return {
-      id: this.id,
-      workspace: this.workspace,
-      name: this.settings.name,
-      role: this.settings.consumer?.role ?? 'producer',
-      clientId: this.clientId,
-      osPid: this.osPid,
-      state: this.#state,
-      fatalException: this.#state === 'fenced' ? this.#fatalException : undefined,
-      sinceMs: this.#sinceMs,
-      startedAtMs: this.startedAtMs,
-      endedAtMs: this.#endedAtMs,
-      exit: this.#exit === null ? null : { code: this.#exit.code, signal: this.#exit.signal },
-      settings: this.settings,
-      pendingRecords: this.#pendingRecords,
-      clientState:
-        reported === undefined || reported.producerId < 0
-          ? null
-          : {
-              producerId: reported.producerId,
-              epoch: reported.producerEpoch,
-              transaction: reported.state,
-              lastMarker: null,
-            },
-      ...brokerState,
-      pauseMethod: this.#pauseMethod,
-      output: this.#output.slice(-SHOWN_LINES_MAX),
-      availableCommands: this.availableCommands(),
-    };
-  }
-
-  /** Returns the commands that are valid in the current state. */
-  availableCommands(): ProcessView['availableCommands'] {
-    const isTransactional = this.settings.transactionalId !== null;
-    const secondInstance = isTransactional ? (['startSecondInstance'] as const) : [];
-    switch (this.#state) {
-      case 'starting':
-      case 'fenced':
-        return ['pause', 'kill', ...secondInstance];
-      case 'running':
-        if (this.settings.consumer !== undefined) {
-          const endings = isTransactional ? (['commit', 'abort'] as const) : (['commit'] as const);
-          return ['pause', 'kill', ...secondInstance, ...(this.consumption.status?.canCommit ? endings : [])];
-        }
-        return [
-          'pause',
-          'kill',
-          'close',
-          ...secondInstance,
-          ...listProducerCalls(isTransactional, this.#reportedState?.state),
-        ];
-      case 'paused':
-        return ['resume', 'kill', ...secondInstance];
-      case 'dead':
-        return ['restart', ...secondInstance];
-      case 'notStarted':
-        return secondInstance;
-      default:
-        return unreachable(this.#state);
-    }
   }
 
   #requireAlive(): LaunchedProcess {
@@ -417,29 +350,19 @@ export class LabProcess implements ProcessListener {
   #transitionTo(state: ProcessState): void {
     if (state === this.#state) return;
     this.#state = state;
-    if (state === 'dead' || state === 'fenced') this.consumption.status = undefined;
-    this.#sinceMs = this.#options.clock.nowMs();
     this.#options.bus.publish('process.stateChanged', {
       process: this.id,
       state,
       exitCode: this.#exit?.code ?? null,
       signal: this.#exit?.signal ?? null,
+      exception: state === 'fenced' ? this.#fatalException : undefined,
     });
   }
 
-  #print(text: string, details?: OutputDetails): void {
-    this.#appendLine(text, details);
-    this.#options.bus.publish('process.output', { process: this.id, text });
-  }
-
-  /** Adds an output line without publishing `process.output`. Used directly for lines about signals that the lab sends. */
-  #appendLine(text: string, { tone = 'normal', response }: OutputDetails = {}): void {
-    const frame =
-      response === undefined
-        ? null
-        : this.#options.findFrame(this.clientId, response.api, response.errorCode);
-    this.#output.push({ atMs: this.#options.clock.nowMs(), text, tone, frame });
-    if (this.#output.length > LINES_MAX) this.#output.shift();
+  #print(text: string, { tone, response }: OutputDetails = {}): void {
+    const { bus, findFrame } = this.#options;
+    const frame = (response && findFrame(this.clientId, response.api, response.errorCode)) ?? undefined;
+    bus.publish('process.output', { process: this.id, text, tone, frame });
   }
 }
 
@@ -456,15 +379,4 @@ export function createCommandError(process: string, failure: LabFailure): LabErr
     message: message.text,
     localizable: { ...failure.localizable, message },
   });
-}
-
-/** Returns the producer API calls that are valid in the current transaction state. */
-function listProducerCalls(
-  isTransactional: boolean,
-  transaction: string | undefined,
-): ProcessView['availableCommands'] {
-  if (!isTransactional) return ['send'];
-  if (transaction === 'READY') return ['begin'];
-  if (transaction === 'IN_TRANSACTION') return ['send', 'commit', 'abort'];
-  return transaction === 'ABORTABLE_ERROR' ? ['abort'] : [];
 }

@@ -55,7 +55,6 @@ export class ProcessManager {
       if (type !== 'topic.deleted') return;
       for (const process of this.all()) {
         if (process.settings.consumer?.topic !== data.topic) continue;
-        process.consumption.clear();
         // The command fails for a dead process, which has no positions.
         process.command({ kind: 'rewind' }).catch(() => undefined);
       }
@@ -74,13 +73,7 @@ export class ProcessManager {
   /** @throws {LabError} NO_SUCH_PROCESS */
   get(id: string): LabProcess {
     const process = this.#processes.get(id);
-    if (process === undefined) {
-      throw labError(
-        'NO_SUCH_PROCESS',
-        labMessage('lab.noProcess', { process: toProcessLabel(id) }),
-        'hint.selectAnother',
-      );
-    }
+    if (process === undefined) throw createNoProcessError(id);
     return process;
   }
 
@@ -106,7 +99,7 @@ export class ProcessManager {
     try {
       return await this.#launch(process);
     } catch (error) {
-      this.#processes.delete(id);
+      this.#unregister(id);
       throw error;
     }
   }
@@ -177,6 +170,15 @@ export class ProcessManager {
   #findFreeClientId(wanted: string): string {
     return findFreeName(wanted, (clientId) => this.#idByClientId.has(clientId));
   }
+}
+
+/** Creates the error for a process that does not exist. */
+export function createNoProcessError(id: string): Error {
+  return labError(
+    'NO_SUCH_PROCESS',
+    labMessage('lab.noProcess', { process: toProcessLabel(id) }),
+    'hint.selectAnother',
+  );
 }
 
 function checkDead({ state, label }: LabProcess): void {

@@ -1,12 +1,9 @@
 /** The IPC messages between the lab and a producer process. */
 
 import type { ClientPlatform } from '#core/client/client-platform.ts';
+import type { MemberStatus, ReceivedRecord } from '#core/events/client-fields.ts';
 import type { Json } from '#core/events/events.ts';
-import type {
-  ConsumerSettings,
-  PartitionProgress,
-  ReceivedRecord,
-} from '#core/lab-api/views/client-views.ts';
+import type { ConsumerSettings } from '#core/lab-api/views/client-views.ts';
 import type {
   LabFailure,
   OutputLine,
@@ -91,14 +88,6 @@ export type OutputDetails = {
   readonly tone?: OutputLine['tone'];
   /** The response that the line reports. */
   readonly response?: { readonly api: string; readonly errorCode: number };
-};
-
-/** The state of a consumer or processor after a poll. */
-export type MemberStatus = {
-  readonly hasJoined: boolean;
-  /** Whether work is waiting for the user's commit. */
-  readonly canCommit: boolean;
-  readonly assignment: readonly Pick<PartitionProgress, 'partition' | 'position'>[];
 };
 
 /** A message from a process to the lab. */

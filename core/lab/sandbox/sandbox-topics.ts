@@ -8,6 +8,7 @@ import { requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
 import { createTopic } from '../lab-clients.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
+import type { LabState } from '../sources/lab-state.ts';
 import { TOPIC_DISK_LIMITS } from './disk-limits.ts';
 
 const DEFAULT_PARTITIONS = 2;
@@ -97,26 +98,16 @@ async function abortTransactions(
 }
 
 /** Returns the sandbox's topics, sorted by name. */
-export async function listSandboxTopics({ workspaces, cluster }: Lab): Promise<readonly SandboxTopicView[]> {
-  const topics = workspaces
-    .listTopics()
-    .filter(({ name }) => workspaces.findOwner(name) === 'sandbox')
-    .map(({ id, name, partitionCount, overrides }) => {
-      const limit = Number(overrides?.['retention.bytes'] ?? -1);
-      const isForeign = workspaces.isForeign('topicId', id) || undefined;
-      return { name, partitionCount, retentionBytes: limit < 0 ? null : limit, isForeign };
+export function listSandboxTopics({ listTopics, metadata }: LabState): readonly SandboxTopicView[] {
+  return listTopics()
+    .filter(({ workspace }) => workspace === 'sandbox')
+    .map(({ name, partitionCount, retentionBytes, isForeign, minIsr }) => {
+      const topic = { name, partitionCount, retentionBytes, isForeign: isForeign || undefined };
+      if (minIsr === null) return topic;
+      const partitions = metadata
+        .partitions(name)
+        .map(({ leader, replicas, isr }) => ({ leader, replicas, isr }));
+      return { ...topic, replication: { partitions, minIsr } };
     })
     .sort((a, b) => (a.name < b.name ? -1 : 1));
-  if ((cluster.control?.brokers().length ?? 0) < 2) return topics;
-  return Promise.all(
-    topics.map(async (topic) => {
-      const partitions = cluster.metadata
-        .partitions(topic.name)
-        .map(({ leader, replicas, isr }) => ({ leader, replicas, isr }));
-      return {
-        ...topic,
-        replication: { partitions, minIsr: await cluster.admin.getMinInSyncReplicas(topic.name) },
-      };
-    }),
-  );
 }

@@ -1,3 +1,6 @@
+import type { Seq } from '#core/history/timeline.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { requireCapability } from '../cluster/cluster.ts';
 import { toLogSource } from '../logs/cluster-source.ts';
@@ -8,21 +11,35 @@ import { createRemoteExport } from '../snapshots/remote-export.ts';
 import { readCapturedTrace } from '../trace/read-trace.ts';
 import { readRemoteTrace } from '../trace/remote-trace.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
-import type { Source } from './source.ts';
+import { createPresentState } from './lab-state.ts';
+import { createPastState } from './past-state.ts';
+import { requirePresent, type Source } from './source.ts';
 
-/** Returns the source of a lab's cluster, whether embedded, remote or a lesson's. */
-export function createLabSource(lab: LabContext): Source {
+/**
+ * Returns the source of a lab's cluster, whether embedded, remote or a lesson's, at a position or by default in the present.
+ * @throws {LabError} NO_HISTORY if the position is before the horizon.
+ */
+export function createLabSource(lab: LabContext, at?: Seq): Source {
+  if (at !== undefined && at < lab.history.first)
+    throw labError('NO_HISTORY', labMessage('lab.positionEvicted'), 'hint.showPresent');
+  const state =
+    at === undefined
+      ? createPresentState(lab)
+      : createPastState(lab, Math.max(at, lab.stateReporter.firstSeq));
   const { cluster, platform, processes } = lab;
   const { disk } = platform;
   const { fetcher } = cluster;
   return {
-    logs: toLogSource({ logs: lab.logs, metadata: cluster.metadata }),
+    at: state.at,
+    state,
+    logs: toLogSource(state),
     cluster,
     stoppedAtMs: lab.isStopped ? lab.history.timeAt(lab.history.last) : undefined,
     lab,
     readRecording: async () => lab,
-    readTransactionRecords: (id, task) => readTransactionRecords(cluster, id, task),
+    readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
     async readTrace(target, task) {
+      requirePresent({ at });
       if (fetcher) return readRemoteTrace(cluster, { disk, task }, target);
       const logs = await requireCapability(cluster, 'files').capture();
       const { journal, frames } = lab;

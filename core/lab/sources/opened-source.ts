@@ -1,4 +1,5 @@
 import type { Platform } from '#core/base/platform.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import { dirName } from '#core/inspect/read/partition-files.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
@@ -9,6 +10,7 @@ import type { Source } from './source.ts';
 /** Returns the source of an opened directory, file or log snapshot. */
 export function createOpenedSource(opened: DirectoryLogSource, platform: Platform): Source {
   return {
+    at: PRESENT,
     logs: opened,
     readRecording: opened.readRecording,
     readTransactionRecords: (id, task) => opened.readTransactionRecords(id, task),

@@ -1,10 +1,15 @@
 import type { Task } from '#core/base/task.ts';
+import type { Seq } from '#core/history/timeline.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { LogSource } from '../logs/log-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import type { ExportSource, SnapshotPlatform } from '../snapshots/export-source.ts';
+import type { LabState } from './lab-state.ts';
 import type { Recording } from './recording.ts';
 
 /**
@@ -12,13 +17,17 @@ import type { Recording } from './recording.ts';
  * Every source has logs; the optional members are capabilities.
  */
 export interface Source {
+  /** The position at which it is read. */
+  readonly at: Seq;
   readonly logs: LogSource;
-  /** The cluster itself, for what only a broker can answer. */
+  /** The cluster itself, in the present, for what only a broker can answer. */
   readonly cluster?: Cluster;
   /** The time at which `cluster` stopped for good, if it has. */
   readonly stoppedAtMs?: number | undefined;
   /** The lab that runs on `cluster`, with its processes. */
   readonly lab?: LabContext;
+  /** The state of `lab` at the position. */
+  readonly state?: LabState;
   /** Returns the recorded events and requests, or null if there are only logs. A log snapshot loads them on first use. */
   readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */
@@ -27,4 +36,9 @@ export interface Source {
   readTrace(target: TraceTarget, task: Task): Promise<TransactionTraceView>;
   /** Returns the data from which a log snapshot is written. */
   prepareExport(host: SnapshotPlatform): Promise<ExportSource>;
+}
+
+/** Rejects a position, for a call that examines the files or the brokers as they are now. @throws {LabError} NO_HISTORY */
+export function requirePresent({ at }: SourceRef): void {
+  if (at !== undefined) throw labError('NO_HISTORY', labMessage('lab.presentOnly'), 'hint.showPresent');
 }

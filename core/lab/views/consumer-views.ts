@@ -1,15 +1,43 @@
+import type { Process } from '#core/history/handlers/processes.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ConsumptionView, LaneMemberView, PartitionProgress } from '#core/lab-api/views/client-views.ts';
 import type { GroupPartitionView, GroupView } from '#core/lab-api/views/group-views.ts';
-import type { ClusterMetadata, ClusterPartition } from '../cluster/cluster.ts';
-import type { LabProcess } from '../producers/lab-process.ts';
+import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterPartition } from '../cluster/cluster.ts';
+import { ISOLATION_LEVELS } from '../consumers/lab-consumer.ts';
+import type { LabState } from '../sources/lab-state.ts';
 
 /** Consumer rows per lane. The Groups area lists all of them. */
 const LANE_MEMBERS_MAX = 8;
 
+/** Returns what each built-in consumer received from a partition, listing the offsets from `fromOffset` on. */
+export function listLaneConsumers(
+  log: ClusterPartition,
+  fromOffset: number,
+  { history, at }: LabState,
+): readonly ConsumerView[] {
+  const { topicPartition, lastStableOffset, highWatermark } = log;
+  return ISOLATION_LEVELS.flatMap((isolation) => {
+    const delivery = history.deliveries.find(topicPartition, isolation, at);
+    if (delivery === undefined) return [];
+    const { position, received, status, deliveredCount, countedFrom = null } = delivery;
+    const isBlocked =
+      isolation === 'read_committed' && position >= lastStableOffset && lastStableOffset < highWatermark;
+    return {
+      isolation,
+      position,
+      delivered: received.list(topicPartition.partition, fromOffset, at),
+      deliveredCount: status ?? deliveredCount,
+      countedFrom,
+      blockingLso: isBlocked ? lastStableOffset : null,
+    };
+  });
+}
+
 /** Combines what a process reported with its group's offsets. Returns undefined for a producer. */
 export function toConsumptionView(
-  process: LabProcess,
-  metadata: ClusterMetadata,
+  process: Process,
+  metadata: LabState['metadata'],
 ): ConsumptionView | undefined {
   const { consumer } = process.settings;
   if (consumer === undefined) return undefined;
@@ -17,24 +45,32 @@ export function toConsumptionView(
   const partitions = metadata.partitions(consumer.topic).map((log) => toProgress(process, log, groups));
   const lags = partitions.flatMap(({ lag }) => lag ?? []);
   const lag = lags.length === 0 ? null : lags.reduce((sum, value) => sum + value);
-  return { ...process.consumption.view(), partitions, lag };
+  const { count: receivedCount, records } = process.consumption;
+  return { hasJoined: process.member?.hasJoined ?? false, receivedCount, records, partitions, lag };
 }
 
 /** Returns the consumer rows of a lane: the lab's processes that subscribe to its topic, then any other groups. */
 export function listLaneMembers(
   log: ClusterPartition,
   fromOffset: number,
-  processes: readonly LabProcess[],
   groups: readonly GroupView[],
+  { history, at }: LabState,
 ): readonly LaneMemberView[] {
   const { topic, partition } = log.topicPartition;
-  const own = processes.flatMap((process): LaneMemberView[] => {
+  const own = history.processes.list(at).flatMap((process): LaneMemberView[] => {
     const { consumer } = process.settings;
     if (consumer?.topic !== topic) return [];
     const { role, groupId, isolation } = consumer;
-    const delivered = process.consumption.listOffsets(partition).filter((offset) => offset >= fromOffset);
+    const delivered = process.consumption.offsets.list(partition, fromOffset, at);
     return [
-      { ...toProgress(process, log, groups), role, name: process.label, groupId, isolation, delivered },
+      {
+        ...toProgress(process, log, groups),
+        role,
+        name: toProcessLabel(process.id),
+        groupId,
+        isolation,
+        delivered,
+      },
     ];
   });
   const others = groups.flatMap((group): LaneMemberView[] => {
@@ -55,14 +91,14 @@ export function listLaneMembers(
 }
 
 function toProgress(
-  { settings: { consumer }, consumption }: LabProcess,
+  { settings: { consumer }, member }: Process,
   log: ClusterPartition,
   groups: readonly GroupView[],
 ): PartitionProgress {
   const { partition } = log.topicPartition;
   const group = groups.find(({ groupId }) => groupId === consumer?.groupId);
   const offsets = findOffsets(group, log);
-  const assigned = consumption.status?.assignment.find((entry) => entry.partition === partition);
+  const assigned = member?.assignment.find((entry) => entry.partition === partition);
   const position = assigned?.position ?? null;
   const isBlocked =
     consumer?.isolation === 'read_committed' &&

@@ -1,23 +1,12 @@
-import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
-import type { EventBus } from '#core/events/event-bus.ts';
-import type { History } from '#core/history/history.ts';
 import { readBatchRange } from '#core/inspect/pages/read-page.ts';
 import { findStart } from '#core/inspect/pages/transaction-outcome.ts';
 import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterPartition } from '../cluster/cluster.ts';
-import type { ConsumerPool } from '../consumers/consumer-pool.ts';
-import type { ClusterLogs } from '../logs/log-source.ts';
+import { createPresentState, type LabState, type ObservedLab } from '../sources/lab-state.ts';
+import { listLaneConsumers } from './consumer-views.ts';
 import { toRejectedWriteView } from './write-views.ts';
-
-interface LaneSources {
-  readonly bus: EventBus;
-  readonly clock: Clock;
-  readonly history: History;
-  readonly consumers: ConsumerPool;
-  readonly logs: ClusterLogs;
-}
 
 /** A lane's batches, valid while the partition state encoded in `key` is unchanged. */
 interface CachedBatches {
@@ -30,39 +19,46 @@ interface CachedBatches {
  * many times per second.
  */
 export class LaneViews {
-  readonly #sources: LaneSources;
+  readonly #lab: ObservedLab;
   /** By topic and partition number. */
   readonly #cache = new Map<string, Map<number, CachedBatches>>();
   /** Stops watching for deleted topics. */
   readonly close: () => void;
 
-  constructor(sources: LaneSources) {
-    this.#sources = sources;
-    this.close = sources.bus.subscribe(({ type, data }) => {
+  constructor(lab: ObservedLab) {
+    this.#lab = lab;
+    this.close = lab.bus.subscribe(({ type, data }) => {
       if (type === 'topic.deleted') this.#cache.delete(data.topic);
     });
   }
 
   /** Returns a lane that covers the last `recordsMax` offsets of a partition. */
-  async read(log: ClusterPartition, recordsMax: number): Promise<LaneView> {
-    const { logs, history, consumers } = this.#sources;
+  async read(
+    log: ClusterPartition,
+    recordsMax: number,
+    state = createPresentState(this.#lab),
+  ): Promise<LaneView> {
+    const { logs, history, at } = state;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
     // Read the offsets before the first `await`, so that they describe the same records as the batches.
     const view = logs.describePartition(log.topicPartition);
-    const batches = await this.#readBatches(log, fromOffset);
+    const batches = await this.#readBatches(log, fromOffset, state);
     const first = batches[0]?.slice?.from ?? batches[0]?.baseOffset ?? fromOffset;
     return {
       ...view,
       fromOffset: first,
       batches: batches.map((batch) => ignoreLaterMarker(batch, view)),
-      rejectedWrites: history.rejections.list(log.topicPartition).map(toRejectedWriteView),
-      consumers: consumers.views(log, first),
+      rejectedWrites: history.rejections.list(log.topicPartition, at).map(toRejectedWriteView),
+      consumers: listLaneConsumers(log, first, state),
     };
   }
 
-  #readBatches(log: ClusterPartition, fromOffset: number): Promise<readonly BatchView[]> {
+  #readBatches(
+    log: ClusterPartition,
+    fromOffset: number,
+    { logs, history, at }: LabState,
+  ): Promise<readonly BatchView[]> {
     const { topicId, logStartOffset, lastStableOffset, highWatermark, logEndOffset, sizeBytes } = log;
-    const { logs, history, clock } = this.#sources;
     const { revision } = history.producerIds;
     // The cache key includes the size, because compaction changes the size but none of the offsets.
     const key = [
@@ -75,13 +71,14 @@ export class LaneViews {
       sizeBytes,
       fromOffset,
       revision,
+      at,
     ].join(' ');
     const { topic, partition } = log.topicPartition;
     const cache = this.#cache.get(topic) ?? new Map<number, CachedBatches>();
     this.#cache.set(topic, cache);
     const cached = cache.get(partition);
     if (cached?.key === key) return cached.batches;
-    const task = new Task({ clock });
+    const task = new Task({ clock: this.#lab.clock });
     const batches = logs
       .openPartition(log.topicPartition)
       .then((reader) => readBatchRange(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task))

@@ -1,24 +1,25 @@
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import type { Process } from '#core/history/handlers/processes.ts';
 import type { History } from '#core/history/history.ts';
-import { PRESENT, type Seq, sliceBy } from '#core/history/timeline.ts';
+import { type Seq, sliceBy } from '#core/history/timeline.ts';
 import type {
   EpochHistoryEntry,
-  ProcessView,
   ProducerStatusView,
   TransactionView,
 } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
-import type { LabProcess } from '../producers/lab-process.ts';
 
 /** Returns the coordinator's state for a transactional ID, with its epoch history and the processes that use it. */
 export function toTransactionView(
   transaction: ClusterTransaction,
   history: History | undefined,
-  processes: readonly LabProcess[],
+  at: Seq,
 ): TransactionView {
   const { transactionalId } = transaction;
-  const instances = processes.filter((process) => process.settings.transactionalId === transactionalId);
+  const instances = (history?.processes.list(at) ?? []).filter(
+    (process) => process.settings.transactionalId === transactionalId,
+  );
   return {
     transactionalId,
     state: transaction.state,
@@ -32,7 +33,7 @@ export function toTransactionView(
     coordinatorEpoch: transaction.coordinatorEpoch,
     clientTransactionVersion: transaction.clientTransactionVersion,
     processes: instances.map((process) => process.id),
-    epochHistory: listEpochEntries(transaction, history, instances),
+    epochHistory: listEpochEntries(transaction, history, instances, at),
   };
 }
 
@@ -40,9 +41,10 @@ export function toTransactionView(
 function listEpochEntries(
   { transactionalId, producerId, producerEpoch, lastUpdateMs }: ClusterTransaction,
   history: History | undefined,
-  processes: readonly LabProcess[],
+  processes: readonly Process[],
+  at: Seq,
 ): readonly EpochHistoryEntry[] {
-  const recorded = history?.epochs.list(transactionalId) ?? [];
+  const recorded = history?.epochs.list(transactionalId, at) ?? [];
   const fallback = {
     producerId,
     epoch: producerEpoch,
@@ -51,35 +53,15 @@ function listEpochEntries(
     process: null,
   } as const;
   return (recorded.length > 0 ? recorded : [fallback]).map((entry) => ({
-    fencing: history?.epochs.findFencing(entry.producerId, entry.epoch - 1),
+    fencing: history?.epochs.findFencing(entry.producerId, entry.epoch - 1, at),
     holders: processes
       .filter(
-        ({ reportedState }) =>
-          reportedState?.producerId === entry.producerId && reportedState.producerEpoch === entry.epoch,
+        ({ reported }) => reported?.producerId === entry.producerId && reported.producerEpoch === entry.epoch,
       )
       .map(({ id }) => id),
     // The spread comes last, because adding fields after a spread is many times slower.
     ...entry,
   }));
-}
-
-/** Returns the view of a process, combining the state it reported with the coordinator's state for its transactional ID. */
-export function toProcessView(
-  process: LabProcess,
-  history: History,
-  lookUp: (transactionalId: string) => ClusterTransaction | undefined,
-): ProcessView {
-  const { transactionalId } = process.settings;
-  const transaction = transactionalId === null ? undefined : lookUp(transactionalId);
-  if (transaction === undefined) return process.view({ coordinatorState: null, openTransaction: null });
-  const { producerId, producerEpoch: epoch, state, startedAtMs, timeoutMs } = transaction;
-  const lastMarker = findLastMarker(history, transaction.transactionalId, process.id, PRESENT);
-  const isOwnTransaction =
-    state === 'Ongoing' && history.producerIds.findOwner(producerId, epoch) === process.id;
-  return process.view({
-    coordinatorState: { producerId, epoch, transaction: state, lastMarker },
-    openTransaction: isOwnTransaction ? { startedAtMs, timeoutMs } : null,
-  });
 }
 
 /** Returns the marker that ended a process's last transaction with records, taken from the partition that sorts first. */

@@ -5,6 +5,7 @@ import type { RejectedWrite } from '#core/history/handlers/rejections.ts';
 import type { History } from '#core/history/history.ts';
 import type { Copy, Partition } from '#core/history/partition.ts';
 import type { Seq } from '#core/history/timeline.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
 import type { LogCell, ResendConfidence, Truncation } from '#core/lab-api/views/sequence-views.ts';
 
@@ -51,4 +52,19 @@ export function splitIntoCells({
   const records = attempt?.sent.records ?? [];
   if (records.length < recordCount) return [{ offset: baseOffset, lastOffset, record: records[0] ?? null }];
   return records.map((record, i) => ({ offset: baseOffset + i, lastOffset: baseOffset + i, record }));
+}
+
+/**
+ * Returns the non-transactional batches of a lesson that only repeat earlier records, by base offset. A lesson gives each record a
+ * different key or value, so equal contents prove a duplicate, also one that an application sent again after its ACK.
+ */
+export function listRepeatedContents(batches: readonly BatchView[]): Record<number, ResendConfidence> {
+  const seen = new Set<string>();
+  const duplicates: Record<number, ResendConfidence> = {};
+  for (const { baseOffset, records } of batches.filter(({ verdict }) => verdict === 'plain')) {
+    const contents = records.map(({ key, value }) => JSON.stringify([key, value]));
+    if (contents.every((content) => seen.has(content))) duplicates[baseOffset] = 'certain';
+    for (const content of contents) seen.add(content);
+  }
+  return duplicates;
 }

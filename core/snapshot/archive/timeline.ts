@@ -71,6 +71,7 @@ export function isEventSelected(
 
 function getEventTopics(data: { readonly [field: string]: unknown }): readonly string[] {
   if (typeof data['topic'] === 'string') return [data['topic']];
+  if (Array.isArray(data['topics'])) return data['topics'];
   const partitions = (data['partitions'] ?? []) as readonly string[];
   return Array.isArray(partitions) ? partitions.map((name) => parsePartitionName(name)?.topic ?? name) : [];
 }

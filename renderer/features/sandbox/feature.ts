@@ -14,7 +14,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
 
   return {
     views: [
-      { view: sandbox.externalClients, invalidatedBy: ['client', 'txn'] },
+      { view: sandbox.externalClients, invalidatedBy: ['connection', 'frame', 'fault', 'topic', 'txn'] },
       {
         view: sandbox.lastWrite,
         invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'partition'],

@@ -119,7 +119,7 @@ function evaluateSentences(lab: Lab, { values: v, processes }: DemoView): { [S i
   const process = lab.processes.all().find(({ id }) => id === processes[v.producer]);
   const { marker, open } = scanLog(lab, v.topic, coordinator?.producerId);
   const log = getPartitionLog(lab, v.topic, 0);
-  const position = lab.delivery(v.topic, 0, 'read_committed')?.position;
+  const position = lab.history.deliveries.find({ topic: v.topic, partition: 0 }, 'read_committed')?.position;
   const requests = lab.journal
     .since(0)
     .flatMap(({ type, data }) =>

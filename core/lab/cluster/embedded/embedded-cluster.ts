@@ -91,10 +91,7 @@ export class EmbeddedCluster implements Cluster {
         }),
       );
     },
-    getMinInSyncReplicas: async (topic) => {
-      const overrides = this.metadata.topic(topic)?.overrides ?? {};
-      return resolveTopicConfig(overrides, this.#router.anyNode.broker.settings)['min.insync.replicas'];
-    },
+    getMinInSyncReplicas: async (topic) => this.control.getMinIsr(topic),
     releaseTransactionalId: async (id) => {
       // The coordinator writes markers asynchronously, and an ID cannot expire before they are written.
       for (let poll = 0; poll < MARKER_POLLS_MAX; poll++) {
@@ -115,6 +112,10 @@ export class EmbeddedCluster implements Cluster {
     brokers: () =>
       this.#cluster.nodes.map(({ nodeId, port, state, directory }) => ({ nodeId, port, state, directory })),
     findLogEndOffset: (nodeId, partition) => this.#router.findReplica(partition, [nodeId])?.log.logEndOffset,
+    getMinIsr: (topic) => {
+      const overrides = this.metadata.topic(topic)?.overrides ?? {};
+      return resolveTopicConfig(overrides, this.#router.anyNode.broker.settings)['min.insync.replicas'];
+    },
     state: () => this.#router.anyNode.state,
     exposedAddresses: () => this.#router.anyNode.broker.exposedAddresses,
     storageFailure: () =>

@@ -9,7 +9,7 @@ import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
-import type { ClusterLogs } from '../../logs/log-source.ts';
+import { type ClusterLogs, LOADED } from '../../logs/log-source.ts';
 import type { BrokerRouter } from './broker-router.ts';
 import { createLiveReader, listOpenTransactions } from './live-partition-reader.ts';
 
@@ -18,9 +18,6 @@ const PARTITION_FILES: readonly { readonly name: string; readonly kind: FileKind
   { name: 'leader-epoch-checkpoint', kind: 'leader-epoch-checkpoint' },
   { name: 'partition.metadata', kind: 'partition-metadata' },
 ];
-
-/** A broker holds its partition state in memory, and its logs get no background integrity check. */
-const LOAD_STATUS = { isEndKnown: true, isLsoKnown: true, isChecked: false, corruptions: [] };
 
 /** Creates the log source of the embedded brokers, whose data is in `directory`. It reads each partition from its leader. */
 export function createEmbeddedLogs(router: BrokerRouter, disk: Disk, directory: string): ClusterLogs {
@@ -56,7 +53,7 @@ export function createEmbeddedLogs(router: BrokerRouter, disk: Disk, directory: 
       const views: SourcePartitionView[] = [];
       for (const listed of router.listReplicas()) {
         const log = router.findReplica(listed.log.topicPartition)?.log;
-        if (log !== undefined) views.push({ ...toView(log), ...LOAD_STATUS });
+        if (log !== undefined) views.push({ ...toView(log), ...LOADED });
         // The internal topics alone have 100 partitions, and every file needs a stat call.
         await task.yieldIfDue();
       }

@@ -188,10 +188,11 @@ export class ScenarioContext {
   /** Records the event position and lanes at the end of a step. The runner also calls it for a step that failed. */
   async recordStepEnd(step: string): Promise<void> {
     const { scenario, scenarioRun } = this.#options;
-    // Inserted first, so that a position from `setStepPosition` overrides it.
-    scenarioRun.positions.unshift({ step, panel: null, untilSeq: this.mark() });
     if (scenario.lesson.diagram === 'lanes')
       scenarioRun.lanesByStep.set(step, await captureLanes(this.#run, scenarioRun.topics));
+    this.lab.stateReporter.flush();
+    // Inserted first, so that a position from `setStepPosition` overrides it.
+    scenarioRun.positions.unshift({ step, panel: null, untilSeq: this.mark() });
   }
 
   /** Places the lesson's question before the next step. The run does not wait for the user. */

@@ -1,5 +1,6 @@
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { Run } from '../../runs/runner.ts';
+import { listRepeatedContents } from '../../views/write-views.ts';
 
 const LANE_RECORDS_MAX = 64;
 /** After this time, lanes are captured with whatever their consumers have received. */
@@ -14,22 +15,7 @@ export async function captureLanes(run: Run, topics: readonly string[]): Promise
     views = await Promise.all(partitions.map((log) => lanes.read(log, LANE_RECORDS_MAX)));
     return views.every(hasCaughtUp);
   }, CATCH_UP_TIMEOUT_MS);
-  return views.map(markDuplicates);
-}
-
-/**
- * Marks the non-transactional batches that only repeat earlier records. A scenario gives each of its records a different key or
- * value, so equal contents prove a duplicate.
- */
-function markDuplicates(lane: LaneView): LaneView {
-  const seen = new Set<string>();
-  const duplicates: Record<number, 'certain'> = {};
-  for (const { baseOffset, records } of lane.batches.filter(({ verdict }) => verdict === 'plain')) {
-    const contents = records.map(({ key, value }) => JSON.stringify([key, value]));
-    if (contents.every((content) => seen.has(content))) duplicates[baseOffset] = 'certain';
-    for (const content of contents) seen.add(content);
-  }
-  return { ...lane, duplicates };
+  return views.map((lane) => ({ ...lane, duplicates: listRepeatedContents(lane.batches) }));
 }
 
 function hasCaughtUp({ consumers, highWatermark }: LaneView): boolean {

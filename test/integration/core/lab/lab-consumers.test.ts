@@ -4,6 +4,8 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { createLaneCalls } from '#core/lab/calls/lane-calls.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import { createPresentState } from '#core/lab/sources/lab-state.ts';
+import { listLaneConsumers } from '#core/lab/views/consumer-views.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { AdvanceableClock } from '../../../support/advanceable-clock.ts';
@@ -70,7 +72,7 @@ describe("the lab's consumers", { timeout: 90_000 }, () => {
     const lab = await start();
     createTopic(lab, 't', 6_000);
     lab.watch('t');
-    expect(lab.consumers.views(getClusterPartition(lab, 't', 0), 0)).toMatchObject([
+    expect(listLaneConsumers(getClusterPartition(lab, 't', 0), 0, createPresentState(lab))).toMatchObject([
       { deliveredCount: 'reading' },
       { deliveredCount: 'reading' },
     ]);

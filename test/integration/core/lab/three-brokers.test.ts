@@ -113,7 +113,8 @@ describe('a lab with three brokers', () => {
       acks: '1',
       'enable.idempotence': 'false',
     });
-    const countDelivered = () => lab.delivery('orders', 0, 'read_uncommitted')?.count;
+    const countDelivered = () =>
+      lab.history.deliveries.find({ topic: 'orders', partition: 0 }, 'read_uncommitted')?.deliveredCount;
     lab.watch('orders');
     await send();
     await sim.waitFor(() => expect(countDelivered()).toBe(1));
@@ -131,9 +132,7 @@ describe('a lab with three brokers', () => {
     await send();
     expect(lab.faults.held).toEqual([]);
     await kill(1);
-    expect(lab.externalClients.list(lab.history.epochs)).toMatchObject([
-      { clientId: 'app', isConnected: true },
-    ]);
+    expect(lab.history.externalClients.list()).toMatchObject([{ clientId: 'app', isConnected: true }]);
 
     const { value: items } = await calls['timeline.read']({ sinceSeq: 0 });
     const sinceSeq = lab.bus.seq;

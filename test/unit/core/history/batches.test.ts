@@ -105,7 +105,12 @@ describe('a batch without a PID', () => {
     script.add('process.started', { process: 'A', clientId: 'A' });
     const held = script.produce('a', 100);
     script.append(0, { frame: held });
-    script.add('fault.applied', { frame: held, action: 'hold', phase: 'response' });
+    script.add('fault.applied', {
+      rule: { match: {}, action: { kind: 'hold' } },
+      frame: held,
+      action: 'hold',
+      phase: 'response',
+    });
     if (error)
       script.add('producer.requestFailed', { clientId: 'A', api: 'Produce', correlationId: held, error });
     write('b', 200, 2, 1);

@@ -43,7 +43,9 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
         [],
         ['demo-orders'],
       ]);
-      await expect.poll(() => lab.delivery('demo-orders', 0, 'read_committed')?.offsets).toEqual([0, 1]);
+      const findDelivery = () =>
+        lab.history.deliveries.find({ topic: 'demo-orders', partition: 0 }, 'read_committed');
+      await expect.poll(() => findDelivery()?.received.list(0, 0, lab.bus.seq)).toEqual([0, 1]);
     }
   });
 

@@ -197,7 +197,7 @@ describe('a system without SIGSTOP', () => {
     try {
       const view = await playDemo(lab, 'pause');
       expect(view).toMatchObject({ situation: 'rejected', values: { rejectedCode: 47 } });
-      const lines = lab.processes.get(view.processes.A ?? '').output.map((line) => line.text);
+      const lines = lab.history.processes.find(view.processes.A ?? '')?.lines.map((line) => line.text);
       expect(lines).toEqual(
         expect.arrayContaining([
           'pause: stopped, transaction open',

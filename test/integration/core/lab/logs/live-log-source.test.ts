@@ -111,7 +111,12 @@ async function readPage(
     testBroker.platform.disk,
     dirname(log.directory),
   );
-  const reader = await withHistory(logs, history, () => undefined).openPartition(log.topicPartition);
+  const reader = await withHistory(
+    logs,
+    history,
+    { findTransactionalId: () => undefined },
+    PRESENT,
+  ).openPartition(log.topicPartition);
   return readBatchPage(reader, { ...request, direction }, task);
 }
 

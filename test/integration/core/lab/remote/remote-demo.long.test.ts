@@ -52,6 +52,27 @@ test.for([
   expect(server.lab.topicNames()).toEqual([]);
 });
 
+test('shows each step of the demo again at its position', async () => {
+  const { lab, calls } = await startRemoteLab();
+  await lab.remote.setWritable(true);
+  await play(lab, 'kill');
+  const { steps, values } = await lab.demo.describe();
+  const shown = [];
+  for (const { situation, seq: at } of steps) {
+    const [lane] = (await calls['lanes.list']({ topics: [values.topic], recordsMax: 50, at })).value;
+    const [transaction] = (await calls['transactions.list']({ at })).value ?? [];
+    const [first] = (await calls['producers.list']({ at })).value;
+    shown.push([situation, lane?.batches.at(-1)?.verdict, transaction?.state, first?.state]);
+  }
+  expect(shown).toEqual([
+    ['ready', 'plain', undefined, undefined],
+    ['open', 'open', 'Ongoing', 'running'],
+    ['killed', 'open', 'Ongoing', 'dead'],
+    ['restarted', 'marker-abort', 'Empty', 'running'],
+    ['recovered', 'marker-commit', 'CompleteCommit', 'running'],
+  ]);
+});
+
 test('attributes an abort after the deadline to the timeout', async () => {
   const { server, lab, calls } = await startRemoteLab();
   await lab.remote.setWritable(true);

@@ -1,0 +1,84 @@
+/** The fields with which events describe lab processes and what consumers received. */
+import * as v from 'valibot';
+import {
+  decimal,
+  type Field,
+  flag,
+  freeText,
+  integer,
+  list,
+  name,
+  nullable,
+  oneOf,
+  optional,
+  preview,
+  struct,
+} from './event-fields.ts';
+
+export const ISOLATION = oneOf('read_committed', 'read_uncommitted');
+export const WORKSPACE = oneOf('demo', 'scenario', 'sandbox');
+export const OUTPUT_TONE = oneOf('normal', 'signal', 'good', 'rejected');
+
+/** The producer properties that can hold a credential. */
+const SECRET_KEY = /^(sasl|ssl)\.|password|secret|credential|auth|token/i;
+
+/** Producer properties. An export omits those that can hold a credential. */
+const CONFIG: Field<{ readonly [key: string]: string }> = {
+  ...v.record(v.string(), name),
+  toExported: (config) => Object.fromEntries(Object.entries(config).filter(([key]) => !SECRET_KEY.test(key))),
+};
+
+/** The settings of a lab process, as in `ProducerSettings`. */
+export const PROCESS_SETTINGS = {
+  name,
+  transactionalId: nullable(name),
+  topic: name,
+  recordsPerTransaction: integer,
+  transactionsPerSecond: decimal,
+  transactionTimeoutMs: integer,
+  config: CONFIG,
+  profile: optional(oneOf('2.x', '3.x', '4.x')),
+  release: optional(name),
+  template: optional(
+    struct({ key: preview, value: freeText, headers: list(struct({ key: freeText, value: freeText })) }),
+  ),
+  consumer: optional(
+    struct({
+      role: oneOf('consumer', 'processor'),
+      topic: name,
+      groupId: name,
+      isolation: ISOLATION,
+      commitMode: oneOf('auto', 'manual'),
+    }),
+  ),
+};
+
+/** The state of a consumer or processor after a poll. */
+export type MemberStatus = v.InferOutput<typeof MEMBER_STATUS>;
+export const MEMBER_STATUS = struct({
+  hasJoined: flag,
+  /** Whether work is waiting for the user's commit. */
+  canCommit: flag,
+  assignment: list(struct({ partition: integer, position: nullable(integer) })),
+});
+
+/** A record that `poll()` returned. */
+export type ReceivedRecord = v.InferOutput<typeof RECEIVED_RECORD>;
+export const RECEIVED_RECORD = struct({ partition: integer, offset: integer, key: preview, value: preview });
+/** The number of a consumer's latest records that are shown. */
+export const RECEIVED_RECORDS_MAX = 20;
+
+/** Consecutive offsets that a consumer received. `toOffset` is exclusive. */
+export type OffsetRun = v.InferOutput<typeof OFFSET_RUN>;
+export const OFFSET_RUN = struct({ partition: integer, fromOffset: integer, toOffset: integer });
+
+/** Joins the offsets of records, in order of receipt, into runs. */
+export function toOffsetRuns(records: readonly Pick<ReceivedRecord, 'partition' | 'offset'>[]): OffsetRun[] {
+  const runs: { partition: number; fromOffset: number; toOffset: number }[] = [];
+  for (const { partition, offset } of records) {
+    const last = runs.at(-1);
+    if (last?.partition === partition && last.toOffset === offset) last.toOffset++;
+    else runs.push({ partition, fromOffset: offset, toOffset: offset + 1 });
+  }
+  return runs;
+}

@@ -1,0 +1,134 @@
+import { type MemberStatus, RECEIVED_RECORDS_MAX, type ReceivedRecord } from '#core/events/client-fields.ts';
+import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import type { EventPayload } from '#core/events/events.ts';
+import { ReceivedOffsets } from '../received-offsets.ts';
+import { countBy, PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline.ts';
+
+/** The number of a process's latest lines that are listed. Kept small, because views are read many times per second. */
+const LINES_MAX = 80;
+
+type Configuration = EventPayload<'process.configured'>;
+type Line = Stamp & Pick<EventPayload<'process.output'>, 'text' | 'tone' | 'frame'>;
+
+/** What a consumer or processor has read from its topic, across its restarts. */
+interface Consumption {
+  readonly count: number;
+  /** The latest records, oldest first. */
+  readonly records: readonly (ReceivedRecord & { readonly isRedelivered: boolean })[];
+  readonly offsets: ReceivedOffsets;
+}
+
+/** A lab process at one position. */
+export interface Process extends Pick<Configuration, 'workspace' | 'clientId' | 'pauseMethod'> {
+  readonly id: string;
+  readonly settings: Omit<Configuration, 'process' | 'workspace' | 'clientId' | 'pauseMethod' | 'isLaunch'>;
+  /** The time of its first launch. */
+  readonly startedAtMs: number;
+  /** Null until the OS process exists. */
+  readonly osPid: number | null;
+  /** The event with which it entered its state. Undefined while it is starting. */
+  readonly change: EventPayload<'process.stateChanged'> | undefined;
+  readonly sinceMs: number;
+  /** The producer ID, epoch and transaction state that it last reported. */
+  readonly reported: EventPayload<'process.belief'> | undefined;
+  readonly pendingRecords: number;
+  /** Undefined unless it is a live consumer or processor that has polled. */
+  readonly member: MemberStatus | undefined;
+  readonly consumption: Consumption;
+  /** Shared by all positions; see `listOutput`. */
+  readonly lines: Line[];
+}
+
+/** The state of a process that is being launched. */
+const LAUNCHING = {
+  osPid: null,
+  change: undefined,
+  reported: undefined,
+  pendingRecords: 0,
+  member: undefined,
+};
+
+/** Follows the settings, state, output and received records of each lab process, until it is removed. */
+export class Processes {
+  readonly #processes = new TimelineMap<string, Process>();
+
+  /** Returns the processes at a position, in start order. */
+  list(at: Seq = PRESENT): readonly Process[] {
+    return this.#processes.values(at);
+  }
+
+  find(id: string, at: Seq = PRESENT): Process | undefined {
+    return this.#processes.get(id, at);
+  }
+
+  handle(event: AnyEvent): void {
+    const { seq, atMs, type, data } = event;
+    if (type === 'process.configured') this.#onConfigured(event);
+    else if (type === 'process.started') this.#update(event, { osPid: data.osPid });
+    else if (type === 'process.belief') this.#update(event, { reported: data });
+    else if (type === 'process.counted') this.#update(event, { pendingRecords: data.pendingRecords });
+    else if (type === 'process.polled') this.#onPolled(event);
+    else if (type === 'process.removed') this.#processes.set(data.process, seq, undefined);
+    else if (type === 'process.output') this.find(data.process)?.lines.push({ seq, atMs, ...data });
+    else if (type === 'process.signalled')
+      this.find(data.process)?.lines.push({ seq, atMs, text: data.text, tone: 'signal' });
+    else if (type === 'process.stateChanged') {
+      const hasEnded = data.state === 'dead' || data.state === 'fenced';
+      this.#update(event, { change: data, sinceMs: atMs, ...(hasEnded && { member: undefined }) });
+    } else if (type === 'topic.deleted') {
+      // A new topic of the same name reuses the offsets.
+      for (const { id, settings } of this.list())
+        if (settings.consumer?.topic === data.topic)
+          this.#update({ seq, data: { process: id } }, { consumption: createConsumption() });
+    }
+  }
+
+  trim(horizon: Seq): void {
+    const kept = this.#processes.trim(horizon);
+    for (const lines of new Set(kept.map(({ lines }) => lines)))
+      lines.splice(0, Math.max(0, countBy(lines, horizon) - LINES_MAX));
+    for (const offsets of new Set(kept.map(({ consumption }) => consumption.offsets))) offsets.trim(horizon);
+  }
+
+  #onConfigured({ seq, atMs, data }: LabEvent<'process.configured'>): void {
+    const { process: id, workspace, clientId, pauseMethod, isLaunch, ...settings } = data;
+    const launching = { ...LAUNCHING, sinceMs: atMs };
+    const earlier = this.find(id) ?? {
+      ...launching,
+      startedAtMs: atMs,
+      consumption: createConsumption(),
+      lines: [],
+    };
+    const identity = { id, workspace, clientId, pauseMethod, settings };
+    this.#processes.set(id, seq, { ...earlier, ...identity, ...(isLaunch && launching) });
+  }
+
+  #onPolled(event: LabEvent<'process.polled'>): void {
+    const { process, status, recordCount, records = [], runs = [] } = event.data;
+    const earlier = this.find(process)?.consumption;
+    if (earlier === undefined) return;
+    const { offsets } = earlier;
+    const added = records.map((record) => ({ isRedelivered: offsets.has(record), ...record }));
+    offsets.add(event.seq, runs);
+    const latest = [...earlier.records, ...added].slice(-RECEIVED_RECORDS_MAX);
+    this.#update(event, {
+      member: status,
+      consumption: { count: earlier.count + recordCount, records: latest, offsets },
+    });
+  }
+
+  #update({ seq, data }: { seq: Seq; data: { readonly process: string } }, changes: Partial<Process>): void {
+    const process = this.find(data.process);
+    if (process !== undefined) this.#processes.set(process.id, seq, { ...process, ...changes });
+  }
+}
+
+/** Returns the latest lines that a process had printed at a position, including the signals that it was sent. */
+export function listOutput({ lines }: Process, at: Seq): readonly Line[] {
+  const count = countBy(lines, at);
+  return lines.slice(Math.max(0, count - LINES_MAX), count);
+}
+
+function createConsumption(): Consumption {
+  return { count: 0, records: [], offsets: new ReceivedOffsets() };
+}

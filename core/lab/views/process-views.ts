@@ -1,0 +1,119 @@
+/** The views of the lab's processes and of external clients. */
+import { unreachable } from '#core/base/assert.ts';
+import { listOutput, type Process } from '#core/history/handlers/processes.ts';
+import { createExternalProcessId } from '#core/lab-api/process-id.ts';
+import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
+import type { ProcessState, ProcessView } from '#core/lab-api/views/lab-views.ts';
+import type { LabState } from '../sources/lab-state.ts';
+import { toConsumptionView } from './consumer-views.ts';
+import { findLastMarker } from './transaction-views.ts';
+
+type Commands = ProcessView['availableCommands'];
+
+/** Combines what a process reported with the coordinators' state for its transactional ID and its group. */
+export function toProcessView(process: Process, labState: LabState): ProcessView {
+  const { history, metadata, at } = labState;
+  const { id, workspace, clientId, settings, osPid, change, sinceMs, reported } = process;
+  const state = change?.state ?? 'starting';
+  return {
+    id,
+    workspace,
+    name: settings.name,
+    role: settings.consumer?.role ?? 'producer',
+    clientId,
+    consumption: toConsumptionView(process, metadata),
+    fencing: reported && history.epochs.findFencing(reported.producerId, reported.producerEpoch, at),
+    osPid,
+    state,
+    fatalException: change?.exception,
+    sinceMs,
+    startedAtMs: process.startedAtMs,
+    endedAtMs: state === 'dead' ? sinceMs : null,
+    exit: change?.state === 'dead' ? { code: change.exitCode, signal: change.signal } : null,
+    settings,
+    pendingRecords: process.pendingRecords,
+    clientState:
+      reported === undefined || reported.producerId < 0
+        ? null
+        : {
+            producerId: reported.producerId,
+            epoch: reported.producerEpoch,
+            transaction: reported.state,
+            lastMarker: null,
+          },
+    pauseMethod: process.pauseMethod,
+    output: listOutput(process, at).map(({ atMs, text, tone = 'normal', frame = null }) => ({
+      atMs,
+      text,
+      tone,
+      frame,
+    })),
+    availableCommands: listCommands(process, state),
+    ...describeCoordinator(process, labState),
+  };
+}
+
+/** Returns the clients outside the lab, in order of appearance. */
+export function listExternalClients({ history, at }: LabState): readonly ExternalClientView[] {
+  const { externalClients, epochs } = history;
+  return externalClients.list(at).map((client) => {
+    const { clientId, producer } = client;
+    const own = producer && epochs.findFencing(producer.producerId, producer.epoch, at);
+    const fencing = own ?? epochs.findFencingBy(createExternalProcessId(clientId), at) ?? null;
+    return { ...client, fencing, isFenced: Boolean(own) };
+  });
+}
+
+function describeCoordinator(
+  { id, settings: { transactionalId } }: Process,
+  { history, metadata, at }: LabState,
+): Pick<ProcessView, 'coordinatorState' | 'openTransaction'> {
+  const transaction = transactionalId === null ? undefined : metadata.transaction(transactionalId);
+  if (transaction === undefined) return { coordinatorState: null, openTransaction: null };
+  const { producerId, producerEpoch: epoch, state, startedAtMs, timeoutMs } = transaction;
+  const lastMarker = findLastMarker(history, transaction.transactionalId, id, at);
+  const isOwnTransaction = state === 'Ongoing' && history.producerIds.findOwner(producerId, epoch, at) === id;
+  return {
+    coordinatorState: { producerId, epoch, transaction: state, lastMarker },
+    openTransaction: isOwnTransaction ? { startedAtMs, timeoutMs } : null,
+  };
+}
+
+/** Returns the commands that are valid in a process's state. */
+function listCommands({ settings, member, reported }: Process, state: ProcessState): Commands {
+  const isTransactional = settings.transactionalId !== null;
+  const secondInstance = isTransactional ? (['startSecondInstance'] as const) : [];
+  switch (state) {
+    case 'starting':
+    case 'fenced':
+      return ['pause', 'kill', ...secondInstance];
+    case 'running':
+      if (settings.consumer !== undefined) {
+        const endings = isTransactional ? (['commit', 'abort'] as const) : (['commit'] as const);
+        return ['pause', 'kill', ...secondInstance, ...(member?.canCommit ? endings : [])];
+      }
+      return [
+        'pause',
+        'kill',
+        'close',
+        ...secondInstance,
+        ...listProducerCalls(isTransactional, reported?.state),
+      ];
+    case 'paused':
+      return ['resume', 'kill', ...secondInstance];
+    case 'dead':
+      return ['restart', ...secondInstance];
+    case 'notStarted':
+      return secondInstance;
+    default:
+      return unreachable(state);
+  }
+}
+
+/** Returns the producer API calls that are valid in a transaction state. */
+function listProducerCalls(isTransactional: boolean, transaction: string | undefined): Commands {
+  if (!isTransactional) return ['send'];
+  if (transaction === 'READY') return ['begin'];
+  if (transaction === 'IN_TRANSACTION') return ['send', 'commit', 'abort'];
+  return transaction === 'ABORTABLE_ERROR' ? ['abort'] : [];
+}

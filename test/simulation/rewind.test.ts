@@ -1,0 +1,233 @@
+/** Checks that every query answers at an earlier position as it did then. `REWIND_SEEDS=1-100` runs more seeds. */
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
+import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
+import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
+import { SeededRandom } from '../support/fakes/seeded-random.ts';
+import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
+import { createProducerSettings } from '../support/lab/running-lab.ts';
+import { SequenceLab } from '../support/lab/sequence-lab.ts';
+import { SimLab } from '../support/lab/sim-lab.ts';
+import { readWindow } from '../support/lab/window-queries.ts';
+
+const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['REWIND_SEEDS'] ?? '1-2')
+  .split('-')
+  .map(Number);
+const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);
+const STEPS = 45;
+const TOPICS = ['orders', 'payments'];
+const FAULTS: readonly InputOf<'faults.add'>['action'][] = [
+  { kind: 'hold' },
+  { kind: 'hold', phase: 'response' },
+  { kind: 'loseResponse' },
+  { kind: 'error', error: 'NOT_ENOUGH_REPLICAS' },
+];
+
+/** Remembers what the window shows, and reads the same positions again later. */
+function createRecorder(sim: SimLab) {
+  const { lab } = sim;
+  const calls = createLabHandlers(lab);
+  const shown: { step: string; at: number; window: Awaited<ReturnType<typeof readWindow>> }[] = [];
+  return {
+    calls,
+    async record(step: string) {
+      for (;;) {
+        const at = lab.bus.seq;
+        const window = await sim.settle(readWindow(calls, {}));
+        if (at !== lab.bus.seq) continue;
+        shown.push({ step, at, window });
+        return { at, window };
+      }
+    },
+    async expectSameWindows() {
+      for (const { step, at, window } of shown)
+        expect(await sim.settle(readWindow(calls, { at })), `${step} at ${at}`).toEqual(window);
+    },
+  };
+}
+
+/** Returns the actions of a user who explores the sandbox. The first ones set it up. */
+function createActions(sim: SimLab, random: SeededRandom): { readonly [name: string]: () => unknown } {
+  const { lab } = sim;
+  const calls = createLabHandlers(lab);
+  const pick = <T>(items: readonly T[]): T => items[random.nextInt(items.length || 1)] as T;
+  const list = async () => (await calls['producers.list']({})).value;
+  const pickBroker = () => pick(lab.cluster.control?.brokers() ?? []);
+  const startProducer = (transactionalId: string | null, config = {}) =>
+    calls['producers.start'](createProducerSettings({ topic: pick(TOPICS), transactionalId, config }));
+  const startConsumer = (output: InputOf<'consumers.start'>['output']) =>
+    calls['consumers.start']({
+      topic: 'orders',
+      groupId: output ? 'processors' : 'readers',
+      isolation: 'read_committed',
+      commitMode: pick(['auto', 'manual'] as const),
+      output,
+    });
+  const runCommand = async (wanted: readonly string[]) => {
+    const offered = (await list()).flatMap(({ id, availableCommands }) =>
+      availableCommands.filter((command) => wanted.includes(command)).map((command) => ({ id, command })),
+    );
+    if (offered.length === 0) return;
+    const { id: process, command } = pick(offered);
+    await calls[`producers.${command}`]({ process, count: 1 + random.nextInt(4) });
+  };
+  const work = () => runCommand(['begin', 'send', 'commit', 'abort']);
+  return {
+    startTransactional: () => startProducer(pick(['a', 'b'])),
+    startPlain: () => startProducer(null, { acks: '1', 'enable.idempotence': 'false' }),
+    startConsumer: () => startConsumer(null),
+    startProcessor: () => startConsumer({ topic: 'payments', transactionalId: 'processor' }),
+    ...Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`work ${index}`, work])),
+    disturb: () => runCommand(['pause', 'kill', 'startSecondInstance']),
+    recover: () => runCommand(['resume', 'restart']),
+    auto: async () =>
+      calls['producers.startAuto']({ process: pick(await list())?.id ?? 'none', count: 2, perSecond: 1 }),
+    addFault: () =>
+      calls['faults.add']({
+        match: { api: pick(['Produce', 'EndTxn']) },
+        action: pick(FAULTS),
+        when: { kind: 'once' },
+      }),
+    release: () =>
+      calls['faults.release']({ frame: pick(lab.faults.held)?.exchange.frame ?? 1, outcome: 'released' }),
+    crashBroker: () => calls['broker.crash'](pickBroker()),
+    startBrokers: () => calls['broker.start'](null),
+    startBrokersAgain: () => calls['broker.start'](null),
+    growTopic: () => calls['topics.grow']({ topic: pick(TOPICS), partitions: 3 }),
+    deleteTopic: () => calls['topics.delete']({ topic: 'payments' }),
+    setVersion: () => calls['lab.setTransactionVersion']({ transactionVersion: pick([1, 2] as const) }),
+    startDemo: () => calls['demo.act']({ kind: 'start', producer: 'A' }),
+  };
+}
+
+test.each(SEEDS)('answers as it did at each position of the random run %i', async (seed) => {
+  const sim = await SimLab.start(seed % 2 === 0 ? 3 : 1);
+  const random = new SeededRandom(seed * 7919);
+  const actions = Object.entries(createActions(sim, random));
+  const recorder = createRecorder(sim);
+  for (let step = 0; step < STEPS; step++) {
+    const [name, act] = requireNonNull(
+      actions[step < 4 ? step : random.nextInt(actions.length)],
+      'an action',
+    );
+    // A command can wait for a broker or a held message, so the run continues without it.
+    void (async () => act())().catch((error) => expect(error).toBeInstanceOf(Error));
+    await sim.settle(sleep(sim.lab.clock, [1, 20, 300][random.nextInt(3)] ?? 0));
+    await recorder.record(`step ${step} (${name})`);
+  }
+  await recorder.expectSameWindows();
+});
+
+async function startWriting(brokerCount: BrokerCount, config = {}) {
+  const driver = await SequenceLab.start(2, 1, brokerCount);
+  const producer = await driver.startProducer({ config: { 'request.timeout.ms': '20000', ...config } });
+  const readLane = async (at?: number) => {
+    const lanes = driver.calls['lanes.list']({ topics: ['payments'], recordsMax: 20, at });
+    return (await driver.sim.settle(Promise.resolve(lanes))).value[0]?.batches.map(
+      ({ baseOffset, verdict, records, isRemoved }) =>
+        [baseOffset, verdict, ...records.map(({ value }) => value), ...(isRemoved ? ['removed'] : [])].join(
+          ' ',
+        ),
+    );
+  };
+  return { driver, sim: driver.sim, lab: driver.sim.lab, producer, readLane };
+}
+
+test('shows the record that a failover later replaced', async () => {
+  const { driver, sim, lab, producer, readLane } = await startWriting(3, {
+    acks: '1',
+    'enable.idempotence': 'false',
+  });
+  const findPartition = () => requireNonNull(lab.cluster.metadata.partitions('payments')[0], 'the partition');
+  await driver.send(producer, 'A');
+  await sim.waitFor(() => expect(findPartition().highWatermark).toBe(1));
+  const fault = lab.faults.add(HOLD_REPLICATION);
+  await driver.send(producer, 'B');
+  const at = lab.bus.seq;
+  await sim.settle(Promise.resolve(driver.calls['broker.crash']({ nodeId: findPartition().leader })));
+  lab.faults.remove(fault);
+  await driver.send(producer, 'C');
+  expect(await readLane()).toEqual(['0 plain A', '1 plain C']);
+  expect(await readLane(at)).toEqual(['0 plain A', '1 plain B removed']);
+  const batch = { topic: 'payments', partition: 0, baseOffset: 1, at };
+  await expect(sim.settle(Promise.resolve(driver.calls['logs.batchBytes'](batch)))).rejects.toThrow(LabError);
+});
+
+test('describes the data of an earlier session, and reports it as unknown once it is deleted', async () => {
+  const earlier = await SequenceLab.start();
+  const open = await earlier.startProducer({ transactionalId: 'open' });
+  await earlier.run(open, 'begin');
+  await earlier.send(open, 'A', 'B');
+  await earlier.sim.settle(earlier.sim.lab.stop());
+
+  const sim = await SimLab.start(1, earlier.sim.lab.directory);
+  const recorder = createRecorder(sim);
+  const { at, window } = await recorder.record('start');
+  expect(window.lanes).toMatchObject([{ lastStableOffset: 0, batches: [{ verdict: 'open' }] }]);
+  const config = {
+    'bootstrap.servers': sim.lab.cluster.bootstrap,
+    'client.id': 'app',
+    'transactional.id': 'open',
+  };
+  await sim.settle(new KafkaProducer({ platform: sim.lab.platform, config }).initTransactions());
+  expect((await recorder.record('fenced')).window.externalClients).toMatchObject([{ clientId: 'app' }]);
+  await recorder.expectSameWindows();
+
+  await sim.settle(Promise.resolve(recorder.calls['topics.delete']({ topic: 'payments' })));
+  const page = { topic: 'payments', partition: 0, fromOffset: 0, direction: 'up', recordsMax: 10 } as const;
+  expect((await recorder.calls['logs.batches']({ ...page, at })).value).toMatchObject([
+    { baseOffset: 0, lastOffset: 1, verdict: 'gap', isRemoved: true },
+  ]);
+});
+
+test('shows the records that retention and compaction later removed', async () => {
+  const { driver, sim, lab, producer, readLane } = await startWriting(1, { 'enable.idempotence': 'false' });
+  const configure = (overrides: { readonly [key: string]: string }) =>
+    getBroker(lab).controller.reconfigureTopics(new Map([['payments', { 'segment.ms': '1', ...overrides }]]));
+  configure({});
+  for (const value of ['A', 'B', 'B', 'C']) {
+    await driver.send(producer, value);
+    await sim.settle(sleep(lab.clock, 10));
+  }
+  const at = lab.bus.seq;
+  configure({ 'cleanup.policy': 'compact,delete', 'min.cleanable.dirty.ratio': '0' });
+  const log = getPartitionLog(lab, 'payments', 0);
+  log.deleteRecordsBefore(1);
+  log.applyRetention();
+  await sim.waitFor(async () => expect(await readLane()).toEqual(['2 plain B', '3 plain C']));
+  expect(await readLane(at)).toEqual(['0 plain A removed', '1 plain B removed', '2 plain B', '3 plain C']);
+});
+
+test("shows a finished lesson's lanes at its start and at the end of each step", async () => {
+  const sim = await SimLab.start();
+  const { runId, positions, topics } = await sim.run('consume-process-produce', KAFKA_4_TV2);
+  const calls = createLabHandlers(sim.lab);
+  const readLanes = async (at: number) =>
+    (await calls['lanes.list']({ source: toRunSourceId(runId), at, topics, recordsMax: 64 })).value;
+  expect(await readLanes(0)).toEqual([]);
+  for (const { untilSeq } of positions.filter(({ panel }) => panel === null))
+    for (const { consumers, highWatermark } of await readLanes(untilSeq))
+      expect(consumers[1]).toMatchObject({ isolation: 'read_uncommitted', position: highWatermark });
+  const last = await readLanes(Math.max(...positions.map(({ untilSeq }) => untilSeq)));
+  expect(last.filter(({ duplicates = {} }) => Object.keys(duplicates).length > 0)).toHaveLength(1);
+});
+
+test('rejects a position before the horizon, and one for a call that examines the present', async () => {
+  const { driver, sim, lab } = await startWriting(1);
+  const { calls } = driver;
+  const at = lab.bus.seq;
+  const noHistory = { failure: { code: 'NO_HISTORY' } };
+  await expect(calls['doctor.diagnose']({ at, verifiesFiles: false })).rejects.toMatchObject(noHistory);
+  await expect(calls['logs.summary']({ at, topic: null, partition: 0 })).rejects.toMatchObject(noHistory);
+  await sim.settle(lab.reset({ includeProgress: false }));
+  await expect(calls['producers.list']({ at })).rejects.toMatchObject(noHistory);
+  const { range } = await calls['source.describe']({ at });
+  expect((await calls['producers.list']({ at: range?.first })).value).toEqual([]);
+});
