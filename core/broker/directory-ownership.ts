@@ -3,7 +3,7 @@
  * `fencepost broker` adds them to a Kafka directory and log snapshots contain `fencepost.json`. Their contents do: a directory is the
  * lab's if Fencepost formatted it while it held no logs, and has created every topic in it.
  */
-import { LAB_SETTINGS } from '#core/base/broker-directory.ts';
+import { getBrokerDirectory, LAB_SETTINGS } from '#core/base/broker-directory.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
 import { type ClusterState, readClusterState } from '#core/log/directory/cluster-file.ts';
@@ -30,10 +30,15 @@ export function requireOwnDirectory(disk: Disk, directory: string): void {
     if (state?.members === undefined) requireSingleBroker(disk, directory, state);
     if (isFormattedByKafka(disk, directory) || (state !== undefined && isImported(disk, directory, state)))
       throw new ForeignDirectoryError(directory);
-    const foreign = disk
-      .list(directory)
-      .find(({ name, isDirectory }) => isDirectory && isForeignPartition(disk, directory, name, state));
-    if (foreign !== undefined) throw new ForeignDirectoryError(directory, state && foreign.name);
+    const brokerDirectories = (state?.members?.brokers ?? []).map(({ nodeId }) =>
+      getBrokerDirectory(directory, nodeId),
+    );
+    for (const folder of [directory, ...brokerDirectories.filter((path) => disk.exists(path))]) {
+      const foreign = disk
+        .list(folder)
+        .find(({ name, isDirectory }) => isDirectory && isForeignPartition(disk, folder, name, state));
+      if (foreign !== undefined) throw new ForeignDirectoryError(folder, state && foreign.name);
+    }
   } catch (error) {
     throw toLogDirectoryError(directory, error);
   }

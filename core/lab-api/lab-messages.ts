@@ -120,6 +120,7 @@ export const labMessage = defineMessages({
   'hint.rerunScenario': 'Run the scenario again, then export it.',
   'hint.startBroker': 'Start the broker, then try again.',
   'hint.freeBrokerPort': 'Close any program that uses its port or data folder, then start it again.',
+  'hint.moveForeignLogs': 'Move those logs out of the data folder. The Source menu opens them read-only.',
   'hint.selectPart': 'Select at least one part to include.',
   'hint.finishDownloads': 'Save or discard them first.',
   'hint.exportWithoutOffline': 'Start a broker that has this partition, or export without its topic.',

@@ -107,6 +107,8 @@ export class Controller {
   readonly #listeners = new Set<() => void>();
   /** The session timer of each broker. */
   readonly #sessions = new Map<number, Cancel>();
+  /** The node IDs of the brokers that have removed a deleted topic's logs, by topic ID. A broker reports them again when it starts. */
+  readonly #completedDeletions = new Map<string, ReadonlySet<number>>();
   #image: MetadataImage;
   #lastBrokerEpoch = 0;
 
@@ -293,12 +295,17 @@ export class Controller {
     for (const { name } of deleted) this.#options.bus.publish('topic.deleted', { topic: name });
   }
 
-  /** Removes topic IDs from `ClusterState.deletedTopicIds`. */
-  completeDeletions(topicIds: readonly string[]): void {
-    const before = this.#image.state.deletedTopicIds;
-    const completed = new Set(topicIds);
-    const deletedTopicIds = before.filter((id) => !completed.has(id));
-    if (deletedTopicIds.length < before.length) this.update({ deletedTopicIds });
+  /** Records that a broker has no logs of deleted topics. An ID leaves `ClusterState.deletedTopicIds` once every broker has none. */
+  completeDeletions(nodeId: number, topicIds: readonly string[]): void {
+    const { deletedTopicIds: before, members } = this.#image.state;
+    const reported = new Set(topicIds);
+    for (const id of before.filter((each) => reported.has(each)))
+      this.#completedDeletions.set(id, new Set(this.#completedDeletions.get(id)).add(nodeId));
+    const brokerCount = members?.brokers.length ?? 1;
+    const isComplete = (id: string) => this.#completedDeletions.get(id)?.size === brokerCount;
+    const completed = before.filter(isComplete);
+    if (completed.length > 0) this.update({ deletedTopicIds: before.filter((id) => !isComplete(id)) });
+    for (const id of completed) this.#completedDeletions.delete(id);
   }
 
   /** Reserves a block of producer IDs and returns the first. */

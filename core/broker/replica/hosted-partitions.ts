@@ -64,7 +64,7 @@ export class HostedPartitions {
     this.#taskQueue = new PartitionTaskQueue(options.clock);
     this.#deletions = new TopicDeletions(options.clock, (ids) =>
       // A topic ID that stays in the cluster file is harmless, and the next startup removes it.
-      options.controller.tryCall((controller) => controller.completeDeletions(ids)),
+      options.controller.tryCall((controller) => controller.completeDeletions(options.nodeId, ids)),
     );
   }
 
@@ -234,7 +234,7 @@ export class HostedPartitions {
    * interrupted.
    */
   #deleteStrayLogs(): void {
-    const { logs, metadata, controller } = this.#options;
+    const { logs, metadata, controller, nodeId } = this.#options;
     const { deletedTopicIds, members } = controller.state;
     const strays = [...logs.partitions()].filter(({ topicId }) =>
       // A single broker keeps the logs of topics that are missing from its metadata, and imports them.
@@ -246,7 +246,10 @@ export class HostedPartitions {
       this.#deletions.track([{ name: topicLogs[0]?.topicPartition.topic ?? '', id }], renames);
     }
     controller.tryCall((reachable) =>
-      reachable.completeDeletions(deletedTopicIds.filter((id) => !byId.has(id))),
+      reachable.completeDeletions(
+        nodeId,
+        deletedTopicIds.filter((id) => !byId.has(id)),
+      ),
     );
   }
 

@@ -119,6 +119,8 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.rerunScenario': '시나리오를 다시 실행한 뒤 내보내세요.',
   'hint.startBroker': '브로커를 시작한 뒤 다시 시도하세요.',
   'hint.freeBrokerPort': '같은 포트나 데이터 폴더를 쓰는 프로그램을 종료한 뒤 다시 시작하세요.',
+  'hint.moveForeignLogs':
+    '해당 로그를 데이터 폴더 밖으로 옮기세요. 소스 메뉴에서 읽기 전용으로 열 수 있습니다.',
   'hint.selectPart': '포함할 항목을 하나 이상 선택하세요.',
   'hint.finishDownloads': '먼저 저장하거나 취소하세요.',
   'hint.exportWithoutOffline': '이 파티션이 있는 브로커를 시작하거나, 해당 토픽을 빼고 내보내세요.',

@@ -4,10 +4,12 @@ import { describeError } from '#core/base/message.ts';
 import type { Broker } from '#core/broker/broker.ts';
 import { BrokerCluster, type BrokerClusterOptions } from '#core/broker/broker-cluster.ts';
 import type { BrokerNode } from '#core/broker/broker-node.ts';
+import { requireOwnDirectory } from '#core/broker/directory-ownership.ts';
 import { resolveTopicConfig } from '#core/broker/settings/topic-settings.ts';
 import { LOOPBACK_HOST } from '#core/config/broker/listeners.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import type { BrokerControl, Cluster, ClusterAdmin, ClusterCapabilities } from '../cluster.ts';
 import { BrokerRouter } from './broker-router.ts';
@@ -30,6 +32,7 @@ export class EmbeddedCluster implements Cluster {
   readonly brokerEvents: ClusterCapabilities['brokerEvents'];
   readonly #cluster: BrokerCluster;
   readonly #router: BrokerRouter;
+  readonly #requireOwnDirectory: () => void;
   readonly #createdTopicIds = new Set<string>();
   #isClosed = false;
 
@@ -46,6 +49,7 @@ export class EmbeddedCluster implements Cluster {
     const metadata = createEmbeddedMetadata(router);
     this.#cluster = cluster;
     this.#router = router;
+    this.#requireOwnDirectory = () => requireOwnDirectory(platform.disk, directory);
     this.bootstrap = cluster.nodes.map(({ port }) => `${LOOPBACK_HOST}:${port}`).join(',');
     this.port = router.anyNode.port;
     this.clientPlatform = platform;
@@ -122,7 +126,9 @@ export class EmbeddedCluster implements Cluster {
       this.#cluster.nodes.map(({ broker }) => broker.storageFailure).find(Boolean) ?? null,
     stop: (mode, nodeId) => this.#forNodes(nodeId, (node) => (mode === 'clean' ? node.stop() : node.kill())),
     start: (nodeId) =>
-      this.#forNodes(nodeId, (node) => Promise.all([node.resume(), node.start().catch(throwStartFailure)])),
+      this.#forNodes(nodeId, (node) =>
+        Promise.all([node.resume(), this.#restart(node).catch(throwStartFailure)]),
+      ),
     pause: (nodeId) => this.#forNodes(nodeId, (node) => node.pause()),
     resume: (nodeId) => this.#forNodes(nodeId, (node) => node.resume()),
     setTransactionVersion: (version) => {
@@ -145,6 +151,12 @@ export class EmbeddedCluster implements Cluster {
     this.#isClosed = true;
   }
 
+  /** Starts a broker that is down, unless other logs were copied into the directory: it would adopt or delete them. */
+  async #restart(node: BrokerNode): Promise<void> {
+    if (node.state !== 'running' && node.state !== 'paused') this.#requireOwnDirectory();
+    await node.start();
+  }
+
   #requireCoordinator(topic: string, key: string): Broker {
     return this.#router.requireRunning(this.#router.findCoordinator(topic, key));
   }
@@ -165,6 +177,6 @@ function throwStartFailure(error: unknown): never {
   throw labError(
     'BROKER_DOWN',
     labMessage('lab.brokerStartFailed', { reason: describeError(error) }),
-    'hint.freeBrokerPort',
+    error instanceof ForeignDirectoryError ? 'hint.moveForeignLogs' : 'hint.freeBrokerPort',
   );
 }

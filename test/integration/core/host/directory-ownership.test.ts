@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
+import { readClusterState } from '#core/log/directory/cluster-file.ts';
 import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -110,6 +111,12 @@ describe('the lab rejects, without writing,', () => {
     await expectRejection();
   });
 
+  it("the directory of one of its three brokers with Kafka's partition", async () => {
+    await (await start({ brokerCount: 3 })).stop();
+    copyFixture('topic-settings/berths-0', path.join(data, 'broker-2/berths-0'));
+    await expectRejection();
+  });
+
   it('a Kafka directory that has the name of its directory for three brokers', async () => {
     await (await start()).stop();
     copyFixture('topic-settings', `${data}-3-brokers`);
@@ -132,6 +139,32 @@ describe('in its own directory, the lab', () => {
     await lab.cluster.control?.stop('crash');
     await stop();
     expect((await start()).lab.topicNames()).toEqual(['orders']);
+  });
+
+  it('starts after a topic deletion that a stopped broker missed', async () => {
+    const { lab, stop } = await startWithOrders({ brokerCount: 3 });
+    await lab.cluster.control?.stop('crash', 3);
+    await lab.cluster.admin.deleteTopics(['orders']);
+    await stop();
+    expect(fs.readdirSync(path.join(data, 'broker-3'))).toContain('orders-0');
+    await (await start()).stop();
+    expect(fs.readdirSync(path.join(data, 'broker-3'))).not.toContain('orders-0');
+    expect(readClusterState(new NodeDisk(), data)?.deletedTopicIds).toEqual([]);
+  });
+
+  it.each([
+    [1, 'berths-0'],
+    [3, 'broker-1/berths-0'],
+  ] as const)('does not restart %i brokers on a copied partition %s', async (brokerCount, name) => {
+    const { lab } = await start({ brokerCount });
+    await lab.cluster.control?.stop('clean', 1);
+    copyFixture('topic-settings/berths-0', path.join(data, name));
+    const before = fs.readdirSync(path.join(data, name));
+    await expect(lab.cluster.control?.start(1)).rejects.toThrow('holds the partition berths-0');
+    await expect(lab.reset({ includeProgress: false })).rejects.toThrow('holds the partition berths-0');
+    expect(fs.readdirSync(path.join(data, name))).toEqual(before);
+    removeRecursively(path.join(data, name));
+    await lab.cluster.control?.start(1);
   });
 
   it("neither loads nor deletes the user's folders, whatever their names", async () => {
