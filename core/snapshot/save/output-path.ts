@@ -59,18 +59,13 @@ export function assertOutsideKafkaDirectory(disk: Disk, path: string): void {
       throw new UnsafeOutputPathError(snapshotMessage('snapshot.insideLogDirectory', { folder }));
 }
 
-/** Returns the temporary name under which an export is written. */
-export function toPartialPath(path: string): string {
-  return `${path}.partial`;
-}
-
 /**
  * Checks that an export to `path` does not replace a source file under any of its names: a symbolic link, a hard link, or
  * another spelling on a case-insensitive file system.
  * @throws {UnsafeOutputPathError} If it would.
  */
 export function assertNotSource(disk: Disk, path: string, source: string): void {
-  if ([path, toPartialPath(path)].some((written) => isSameFile(disk, written, source)))
+  if (isSameFile(disk, path, source))
     throw new UnsafeOutputPathError(snapshotMessage('snapshot.replacesSource', { source }));
 }
 

@@ -3,7 +3,7 @@ import type { Disk, DiskFile } from '#core/base/disk.ts';
 import type { Task } from '#core/base/task.ts';
 import { type SnapshotFile, sumSizeBytes } from '../source/log-snapshot.ts';
 import { ZipWriter } from '../zip/zip-writer.ts';
-import { assertSafeOutputPath, type OutputKind, toPartialPath } from './output-path.ts';
+import { assertSafeOutputPath, type OutputKind } from './output-path.ts';
 
 /** A ZIP file to read or write, and the task that does so. */
 export interface ArchiveFile {
@@ -24,14 +24,11 @@ export async function writeAtomically<T>(
   write: (file: DiskFile) => Promise<T>,
 ): Promise<T> {
   assertSafeOutputPath(disk, path, kind);
-  const partial = toPartialPath(path);
+  const partial = findUnusedPartialPath(disk, path);
   try {
-    // Unlink an existing file, so that a link's target is not overwritten.
-    if (disk.stat(partial)?.isFile === true) disk.remove(partial);
     const file = disk.open(partial, 'write');
     let result: T;
     try {
-      file.truncate(0);
       result = await write(file);
     } finally {
       file.close();
@@ -42,6 +39,14 @@ export async function writeAtomically<T>(
     disk.remove(partial);
     throw error;
   }
+}
+
+/** Returns the temporary name of an export. An existing file of that name is not ours: browsers also use the suffix. */
+function findUnusedPartialPath(disk: Disk, path: string): string {
+  let partial = `${path}.partial`;
+  for (let n = 2; disk.stat(partial, { followsLinks: false }) !== undefined; n++)
+    partial = `${path}.${n}.partial`;
+  return partial;
 }
 
 /** Writes chunks to a file atomically and returns its size in bytes. */

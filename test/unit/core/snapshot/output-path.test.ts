@@ -86,6 +86,17 @@ describe('output path validation', () => {
     ]);
   });
 
+  it("keeps a file that has the temporary file's name, also if the export fails", async () => {
+    const other = createFile('y.fence.partial');
+    const write = (action: () => Promise<void>) =>
+      writeAtomically(disk, `${FOLDER}/y.fence`, 'fence', action);
+    await expect(write(() => Promise.reject(new Error('failed')))).rejects.toThrow('failed');
+    await write(async () => undefined);
+    expect(readFileSync(other, 'utf8')).toBe('something');
+    const names = disk.list(FOLDER).map(({ name }) => name);
+    expect(names.filter((name) => name.startsWith('y.'))).toEqual(['y.fence', 'y.fence.partial']);
+  });
+
   it('resolves symbolic links when checking whether a path is inside a directory', (context) => {
     requireFeature(context, 'symlinks');
     mkdirSync(`${FOLDER}/a/b`, { recursive: true });
