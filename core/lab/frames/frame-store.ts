@@ -195,7 +195,9 @@ function countBytes({ request, response, lostResponse }: StoredFrame): number {
   return request.length + ((response ?? lostResponse)?.length ?? 0);
 }
 
-function listExchangeTopics({ request, response }: CompletedExchange, names: TopicNameResolver): string[] {
+function listExchangeTopics({ request, response }: CompletedExchange, known: TopicNameResolver): string[] {
+  // An unknown topic keeps its ID, so that an export's topic filter excludes its records.
+  const names = { findName: (id: string) => known.findName(id) ?? id };
   // An incremental fetch may name a topic only in its response.
   const entries = (response?.['responses'] ?? []) as readonly CompletedExchange['request'][];
   return [

@@ -27,8 +27,7 @@ export async function restoreRecording(
     if (line.type !== 'frame.exchanged') continue;
     if (!processes.has(line.data.clientId)) processes.set(line.data.clientId, line.process);
     const exchange = tryDecodeExchange(line, captured);
-    // An unknown topic keeps its ID, so that a topic filter excludes its records.
-    if (exchange !== undefined) frames.add(exchange, { findName: (id) => topics.get(id) ?? id });
+    if (exchange !== undefined) frames.add(exchange, { findName: (id) => topics.get(id) });
     await task.yieldIfDue();
   }
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;

@@ -61,6 +61,8 @@ export const snapshotsEn = {
   'snapshots.topicsOfIds': 'topics of the selected transactional IDs',
   'snapshots.ids': 'Transactional IDs',
   'snapshots.anyId': 'all IDs',
+  'snapshots.unfiltered':
+    'The filter applies to records. The log directory includes __transaction_state and __consumer_offsets whole, and the names of other topics, groups and clients can appear in every part.',
   'snapshots.excluded': 'excluded',
   'snapshots.span.between': 'custom time range',
   'snapshots.span.from': 'start time',

@@ -58,6 +58,8 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.topicsOfIds': '선택한 트랜잭션 ID로 기록한 토픽',
   'snapshots.ids': 'transactional.id',
   'snapshots.anyId': '모든 ID',
+  'snapshots.unfiltered':
+    '필터는 레코드에만 적용됩니다. 로그 디렉터리에는 __transaction_state와 __consumer_offsets가 통째로 들어가며, 다른 토픽, 그룹, 클라이언트의 이름은 어느 항목에나 포함될 수 있습니다.',
   'snapshots.excluded': '제외',
   'snapshots.span.between': '시간 범위 직접 지정',
   'snapshots.span.from': '시작 시각',

@@ -106,6 +106,9 @@
         </li>
       {/each}
     </ul>
+    {#if snapshots.topics.length + snapshots.transactionalIds.length > 0}
+      <p class="detail unfiltered">{text.t('snapshots.unfiltered')}</p>
+    {/if}
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (must be focusable for keyboard scrolling) -->
   <!-- biome-ignore lint/a11y/noNoninteractiveTabindex: must be focusable for keyboard scrolling -->
@@ -159,6 +162,9 @@
     grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
     gap: 10px 12px;
     padding: 12px;
+  }
+  .unfiltered {
+    padding: 4px 12px 8px;
   }
   .parts {
     padding: 0 12px;

@@ -8,6 +8,9 @@ import type { RunningLab } from '#core/host/running-lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { randomUuid } from '#core/protocol/uuid.ts';
+import { TestClient } from '../../../../support/broker/broker-harness.ts';
 import {
   createProducerSettings,
   startLabWithClient,
@@ -61,6 +64,20 @@ async function writeMixedRequest(): Promise<void> {
   await Promise.all([...sent, producer.flush()]).finally(() => producer.close());
 }
 
+/** Writes to a topic ID that the broker does not know, as a producer does after its topic was deleted. */
+async function writeToDeletedTopic(): Promise<void> {
+  const { network, random } = createNodePlatform();
+  const external = new TestClient(await network.connect('127.0.0.1', running.lab.cluster.port));
+  const partitionData = [{ index: 0, records: Buffer.from('MARK-deleted') }];
+  await external.request(Produce, 13, {
+    transactionalId: null,
+    acks: 1,
+    timeoutMs: 1000,
+    topicData: [{ topicId: randomUuid(random), partitionData }],
+  });
+  external.close();
+}
+
 function exportTo(path: string, selection: Partial<SnapshotSelection> & { readonly source?: string }) {
   return client.call('snapshots.export', { ...EVERYTHING, ...selection, path, scenario: SCENARIO });
 }
@@ -72,6 +89,7 @@ beforeAll(async () => {
     await writeWithLabProducer(topic);
   }
   await writeMixedRequest();
+  await writeToDeletedTopic();
   await exportTo(original, {});
   ({ archiveId } = await client.call('snapshots.open', { path: original, upload: null }));
 });
@@ -96,9 +114,12 @@ describe.each([
       const expected = [
         ...(hasRecords ? (topics.length > 0 ? topics : TOPICS).flatMap(listMarkers) : []),
         ...(parts.includes('scenario') ? ['MARK-scenario'] : []),
+        ...(parts.includes('frames') && topics.length === 0 ? ['MARK-deleted'] : []),
       ];
       expect(
-        [...TOPICS.flatMap(listMarkers), 'MARK-scenario'].filter((marker) => text.includes(marker)),
+        [...TOPICS.flatMap(listMarkers), 'MARK-scenario', 'MARK-deleted'].filter((marker) =>
+          text.includes(marker),
+        ),
       ).toEqual(expected);
     },
   );
@@ -125,8 +146,8 @@ describe('an export onto an open snapshot', () => {
     await expectRejected(join(link, 'original.fence'), archiveId);
   });
 
-  it('is rejected if the temporary file would replace it', async () => {
-    linkSync(original, join(folder, 'copy.fence.partial'));
+  it('is rejected through a hard link', async () => {
+    linkSync(original, join(folder, 'copy.fence'));
     await expectRejected(join(folder, 'copy.fence'), archiveId);
   });
 });
