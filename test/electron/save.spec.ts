@@ -113,7 +113,7 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
   const json = JSON.parse((await saveAndRead('Records as JSON', 'r.json')).toString());
   expect(json).toHaveLength(24);
   expect((await saveAndRead(/^Segment /, 's.log')).equals(before)).toBe(true);
-  expect((await saveAndRead('Partition directory as ZIP', 'p.zip')).subarray(0, 2).toString()).toBe('PK');
+  expect((await saveAndRead('Partition’s Kafka files as ZIP', 'p.zip')).subarray(0, 2).toString()).toBe('PK');
 
   await test.step('shows no error if the dialog is cancelled', async () => {
     await save('Records as CSV', null);

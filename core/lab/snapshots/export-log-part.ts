@@ -10,7 +10,11 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ExportScope, SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { trackProgress, writeFile, writeZip } from '#core/snapshot/save/write-file.ts';
-import { assertFileReadable, checkSkippedEntries } from '#core/snapshot/source/assert-readable.ts';
+import {
+  assertFileReadable,
+  checkSkippedEntries,
+  isLoadedByKafka,
+} from '#core/snapshot/source/assert-readable.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
 import { readPrefix, referenceFileIfExists, type SnapshotFile } from '#core/snapshot/source/log-snapshot.ts';
 import { type Cluster, requireCapability } from '../cluster/cluster.ts';
@@ -74,7 +78,10 @@ export async function exportLogPart(
       const checks = await exportFromFiles({ sourceDisk, disk }, files, { ...request, part });
       return part.kind === 'records' ? [...skipped, ...checks] : checks;
     }
-    const entries = sourceDisk.list(files.directory).filter(({ isFile }) => isFile);
+    // The directory of a single opened segment can be any folder, such as Downloads.
+    const entries = sourceDisk
+      .list(files.directory)
+      .filter((entry) => entry.isFile && isLoadedByKafka(entry.name));
     for (const entry of entries) assertFileReadable(sourceDisk, files.directory, entry);
     await zip(
       entries.flatMap(({ name: file }) =>

@@ -5,7 +5,12 @@
 import type { Disk, DiskEntry } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { matchSegmentFileName, SWAP_SUFFIX } from '#core/format/file-names.ts';
+import {
+  matchSegmentFileName,
+  parseKraftSnapshotName,
+  parseSegmentFileName,
+  SWAP_SUFFIX,
+} from '#core/format/file-names.ts';
 import { describeInvalidName, identifyAuxiliaryFile } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { describeNonFile, findOpenError, tryListDirectory } from '#core/inspect/read/file-access.ts';
 import { baseName, type PartitionFiles, UnreadableError } from '#core/inspect/read/partition-files.ts';
@@ -35,13 +40,18 @@ export function assertPartitionReadable(disk: Disk, { directory, fault }: Partit
   if (fault?.cause !== undefined) {
     throw new UnreadableError(directory, fault.cause);
   }
-  for (const entry of tryListDirectory(disk, directory)) {
-    const isKafkaFile =
-      entry.name.endsWith(SWAP_SUFFIX) ||
-      matchSegmentFileName(entry.name) !== undefined ||
-      identifyAuxiliaryFile(entry.name) !== undefined;
-    if (isKafkaFile) assertFileReadable(disk, directory, entry);
-  }
+  for (const entry of tryListDirectory(disk, directory))
+    if (isLoadedByKafka(entry.name)) assertFileReadable(disk, directory, entry);
+}
+
+/** Returns whether Kafka loads a file of this name from a partition directory. Files that await deletion are not loaded. */
+export function isLoadedByKafka(name: string): boolean {
+  return (
+    parseSegmentFileName(name)?.temporary === SWAP_SUFFIX ||
+    matchSegmentFileName(name) !== undefined ||
+    identifyAuxiliaryFile(name) !== undefined ||
+    parseKraftSnapshotName(name) !== undefined
+  );
 }
 
 /** @throws {NotALogError} If the entry is not a readable regular file. */

@@ -126,7 +126,7 @@ export const logsEn = {
     'This partition has corrupt or missing files, so what consumers actually receive may differ.',
 
   'save.label': 'Save as a file',
-  'save.partition': 'Partition directory as ZIP',
+  'save.partition': 'Partition’s Kafka files as ZIP',
   'save.shownSegment': 'Segment {segment} as a .log file',
   'save.csv': 'Records as CSV',
   'save.json': 'Records as JSON',

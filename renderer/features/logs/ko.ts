@@ -124,7 +124,7 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
     '이 파티션의 파일에서 발견된 문제 때문에 컨슈머가 실제로 받는 내용은 다를 수 있습니다.',
 
   'save.label': '파일로 저장',
-  'save.partition': '파티션 디렉터리를 ZIP으로 저장',
+  'save.partition': '파티션의 Kafka 파일을 ZIP으로 저장',
   'save.shownSegment': '세그먼트 {segment:을/를} .log로 저장',
   'save.csv': '레코드를 CSV로 저장',
   'save.json': '레코드를 JSON으로 저장',
