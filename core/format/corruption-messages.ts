@@ -83,6 +83,16 @@ export function isMissingFile({ key }: Message): boolean {
   return key === 'lab.side.missing' || key === 'lab.side.missingAborted';
 }
 
+/** The reasons for not reading a file that imply nothing about its contents, unlike an I/O error or an impossible size. */
+const SKIP_REASONS = new Set(['disk.link', 'disk.specialFile', 'disk.denied', 'path.directory']);
+
+/** Returns why a file was skipped, or undefined if the message reports corruption. */
+export function findSkipReason({ key, params: { reason } }: Message): Message | undefined {
+  const isSkipped =
+    key === 'lab.side.cannotRead' && typeof reason === 'object' && SKIP_REASONS.has(reason.key);
+  return isSkipped ? reason : undefined;
+}
+
 /** Returns true for a missing file that Kafka rebuilds on any startup. It is reported as a note, not as corruption. */
 export function isRebuildable(corruption: {
   readonly messages: { readonly found: Message };

@@ -3,7 +3,7 @@
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import { pluralize } from '#core/base/pluralize.ts';
-import { isRebuildable } from '#core/format/corruption-messages.ts';
+import { findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
 import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
 import { addCounts, ZERO_COUNTS } from './summary/offset-counter.ts';
 import type { CorruptionView } from './views/corruption-views.ts';
@@ -88,11 +88,13 @@ function formatCorruption({
   kind,
   reason,
   nextPosition,
+  messages,
   ...effects
 }: CorruptionView): string {
   const location = position === 0 && FILE_LEVEL_KINDS.has(kind) ? file : `${file}: byte ${position}`;
   const next = nextPosition === null ? '' : `; reading resumes at byte ${nextPosition}`;
-  return `  corruption: ${location}: ${reason}${next}. ${formatStartupEffects(effects.cleanStart, effects.uncleanStart)}`;
+  const label = findSkipReason(messages.found) ? 'skipped' : 'corruption';
+  return `  ${label}: ${location}: ${reason}${next}. ${formatStartupEffects(effects.cleanStart, effects.uncleanStart)}`;
 }
 
 function formatOmitted(count: number, noun: string): readonly string[] {

@@ -12,7 +12,7 @@ import {
 } from '#core/format/file-names.ts';
 import { parseEpochCheckpoint, parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
 import { AuxiliaryFileError } from '../dump/dump-context.ts';
-import { describeNonFile, readText, tryListDirectory } from '../read/file-access.ts';
+import { describeNonFile, readText, tryListDirectory, tryStat } from '../read/file-access.ts';
 import {
   type AuxiliaryEntries,
   readCheckpointEntries,
@@ -151,6 +151,9 @@ export function describeInvalidEntry(
   { name, isFile }: DiskEntry,
 ): Message | undefined {
   if (isFile) return describeInvalidName(name);
+  // A linked `.log` is listed as a segment, and reported as unreadable.
+  if (matchSegmentFileName(name)?.kind === 'log' && tryStat(disk, `${directory}/${name}`)?.isLink)
+    return undefined;
   const hasKafkaName =
     DIRECTORY_FILES.includes(name) ||
     identifyAuxiliaryFile(name) !== undefined ||

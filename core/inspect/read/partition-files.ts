@@ -272,7 +272,7 @@ export interface PartitionDirectoryProblem {
 export interface PartitionDirectoryListing {
   /** All directory entries. Empty if the directory cannot be listed. */
   readonly entries: readonly DiskEntry[];
-  /** Sorted by base offset. As in Kafka, directories, pipes and dangling symlinks are ignored. */
+  /** Sorted by base offset. As in Kafka, directories and pipes are ignored. */
   readonly segments: readonly SegmentFile[];
   /** Undefined if there are segments, or no Kafka files at all. */
   readonly fault?: PartitionDirectoryProblem;
@@ -302,10 +302,13 @@ export function readPartitionDirectory(disk: Disk, directory: string): Partition
 /** Returns undefined if the directory entry is not a `.log` segment. */
 function toSegmentFile(disk: Disk, directory: string, { name, isFile }: DiskEntry): SegmentFile | undefined {
   const parsed = matchSegmentFileName(name);
-  if (!isFile || parsed?.kind !== 'log') return undefined;
+  if (parsed?.kind !== 'log') return undefined;
   const path = `${directory}/${name}`;
+  const stat = tryStat(disk, path);
+  // Kafka follows a link, so its segment is unreadable rather than missing.
+  if (!isFile && !stat?.isLink) return undefined;
   const openError = findOpenError(disk, path);
-  const segment = { baseOffset: parsed.baseOffset, path, size: tryStat(disk, path)?.size ?? 0 };
+  const segment = { baseOffset: parsed.baseOffset, path, size: stat?.isFile ? stat.size : 0 };
   return openError === undefined ? segment : { ...segment, openError };
 }
 

@@ -1,7 +1,7 @@
 /** Describes segment corruption and its observed effect on Kafka's startup. */
 
 import type { Message } from '#core/base/message.ts';
-import { corruptionMessage, isRebuildable } from '#core/format/corruption-messages.ts';
+import { corruptionMessage, findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { decodeMessage } from '#core/protocol/decode-messages.ts';
@@ -54,6 +54,8 @@ const STARTUP_EFFECTS: {
   'no-log': ['rebuilt', 'rebuilt'],
 };
 
+const LINK_EFFECTS = ['follows-link', 'follows-link'] as const;
+
 /**
  * The startup effects that apply instead if the corrupt segment is inactive. After a clean shutdown the broker does not
  * check such segments, so only fetches hit the corruption. It treats a truncated batch as the end of the segment and
@@ -89,8 +91,8 @@ export function toCorruptionView(
     readonly next: ResumePosition | null;
   },
 ): CorruptionView {
-  const [clean, unclean] = STARTUP_EFFECTS[corruption.kind];
   const { expected, found } = corruption;
+  const [clean, unclean] = isSkippedLink(found) ? LINK_EFFECTS : STARTUP_EFFECTS[corruption.kind];
   return {
     ...corruption,
     file: location.file,
@@ -136,8 +138,12 @@ export function reportUnreadableSegments({
 }
 
 /** Returns how Kafka handles a directory entry that was not read. Unlike the inspector, it follows symbolic links. */
-export function getSkippedEntryEffect({ params: { reason } }: Message): StartUpEffect {
-  return typeof reason === 'object' && reason.key === 'disk.link' ? 'follows-link' : 'passed-over';
+export function getSkippedEntryEffect(found: Message): StartUpEffect {
+  return isSkippedLink(found) ? 'follows-link' : 'passed-over';
+}
+
+function isSkippedLink(found: Message): boolean {
+  return findSkipReason(found)?.key === 'disk.link';
 }
 
 /** Creates a corruption that applies to a whole file instead of a byte position. */

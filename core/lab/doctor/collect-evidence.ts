@@ -1,8 +1,9 @@
 import type { Clock } from '#core/base/clock.ts';
 import { groupBy } from '#core/base/group-by.ts';
+import type { Message } from '#core/base/message.ts';
 import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import { isRebuildable } from '#core/format/corruption-messages.ts';
+import { findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
@@ -31,6 +32,16 @@ const HISTORY_CHECKS = ['fencing-loop', 'producer-fenced', 'transactional-id-exp
 const LAG_CHECKS = ['lag-without-records'] as const;
 const TRAFFIC_CHECKS = ['key-skew', 'tiny-batches'] as const;
 const FILE_CHECKS = ['corrupt-file', 'missing-indexes'] as const;
+/** The checks that read records. */
+const RECORD_CHECKS = [
+  ...new Set([
+    ...OPEN_TRANSACTION_CHECKS,
+    ...COORDINATOR_CHECKS,
+    ...HISTORY_CHECKS,
+    ...LAG_CHECKS,
+    ...TRAFFIC_CHECKS,
+  ]),
+];
 /** The checks that depend on a cluster's polled metadata, offsets or coordinator state. */
 const CLUSTER_STATE_CHECKS = FINDING_CODES.filter((code) => !FILE_CHECKS.some((check) => check === code));
 
@@ -120,7 +131,10 @@ async function listPartitions({ source, task, coverage }: Context): Promise<Part
     const reason = diagnosisMessage('diagnosis.skip.offsets', { partition: partitionName(unknown) });
     coverage.skip([...OPEN_TRANSACTION_CHECKS, ...TRAFFIC_CHECKS], reason);
   }
-  return partitions;
+  // A transaction that appears open may end in a segment that was not read.
+  return partitions.map((log) =>
+    log.corruptions.some(({ kind }) => kind === 'unreadable') ? { ...log, isLsoKnown: false } : log,
+  );
 }
 
 async function readDegradedPartitions(
@@ -312,7 +326,10 @@ async function checkFiles(
     problems: [...(scanned.get(partitionName({ topic, partition })) ?? []), ...corruptions],
   }));
   const corrupt = checked.flatMap(({ location, problems }) => {
-    const all = problems.filter((problem) => problem.kind !== 'too-large' && !isRebuildable(problem));
+    const all = problems.filter(
+      (problem) =>
+        problem.kind !== 'too-large' && !isRebuildable(problem) && !findSkipReason(problem.messages.found),
+    );
     // A corrupt segment also invalidates its indexes, so it is the cause to report.
     const first = all.find(({ kind }) => kind !== 'side-file') ?? all[0];
     return first ? { ...first, ...first.messages, location } : [];
@@ -324,15 +341,35 @@ async function checkFiles(
   const outside = (directory?.files ?? []).flatMap(
     ({ name: file, corruption: found }): CorruptFileEvidence[] => {
       const path = `${files.directory}/${file}`;
-      return found
+      return found && !findSkipReason(found)
         ? [{ location: undefined, file, path, kind: 'side-file', position: 0, expected: null, found }]
         : [];
     },
   );
+  for (const { location, problems } of checked)
+    for (const { file, kind, messages } of problems) {
+      const name = partitionName(location);
+      const checks = kind === 'unreadable' ? [...FILE_CHECKS, ...RECORD_CHECKS] : FILE_CHECKS;
+      skipIfUnread(coverage, checks, file === name ? name : `${name}/${file}`, messages.found);
+    }
+  for (const { name, corruption } of directory?.files ?? [])
+    if (corruption) skipIfUnread(coverage, FILE_CHECKS, name, corruption);
   return {
     corruptFiles: [...inPartitions, ...outside].map((each) => ({ ...each, path: toCommandPath(each.path) })),
     unindexedPartitions: checked
       .filter(({ problems }) => problems.some(isRebuildable))
       .map(({ location }) => location),
   };
+}
+
+/** Reports checks as incomplete if a file was skipped. It is no finding: the file may be intact, and a command would follow its link. */
+function skipIfUnread(
+  coverage: Coverage,
+  checks: readonly FindingCode[],
+  file: string,
+  found: Message,
+): void {
+  const reason = findSkipReason(found);
+  if (reason !== undefined)
+    coverage.skip(checks, diagnosisMessage('diagnosis.skip.unread', { file, reason }));
 }

@@ -189,6 +189,7 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.skip.unverified': '아직 체크섬을 검증하지 않은 배치가 있습니다.',
   'diagnosis.skip.offsets': '{partition} 등 일부 파티션의 오프셋을 조회할 수 없습니다.',
   'diagnosis.skip.missing': '{partition} 등 사용 중인 일부 파티션이 이 소스에 없습니다.',
+  'diagnosis.skip.unread': '{file} 등 일부 파일을 읽지 않았습니다: {reason}',
   'diagnosis.skip.limit': '대상 {total}개 중 {count}개만 검사했습니다.',
   'diagnosis.skip.history': '__transaction_state는 파티션마다 최근 레코드를 최대 {count}개만 읽었습니다.',
   'diagnosis.skip.findings': '진단 결과 {total}개 중 {count}개만 표시합니다.',

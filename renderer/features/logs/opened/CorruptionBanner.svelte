@@ -7,7 +7,7 @@
   import Check from '@lucide/svelte/icons/check';
   import Copy from '@lucide/svelte/icons/copy';
   import Search from '@lucide/svelte/icons/search';
-  import { isMissingFile, isRebuildable } from '#core/format/corruption-messages.ts';
+  import { findSkipReason, isMissingFile, isRebuildable } from '#core/format/corruption-messages.ts';
   import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
   import type { SourcePartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -40,10 +40,14 @@
   /** Whether the corruption is at a position in a segment rather than in a whole file or directory. */
   const isInLog = $derived(corruption !== undefined && !FILE_LEVEL_KINDS.has(corruption.kind));
 
+  const isUnread = $derived(
+    corruption !== undefined &&
+      (corruption.kind === 'unreadable' || findSkipReason(corruption.messages.found) !== undefined),
+  );
+
   const title = $derived.by(() => {
     if (corruption === undefined) return '';
-    if (corruption.kind === 'unreadable')
-      return text.t('corruption.titleUnreadable', { file: corruption.file });
+    if (isUnread) return text.t('corruption.titleUnreadable', { file: corruption.file });
     if (isMissingFile(corruption.messages.found))
       return text.t('corruption.titleMissing', { file: corruption.file });
     if (!isInLog) return text.t('corruption.titleFile', { file: corruption.file });
@@ -60,7 +64,7 @@
     // The title already reports that the file is missing.
     if (message.key === 'lab.side.missing') return '';
     const { reason } = message.params;
-    if (corruption.kind === 'unreadable' && typeof reason === 'object') return text.format(reason);
+    if (isUnread && typeof reason === 'object') return text.format(reason);
     return corruption.kind === 'too-large'
       ? text.format(message)
       : formatDecodeError(corruption.messages, text);

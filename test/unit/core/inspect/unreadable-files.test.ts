@@ -195,19 +195,31 @@ describe('directory entries that are not regular files', () => {
       make(`${directory}/rolled-0/${name}`);
     }
     const report = await inspectTopic('rolled');
-    expect(report.damage).toBeNull();
-    expect(report.segments).not.toContain(Number(middle.slice(0, 20)));
-    expect(report.sideFiles).toContainEqual({ file: middle, damage: corruption });
+    // Kafka follows a link, so its segment exists. It ignores the other entries.
+    const isLink = corruption === LINK;
+    expect(report.damage).toBe(isLink ? `${directory}/rolled-0/${middle}: byte 0: ${LINK}` : null);
+    expect(report.segments.includes(Number(middle.slice(0, 20)))).toBe(isLink);
+    if (!isLink) expect(report.sideFiles).toContainEqual({ file: middle, damage: corruption });
     expect(report.sideFiles).toContainEqual({ file: index, damage: corruption });
     for (const corruptions of [await readSummaryCorruptions(), (await readRolledState()).corruptions])
       expect(corruptions).toContainEqual(
         expect.objectContaining({
           file: middle,
-          kind: 'side-file',
+          kind: isLink ? 'unreadable' : 'side-file',
           reason: corruption,
-          cleanStart: corruption === LINK ? 'follows-link' : 'passed-over',
+          cleanStart: isLink ? 'follows-link' : 'passed-over',
         }),
       );
+  });
+
+  test('reports no other file as corrupt because of a linked segment', async (context) => {
+    requireFeature(context, 'symlinks');
+    for (const name of [middle, ...logs.filter((log) => log !== middle).slice(-1)]) {
+      fs.renameSync(`${directory}/rolled-0/${name}`, `${parent}/${name}`);
+      fs.symlinkSync(`${parent}/${name}`, `${directory}/rolled-0/${name}`);
+    }
+    for (const corruptions of [await readSummaryCorruptions(), (await readRolledState()).corruptions])
+      expect(corruptions?.map(({ file }) => file)).toEqual([middle, logs.at(-1)]);
   });
 
   test('follows a link to a partition only if the link is the opened path', async (context) => {
@@ -302,7 +314,7 @@ test("describes the effect of corruption on Kafka's startup in the offset summar
   const options = { path: directory, topic: 'rolled', partition: 0, depth: 'records' } as const;
   const { partitions } = await computeOffsetSummary({ disk, clock }, options, new Task({ clock }));
   const lines = renderPartitionSummary(partitions[0] as (typeof partitions)[number]).split('\n');
-  expect(lines).toContain(`  corruption: ${middle}: ${DENIED}. On startup, Kafka fails to start`);
+  expect(lines).toContain(`  skipped: ${middle}: ${DENIED}. On startup, Kafka fails to start`);
   expect(lines.find((line) => line.includes(logs.at(-1) ?? ''))).toMatch(
     /On startup after a clean shutdown, Kafka moves the log end offset back to the last valid batch, or .*; after a crash, it truncates the log here and deletes later segments$/,
   );

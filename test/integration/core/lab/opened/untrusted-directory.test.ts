@@ -100,6 +100,17 @@ it('responds to every call on an intact directory', async () => {
   );
 });
 
+it.each(['orders-0', `orders-0/${SEGMENT}.log`])("puts only Kafka's files into a ZIP of %s", async (name) => {
+  copyTemplate();
+  for (const other of ['notes.txt', `${SEGMENT}.log.deleted`])
+    fs.writeFileSync(vacate(`orders-0/${other}`), SECRET);
+  const { exports } = await exerciseSource(client, path.join(directory, name));
+  const zip = String(exports.find((file) => file.name.endsWith('.zip'))?.bytes);
+  expect(new Set(zip.match(/(?<=orders-0\/)(notes\.txt|0+\.log(\.deleted)?)/g))).toEqual(
+    new Set([`${SEGMENT}.log`]),
+  );
+});
+
 describe('links and special files', () => {
   beforeEach((context) => {
     requireFeature(context, 'specialFiles');
@@ -135,6 +146,23 @@ describe('links and special files', () => {
     );
     const chosen = await exerciseSource(client, path.join(directory, 'linked-0'));
     expect(formatOutcomes(chosen, 'logs.batches')).toContain(SECRET);
+  });
+
+  it.each([
+    ['orders-0', true],
+    [`orders-0/${SEGMENT}.log`, true],
+    [`orders-0/${SEGMENT}.timeindex`, false],
+    ['meta.properties', false],
+  ])('diagnoses a linked %s as unchecked, not as corrupt', async (name, holdsRecords) => {
+    fs.renameSync(path.join(directory, name), path.join(parent, 'moved'));
+    fs.symlinkSync(path.join(parent, 'moved'), path.join(directory, name));
+    const { id: source } = await client.call('opened.open', { path: directory });
+    const { findings, skipped } = await client.call('doctor.diagnose', { source, verifiesFiles: true });
+    await client.call('opened.close', { id: source });
+    expect(findings).toEqual([]);
+    const codes = skipped.flatMap((each) => (each.reason.text.includes(name) ? each.codes : []));
+    expect(codes).toContain('corrupt-file');
+    expect(codes.includes('lso-blocked')).toBe(holdsRecords);
   });
 
   it('exports a directory whose lock file is a named pipe', async () => {
