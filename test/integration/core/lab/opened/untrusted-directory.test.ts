@@ -90,11 +90,16 @@ function formatOutcomes({ responses, failures }: ExerciseResult, name: CallName)
   return JSON.stringify([...responses, ...failures].filter(({ call }) => call === name));
 }
 
+/** Returns the failures other than those of queries for a lab's recorded state, which a directory does not have. */
+function listUnexpected(failures: ExerciseResult['failures']): ExerciseResult['failures'] {
+  return failures.filter(({ failure }) => failure.code !== 'NO_HISTORY');
+}
+
 it('responds to every call on an intact directory', async () => {
   copyTemplate();
   const { openFailure, failures, exports } = await exerciseSource(client, directory);
   expect(openFailure).toBeNull();
-  expect(failures).toEqual([]);
+  expect(listUnexpected(failures)).toEqual([]);
   expect(new Set(exports.map(({ name }) => name.split('.')[1]))).toEqual(
     new Set(['fence', 'zip', 'log', 'csv', 'json']),
   );
@@ -167,7 +172,7 @@ describe('links and special files', () => {
 
   it('exports a directory whose lock file is a named pipe', async () => {
     execFileSync('mkfifo', [vacate('.lock')]);
-    expect((await exerciseSource(client, directory)).failures).toEqual([]);
+    expect(listUnexpected((await exerciseSource(client, directory)).failures)).toEqual([]);
   });
 });
 
