@@ -24,12 +24,12 @@ const STEP_LABELS: { readonly [Situation in DemoSituation]?: MessageKey } = {
   recovered: 'demo.step.recovered',
 };
 
-const KILL_PATH: readonly DemoStep[] = [
+const KILL_PATH: readonly Omit<DemoStep, 'seq'>[] = [
   { situation: 'killed', producer: 'A' },
   { situation: 'restarted', producer: 'A' },
   { situation: 'recovered', producer: 'A' },
 ];
-const PAUSE_PATH: readonly DemoStep[] = [
+const PAUSE_PATH: readonly Omit<DemoStep, 'seq'>[] = [
   { situation: 'paused', producer: 'A' },
   { situation: 'takenOver', producer: 'B' },
   { situation: 'committed', producer: 'B' },
@@ -57,7 +57,7 @@ export function formatNarration(
 
 /** Returns the labels of the progress bar: the steps taken after `ready`, followed by the steps expected next. */
 export function formatSteps({ steps, actions, values }: DemoView, text: Translator): readonly string[] {
-  const format = ({ situation, producer }: DemoStep): string =>
+  const format = ({ situation, producer }: Omit<DemoStep, 'seq'>): string =>
     text.t(STEP_LABELS[situation] ?? 'demo.step.interrupted', { producer });
   const taken = steps.slice(1).map(format);
   const last = steps.at(-1);
