@@ -65,6 +65,7 @@
   $effect.pre(() => labWindow.followLessonSource());
   $effect(() => {
     const { batchToFetch } = inspected;
+    void source.ref;
     if (batchToFetch !== null) untrack(() => void labWindow.attempt(() => inspected.fetch(batchToFetch.ref)));
   });
   $effect(() => {
@@ -155,7 +156,7 @@
     </aside>
   {/if}
   <div class="timeline" data-region>
-    {#if session.lab !== null && !layout.isPresenting}
+    {#if session.lab !== null && timelineHeight > 0}
       {#if labWindow.lacksTimeline}
         <p><b>{text.t('timeline.name')}</b> {text.t('source.lacksTimeline', { kind: source.kind })}</p>
       {:else}

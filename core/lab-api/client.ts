@@ -16,6 +16,20 @@ interface PendingCall {
 /** Handles an event batch, which is acknowledged when the promise settles. At most two batches are unacknowledged. */
 export type EventBatchListener = (batch: EventBatch) => void | Promise<void>;
 
+const CLUSTER_AREAS =
+  /^(demo|broker|faults|consumers|producers|topics|sandbox)\.(?!(list|describe|validate|choices)$)/;
+const OTHER_CLUSTER_COMMANDS: readonly CallName[] = [
+  'lab.setTransactionVersion',
+  'transactions.skipToTimeout',
+  'doctor.abort',
+  'experiments.run',
+];
+
+/** Returns whether a call acts on the cluster or its clients. A window that shows an earlier position does not make such calls. */
+export function changesCluster(name: CallName): boolean {
+  return CLUSTER_AREAS.test(name) || OTHER_CLUSTER_COMMANDS.includes(name);
+}
+
 /** The renderer's RPC client. Makes typed calls and receives event batches, acknowledging each once it is processed. */
 export class LabClient {
   readonly #transport: LabTransport;

@@ -54,7 +54,7 @@ import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
-import { DEMO_ACTION_KINDS, type DemoCheckpoint, type DemoView } from './views/demo-views.ts';
+import { DEMO_ACTION_KINDS, type DemoView } from './views/demo-views.ts';
 import { type AbortPlanView, type DiagnosisView, ERROR_TEXT_MAX } from './views/diagnosis-views.ts';
 import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
 import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
@@ -224,11 +224,6 @@ export const labContract = {
   'connections.remove': command(object({ name: string() })).returns<null>(),
 
   'demo.describe': query(object({ at: sourceRef.at })).returns<Sequenced<DemoView>>(),
-  /**
-   * Returns the demo's screen as it was at an earlier step, given its index in `DemoView.steps`; null if there is no such
-   * step.
-   */
-  'demo.checkpoint': query(object({ step: integerBetween(0, OFFSET_MAX) })).returns<DemoCheckpoint | null>(),
   /** Performs one of `DemoView.actions` and responds when the demo reaches its next stable state. Any other action is ignored. */
   'demo.act': command(
     object({ kind: picklist(DEMO_ACTION_KINDS), producer: picklist(['A', 'B']) }),
@@ -248,10 +243,6 @@ export const labContract = {
   ).returns<ScenarioRunView>(),
   /** Runs every variant of every scenario. */
   'scenarios.runAll': command(noInput).returns<null>(),
-  /** Returns the lanes (partition views) that the latest scenario run recorded at the end of a step. */
-  'scenarios.lanes': query(object({ runId: integerBetween(1, OFFSET_MAX), step: string() })).returns<
-    readonly LaneView[]
-  >(),
   /** Returns the `snapshots.export` input that saves a finished run as a log snapshot. */
   'scenarios.snapshotInput': query(object({ runId: integerBetween(1, OFFSET_MAX) })).returns<{
     readonly selection: SnapshotSelection & { readonly source?: string };

@@ -13,6 +13,7 @@ export type LabErrorCode =
   | 'DISK_FAILED'
   | 'DISK_FULL'
   | 'EMPTY_SELECTION'
+  | 'EVICTED'
   | 'EXPERIMENT_BUSY'
   | 'FAILED'
   | 'ILLEGAL_STATE'

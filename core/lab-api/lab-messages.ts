@@ -2,6 +2,7 @@ import { defineMessages } from '#core/base/message.ts';
 
 /** Messages of failed lab calls (`lab.*`) and their remedies (`hint.*`). */
 export const labMessage = defineMessages({
+  'lab.rewound': 'Commands are disabled while the window shows the past. Choose Back to live first.',
   'lab.disconnected': 'The connection to the lab was lost.',
   'lab.unknownCall': 'Unknown API call {call}.',
   'lab.invalidHex': 'The key {key} is not valid hexadecimal.',

@@ -374,7 +374,7 @@ export class Lab implements LabContext {
 
   /**
    * Returns a lesson's cluster, an opened directory or log snapshot, or by default this lab's cluster.
-   * @throws {LabError} NOT_OPENED, or NO_HISTORY if nothing is recorded at the position.
+   * @throws {LabError} NOT_OPENED, or NO_HISTORY or EVICTED if the position is not recorded.
    */
   async getSource({ source: id, at }: SourceRef): Promise<Source> {
     if (id === undefined) return createLabSource(this, at);

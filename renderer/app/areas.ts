@@ -27,6 +27,9 @@ export const RUN_SOURCE_AREAS: readonly Area[] = [
   'doctor',
 ];
 
+/** The areas that show only the present. */
+export const PRESENT_AREAS: readonly Area[] = ['experiments', 'doctor', 'snapshots', 'settings'];
+
 /** Returns the digit key that opens an area. The tenth area has 0, as on the keyboard. */
 export function getAreaKey(area: Area): string {
   return String((AREAS.indexOf(area) + 1) % 10);

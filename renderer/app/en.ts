@@ -163,8 +163,8 @@ export const appEn = {
   'keys.events': 'show the timeline as an event list',
   'keys.presenter': 'toggle presenter mode',
   'keys.lane': 'show the partition’s records',
-  'keys.eventBefore': 'previous timeline event',
-  'keys.eventAfter': 'next timeline event',
+  'keys.momentBefore': 'go back one moment in the history',
+  'keys.momentAfter': 'go forward one moment',
   'keys.help': 'show shortcuts',
   'keys.order': 'reverse the list order',
 };

@@ -3,8 +3,9 @@ import type { Component } from 'svelte';
 import type { Translator } from '../i18n/use-text.svelte.ts';
 import type { Icon } from '../ui/icon.ts';
 import { AREAS, type Area } from './areas.ts';
+import type { CursorFollower } from './connection/cursor.svelte.ts';
 import { hasClusterChange, type LabEventBatch } from './connection/lab-session.svelte.ts';
-import type { LiveView } from './connection/live-view.svelte.ts';
+import { type LiveView, SourceView } from './connection/live-view.svelte.ts';
 import { retryFailedRefreshes } from './connection/refresh-failures.ts';
 import type { Shortcut } from './keyboard-shortcuts.ts';
 import type { LabWindow } from './lab-window.svelte.ts';
@@ -51,9 +52,9 @@ export interface Feature {
   readonly inspector?: InspectorPanels;
   /** Returns the inspector panel to show while nothing is selected. */
   readonly defaultInspector?: () => Content | undefined;
-  /** Views that are loaded after every connection and invalidated by events. */
+  /** Views that are loaded after every connection and invalidated by events. A `SourceView` also follows the cursor. */
   readonly views?: readonly {
-    readonly view: Pick<LiveView<unknown>, 'reload' | 'invalidate'> & { clear?(): void };
+    readonly view: LiveView<unknown>;
     /**
      * True if the view reads the selected source. The view is cleared when another source is selected, and invalidated
      * when the source's files change.
@@ -69,6 +70,10 @@ export interface Feature {
   readonly onLoaded?: (isFirstLoad: boolean) => Promise<void> | void;
   /** Called when another source is selected, before the views that follow it are reloaded. */
   readonly onSourceChanged?: () => void;
+  /** Returns the state besides `views` that the cursor loads before it shows another position. */
+  readonly cursorFollowers?: () => readonly CursorFollower[];
+  /** Called when the cursor has moved. It must discard any other state of the previous position. */
+  readonly onMoved?: () => void;
   readonly onEvents?: (batch: LabEventBatch) => void;
   /** Returns entries for the palette's Commands group. */
   readonly commands?: () => readonly PaletteEntry[];
@@ -99,15 +104,36 @@ export function findInspectorPanel<Kind extends keyof SelectedByKind>(
 /** Connects to the lab and keeps the features' views up to date. */
 export function connectFeatures(labWindow: LabWindow, features: readonly Feature[]): void {
   const views = features.flatMap((feature) => feature.views ?? []);
-  const { session, settings, timeline, source, selection } = labWindow;
+  const { session, settings, timeline, source, selection, cursor } = labWindow;
   const listActiveViews = () => views.filter(({ area }) => area === undefined || area === labWindow.area);
+  const readsPosition = ({ view, followsSource }: (typeof views)[number]) =>
+    followsSource || view instanceof SourceView;
   let loadCount = 0;
   source.onChange = () => {
     selection.removeWhere(() => true);
-    for (const { view, followsSource } of views) if (followsSource) view.clear?.();
+    for (const { view, followsSource } of views) if (followsSource) view.clear();
     for (const feature of features) feature.onSourceChanged?.();
-    for (const { view, followsSource } of listActiveViews()) if (followsSource) void view.reload();
+    for (const { view, followsSource } of listActiveViews())
+      if (followsSource || view instanceof SourceView) void view.reload();
   };
+  cursor.start({
+    toRef: (position) => source.toRef(position),
+    listFollowers: () => [
+      ...listActiveViews().flatMap(({ view, followsSource }) =>
+        view instanceof SourceView && (followsSource || source.isLive) ? view : [],
+      ),
+      ...features.flatMap((feature) => feature.cursorFollowers?.() ?? []),
+    ],
+    onMoved() {
+      const active = listActiveViews();
+      for (const entry of views) {
+        if (!active.includes(entry)) entry.view.clear();
+        // Events that arrived while the present was loading were ignored.
+        else if (cursor.shown === null && readsPosition(entry)) entry.view.invalidate();
+      }
+      for (const feature of features) feature.onMoved?.();
+    },
+  });
   session.start({
     async load() {
       settings.restore(session.lab?.windowSettings ?? {});
@@ -131,7 +157,9 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
       const affectsAll = hasClusterChange(batch);
       if (affectsAll) void retryFailedRefreshes();
       for (const feature of features) feature.onEvents?.(batch);
-      for (const { view, invalidatedBy, followsSource } of listActiveViews()) {
+      for (const entry of listActiveViews()) {
+        const { view, invalidatedBy, followsSource } = entry;
+        if (cursor.shown !== null && readsPosition(entry)) continue;
         const isStale =
           followsSource && !source.isLive
             ? categories.has('opened')

@@ -164,8 +164,8 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'keys.events': '타임라인을 이벤트 목록으로 보기',
   'keys.presenter': '발표 모드',
   'keys.lane': '파티션의 레코드를 표로 보기',
-  'keys.eventBefore': '이전 이벤트',
-  'keys.eventAfter': '다음 이벤트',
+  'keys.momentBefore': '이전 시점으로 되감기',
+  'keys.momentAfter': '다음 시점으로 이동',
   'keys.help': '단축키 보기',
   'keys.order': '목록 역순 정렬',
 };

@@ -12,11 +12,13 @@ import { ScenariosStore } from '../features/scenarios/scenarios-store.svelte.ts'
 import { SnapshotsStore } from '../features/snapshots/snapshots-store.svelte.ts';
 import { SourceOpener } from '../features/sources/source-opener.svelte.ts';
 import { SourceStore } from '../features/sources/source-store.svelte.ts';
+import { SliderStore } from '../features/timeline/slider-store.svelte.ts';
 import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TraceStore } from '../features/trace/trace-store.svelte.ts';
 import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
 import { type Area, RUN_SOURCE_AREAS, WIDE_AREAS } from './areas.ts';
+import { Cursor } from './connection/cursor.svelte.ts';
 import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
 import { Ticker } from './connection/ticker.svelte.ts';
 import type { DiagnosticsStore } from './errors/diagnostics-store.svelte.ts';
@@ -34,7 +36,8 @@ const RUN_LEAD_MS = 200;
 
 /** The state that features share, and the navigation between them. */
 export class LabWindow {
-  readonly ticker = new Ticker();
+  readonly ticker: Ticker = new Ticker(() => this.source.pastState?.atMs ?? null);
+  readonly cursor = new Cursor();
   readonly settings: SettingsStore = new SettingsStore(
     async (changes) =>
       this.session.isOpen && this.attempt(() => this.session.call('lab.updateWindowSettings', changes)),
@@ -45,13 +48,13 @@ export class LabWindow {
   readonly panels = new PanelsStore();
   readonly layout: LayoutStore = new LayoutStore(
     this.settings,
-    () => this.isLessonShown,
+    () => this.cursor.isPast && !this.isDemoShown && !this.isLessonShown,
     () => this.lacksTimeline,
   );
   readonly session = new LabSession(this.ticker);
   /** The view before the page was reloaded. Null in a new window. */
   readonly savedView = loadView();
-  readonly source = new SourceStore(this.session, this.ticker, this.savedView?.source);
+  readonly source = new SourceStore(this.session, this.ticker, this.cursor, this.savedView?.source);
   readonly labStore = new LabStore(this.session, this.source);
   readonly timeline = new TimelineStore(this.session, this.source);
   readonly transactions = new TransactionsStore(this.session, this.source);
@@ -62,6 +65,7 @@ export class LabWindow {
   readonly opener: SourceOpener = new SourceOpener(this);
   readonly demo: DemoStore = new DemoStore(this);
   readonly scenarios = new ScenariosStore(this.session, this.selection);
+  readonly slider: SliderStore = new SliderStore(this);
   readonly inspected: SelectedBatchStore = new SelectedBatchStore(this);
   readonly diagnostics: DiagnosticsStore;
   #area: Area = $state(this.savedView?.area ?? 'lab');
@@ -71,6 +75,8 @@ export class LabWindow {
   constructor(diagnostics: DiagnosticsStore) {
     this.diagnostics = diagnostics;
     diagnostics.session = this.session;
+    this.session.getPastState = () => (this.source.isLive ? this.source.pastState : null);
+    this.session.isRewound = () => this.source.isLive && this.cursor.isPast;
     if (this.savedView?.isSandbox) this.labStore.mode = 'sandbox';
   }
 
@@ -112,7 +118,7 @@ export class LabWindow {
     // For files, times are relative to the first recorded event. If there is none, they are shown as dates.
     if (this.source.openedId !== undefined) return this.timeline.items[0]?.atMs ?? Number.POSITIVE_INFINITY;
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
-    const view = this.demo.view;
+    const view = this.demo.live.value;
     if ((this.area === 'scenarios' || this.source.kind === 'run') && this.scenarios.shown !== null) {
       return this.scenarios.shown.startedAtMs - RUN_LEAD_MS;
     }
@@ -170,7 +176,8 @@ export class LabWindow {
 
   #switchProtocol(transactionVersion: TransactionVersion): Promise<boolean> {
     return this.attempt(async () => {
-      this.session.lab = await this.session.call('lab.setTransactionVersion', { transactionVersion });
+      await this.session.call('lab.setTransactionVersion', { transactionVersion });
+      await this.session.describe();
     });
   }
 

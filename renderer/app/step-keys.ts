@@ -3,7 +3,8 @@ import { isTargetWithin, type Shortcut } from './keyboard-shortcuts.ts';
 
 const SPACE_CONTROLS =
   ':is(button, [role="button"]):not([data-primary]), [role="gridcell"], [role="radio"], a';
-const ARROW_CONTROLS = '[role="grid"], [role="radiogroup"], [role="tablist"], [role="separator"], table';
+const ARROW_CONTROLS =
+  '[role="grid"], [role="radiogroup"], [role="tablist"], [role="separator"], [type="range"], table';
 
 interface StepKeysOptions {
   readonly description: MessageKey;

@@ -1,7 +1,8 @@
 <script lang="ts">
   /** A titled section with a toolbar and a scrollable body. */
   import type { Snippet } from 'svelte';
-  import { useText } from '../i18n/use-text.svelte.ts';
+  import type { Known } from '#core/base/known.ts';
+  import KnownContent from './KnownContent.svelte';
   import PanelBoundary from './PanelBoundary.svelte';
 
   interface Props {
@@ -15,7 +16,8 @@
     /** Whether the panel fills the available height and scrolls its body. */
     readonly isFilled?: boolean;
     readonly isPadded?: boolean;
-    readonly isLoading?: boolean;
+    /** The value that the body shows. Null while it loads. */
+    readonly known?: Known<unknown> | null | undefined;
   }
 
   const {
@@ -27,10 +29,9 @@
     children,
     isFilled = false,
     isPadded = false,
-    isLoading = false,
+    known,
   }: Props = $props();
 
-  const text = useText();
   const id = $props.id();
   const FOCUSABLE = 'button, a[href], input, select, textarea, [tabindex="0"]';
   let scrollTop = $state(0);
@@ -61,7 +62,7 @@
 <section
   class={['panel', { filled: isFilled }]}
   aria-label={label ?? title}
-  aria-busy={isLoading || undefined}
+  aria-busy={known === null || undefined}
 >
   <header class={{ scrolled: scrollTop > 0 }}>
     <h2 class="truncate" {id} {title}>{title}</h2>
@@ -80,11 +81,7 @@
     {...focusAttributes}
     onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
   >
-    {#if isLoading}
-      <div class="loading" role="status" aria-label={text.t('ui.loading')}><i></i><i></i><i></i><i></i></div>
-    {:else}
-      <PanelBoundary>{@render children()}</PanelBoundary>
-    {/if}
+    <KnownContent {known}><PanelBoundary>{@render children()}</PanelBoundary></KnownContent>
   </div>
 </section>
 
@@ -149,26 +146,5 @@
   }
   .padded {
     padding: var(--pad-panel);
-  }
-  .loading {
-    display: flex;
-    flex-direction: column;
-    gap: 12px;
-    padding: 16px;
-  }
-  .loading i {
-    height: 10px;
-    width: 72%;
-    border-radius: 3px;
-    background: var(--bg-4);
-  }
-  .loading i:nth-child(2) {
-    width: 54%;
-  }
-  .loading i:nth-child(3) {
-    width: 63%;
-  }
-  .loading i:nth-child(4) {
-    width: 40%;
   }
 </style>

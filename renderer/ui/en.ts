@@ -4,6 +4,16 @@ export const uiEn = {
 
   'word.none': 'none',
 
+  'known.stale': 'Last updated at {time}.',
+  'known.unknown': 'Unknown',
+  'known.evicted': 'This data is no longer kept.',
+  'known.notRecorded': 'This source did not record this data.',
+  'known.redacted': 'The export omitted this data.',
+  'known.offline':
+    'This partition has no reachable leader. Check that all brokers are running and reachable.',
+  'known.denied': 'This user lacks the Read permission on the topic.',
+  'known.failed': 'This data could not be read.',
+
   'question.correctOption': 'actual result',
 
   'stepper.step': 'Step {step} of {count}',

@@ -6,6 +6,16 @@ export const uiKo: Record<keyof typeof uiEn, string> = {
 
   'word.none': '없음',
 
+  'known.stale': '마지막 갱신: {time}',
+  'known.unknown': '알 수 없음',
+  'known.evicted': '이 데이터는 더 이상 남아 있지 않습니다.',
+  'known.notRecorded': '이 소스에는 해당 데이터가 기록되지 않았습니다.',
+  'known.redacted': '내보낼 때 제외된 데이터입니다.',
+  'known.offline':
+    '이 파티션의 리더에 연결할 수 없습니다. 모든 브로커가 실행 중이고 접속 가능한지 확인하세요.',
+  'known.denied': '이 사용자에게는 해당 토픽의 Read 권한이 없습니다.',
+  'known.failed': '데이터를 읽지 못했습니다.',
+
   'question.correctOption': '실제 결과',
 
   'stepper.step': '{count}단계 중 {step}단계',

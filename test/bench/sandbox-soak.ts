@@ -8,14 +8,11 @@
  * The targets with these defaults are at most 8 ms per frame, a lab process below 250 MB, and bounded disk use. A loaded
  * machine draws fewer frames, which raises the time per frame but not the CPU share.
  */
-import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import WebSocket from 'ws';
-import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
-import { type BenchLab, withBenchLab } from './window/bench-lab.ts';
+import { type BenchLab, callLab, withBenchLab } from './window/bench-lab.ts';
 import { measureMemory } from './window/memory-watch.ts';
 import { measurePageCpu, startWatching } from './window/page-watch.ts';
 import { formatLoadAverage, formatMs, print } from './window/report.ts';
@@ -30,26 +27,10 @@ const { values: args } = parseArgs({
     rate: { type: 'string', default: '2' },
     // Records per transaction.
     records: { type: 'string', default: '3' },
-    // A taller window, such as 900, shows the timeline unfolded.
     height: { type: 'string', default: '768' },
   },
 });
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-soak-'));
-
-async function callLab<N extends CallName>(
-  socketUrl: string,
-  name: N,
-  input: InputOf<N>,
-): Promise<OutputOf<N>> {
-  const socket = new WebSocket(socketUrl);
-  await once(socket, 'open');
-  socket.send(JSON.stringify({ kind: 'call', id: 1, name, input }));
-  const [data] = await once(socket, 'message');
-  socket.close();
-  const response = JSON.parse(String(data));
-  if (!response.ok) throw new Error(`${name} failed: ${data}`);
-  return response.value;
-}
 
 /** Counts the transactions that a consumer has received. On a loaded machine, producers fall below their rate. */
 async function countTransactions(socketUrl: string): Promise<number> {

@@ -1,4 +1,4 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
@@ -22,9 +22,15 @@ async function runTrial(
   const sim = await SimLab.start();
   const lesson = { diagram: 'lanes', settings: scripted } as const;
   const runner = new ScenarioRunner(sim.lab, [{ ...atLeastOnce, steps: ['first', 'second'], lesson, run }]);
+  vi.spyOn(sim.lab.scenarios, 'findTemporaryLab').mockImplementation((id) => runner.findTemporaryLab(id));
   const view = await sim.settle(runner.start({ scenario: atLeastOnce.id, settings }).ended);
   onTestFinished(() => sim.settle(runner.close()));
-  return { view, getLanes: (step: string) => runner.getLanes(view.runId, step) };
+  async function readLanes(step: string) {
+    const at = view.positions.find((position) => position.step === step)?.untilSeq;
+    const query = { source: toRunSourceId(view.runId), at, topics: view.topics, recordsMax: 10 };
+    return (await sim.settle(Promise.resolve(createLabHandlers(sim.lab)['lanes.list'](query)))).value;
+  }
+  return { view, readLanes };
 }
 
 describe("a run's recording", () => {
@@ -49,13 +55,13 @@ describe("a run's recording", () => {
   });
 
   test('has the lanes as of each step', async () => {
-    const { getLanes } = await runTrial(async (context) => {
+    const { readLanes } = await runTrial(async (context) => {
       const topic = await context.createTopic('t');
       for (const step of ['first', 'second'])
         await context.step(step, () => context.lab.writeSeedRecords(topic, RECORDS));
     });
-    const getDelivered = (step: string) => getLanes(step)[0]?.consumers[0]?.delivered;
-    expect([getDelivered('first'), getDelivered('second')]).toEqual([[0], [0, 1]]);
+    const getDelivered = async (step: string) => (await readLanes(step))[0]?.consumers[0]?.delivered;
+    expect([await getDelivered('first'), await getDelivered('second')]).toEqual([[0], [0, 1]]);
   });
 });
 
@@ -79,14 +85,14 @@ describe('a run with edited settings', () => {
   });
 
   test('ends when its script stalls, and keeps the unfinished step', async () => {
-    const { view, getLanes } = await runTrial((context) =>
+    const { view, readLanes } = await runTrial((context) =>
       context.step('first', async () => {
         await context.lab.writeSeedRecords(await context.createTopic('t'), RECORDS);
         await new Promise(() => undefined);
       }),
     );
     expect(view).toMatchObject({ state: 'failed', error: null, positions: [{ step: 'first' }] });
-    expect(getLanes('first')).toMatchObject([{ highWatermark: 1 }]);
+    expect(await readLanes('first')).toMatchObject([{ highWatermark: 1 }]);
   });
 
   test("waits for the coordinator's check after a short transaction timeout", async () => {

@@ -227,7 +227,7 @@ test('rejects a position before the horizon, and one for a call that examines th
   await expect(calls['doctor.diagnose']({ at, verifiesFiles: false })).rejects.toMatchObject(noHistory);
   await expect(calls['logs.summary']({ at, topic: null, partition: 0 })).rejects.toMatchObject(noHistory);
   await sim.settle(lab.reset({ includeProgress: false }));
-  await expect(calls['producers.list']({ at })).rejects.toMatchObject(noHistory);
+  await expect(calls['producers.list']({ at })).rejects.toMatchObject({ failure: { code: 'EVICTED' } });
   const { range } = await calls['source.describe']({ at });
   expect((await calls['producers.list']({ at: range?.first })).value).toEqual([]);
 });

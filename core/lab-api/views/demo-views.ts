@@ -1,6 +1,5 @@
 /** View types for the fencing demo. Offsets refer to partition 0 of the demo topic. */
 import type { DEMO_TEXT } from '../demo-text.ts';
-import type { LaneView, ProcessView, TransactionView } from './lab-views.ts';
 
 type KeysUnder<Prefix extends string, Key = keyof typeof DEMO_TEXT> = Key extends `${Prefix}.${infer Name}`
   ? Name
@@ -105,17 +104,8 @@ export type DemoView = DemoNarration & {
   readonly processes: { readonly [Role in DemoRole]: string | null };
   /** Keys of the records that the `send` action would write; empty unless it is offered. */
   readonly pendingKeys: readonly string[];
-  /** The demo states that the run has passed through, starting with `ready`. Each has a `DemoCheckpoint`. */
+  /** The demo states that the run has passed through, starting with `ready`. */
   readonly steps: readonly DemoStep[];
-};
-
-/** The demo's screen at an earlier step. */
-export type DemoCheckpoint = {
-  readonly atMs: number;
-  readonly view: DemoView;
-  readonly processes: readonly ProcessView[];
-  readonly lanes: readonly LaneView[];
-  readonly transaction: TransactionView | null;
 };
 
 /** Returns true for the demo states that advance without a user action. */

@@ -157,7 +157,8 @@ async function readBatchBytes(
     if (head.baseOffset === baseOffset) {
       const fetched = reader.isLive || source.files === undefined ? await load() : undefined;
       // The log no longer has this batch of an earlier position.
-      if (reader.isLive && fetched === undefined) break;
+      if (reader.isLive && fetched === undefined)
+        throw labError('EVICTED', labMessage('lab.noBatch', { offset: baseOffset }), 'hint.deleted');
       return fetched === undefined || source.files !== undefined
         ? readFile({ segment, position: head.position })
         : toFetchedHexView(fetched.bytes.subarray(fetched.start, fetched.start + fetched.size), input, task);

@@ -14,7 +14,6 @@ export function createRunCalls({
   return {
     'demo.describe': ({ at }) =>
       readWithSequence(bus, async () => (at === undefined ? demo.describe() : demo.getEarlierView(at))),
-    'demo.checkpoint': ({ step }) => demo.findCheckpoint(step),
     'demo.act': (action) => {
       requireRunningBroker(cluster);
       return demo.act(action);
@@ -41,7 +40,6 @@ export function createRunCalls({
       experiments.assertIdle();
       scenarios.startAll();
     },
-    'scenarios.lanes': ({ runId, step }) => scenarios.getLanes(runId, step),
     'scenarios.snapshotInput': ({ runId }) => scenarios.getExport(runId),
     'scenarios.cancel': () => scenarios.cancel(),
 

@@ -1,31 +1,23 @@
-import { type Seq, Timeline } from '#core/history/timeline.ts';
+import type { Seq } from '#core/history/timeline.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import {
   type DemoAction,
-  type DemoCheckpoint,
   type DemoStep,
   type DemoView,
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
 import type { LabContext } from '../runs/lab-context.ts';
 import { Runner } from '../runs/runner.ts';
-import { createPresentState } from '../sources/lab-state.ts';
-import { toProcessView } from '../views/process-views.ts';
-import { toTransactionView } from '../views/transaction-views.ts';
 import { DemoRun, SEED_ORDERS, ZOMBIE_ORDERS } from './demo-run.ts';
 import { narrate } from './narrate.ts';
 
-/** Records kept per partition in a checkpoint: more than fit on screen. */
-const CHECKPOINT_RECORDS = 50;
-
-/** The fencing demo. Owns the current run and its checkpoints, so that all windows share them and a reload loses nothing. */
+/** The fencing demo. Owns the current run and the narration of its steps, so that all windows share them and a reload loses nothing. */
 export class Demo {
   readonly #lab: LabContext;
   #demoRun: DemoRun | undefined;
-  #checkpoints: readonly DemoCheckpoint[] = [];
-  /** The views that were returned during the current run. */
-  #views = new Timeline<DemoView>();
+  /** The last view of each step. */
+  #stepViews: readonly DemoView[] = [];
   readonly #runner: Runner;
 
   constructor(lab: LabContext) {
@@ -38,16 +30,12 @@ export class Demo {
     return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));
   }
 
-  /** Returns the view that was current at a position. @throws {LabError} NO_HISTORY before the current run. */
+  /** Returns the view of the step that was in progress at a position. @throws {LabError} NO_HISTORY if there is no run. */
   getEarlierView(at: Seq): DemoView {
-    const view = this.#views.at(at);
-    if (view !== undefined) return view;
-    throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
-  }
-
-  /** Returns the checkpoint for an index into `DemoView.steps`, or null if there is none. */
-  findCheckpoint(step: number): DemoCheckpoint | null {
-    return this.#checkpoints[step] ?? null;
+    const views = this.#stepViews;
+    const view = views.find(({ steps }) => steps.some(({ seq }) => seq >= at)) ?? views.at(-1);
+    if (view === undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
+    return view;
   }
 
   /** Removes the current run, even in the middle of a step, and starts a new one. */
@@ -70,7 +58,7 @@ export class Demo {
   async act(action: DemoAction): Promise<DemoView> {
     await this.#runner.enqueue(async () => {
       const demoRun = this.#demoRun ?? (await this.#startRun());
-      await this.#capture(demoRun);
+      this.#capture(demoRun);
       const { actions } = narrate(demoRun.observe());
       if (!actions.some(({ kind, producer }) => kind === action.kind && producer === action.producer)) return;
       try {
@@ -89,8 +77,7 @@ export class Demo {
     lab.requireWritable();
     const run = this.#runner.begin();
     this.#demoRun = undefined;
-    this.#checkpoints = [];
-    this.#views = new Timeline();
+    this.#stepViews = [];
     await lab.workspaces.clear('demo');
     run.task.throwIfCancelled();
     const startedAtMs = lab.clock.nowMs();
@@ -103,13 +90,13 @@ export class Demo {
     return demoRun;
   }
 
-  /** Returns the current view and stores it as the latest checkpoint. Returning to an earlier step drops the steps after it. */
-  async #capture(demoRun: DemoRun): Promise<DemoView> {
+  /** Returns the current view and stores it as that of the latest step. Returning to an earlier step drops the steps after it. */
+  #capture(demoRun: DemoRun): DemoView {
     this.#lab.stateReporter.flush();
     this.#lab.watch(demoRun.topic);
     const narration = narrate(demoRun.observe());
     const { situation, values, actions } = narration;
-    const steps = this.#checkpoints.at(-1)?.view.steps ?? [];
+    const steps = this.#stepViews.at(-1)?.steps ?? [];
     const current = {
       ...narration,
       startedAtMs: demoRun.startedAtMs,
@@ -117,41 +104,13 @@ export class Demo {
       pendingKeys: actions.some(({ kind }) => kind === 'send') ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
       steps,
     };
-    if (isInProgress(situation)) return this.#record(current);
+    if (isInProgress(situation)) return current;
     const view = {
       ...current,
       steps: moveToStep(steps, { situation, producer: values.producer, seq: this.#lab.bus.seq }),
     };
-    this.#record(view);
-    this.#checkpoints = [
-      ...this.#checkpoints.slice(0, view.steps.length - 1),
-      await this.#createCheckpoint(view),
-    ];
+    this.#stepViews = [...this.#stepViews.slice(0, view.steps.length - 1), view];
     return view;
-  }
-
-  #record(view: DemoView): DemoView {
-    const { bus, history } = this.#lab;
-    if (JSON.stringify(view) !== JSON.stringify(this.#views.latest)) this.#views.set(bus.seq, view);
-    this.#views.trim(history.first);
-    return view;
-  }
-
-  async #createCheckpoint(view: DemoView): Promise<DemoCheckpoint> {
-    const lab = this.#lab;
-    const state = createPresentState(lab);
-    const { topic, transactionalId } = view.values;
-    const processes = lab.history.processes.list().filter(({ workspace }) => workspace === 'demo');
-    const transaction = lab.cluster.metadata.transaction(transactionalId);
-    return {
-      atMs: lab.clock.nowMs(),
-      view,
-      processes: processes.map((process) => toProcessView(process, state)),
-      transaction: transaction === undefined ? null : toTransactionView(transaction, lab.history, state.at),
-      lanes: await Promise.all(
-        lab.cluster.metadata.partitions(topic).map((log) => lab.lanes.read(log, CHECKPOINT_RECORDS)),
-      ),
-    };
   }
 }
 

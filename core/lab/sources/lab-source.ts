@@ -17,11 +17,11 @@ import { requirePresent, type Source } from './source.ts';
 
 /**
  * Returns the source of a lab's cluster, whether embedded, remote or a lesson's, at a position or by default in the present.
- * @throws {LabError} NO_HISTORY if the position is before the horizon.
+ * @throws {LabError} EVICTED if the position is before the horizon.
  */
 export function createLabSource(lab: LabContext, at?: Seq): Source {
   if (at !== undefined && at < lab.history.first)
-    throw labError('NO_HISTORY', labMessage('lab.positionEvicted'), 'hint.showPresent');
+    throw labError('EVICTED', labMessage('lab.positionEvicted'), 'hint.showPresent');
   const state =
     at === undefined
       ? createPresentState(lab)

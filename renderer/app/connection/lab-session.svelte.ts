@@ -1,9 +1,10 @@
 import { describeError } from '#core/base/message.ts';
 import type { TaskControl } from '#core/base/task.ts';
-import { type EventBatchListener, LabClient } from '#core/lab-api/client.ts';
+import { changesCluster, type EventBatchListener, LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import type { LabFailure, LabView } from '#core/lab-api/views/lab-views.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { LabFailure, LabView, SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import { reloadPage, saveView } from '../saved-view.ts';
 import { createConnector } from './connect.ts';
@@ -42,8 +43,12 @@ export function toLabFailure(error: unknown): LabFailure {
  */
 export class LabSession {
   connectionState: LabConnectionState = $state('connecting');
-  lab: LabView | null = $state.raw(null);
+  /** Returns whether the window shows an earlier state of the cluster, which commands must then not change. */
+  isRewound = (): boolean => false;
+  /** Returns the state of the cluster at the position on screen, or null in the present. */
+  getPastState = (): SourceStateView | null => null;
 
+  #lab: LabView | null = $state.raw(null);
   readonly #connector = createConnector(location);
   readonly #ticker: Ticker;
   #listener: SessionListener | undefined;
@@ -60,6 +65,15 @@ export class LabSession {
       if (client !== undefined) void trackRefresh(this, () => this.#loadEverything(client));
     };
   }
+
+  /** The lab at the position on screen. Null until it is known. */
+  readonly lab: LabView | null = $derived.by(() => {
+    const lab = this.#lab;
+    const past = this.getPastState();
+    if (lab === null || past === null) return lab;
+    const { brokers, brokerState, transactionVersion } = past;
+    return { ...lab, brokers, broker: { ...lab.broker, state: brokerState }, transactionVersion };
+  });
 
   /** Whether the connection accepts calls. It becomes true before the initial load has finished. */
   get isOpen(): boolean {
@@ -95,11 +109,12 @@ export class LabSession {
 
   /**
    * Calls the lab.
-   * @throws {LabError} If the lab rejects the call.
+   * @throws {LabError} If the lab rejects the call, or the call would change a cluster whose past is on screen.
    * @throws {Error} If there is no connection.
    */
   async call<N extends CallName>(name: N, input: InputOf<N>, control?: TaskControl): Promise<OutputOf<N>> {
     if (this.#client === undefined) throw new Error('The lab is not connected.');
+    if (changesCluster(name) && this.isRewound()) throw labError('WINDOW', labMessage('lab.rewound'));
     return this.#client.call(name, input, control);
   }
 
@@ -136,8 +151,8 @@ export class LabSession {
       reloadPage();
       return;
     }
-    this.lab = lab;
-    this.#ticker.synchronise(this.lab.nowMs);
+    this.#lab = lab;
+    this.#ticker.synchronise(lab.nowMs);
   }
 
   /** Runs an action that may select another cluster, and defers the resulting page reload until it has finished. */

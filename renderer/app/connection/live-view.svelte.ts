@@ -1,3 +1,7 @@
+import type { Known, UnknownReason } from '#core/base/known.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import type { CursorFollower } from './cursor.svelte.ts';
+import { toLabFailure } from './lab-session.svelte.ts';
 import { refreshFailures } from './refresh-failures.ts';
 
 const INTERVAL_MIN_MS = 150;
@@ -9,6 +13,17 @@ const INTERVAL_MAX_MS = 1000;
 const IDLE_FACTOR = 25;
 /** The number of reloads in quick succession after which a view counts as busy. */
 const BURST_LOADS = 20;
+const UNKNOWN_REASONS: { readonly [code: string]: UnknownReason } = {
+  EVICTED: 'evicted',
+  NO_HISTORY: 'notRecorded',
+  NOT_AUTHORIZED: 'denied',
+};
+
+/** Converts the result of a query to its value, or to the reason why there is none. */
+export function toKnown<T>(result: PromiseSettledResult<T>): Known<T> {
+  if (result.status === 'fulfilled') return { is: 'current', value: result.value };
+  return { is: 'unknown', why: UNKNOWN_REASONS[toLabFailure(result.reason).code] ?? 'failed' };
+}
 
 /**
  * A value loaded from the lab and reloaded when invalidated, at most once per `intervalMs`. Loads never overlap, and an
@@ -16,10 +31,11 @@ const BURST_LOADS = 20;
  * one reload per `busyIntervalMs`.
  */
 export class LiveView<T> {
-  value: T = $state.raw() as T;
-  /** False until the first successful load. */
-  isLoaded = $state(false);
+  /** Null until the first load has ended. */
+  known: Known<T> | null = $state.raw(null);
   intervalMs: number;
+  /** The number of calls of `reload` and `invalidate` so far. */
+  protected requestCount = 0;
 
   readonly #load: () => Promise<T>;
   readonly #initial: T;
@@ -31,20 +47,30 @@ export class LiveView<T> {
    * intervals in the future.
    */
   #busyUntilMs = 0;
+  #loadedAtMs = 0;
   #isStale = false;
   #reading: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(initial: T, load: () => Promise<T>, intervalMs = 80, busyIntervalMs = 400) {
-    this.value = initial;
     this.#initial = initial;
     this.#load = load;
     this.intervalMs = intervalMs;
     this.#busyIntervalMs = busyIntervalMs;
   }
 
+  /** The loaded value, or the initial one if there is none. */
+  get value(): T {
+    return this.known === null || this.known.is === 'unknown' ? this.#initial : this.known.value;
+  }
+
+  get isLoaded(): boolean {
+    return this.known !== null && this.known.is !== 'unknown';
+  }
+
   /** Marks the value as stale and schedules a reload. */
   invalidate(): void {
+    this.requestCount++;
     this.#isStale = true;
     if (this.#timer !== undefined || this.#reading !== undefined) return;
     const nowMs = performance.now();
@@ -60,13 +86,19 @@ export class LiveView<T> {
   clear(): void {
     this.#generation++;
     this.#reading = undefined;
-    this.value = this.#initial;
-    this.isLoaded = false;
+    this.known = null;
     refreshFailures.delete(this);
+  }
+
+  /** Discards the value and any load in progress, and shows the result of another load. */
+  replace(result: PromiseSettledResult<T>): void {
+    this.clear();
+    this.#show(result);
   }
 
   /** Resolves when a read that began after this call is done. */
   async reload(): Promise<void> {
+    this.requestCount++;
     while (this.#reading !== undefined) await this.#reading;
     const reading = this.#read();
     this.#reading = reading;
@@ -76,27 +108,60 @@ export class LiveView<T> {
     if (this.#isStale) this.invalidate();
   }
 
-  /** Keeps the previous value if loading fails, and reports the failure. */
   async #read(): Promise<void> {
     this.#isStale = false;
     const generation = this.#generation;
-    try {
-      const value = await this.#load();
-      if (generation !== this.#generation) return;
-      this.value = value;
-      this.isLoaded = true;
+    const [result] = await Promise.allSettled([this.#load()]);
+    if (generation === this.#generation) this.#show(result);
+  }
+
+  /** Reports an unexpected failure, and keeps any previous value as stale. */
+  #show(result: PromiseSettledResult<T>): void {
+    let known = toKnown(result);
+    if (result.status === 'rejected' && known.is === 'unknown' && known.why === 'failed') {
+      refreshFailures.set(this, { error: result.reason, retry: () => this.reload() });
+      if (this.isLoaded) known = { is: 'stale', value: this.value, asOfMs: this.#loadedAtMs };
+    } else {
       refreshFailures.delete(this);
-    } catch (error) {
-      if (generation === this.#generation) refreshFailures.set(this, { error, retry: () => this.reload() });
+      this.#loadedAtMs = Date.now();
     }
+    this.known = known;
+  }
+}
+
+/** A `LiveView` that is a function of the source and the position. */
+export class SourceView<T> extends LiveView<T> implements CursorFollower {
+  readonly #load: (ref: SourceRef) => Promise<T>;
+
+  constructor(
+    source: { readonly ref: SourceRef },
+    initial: T,
+    load: (ref: SourceRef) => Promise<T>,
+    intervalMs?: number,
+  ) {
+    super(initial, () => load(source.ref), intervalMs);
+    this.#load = load;
+  }
+
+  async prepare(ref: SourceRef): Promise<() => void> {
+    const { requestCount } = this;
+    const [result] = await Promise.allSettled([this.#load(ref)]);
+    return () => {
+      this.replace(result);
+      // A reload that was requested during the move may have had other arguments, such as a new filter.
+      if (this.requestCount !== requestCount) void this.reload();
+    };
   }
 }
 
 /** Creates a view that reloads less often the longer a load takes. Its value is null until the first load. */
-export function createAdaptiveView<T>(load: () => Promise<T>): LiveView<T | null> {
-  const view: LiveView<T | null> = new LiveView<T | null>(null, async () => {
+export function createAdaptiveView<T>(
+  source: { readonly ref: SourceRef },
+  load: (ref: SourceRef) => Promise<T>,
+): SourceView<T | null> {
+  const view: SourceView<T | null> = new SourceView<T | null>(source, null, async (ref) => {
     const startMs = performance.now();
-    const value = await load();
+    const value = await load(ref);
     const idleMs = (performance.now() - startMs) * IDLE_FACTOR;
     view.intervalMs = Math.min(Math.max(idleMs, INTERVAL_MIN_MS), INTERVAL_MAX_MS);
     return value;

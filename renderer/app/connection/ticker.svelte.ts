@@ -4,11 +4,11 @@ const FAST_TICK_MS = 100;
 const SLOW_TICK_MS = 1000;
 const CLOCK_TOLERANCE_MS = 1000;
 
-/** The lab's wall clock as reactive state. It does not update a hidden window. */
+/** The window's clock as reactive state: the lab's wall clock, or the time of an earlier position. It does not update a hidden window. */
 export class Ticker {
   /** Called when the system clock has been set back, which invalidates the start times of countdowns. */
   onSetBack = (): void => undefined;
-  /** The time in ms since the epoch, updated once per second. */
+  /** The present time in ms since the epoch, updated once per second. */
   coarseNowMs = $state(Date.now());
   /** The lab's clock minus the local clock. */
   #offsetMs = $state(0);
@@ -17,9 +17,20 @@ export class Ticker {
     const timer = setInterval(() => isVisible() && update(), FAST_TICK_MS);
     return () => clearInterval(timer);
   });
+  readonly #getPastMs: () => number | null;
 
-  /** The time in ms since the epoch. An effect that reads it reruns ten times per second. */
+  /** @param getPastMs Returns the time of the position on screen, or null for the present. */
+  constructor(getPastMs: () => number | null) {
+    this.#getPastMs = getPastMs;
+  }
+
+  /** The time that the window shows, in ms since the epoch. */
   get nowMs(): number {
+    return this.#getPastMs() ?? this.presentMs;
+  }
+
+  /** The present time in ms since the epoch. An effect that reads it reruns ten times per second. */
+  get presentMs(): number {
     this.#subscribe();
     return Date.now() + this.#offsetMs;
   }
@@ -31,7 +42,7 @@ export class Ticker {
       const previousMs = originMs;
       originMs = Date.now() - performance.now();
       if (originMs < previousMs - CLOCK_TOLERANCE_MS) this.onSetBack();
-      if (isVisible()) this.coarseNowMs = this.nowMs;
+      if (isVisible()) this.coarseNowMs = this.presentMs;
     }, SLOW_TICK_MS);
     return () => clearInterval(timer);
   }

@@ -101,19 +101,19 @@ export class SelectedBatchStore {
     const isKnown = (candidate: BatchView) =>
       candidate.verdict !== 'open' && hasSelectedRecords(candidate, ref);
     if (batch === null ? this.#missing === toBatchKey(ref) : isKnown(batch.batch)) return;
-    const sourceId = this.#source.id;
+    const { source, at } = this.#source.ref;
     const read = await this.#logs.readBatches(ref, {
       fromOffset: Math.max(ref.baseOffset, ref.offset - CONTEXT_RECORDS),
       direction: 'up',
       recordsMax: 2 * CONTEXT_RECORDS + 1,
     });
-    if (sourceId !== this.#source.id) return;
+    if (source !== this.#source.id || at !== this.#source.ref.at) return;
     const found = read.find((candidate) => candidate.baseOffset === ref.baseOffset);
     if (found === undefined) this.#missing = toBatchKey(ref);
     else this.#cached = withPartition(ref, found);
   }
 
-  /** Discards the batch of the previous source. */
+  /** Discards the batch of the previous source or position. */
   clear(): void {
     this.#cached = null;
     this.#missing = null;

@@ -5,8 +5,8 @@ export type Density = 'compact' | 'normal' | 'roomy';
 
 /** Bounds of the resizable panels, in pixels at 100 %. */
 const INSPECTOR_WIDTH = { min: 264, max: 560 };
-const TIMELINE_HEIGHT_MIN = 96;
-const TIMELINE_HEIGHTS = { compact: 136, normal: 168, roomy: 208 };
+const TIMELINE_HEIGHT_MIN = 128;
+const TIMELINE_HEIGHTS = { compact: 168, normal: 200, roomy: 240 };
 /** Below this width the inspector overlays the main area and the navigation rail shows only icons. */
 const NARROW_WIDTH_PX = 1100;
 const TIMELINE_FOLDED_HEIGHT = 32;
@@ -14,8 +14,6 @@ const TIMELINE_SHARE_MAX = 0.5;
 const PRESENTER_ZOOM_MAX = 1.5;
 /** The smallest layout that holds the whole demo in presenter mode, in CSS pixels. */
 const PRESENTER_LAYOUT = { width: 1200, height: 680 };
-/** Below this height the timeline starts folded, so that both of the demo's partitions fit. */
-const SHORT_HEIGHT_PX = 820;
 
 /** Derives panel sizes, density and zoom from the window size and the user's settings. */
 export class LayoutStore {
@@ -27,12 +25,12 @@ export class LayoutStore {
 
   readonly #settings: SettingsStore;
   readonly #lacksTimeline: () => boolean;
-  /** In a lesson the timeline starts folded, because it would reveal later steps. */
-  readonly #isLessonShown: () => boolean;
+  /** Presenter mode hides the timeline unless it is the only way back to the present. */
+  readonly #needsSlider: () => boolean;
 
-  constructor(settings: SettingsStore, isLessonShown: () => boolean, lacksTimeline: () => boolean) {
+  constructor(settings: SettingsStore, needsSlider: () => boolean, lacksTimeline: () => boolean) {
     this.#lacksTimeline = lacksTimeline;
-    this.#isLessonShown = isLessonShown;
+    this.#needsSlider = needsSlider;
     this.#settings = settings;
   }
 
@@ -61,7 +59,7 @@ export class LayoutStore {
 
   /** Returns the timeline's height in pixels, including its header. */
   getTimelineHeight(area: Area): number {
-    if (this.isPresenting) return 0;
+    if (this.isPresenting && !this.#needsSlider()) return 0;
     if (this.isTimelineFolded) return TIMELINE_FOLDED_HEIGHT;
     return this.#settings.getSize('timelineHeight', area) ?? TIMELINE_HEIGHTS[this.density];
   }
@@ -71,8 +69,7 @@ export class LayoutStore {
       this.isPresenting ||
       this.isTraceShown ||
       this.#lacksTimeline() ||
-      (this.#settings.isTimelineFolded ??
-        (this.isNarrow || this.height < SHORT_HEIGHT_PX || this.#isLessonShown()))
+      (this.#settings.isTimelineFolded ?? true)
     );
   }
 

@@ -198,6 +198,8 @@ function drawBatch(
 ): Mark[] {
   const { batchColumns, from, count } = part;
   const isDuplicate = context.lane.duplicates?.[batch.baseOffset] !== undefined;
+  // The records of a batch that has since left the log are unknown, not missing.
+  const missingText = batch.isRemoved ? '?' : null;
   const cells = batchColumns.slice(from, from + count).flatMap((column, at) => {
     const isFirst = from + at === 0;
     const isLast = from + at === batchColumns.length - 1;
@@ -205,11 +207,11 @@ function drawBatch(
     return drawCell(context, {
       x: column.x + inset,
       width: context.cellWidth - inset - (isLast ? BATCH_GAP : 0),
-      status: column.record === null ? 'gap' : batch.verdict,
+      status: column.record === null && !batch.isRemoved ? 'gap' : batch.verdict,
       isFirst,
       isLast,
       isDuplicate,
-      text: column.record === null ? null : (column.record.key ?? column.record.value),
+      text: column.record === null ? missingText : (column.record.key ?? column.record.value),
       ...(context.showsValues &&
         column.record !== null && {
           text: column.record.key ?? 'null',

@@ -73,7 +73,8 @@ export function formatCellName({ name: partition, lane, t }: LaneContext, column
   const offset = column.last > column.first ? `${column.first}..${column.last}` : column.first;
   if (column.isFold) return t('lane.foldName', { partition, offset });
   if (batch === null || record === null) {
-    return t('lane.cellName', { partition, offset, status: t('glyph.gap'), hasKey: 'no', hasWriter: 'no' });
+    const status = t(batch?.isRemoved ? 'ui.notKnown' : 'glyph.gap');
+    return t('lane.cellName', { partition, offset, status, hasKey: 'no', hasWriter: 'no' });
   }
   const evidence = lane.duplicates?.[batch.baseOffset];
   const name = t('lane.cellName', {

@@ -4,6 +4,7 @@
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
+  import KnownContent from '../../ui/KnownContent.svelte';
   import Progress from '../../ui/Progress.svelte';
   import Stepper from '../../ui/Stepper.svelte';
   import TermText from '../../ui/terms/TermText.svelte';
@@ -19,7 +20,10 @@
   const text = useText();
   const view = $derived(demo.view);
 
-  onMount(() => demo.live.invalidate());
+  onMount(() => {
+    demo.live.invalidate();
+    void demo.past.reload();
+  });
 </script>
 
 {#if view}
@@ -45,6 +49,9 @@
     <div role="alert"><ErrorBlock isBar {...formatFailure(demo.failure, text)} /></div>
   {/if}
   <DemoScene {view} />
+{:else if demo.past.known?.is === 'unknown'}
+  <h1 class="sr-only">{text.t('demo.title')}</h1>
+  <KnownContent known={demo.past.known} />
 {:else}
   <div class="loading">
     <h1 class="sr-only">{text.t('demo.title')}</h1>

@@ -10,7 +10,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
 
-  const { demo, labStore } = useLabWindow();
+  const { demo, labStore, slider } = useLabWindow();
   const text = useText();
   const next = $derived(demo.next);
 </script>
@@ -22,7 +22,7 @@
       size="small"
       icon={demo.isPlaying ? Square : Play}
       data-play
-      onclick={() => (demo.isPlaying ? demo.stopPlaying() : demo.play())}
+      onclick={() => (demo.isPlaying ? demo.stopPlaying() : void demo.play())}
     >
       {text.t(demo.isPlaying ? 'demo.stop' : demo.hasStarted ? 'demo.continuePlaying' : 'demo.play')}
     </Button>
@@ -36,7 +36,8 @@
       size="small"
       icon={ChevronLeft}
       keyHint="←"
-      disabled={demo.shownStep === 0}
+      disabled={demo.shownStep === 0 || !slider.hasHistory}
+      title={slider.hasHistory ? undefined : text.t('slider.noHistory')}
       onclick={() => void demo.back()}
     >
       {text.t('demo.back')}

@@ -19,7 +19,7 @@
   }
 
   const { view }: Props = $props();
-  const { demo, session, ticker, selection } = useLabWindow();
+  const { demo, labStore, session, ticker, selection, transactions } = useLabWindow();
   const text = useText();
   /** Width in cells of a complete run: eleven offsets and the rejected write. */
   const COMPLETE_RUN_CELLS = 13.62;
@@ -35,7 +35,7 @@
   const SMALLEST_LAYOUT = { laneSize: 'compact', lineCount: 1, epochHistoryHeight: 110 } as const;
   const EPOCH_COUNT_BY_TRANSACTION_VERSION = { 0: 3, 1: 3, 2: 5 } as const;
 
-  const { processes, lanes, transaction } = $derived(demo.scene);
+  const { lanes, transaction } = $derived(demo.scene);
   const { topic, transactionalId } = $derived(view.values);
   const version = $derived(session.lab?.transactionVersion ?? 2);
   const settings = $derived([
@@ -43,7 +43,6 @@
     createMonoRow(text.t('demo.protocol'), `transaction.version ${version}`),
   ]);
   const extraCells = $derived(Math.max(0, (lanes[0]?.logEndOffset ?? 0) - COMPLETE_RUN_OFFSETS));
-  const nowMs = $derived(demo.checkpoint?.atMs ?? ticker.nowMs);
   let height = $state(0);
   const { laneSize, lineCount, epochHistoryHeight } = $derived(
     LAYOUTS.find(({ minHeight }) => height >= minHeight) ?? SMALLEST_LAYOUT,
@@ -58,10 +57,7 @@
   const cards = $derived([findCard('A'), findCard('B')]);
 
   function findCard(role: DemoRole): ProcessView {
-    const process =
-      processes.find(({ id }) => id === view.processes[role]) ?? createPlaceholder(role, view.values);
-    // Remove the commands while an earlier step is shown, because they would act on the live process.
-    return demo.checkpoint === null ? process : { ...process, availableCommands: [] };
+    return labStore.findProcess(view.processes[role] ?? '') ?? createPlaceholder(role, view.values);
   }
 
   function isEpochSelected(producerId: number, epoch: number): boolean {
@@ -75,7 +71,7 @@
     {#each cards as process, i (i)}
       <ProcessCard
         {process}
-        {nowMs}
+        nowMs={ticker.nowMs}
         {lineCount}
         {isCompact}
         note={text.t(i === 0 ? 'demo.placeholderA' : 'demo.placeholderB')}
@@ -85,6 +81,7 @@
     <Panel
       title={text.t('demo.epochHistory')}
       subtitle={transaction ? text.t('timeline.pid', { producerId: transaction.producerId }) : ''}
+      known={transactions.list.known}
     >
       <div class="epoch-history">
         <EpochHistory
@@ -109,6 +106,7 @@
       text.t('demo.leaderEpoch', {
         epoch: [...new Set(lanes.map(({ leaderEpoch }) => leaderEpoch))].join(', '),
       })}
+    known={labStore.lanes.known}
     isFilled
   >
     {#snippet tools()}

@@ -1,16 +1,17 @@
 import {
   chooseAction,
   type DemoAction,
-  type DemoCheckpoint,
   type DemoPath,
   type DemoView,
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SelectedItem, SelectionStore } from '../../app/selection/selection-store.svelte.ts';
 import type { LabStore } from '../lab/lab-store.svelte.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
 import type { TransactionsStore } from '../transactions/transactions-store.svelte.ts';
 
 const PLAY_STEP_MS = 2500;
@@ -27,21 +28,24 @@ export type DemoPrimaryAction =
 interface DemoDependencies {
   readonly isDemoShown: boolean;
   readonly session: LabSession;
+  readonly source: SourceStore;
+  readonly cursor: Cursor;
   readonly selection: SelectionStore;
   readonly labStore: LabStore;
   readonly transactions: TransactionsStore;
 }
 
-/** Holds the demo's live state or an earlier checkpoint, the automatic play state, and the user's prediction. */
+/** Holds the demo's state in the present and at the cursor, the automatic play state, and the user's prediction. */
 export class DemoStore {
   readonly live: LiveView<DemoView | null>;
+  /** The demo at an earlier position. Null in the present and on other screens. */
+  readonly past: SourceView<DemoView | null>;
   /** The error of the last call, such as a process that could not be spawned. */
   failure: LabFailure | null = $state.raw(null);
   /** The default action on producer A while its transaction is open, used by the Space key and automatic play. */
   path: DemoPath = $state('pause');
   isPlaying = $state(false);
   prediction: Prediction | null = $state(null);
-  #checkpoint: DemoCheckpoint | null = $state.raw(null);
   #pendingCalls = $state(0);
   #playTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #dependencies: DemoDependencies;
@@ -55,31 +59,26 @@ export class DemoStore {
       if (isReadOnly || (isRemote && !dependencies.isDemoShown)) return null;
       const { value } = await dependencies.session.call('demo.describe', {});
       // Detect a new run by its start time, because another window may have started it.
-      if (value.startedAtMs !== this.live.value?.startedAtMs) {
-        this.#checkpoint = null;
-        this.prediction = null;
-      }
+      if (value.startedAtMs !== this.live.value?.startedAtMs) this.prediction = null;
       return value;
     });
-  }
-
-  /** The earlier step on screen; null while the live state is shown. */
-  get checkpoint(): DemoCheckpoint | null {
-    return this.#checkpoint;
+    this.past = new SourceView<DemoView | null>(dependencies.source.cluster, null, async ({ at }) => {
+      const isInRun = at !== undefined && at >= (this.live.value?.steps[0]?.seq ?? Infinity);
+      if (!isInRun || !dependencies.isDemoShown) return null;
+      return (await dependencies.session.call('demo.describe', { at })).value;
+    });
   }
 
   /** The view on screen; null until it has loaded. */
   get view(): DemoView | null {
-    return this.#checkpoint?.view ?? this.live.value;
+    return this.#dependencies.cursor.shown === null ? this.live.value : this.past.value;
   }
 
-  /** The processes, partitions and transaction that belong to `view`. */
-  readonly scene: Omit<DemoCheckpoint, 'atMs' | 'view'> = $derived.by(() => {
-    if (this.#checkpoint !== null) return this.#checkpoint;
+  /** The partitions and the transaction that belong to `view`. */
+  readonly scene = $derived.by(() => {
     const { labStore, transactions } = this.#dependencies;
     const values = this.view?.values;
     return {
-      processes: labStore.processes.value,
       lanes: labStore.lanes.value.filter(({ topic }) => topic === values?.topic),
       transaction: values === undefined ? null : transactions.find(values.transactionalId),
     };
@@ -106,7 +105,7 @@ export class DemoStore {
 
   get next(): DemoPrimaryAction {
     const { view } = this;
-    if (this.#checkpoint !== null) return { kind: 'forward' };
+    if (this.#dependencies.cursor.shown !== null) return { kind: 'forward' };
     if (view === null || isInProgress(view.situation)) return { kind: 'wait' };
     const action = chooseAction(view, this.path);
     if (action !== undefined) return { kind: 'act', action };
@@ -118,7 +117,7 @@ export class DemoStore {
   async advance(): Promise<void> {
     const { next } = this;
     if (this.isBusy) return;
-    if (next.kind === 'forward') await this.show(this.shownStep + 1);
+    if (next.kind === 'forward') await this.show(this.#findStep((seq) => seq > this.#position));
     if (next.kind === 'act') await this.act(next.action);
     if (next.kind === 'inspect') this.#dependencies.selection.select(next.target);
     if (next.kind === 'startOver') await this.reset();
@@ -142,32 +141,39 @@ export class DemoStore {
     });
   }
 
-  /** Shows the checkpoint of an earlier step, or the live state for the latest step. */
+  /** Moves the cursor to a step, or to the present for the latest step. */
   async show(step: number): Promise<void> {
+    const { cursor, selection } = this.#dependencies;
     this.stopPlaying();
-    this.#dependencies.selection.clear();
-    try {
-      this.#checkpoint =
-        step < this.step ? await this.#dependencies.session.call('demo.checkpoint', { step }) : null;
-    } catch (error) {
-      this.failure = toLabFailure(error);
-    }
+    selection.clear();
+    await cursor.moveTo(step < this.step ? (this.live.value?.steps[step]?.seq ?? null) : null);
   }
 
   async back(): Promise<void> {
-    if (this.shownStep > 0) await this.show(this.shownStep - 1);
+    const step = this.#findStep((seq) => seq >= this.#position) - 1;
+    if (step >= 0) await this.show(step);
   }
 
   /** Performs the remaining steps automatically. */
-  play(): void {
-    this.#checkpoint = null;
+  async play(): Promise<void> {
     this.isPlaying = true;
-    void this.#playStep();
+    await this.#dependencies.cursor.moveTo(null);
+    if (this.isPlaying) await this.#playStep();
   }
 
   stopPlaying(): void {
     this.isPlaying = false;
     clearTimeout(this.#playTimer);
+  }
+
+  get #position(): number {
+    return this.#dependencies.cursor.target ?? Infinity;
+  }
+
+  /** Returns the index of the first step whose position matches, or of the latest step. */
+  #findStep(matches: (seq: number) => boolean): number {
+    const index = this.live.value?.steps.findIndex(({ seq }) => matches(seq)) ?? -1;
+    return index < 0 ? this.step : index;
   }
 
   async #playStep(): Promise<void> {
@@ -179,11 +185,13 @@ export class DemoStore {
   }
 
   async #command(call: (session: LabSession) => Promise<unknown>): Promise<void> {
-    const { session, selection, labStore, transactions } = this.#dependencies;
+    const { session, cursor, selection, labStore, transactions } = this.#dependencies;
     selection.clear();
     this.failure = null;
     this.#pendingCalls++;
     try {
+      // Starting over is possible from any step.
+      await cursor.moveTo(null);
       await call(session);
       await Promise.all(
         [this.live, labStore.processes, labStore.lanes, transactions.list].map((view) => view.reload()),

@@ -16,7 +16,10 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
   });
 
   return {
-    views: [{ view: demo.live, invalidatedBy: ['demo', 'process', 'txn', 'log', 'topic'] }],
+    views: [
+      { view: demo.live, invalidatedBy: ['demo', 'process', 'txn', 'log', 'topic'] },
+      { view: demo.past },
+    ],
     defaultInspector: () =>
       labWindow.workspace === 'demo' && demo.view !== null
         ? withProps(DemoPanel, { view: demo.view })
@@ -28,7 +31,7 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
         icon: Play,
         run() {
           labWindow.openLab('demo');
-          demo.play();
+          void demo.play();
         },
       },
       ...(labWindow.session.lacks('control') ? [] : ([1, 2] as const)).map((version) => ({

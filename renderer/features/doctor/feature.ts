@@ -11,5 +11,6 @@ export const createDoctorFeature: FeatureFactory = ({ session, source }) => {
   return {
     area: { id: 'doctor', icon: Stethoscope, screen: { component: DoctorArea } },
     onSourceChanged: () => diagnosis.clear(),
+    onMoved: () => diagnosis.clear(),
   };
 };

@@ -13,7 +13,7 @@
   <Button
     size="small"
     title={t(session.lacks('control') ? 'remoteLab.noControl' : `${call}.hint`)}
-    disabled={session.lacks('control') || session.lab?.broker.state !== 'running'}
+    disabled={session.lacks('control') || session.lab?.broker.state !== 'running' || labWindow.cursor.isPast}
     onclick={() => labWindow.attempt(() => session.call(call, null))}
   >
     {t(call, { count: session.brokerCount || 1 })}

@@ -11,7 +11,7 @@
   import { useFaults } from './feature.ts';
 
   const labWindow = useLabWindow();
-  const { session } = labWindow;
+  const { session, cursor } = labWindow;
   const { t } = useText();
   const faults = useFaults();
   const { rules, held } = $derived(faults.value);
@@ -54,6 +54,7 @@
         <Button
           size="small"
           kind="primary"
+          disabled={cursor.isPast}
           isBusy={brokerState === 'starting' || brokerState === 'stopping'}
           onclick={() => labWindow.attempt(() => session.call('broker.start', null))}
         >
@@ -69,6 +70,7 @@
         {#each ['released', 'dropped'] as const as outcome (outcome)}
           <Button
             size="small"
+            disabled={cursor.isPast}
             onclick={() => labWindow.attempt(() => session.call('faults.release', { frame, outcome }))}
           >
             {t(`fault.outcome.${outcome}`)}
@@ -90,6 +92,7 @@
           size="small"
           kind="quiet"
           icon={X}
+          disabled={cursor.isPast}
           onclick={() => labWindow.attempt(() => session.call('faults.remove', { id: fault.id }))}
         >
           {t('fault.clear')}

@@ -37,7 +37,7 @@
   }
 </script>
 
-<fieldset aria-label={t('fault.title')} disabled={session.lacks('faults')}>
+<fieldset aria-label={t('fault.title')} disabled={session.lacks('faults') || labWindow.cursor.isPast}>
   <span>{t(session.lacks('faults') ? 'remoteLab.noFaults' : 'fault.title')}</span>
   <div>
     {#each isProducer ? PRESETS : [] as preset (preset.kind)}

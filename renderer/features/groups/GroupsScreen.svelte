@@ -54,7 +54,7 @@
 
 <ScreenHeader title={t('area.groups')} />
 {#if shown === undefined}
-  <Panel title={t('groups.list')} isFilled isLoading={!store.live.isLoaded}>
+  <Panel title={t('groups.list')} isFilled known={store.live.known}>
     {#if labWindow.source.kind === 'lab'}
       <EmptyState
         title={t('groups.empty')}

@@ -1,6 +1,7 @@
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { GroupView, PartitionLagView } from '#core/lab-api/views/group-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 const REFRESH_MS = 500;
@@ -16,11 +17,16 @@ interface Groups {
 
 /** Holds the consumer groups and the lag of one of them. */
 export class GroupsStore {
-  readonly live: LiveView<Groups>;
+  readonly live: SourceView<Groups>;
   #groupId: string | undefined;
 
   constructor(session: LabSession, source: SourceStore) {
-    this.live = new LiveView({ groups: [], lag: [] }, () => this.#load(session, source), REFRESH_MS);
+    this.live = new SourceView(
+      source,
+      { groups: [], lag: [] },
+      (ref) => this.#load(session, ref),
+      REFRESH_MS,
+    );
   }
 
   show(groupId: string): void {
@@ -28,15 +34,15 @@ export class GroupsStore {
     void this.live.reload();
   }
 
-  async #load(session: LabSession, source: SourceStore): Promise<Groups> {
-    const groups = await session.call('groups.list', source.ref);
+  async #load(session: LabSession, ref: SourceRef): Promise<Groups> {
+    const groups = await session.call('groups.list', ref);
     if (groups === null) return { groups: [], lag: [], isOffsetsTopicMissing: true };
     const shown = groups.find(({ groupId }) => groupId === this.#groupId) ?? groups[0];
-    this.#groupId = shown?.groupId;
+    this.#groupId = ref.at === undefined ? shown?.groupId : this.#groupId;
     return {
       groups,
       shown,
-      lag: shown ? await session.call('groups.lag', { ...source.ref, groupId: shown.groupId }) : [],
+      lag: shown ? await session.call('groups.lag', { ...ref, groupId: shown.groupId }) : [],
     };
   }
 }

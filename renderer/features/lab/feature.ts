@@ -15,7 +15,7 @@ const DOUBLE_PRESS_MS = 1000;
 
 /** Registers the Lab area, with its producer processes and partition lanes. */
 export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
-  const { labStore, selection, source } = labWindow;
+  const { labStore, selection, source, cursor } = labWindow;
   let killPressedAtMs = 0;
 
   function findSelected(): string | undefined {
@@ -80,7 +80,8 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
         description: 'keys.process',
         keys: { F: () => runOnSelected('pause'), T: () => runOnSelected('resume'), K: killOnDoublePress },
         labels: ['F', 'T', 'K K'],
-        when: () => labWindow.area === 'lab' && source.isLive && findSelected() !== undefined,
+        when: () =>
+          labWindow.area === 'lab' && source.isLive && !cursor.isPast && findSelected() !== undefined,
       },
     ],
   };

@@ -6,7 +6,7 @@ import type {
 } from '#core/lab-api/views/lab-views.ts';
 import type { OwnershipView } from '#core/lab-api/workspace.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 /** A process command that takes no arguments. */
@@ -24,35 +24,37 @@ const AUTO_LANE_RECORDS = 64;
 /** State of the Lab area: producer processes and partition lanes, for both the demo and the sandbox. */
 export class LabStore {
   /** The processes of the selected source. Empty for files. */
-  readonly processes: LiveView<readonly ProcessView[]>;
+  readonly processes: SourceView<readonly ProcessView[]>;
   /** Lanes of every topic that is not internal. */
-  readonly lanes: LiveView<readonly LaneView[]>;
+  readonly lanes: SourceView<readonly LaneView[]>;
   /** Rejected writes to partitions that are internal or do not exist. */
-  readonly rejectedWithoutLane: LiveView<readonly RejectedWriteView[]>;
-  readonly sandboxTopics: LiveView<readonly SandboxTopicView[]>;
-  readonly ownership: LiveView<OwnershipView>;
+  readonly rejectedWithoutLane: SourceView<readonly RejectedWriteView[]>;
+  readonly sandboxTopics: SourceView<readonly SandboxTopicView[]>;
+  readonly ownership: SourceView<OwnershipView>;
   mode: 'demo' | 'sandbox' = $state('demo');
   /** The client.id that the user chose in the sandbox. */
   selectedClientId: string | null = $state(null);
 
   readonly #session: LabSession;
 
-  constructor(session: LabSession, source: Pick<SourceStore, 'ref'>) {
+  constructor(session: LabSession, source: Pick<SourceStore, 'ref' | 'cluster'>) {
     this.#session = session;
-    this.processes = new LiveView<readonly ProcessView[]>(
+    const { cluster } = source;
+    this.processes = new SourceView(
+      source,
       [],
-      async () => (await session.call('producers.list', source.ref)).value,
+      async (ref) => (await session.call('producers.list', ref)).value,
     );
-    this.rejectedWithoutLane = new LiveView<readonly RejectedWriteView[]>([], () =>
-      session.call('rejectedWrites.withoutLane', {}),
+    this.rejectedWithoutLane = new SourceView(cluster, [], (ref) =>
+      session.call('rejectedWrites.withoutLane', ref),
     );
-    this.sandboxTopics = new LiveView<readonly SandboxTopicView[]>([], () => session.call('topics.list', {}));
-    this.ownership = new LiveView<OwnershipView>({ topics: [], transactionalIds: [] }, () =>
-      session.call('lab.ownership', {}),
+    this.sandboxTopics = new SourceView(cluster, [], (ref) => session.call('topics.list', ref));
+    this.ownership = new SourceView(cluster, { topics: [], transactionalIds: [] }, (ref) =>
+      session.call('lab.ownership', ref),
     );
-    this.lanes = new LiveView<readonly LaneView[]>([], async () => {
+    this.lanes = new SourceView(cluster, [], async (ref) => {
       const recordsMax = this.autoProducers.length > 0 ? AUTO_LANE_RECORDS : LANE_RECORDS;
-      return (await session.call('lanes.list', { topics: [], recordsMax })).value;
+      return (await session.call('lanes.list', { ...ref, topics: [], recordsMax })).value;
     });
   }
 

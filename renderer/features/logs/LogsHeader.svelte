@@ -43,7 +43,7 @@
         {@render offsetValue(partition.highWatermark, isEndKnown)}
       </div>
       <!-- Omit the LEO for a remote cluster, because a consumer cannot read above the high watermark. -->
-      {#if source.kind !== 'remote'}
+      {#if source.hasFiles}
         <div>
           <dt><Term id="leo">LEO</Term></dt>
           {@render offsetValue(partition.logEndOffset, isEndKnown)}

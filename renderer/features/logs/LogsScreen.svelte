@@ -5,6 +5,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import KnownContent from '../../ui/KnownContent.svelte';
   import Panel from '../../ui/Panel.svelte';
   import FindingBanner from '../doctor/state/FindingBanner.svelte';
   import BytesPanel from './bytes/BytesPanel.svelte';
@@ -27,8 +28,8 @@
   $effect(() => {
     const selected = selection.current;
     if (selected?.kind === 'batch') {
-      // Load the batch's bytes when its partition is back online.
-      void logs.isOffline;
+      // Load the batch's bytes when its partition is back online, or the cursor reaches it.
+      void [logs.isOffline, labWindow.cursor.shown];
       untrack(() => void labWindow.attempt(() => logs.follow(selected)));
     } else if (logs.open === null && logs.standaloneFile === null) {
       const first =
@@ -64,9 +65,9 @@
     {#if partition?.replication}
       <ReplicaBar {partition} replication={partition.replication} />
     {/if}
-    {#if partition && source.kind === 'remote' && (logs.isOffline || !partition.isEndKnown)}
+    {#if partition && !source.hasFiles && (logs.isOffline || !partition.isEndKnown)}
       <Panel title={text.t('logs.records')} isFilled>
-        <EmptyState title={text.t('logs.remote.offline')} text={text.t('logs.remote.offline.body')} />
+        <KnownContent known={{ is: 'unknown', why: 'offline' }} />
       </Panel>
     {:else if partition}
       {#if corruptions.length > 0}
@@ -90,7 +91,7 @@
         />
       </Panel>
     {:else}
-      <Panel title={text.t('logs.records')} isFilled isLoading={!logs.partitions.isLoaded}>
+      <Panel title={text.t('logs.records')} isFilled known={logs.partitions.known}>
         <EmptyState
           title={text.t('logs.noPartition')}
           text={text.t(source.kind === 'lab' ? 'logs.noPartition.body' : 'source.noPartitions', {

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import Folder from '@lucide/svelte/icons/folder';
-  import { isSamePartition } from '#core/base/topic-partition.ts';
   /**
    * Lists the source's partitions by topic, and its other files. Internal partitions come last and appear only if they have been written to.
    */
+  import Folder from '@lucide/svelte/icons/folder';
+  import { isSamePartition } from '#core/base/topic-partition.ts';
   import { isRebuildable } from '#core/format/corruption-messages.ts';
   import type { PartitionView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
@@ -51,7 +51,7 @@
 </script>
 
 <div class="tree">
-  <Panel title={text.t('logs.partitions')} isFilled isLoading={!logs.partitions.isLoaded}>
+  <Panel title={text.t('logs.partitions')} isFilled known={logs.partitions.known}>
     <NameFilter names={[...topics, ...files.map(({ name }) => name)]}>
       {#snippet children(matches)}
         {@const matchingFiles = files.filter(({ name }) => matches.has(name))}

@@ -17,17 +17,14 @@ export const logsEn = {
     '{records, plural, one {# record} other {# records}}, {markers, plural, one {# marker} other {# markers}}{held, select, none {} other {; offsets {held} are blocked by the LSO}}',
   'logs.summaryOffsets':
     'log offsets {offsets}{held, select, none {} other {; offsets {held} are blocked by the LSO}}',
+  'logs.removed': 'unknown: removed from the log after this position',
   'logs.noRecord':
     'no readable record at {count, plural, one {this offset} other {these offsets}}; press Enter for details',
   'logs.older': 'Load older',
   'logs.hexView': 'Hex view',
   'logs.remote.noSummary':
     'The offset summary needs log files. Export the topic as a log snapshot and open it.',
-  'logs.remote.offline': 'This partition has no reachable leader',
-  'logs.remote.offline.body':
-    'Records appear when the leader responds. Check that all brokers are running and reachable.',
   'logs.hexViewRange': '{range}  {file}',
-  'logs.hexViewFailed': 'These bytes could not be read.',
   'logs.hexViewEmpty': 'Select a batch to see its bytes.',
   'logs.filter': 'filter',
   'logs.filterHint': 'e.g. status:aborted',

@@ -56,9 +56,13 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
     onSourceChanged() {
       for (const store of [logs, offsetSummary, inspected, search]) store.clear();
     },
+    cursorFollowers: () => [logs],
+    onMoved() {
+      for (const store of [offsetSummary, inspected, search]) store.clear();
+    },
     onEvents({ events }) {
       for (const { type, data } of events)
-        if (type === 'topic.deleted' && source.isLive) forgetTopic(data.topic);
+        if (type === 'topic.deleted' && source.isLive && !labWindow.cursor.isPast) forgetTopic(data.topic);
     },
     inspector: { batch: (selected) => withProps(BatchDetails, { selected }) },
     paletteGroups: () => [

@@ -18,15 +18,12 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'logs.summary':
     '레코드 {records, number}개, 마커 {markers, number}개{held, select, none {} other {, LSO에 막힌 오프셋 {held}}}',
   'logs.summaryOffsets': '오프셋 {offsets}{held, select, none {} other {, LSO에 막힌 오프셋 {held}}}',
+  'logs.removed': '알 수 없음: 이 시점 이후 로그에서 제거됨',
   'logs.noRecord': '{count, plural, other {읽을 수 있는 레코드가 없는 오프셋}}. Enter로 원인 보기',
   'logs.older': '이전 레코드 보기',
   'logs.hexView': '헥스 뷰',
   'logs.remote.noSummary': '오프셋 요약에는 로그 파일이 필요합니다. 토픽을 로그 스냅샷으로 내보낸 뒤 여세요.',
-  'logs.remote.offline': '이 파티션의 리더에 연결할 수 없습니다',
-  'logs.remote.offline.body':
-    '리더가 응답하면 레코드가 표시됩니다. 모든 브로커가 실행 중이고 접속 가능한지 확인하세요.',
   'logs.hexViewRange': '{range}  {file}',
-  'logs.hexViewFailed': '선택한 항목의 바이트를 읽지 못했습니다.',
   'logs.hexViewEmpty': '배치를 선택하면 바이트를 볼 수 있습니다.',
   'logs.filter': '필터',
   'logs.filterHint': '예: status:aborted',

@@ -1,9 +1,12 @@
 import { untrack } from 'svelte';
+import type { Known } from '#core/base/known.ts';
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { BatchView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import type { CursorFollower } from '../../app/connection/cursor.svelte.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, toKnown } from '../../app/connection/live-view.svelte.ts';
 import { nextFrame } from '../../ui/next-frame.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { FilteredLog } from './paging/filtered-log.svelte.ts';
@@ -27,7 +30,7 @@ const REFRESH_INTERVAL_MS = 200;
 const BUSY_REFRESH_INTERVAL_MS = 1000;
 
 /** State of the log explorer: the open partition, its table rows, and the bytes in the hex view. */
-export class LogsStore {
+export class LogsStore implements CursorFollower {
   readonly partitions: LiveView<readonly SourcePartitionView[]>;
   /** The unfiltered table, which covers the whole log. */
   readonly scroll: LogScroll;
@@ -44,11 +47,9 @@ export class LogsStore {
   #unit: PageUnit = $state('records');
   /** The batch, byte position or file last requested for the hex view. */
   hexTarget: HexViewTarget | null = $state.raw(null);
-  bytes: ByteView | null = $state.raw(null);
+  bytes: Known<ByteView> | null = $state.raw(null);
   /** The target of the last completed read, successful or not. */
   loadedHexTarget: HexViewTarget | null = $state.raw(null);
-  /** Whether the last read of bytes failed. */
-  hasReadFailed = $state(false);
   /** Base offset of the last batch shown, used to return from a file view. */
   lastBatchOffset: number | null = $state(null);
 
@@ -60,7 +61,7 @@ export class LogsStore {
     this.#source = source;
     this.partitions = new LiveView<readonly SourcePartitionView[]>(
       [],
-      () => this.#readPartitions(),
+      () => this.#readPartitions(source.ref),
       REFRESH_INTERVAL_MS,
       BUSY_REFRESH_INTERVAL_MS,
     );
@@ -187,6 +188,33 @@ export class LogsStore {
     });
   }
 
+  /** Loads the partitions, and the visible rows of the open one. */
+  async prepare(ref: SourceRef): Promise<() => void> {
+    const [result] = await Promise.allSettled([this.#readPartitions(ref)]);
+    const partitions = result.status === 'fulfilled' ? result.value : [];
+    const { open } = this;
+    const partition = partitions.find(
+      (view) => open !== null && isSamePartition(view, open) && !view.isOffline,
+    );
+    const bounds = { start: partition?.logStartOffset ?? 0, end: partition?.logEndOffset ?? 0 };
+    const showRows = await this.scroll
+      .prepare(bounds, async (query) => (open === null ? [] : this.readBatches(open, query, ref)))
+      // The table then reads the rows again and reports the failure.
+      .catch(() => undefined);
+    return () => {
+      const before = this.#findHexBatch();
+      this.partitions.replace(result);
+      if (showRows !== undefined && this.open === open) showRows();
+      else void this.scroll.restart();
+      this.filtered.clear();
+      if (this.isFiltering) void this.filtered.batches.reload();
+      // Files and the offset summary can be read only in the present, and after a truncation an offset has another batch.
+      const after = this.#findHexBatch();
+      if (after === undefined || after.leaderEpoch !== before?.leaderEpoch) this.#clearBytes();
+      if (this.mode === 'summary') this.mode = 'records';
+    };
+  }
+
   /** Closes the open partition or file. */
   clear(): void {
     this.#filterText = '';
@@ -206,23 +234,37 @@ export class LogsStore {
   }
 
   /** Reads a page of any partition's batches. */
-  async readBatches(ref: TopicPartition, query: BatchRangeQuery): Promise<readonly BatchView[]> {
-    return (await this.#session.call('logs.batches', { ...this.toSourcePartition(ref), ...query })).value;
+  async readBatches(
+    { topic, partition }: TopicPartition,
+    query: BatchRangeQuery,
+    ref = this.#source.ref,
+  ): Promise<readonly BatchView[]> {
+    return (await this.#session.call('logs.batches', { ...ref, topic, partition, ...query })).value;
   }
 
   /** Switches to a partition and resolves when its log end has loaded. */
   #show(open: TopicPartition | null): Promise<void> {
     this.open = open;
     this.standaloneFile = null;
-    this.hexTarget = null;
-    this.lastBatchOffset = null;
-    this.bytes = null;
-    this.loadedHexTarget = null;
-    this.hasReadFailed = false;
+    this.#clearBytes();
     this.filtered.clear();
     const reading = this.scroll.restart();
     if (this.mode === 'summary') this.mode = 'records';
     return reading;
+  }
+
+  #findHexBatch(): BatchView | undefined {
+    const target = this.hexTarget;
+    return this.batches.find(
+      ({ baseOffset }) => target?.kind === 'batch' && baseOffset === target.baseOffset,
+    );
+  }
+
+  #clearBytes(): void {
+    this.hexTarget = null;
+    this.lastBatchOffset = null;
+    this.bytes = null;
+    this.loadedHexTarget = null;
   }
 
   async #reload(): Promise<void> {
@@ -268,7 +310,8 @@ export class LogsStore {
     await this.openPartition(ref);
     const { hexTarget } = this;
     const isRequested = hexTarget?.kind === 'batch' && hexTarget.baseOffset === ref.baseOffset;
-    if (isRequested && !this.hasReadFailed) return;
+    const isUnwritten = this.#source.ref.at !== undefined && ref.baseOffset >= this.#logEnd;
+    if (isUnwritten || (isRequested && this.bytes?.is !== 'unknown')) return;
     await this.showBytes({ kind: 'batch', baseOffset: ref.baseOffset });
   }
 
@@ -290,40 +333,33 @@ export class LogsStore {
     });
   }
 
-  /** Stores the result of a read unless it was superseded. The previous bytes and title stay visible until then. */
+  /** Stores the result of a read unless it was superseded. The previous bytes and title stay visible until then. Rethrows an unexpected failure. */
   async #storeBytes(
     reading: Promise<ByteView>,
     { hexTarget, isWanted }: { readonly hexTarget: HexViewTarget | null; readonly isWanted: () => boolean },
   ): Promise<void> {
-    let bytes: ByteView | null = null;
-    let isRead = false;
-    try {
-      bytes = await reading;
-      isRead = true;
-    } finally {
-      // Deserialising and rendering thousands of fields are both slow, so give each its own frame.
-      await nextFrame();
-      if (isWanted()) {
-        this.bytes = bytes;
-        this.loadedHexTarget = hexTarget;
-        this.hasReadFailed = !isRead;
-      }
-    }
+    const [result] = await Promise.allSettled([reading]);
+    const bytes = toKnown(result);
+    // Deserialising and rendering thousands of fields are both slow, so give each its own frame.
+    await nextFrame();
+    if (!isWanted()) return;
+    this.bytes = bytes;
+    this.loadedHexTarget = hexTarget;
+    if (bytes.is === 'unknown' && bytes.why === 'failed') await reading;
   }
 
   #readBytes(ref: TopicPartition, target: HexViewTarget): Promise<ByteView> {
     const partition = this.toSourcePartition(ref);
     if (target.kind === 'file')
       return this.#session.call('logs.fileBytes', { ...partition, file: target.name, position: 0 });
-    const known =
-      target.kind === 'batch' && this.batches.find((batch) => batch.baseOffset === target.baseOffset);
+    const known = this.#findHexBatch();
     const position = known ? { segment: known.segment, position: known.position } : {};
     return this.#session.call('logs.batchBytes', { ...partition, ...position, ...target });
   }
 
   /** Loads the partitions, with internal topics last. */
-  async #readPartitions(): Promise<readonly SourcePartitionView[]> {
-    const { value } = await this.#session.call('logs.partitions', this.#source.ref);
+  async #readPartitions(ref: SourceRef): Promise<readonly SourcePartitionView[]> {
+    const { value } = await this.#session.call('logs.partitions', ref);
     return [...value.filter((view) => !view.isInternal), ...value.filter((view) => view.isInternal)];
   }
 

@@ -49,7 +49,7 @@
   const side = $derived(details?.response ? selectedSide : 'request');
 
   $effect(() => {
-    void [frame, hasJustCompleted];
+    void [frame, hasJustCompleted, source.ref];
     untrack(() => void query.run());
   });
 </script>

@@ -80,7 +80,7 @@
   title={t('requests.list')}
   subtitle={matchCount > 0 ? t('requests.count', { shown: requests.length, count: matchCount }) : undefined}
   isFilled
-  isLoading={!store.list.isLoaded}
+  known={store.list.known}
 >
   {#snippet tools()}
     {#if matchCount > requests.length}

@@ -21,7 +21,17 @@ export const createRequestsFeature: FeatureFactory = ({ session, source }, { t }
       screen: withProps(RequestsScreen, { store }),
       whyUnavailable,
     },
-    views: [{ view: store, area: 'requests', followsSource: true, invalidatedBy: ['frame', 'fault'] }],
+    views: [
+      {
+        view: store.list,
+        area: 'requests',
+        followsSource: true,
+        get invalidatedBy() {
+          return store.isChanging ? (['frame', 'fault'] as const) : [];
+        },
+      },
+    ],
+    onSourceChanged: () => store.clearFilter(),
     inspector: { frame: ({ frame }) => withProps(RequestDetails, { selected: frame }) },
   };
 };

@@ -1,7 +1,7 @@
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { RequestListView } from '#core/lab-api/views/request-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 type Filter = InputOf<'requests.list'>;
@@ -20,7 +20,7 @@ const DEFAULT_FILTER: Filter = {
 /** Holds the filter and the requests that match it. The list follows new requests unless it is paused. */
 export class RequestsStore {
   filter = $state.raw(DEFAULT_FILTER);
-  readonly list: LiveView<RequestListView>;
+  readonly list: SourceView<RequestListView>;
 
   constructor(session: LabSession, source: SourceStore) {
     const empty = {
@@ -29,9 +29,10 @@ export class RequestsStore {
       lastFrame: 0,
       choices: { clientIds: [], apis: [], topics: [] },
     };
-    this.list = new LiveView<RequestListView>(
+    this.list = new SourceView<RequestListView>(
+      source,
       empty,
-      () => session.call('requests.list', { ...source.ref, ...this.filter }),
+      (ref) => session.call('requests.list', { ...ref, ...this.filter }),
       REFRESH_MS,
     );
   }
@@ -40,19 +41,9 @@ export class RequestsStore {
     return this.filter.untilFrame !== null;
   }
 
-  clear(): void {
-    this.filter = DEFAULT_FILTER;
-    this.list.clear();
-  }
-
-  reload(): Promise<void> {
-    return this.list.reload();
-  }
-
-  /** Schedules a reload. A paused list is reloaded only while one of its requests is pending. */
-  invalidate(): void {
-    if (!this.isPaused || this.list.value.requests.some(({ outcome }) => outcome === 'pending'))
-      this.list.invalidate();
+  /** Whether new events can change the list. A paused list changes only while one of its requests is pending. */
+  get isChanging(): boolean {
+    return !this.isPaused || this.list.value.requests.some(({ outcome }) => outcome === 'pending');
   }
 
   setFilter(changes: Partial<Filter>): void {
@@ -70,7 +61,7 @@ export class RequestsStore {
 
   follow(): void {
     this.filter = { ...this.filter, untilFrame: null };
-    void this.reload();
+    void this.list.reload();
   }
 
   /** Shows the matches that precede the listed ones. */

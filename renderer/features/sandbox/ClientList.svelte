@@ -17,7 +17,7 @@
   const TALL_ROWS_MAX = 3;
   const MEMBER_ROLES = ['consumer', 'processor'] as const;
 
-  const { labStore } = useLabWindow();
+  const { labStore, cursor } = useLabWindow();
   const sandbox = useSandbox();
   const faults = useFaults();
   const text = useText();
@@ -44,6 +44,7 @@
         icon={Plus}
         aria-label={text.t('lab.addProducer')}
         data-primary
+        disabled={cursor.isPast}
         onclick={() => sandbox.addProducer()}
         >{text.t('sandbox.role.producer')}</Button
       >
@@ -53,6 +54,7 @@
           size="small"
           icon={Plus}
           aria-label={text.t(`sandbox.add.${role}`)}
+          disabled={cursor.isPast}
           onclick={() => (roleToAdd = role)}
           >{text.t(`sandbox.role.${role}`)}</Button
         >

@@ -3,6 +3,7 @@
   import Sliders from '@lucide/svelte/icons/sliders-horizontal';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Panel from '../../ui/Panel.svelte';
@@ -25,6 +26,7 @@
   ];
 
   const { process }: { readonly process: ProcessView } = $props();
+  const { cursor } = useLabWindow();
   const sandbox = useSandbox();
   const text = useText();
   const { settings, clientState, role, osPid } = $derived(process);
@@ -62,6 +64,7 @@
         kind="quiet"
         size="small"
         icon={Sliders}
+        disabled={cursor.isPast}
         onclick={() => (sandbox.producerDialog = { settings, processId: process.id })}
         >{text.t('producer.configure')}</Button
       >

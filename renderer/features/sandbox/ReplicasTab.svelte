@@ -14,7 +14,7 @@
 
   const { topic }: { readonly topic: SandboxTopicView } = $props();
   const labWindow = useLabWindow();
-  const { session, labStore } = labWindow;
+  const { session, labStore, cursor } = labWindow;
   const { t } = useText();
   let selected = $state<string>();
   const options = $derived(
@@ -65,6 +65,7 @@
   <Button
     size="small"
     icon={isUp ? Skull : Play}
+    disabled={cursor.isPast}
     isBusy={state === 'starting' || state === 'stopping'}
     onclick={() => run(isUp ? 'broker.crash' : 'broker.start', nodeId)}
   >
@@ -73,7 +74,7 @@
   <Button
     size="small"
     icon={isPaused ? Play : Pause}
-    disabled={!isUp}
+    disabled={!isUp || cursor.isPast}
     onclick={() => run(isPaused ? 'broker.resume' : 'broker.pause', nodeId)}
   >
     {t(isPaused ? 'process.resume' : 'process.pause')}

@@ -5,6 +5,7 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
+  import KnownContent from '../../ui/KnownContent.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
   import Panel from '../../ui/Panel.svelte';
   import BrokerControls from '../faults/BrokerControls.svelte';
@@ -20,7 +21,7 @@
   import StatusHeader from './status/StatusHeader.svelte';
 
   const labWindow = useLabWindow();
-  const { labStore } = labWindow;
+  const { labStore, cursor } = labWindow;
   const sandbox = useSandbox();
   const text = useText();
   const presetId = $derived(sandbox.process && sandbox.presetIds[sandbox.process.id]);
@@ -32,18 +33,22 @@
   <Button kind="quiet" size="small" icon={BookOpen} onclick={() => (labStore.mode = 'demo')}
     >{text.t('lab.demo')}</Button
   >
-  <Button kind="quiet" size="small" onclick={() => (isSuggestionsOpen = true)}
+  <Button kind="quiet" size="small" disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
     >{text.t('sandbox.suggestions')}</Button
   >
   <p class="space">{presetId ? text.t(`preset.${presetId}.steps`) : ''}</p>
   {#if labStore.autoProducers.length > 0}
-    <Button size="small" icon={CircleStop} onclick={() => void labWindow.attempt(() => sandbox.stopAll())}
+    <Button
+      size="small"
+      icon={CircleStop}
+      disabled={cursor.isPast}
+      onclick={() => void labWindow.attempt(() => sandbox.stopAll())}
       >{text.t('sandbox.stopAll')}</Button
     >
   {/if}
   <BrokerControls />
 </div>
-{#if labStore.processes.isLoaded && labStore.sandboxTopics.isLoaded}
+<KnownContent known={(labStore.processes.isLoaded ? labStore.sandboxTopics : labStore.processes).known}>
   <StatusHeader />
   <div class="columns">
     <div class="column">
@@ -75,7 +80,7 @@
       {/if}
     </div>
   </div>
-{/if}
+</KnownContent>
 {#if isSuggestionsOpen}
   <Dialog bind:isOpen={isSuggestionsOpen} title={text.t('sandbox.suggestions')} width={720}>
     <Suggestions onSelect={() => (isSuggestionsOpen = false)} />

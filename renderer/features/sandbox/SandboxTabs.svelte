@@ -6,6 +6,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import Tabs from '../../ui/controls/Tabs.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import KnownContent from '../../ui/KnownContent.svelte';
   import ProducerDiagram from '../diagrams/producer/ProducerDiagram.svelte';
   import SequenceDiagram from '../diagrams/sequence/SequenceDiagram.svelte';
   import ProcessOutput from '../lab/process/ProcessOutput.svelte';
@@ -17,7 +18,7 @@
   import TopicTools from './topics/TopicTools.svelte';
 
   const labWindow = useLabWindow();
-  const { selection, session } = labWindow;
+  const { labStore, selection, session } = labWindow;
   const sandbox = useSandbox();
   const text = useText();
   const { process, clientId, topic, tab } = $derived(sandbox);
@@ -39,8 +40,8 @@
   </div>
   <div class="body" role="tabpanel" aria-label={text.t(`sandbox.tab.${tab}`)}>
     {#if tab === 'partitions' && topic}
-      <TopicPartitions {topic} />
-    {:else if tab === 'replicas' && session.isRemote}
+      <KnownContent known={labStore.lanes.known}><TopicPartitions {topic} /></KnownContent>
+    {:else if tab === 'replicas' && session.lacks('brokerEvents')}
       <EmptyState title={text.t('replicas.remote')} text={text.t('remoteLab.noEvents')} />
     {:else if tab === 'replicas' && !hasReplicas}
       <EmptyState title={text.t('replicas.oneBroker')} text={text.t('replicas.oneBroker.body')}>

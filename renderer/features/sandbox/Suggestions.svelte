@@ -7,7 +7,7 @@
 
   const { onSelect }: { readonly onSelect?: () => void } = $props();
   const sandbox = useSandbox();
-  const { session } = useLabWindow();
+  const { session, cursor } = useLabWindow();
   const text = useText();
 </script>
 
@@ -17,7 +17,7 @@
     <li>
       <button
         type="button"
-        {disabled}
+        disabled={disabled || cursor.isPast}
         onclick={() => {
           onSelect?.();
           sandbox.addProducer(preset);

@@ -8,6 +8,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   const sandbox = setSandbox(new SandboxStore(labWindow));
 
   function addProducer(): void {
+    void labWindow.cursor.moveTo(null);
     labWindow.openLab('sandbox');
     sandbox.addProducer();
   }
@@ -28,7 +29,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
       {
         description: 'keys.newProducer',
         keys: { N: addProducer },
-        when: () => labWindow.workspace === 'sandbox',
+        when: () => labWindow.workspace === 'sandbox' && !labWindow.cursor.isPast,
       },
     ],
   };

@@ -1,9 +1,10 @@
 import { createContext } from 'svelte';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import { createAdaptiveView, LiveView } from '../../app/connection/live-view.svelte.ts';
+import { createAdaptiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import {
   ADDITIONAL_PRODUCER_NAMES,
@@ -35,20 +36,22 @@ export class SandboxStore {
   } | null = $state.raw(null);
   /** The suggestion from which each process was started, by process ID. */
   readonly presetIds: Record<string, Preset['id'] | undefined> = $state({});
-  readonly externalClients = new LiveView<readonly ExternalClientView[]>(
-    [],
-    async () => (await this.#labWindow.session.call('clients.external', {})).value,
-  );
+  readonly externalClients: SourceView<readonly ExternalClientView[]>;
   /** The result of the selected client's latest write. Not loaded in auto mode, where it changes too quickly to read. */
-  readonly lastWrite: LiveView<{ clientId: string; status: Status | undefined } | null> = createAdaptiveView(
-    () => this.#loadLastWrite(),
-  );
+  readonly lastWrite: SourceView<{ clientId: string; status: Status | undefined } | null>;
   readonly #drafts = new Map<string, RecordDraft>();
   readonly #labWindow: LabWindow;
   #lastShownTopic: string | undefined;
 
   constructor(labWindow: LabWindow) {
     this.#labWindow = labWindow;
+    const { session, source } = labWindow;
+    this.externalClients = new SourceView(
+      source.cluster,
+      [],
+      async (ref) => (await session.call('clients.external', ref)).value,
+    );
+    this.lastWrite = createAdaptiveView(source.cluster, (ref) => this.#loadLastWrite(ref));
   }
 
   /** The external clients, except those whose client.id a lab process has taken since. */
@@ -126,7 +129,7 @@ export class SandboxStore {
     this.producerDialog = { settings, presetId: preset?.id };
   }
 
-  async #loadLastWrite() {
+  async #loadLastWrite(ref: SourceRef) {
     const { clientId, process } = this;
     const { session, workspace } = this.#labWindow;
     if (
@@ -136,7 +139,10 @@ export class SandboxStore {
       process?.settings.transactionsPerSecond
     )
       return null;
-    const { items } = await session.call('diagrams.sequence', createClientScope(clientId));
+    const { items } = await session.call('diagrams.sequence', {
+      ...createClientScope(clientId),
+      at: ref.at,
+    });
     return { clientId, status: describeLastWrite(items) };
   }
 

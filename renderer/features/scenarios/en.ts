@@ -74,7 +74,6 @@ export const scenariosEn = {
   'lesson.setup.defaults': 'default settings',
   'lesson.lanesLegend': 'LSO: last stable offset · HW: high watermark · LEO: log end offset',
   'lesson.setup.partitions': '{partitions, plural, one {# partition} other {# partitions}}',
-  'lesson.inspectorNote': 'The inspector shows the state after the run.',
   'lesson.views': 'Diagrams and charts',
   'lesson.view.producer': 'Inside the producer',
   'lesson.view.sequence': 'Requests and responses',

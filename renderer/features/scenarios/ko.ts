@@ -73,7 +73,6 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.setup.defaults': '기본 설정',
   'lesson.lanesLegend': 'LSO: 마지막 안정 오프셋 · HW: 하이 워터마크 · LEO: 로그 끝 오프셋',
   'lesson.setup.partitions': '파티션 {partitions}개',
-  'lesson.inspectorNote': '인스펙터는 실행이 끝난 뒤의 상태를 보여 줍니다.',
   'lesson.views': '다이어그램과 차트',
   'lesson.view.producer': '프로듀서 내부',
   'lesson.view.sequence': '요청과 응답',

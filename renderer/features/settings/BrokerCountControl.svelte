@@ -34,6 +34,7 @@
     label: t('brokerCount.option', { count }),
   }))}
   value={String(current)}
+  disabled={labWindow.cursor.isPast}
   onChange={choose}
 />
 {#if isConfirming}

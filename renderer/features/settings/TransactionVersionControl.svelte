@@ -11,7 +11,7 @@
 
 <SegmentedControl
   label={text.t('bar.transactionVersions')}
-  {disabled}
+  disabled={disabled || labWindow.cursor.isPast}
   options={[
     { value: '1', label: 'TV1', title: text.t(disabled ? 'remoteLab.noSwitch' : 'bar.oldProtocol') },
     { value: '2', label: 'TV2', title: text.t(disabled ? 'remoteLab.noSwitch' : 'bar.newProtocol') },

@@ -22,6 +22,7 @@ export const createSourcesFeature: FeatureFactory = (labWindow, { t }) => {
       { view: source.opened, invalidatedBy: ['opened'] },
       { view: opener.recent },
       { view: source.time, followsSource: true },
+      { view: source.state, followsSource: true, invalidatedBy: ['log'] },
     ],
     onEvents: (batch) => source.handleEvents(batch),
     async onLoaded(isFirstLoad) {

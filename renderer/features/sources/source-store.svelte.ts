@@ -1,9 +1,12 @@
 import type { TaskControl } from '#core/base/task.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
+import type { SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+import type { Cursor, Position } from '../../app/connection/cursor.svelte.ts';
 import type { LabEventBatch, LabSession } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { Ticker } from '../../app/connection/ticker.svelte.ts';
 import { assignDisplayNames } from './source-names.ts';
 
@@ -20,6 +23,8 @@ export class SourceStore {
    * it is known.
    */
   readonly time: LiveView<number | null>;
+  /** The brokers, the time and the recorded range of the source. */
+  readonly state: SourceView<SourceStateView | null>;
   /** Called when another source is selected. Switching between clusters reloads the page instead. */
   onChange: () => void = () => undefined;
   /** Set while the lab stops its processes and deletes the demo topic on the remote cluster. */
@@ -30,12 +35,20 @@ export class SourceStore {
   #checkProgress: Pick<IntegrityCheckView, 'doneBytes' | 'totalBytes'> | null = $state.raw(null);
   readonly #session: LabSession;
   readonly #ticker: Ticker;
+  readonly #cursor: Cursor;
 
-  constructor(session: LabSession, ticker: Ticker, id: string | undefined) {
+  constructor(session: LabSession, ticker: Ticker, cursor: Cursor, id: string | undefined) {
     this.#session = session;
     this.#ticker = ticker;
+    this.#cursor = cursor;
     this.#id = id;
     this.opened = new LiveView<readonly LogSourceView[]>([], () => this.#list(), REFRESH_INTERVAL_MS);
+    this.state = new SourceView<SourceStateView | null>(
+      this,
+      null,
+      (ref) => session.call('source.describe', ref),
+      REFRESH_INTERVAL_MS,
+    );
     this.time = new LiveView<number | null>(null, async () =>
       this.openedId === undefined ? this.#runEndedAtMs : session.call('opened.time', { id: this.openedId }),
     );
@@ -57,9 +70,29 @@ export class SourceStore {
     return this.#runEndedAtMs === null ? this.#id : undefined;
   }
 
-  /** The arguments that select this source in a call. */
-  get ref(): { readonly source: string | undefined } {
-    return { source: this.#id };
+  /** The arguments that select this source, at the position on screen, in a call. */
+  get ref(): SourceRef {
+    return this.toRef(this.#cursor.shown);
+  }
+
+  /** The running cluster, for the views that no other source has. It is read in the present while another source is selected. */
+  get cluster(): { readonly ref: SourceRef } {
+    const getRef = () => (this.isLive ? this.ref : {});
+    return {
+      get ref() {
+        return getRef();
+      },
+    };
+  }
+
+  /** The value of `state` while an earlier position is on screen, otherwise null. */
+  get pastState(): SourceStateView | null {
+    return this.#cursor.shown === null ? null : this.state.value;
+  }
+
+  /** Returns the arguments that select this source at a position. */
+  toRef(position: Position): SourceRef {
+    return { source: this.#id, at: position ?? undefined };
   }
 
   /** Whether the source is a running cluster rather than files. */
@@ -70,6 +103,11 @@ export class SourceStore {
   /** Whether the source is the lab's cluster or a run's, whose requests and events the lab has recorded. */
   get isBuiltIn(): boolean {
     return this.kind === 'lab' || this.kind === 'run';
+  }
+
+  /** Whether the source's log files can be read, rather than only fetched over the Kafka protocol. */
+  get hasFiles(): boolean {
+    return !this.isLive || !this.#session.lacks('files');
   }
 
   get kind(): SourceKind {
@@ -85,11 +123,11 @@ export class SourceStore {
   }
 
   /**
-   * The time from which ages are measured. For a directory or snapshot it is constant, and null until the files have
-   * been read.
+   * The time from which ages are measured. At the end of a directory or snapshot it is constant, and null until the
+   * files have been read.
    */
   get nowMs(): number | null {
-    return this.isLive ? this.#ticker.nowMs : this.time.value;
+    return this.isLive || this.#cursor.shown !== null ? this.#ticker.nowMs : this.time.value;
   }
 
   /** The state of an opened source's background integrity check. */
@@ -114,6 +152,7 @@ export class SourceStore {
     this.#id = id;
     this.#runEndedAtMs = runEndedAtMs;
     this.#checkProgress = null;
+    this.#cursor.reset();
     this.onChange();
   }
 

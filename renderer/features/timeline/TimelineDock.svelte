@@ -1,169 +1,51 @@
 <script lang="ts">
-  /** A collapsible timeline of process states, requests, coordinator states and appends, scoped to the current workspace. */
-  import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+  /** The bar below every screen: the slider and, on request, the events in detail. */
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import ChevronUp from '@lucide/svelte/icons/chevron-up';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import { listTimelineFilters } from './filter-options.ts';
-  import TimelineDrawing from './TimelineDrawing.svelte';
-  import TimelineHeader from './TimelineHeader.svelte';
-  import TimelineList from './TimelineList.svelte';
-  import { type AxisView, fitView, throttleIdleClock, zoomView } from './timeline-axis.ts';
-  import { filterItems, type LabResources, scopeTimeline, type TimelineFilter } from './timeline-filter.ts';
-  import { buildTimelineRows, type TimelineProcess } from './timeline-rows.ts';
-  import { findSelectedItem, toSelection } from './timeline-selection.ts';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import TimelineDetail from './TimelineDetail.svelte';
+  import TimelineSlider from './TimelineSlider.svelte';
 
-  const labWindow = useLabWindow();
-  const { demo, labStore, timeline, ticker, source, layout, panels, selection, transactions } = labWindow;
-  const text = useText();
-  const SPAN_MIN_MS = 12_000;
-  const RECORDED_SPAN_MIN_MS = 1000;
-  /** Above this many items, ongoing spans are redrawn only once per `THROTTLED_TICK_MS`. */
-  const THROTTLE_ITEM_COUNT = 500;
-  const THROTTLED_TICK_MS = 1000;
-  const NO_FILTER: TimelineFilter = { kind: 'everything' };
-
-  const isDemo = $derived(labWindow.workspace === 'demo');
-  const { workspace } = $derived(labWindow);
-  /** Serialised so that the timeline is filtered again only when the resources change, not whenever they reload. */
-  const resourcesJson = $derived(
-    JSON.stringify({
-      ...labStore.ownership.value,
-      processes: labStore.processes.value
-        .filter((process) => source.isLive && (workspace === null || process.workspace === workspace))
-        .map((process) => ({ id: process.id, workspace: process.workspace })),
-    } satisfies LabResources),
-  );
-  const resources: LabResources = $derived(JSON.parse(resourcesJson));
-  const workspaceItems = $derived(
-    source.isLive ? scopeTimeline(timeline.items, resources, workspace) : timeline.items,
-  );
-  /** The processes that get a row. In the demo, producers A and B have one even before they start. */
-  const processes = $derived(isDemo ? [getDemoProcess('A'), getDemoProcess('B')] : resources.processes);
-  const expectedIds = $derived(isDemo && demo.view ? [demo.view.values.transactionalId] : []);
-  const items = $derived(isDemo ? workspaceItems.filter(isDemoItem) : workspaceItems);
-  const filters = $derived(listTimelineFilters(labWindow));
-  let selectedFilter: TimelineFilter = $state.raw(NO_FILTER);
-  /** Falls back to no filter if the selected one is no longer available. */
-  const filter = $derived(
-    filters.some((candidate) => JSON.stringify(candidate) === JSON.stringify(selectedFilter))
-      ? selectedFilter
-      : NO_FILTER,
-  );
-
-  function getDemoProcess(letter: 'A' | 'B'): TimelineProcess {
-    const id = demo.live.value?.processes[letter];
-    return labStore.findProcess(id ?? '') ?? { id: letter, workspace: 'demo' };
-  }
-
-  /**
-   * Matches the current demo run. Internal topics are excluded because the state row already shows the coordinator's
-   * writes.
-   */
-  function isDemoItem(item: TimelineItem): boolean {
-    const isInternal = item.kind === 'append' && item.topic.startsWith('__');
-    const fromMs = demo.view?.startedAtMs ?? labWindow.runStartMs;
-    return item.atMs >= fromMs && !isInternal;
-  }
-
-  function select(item: TimelineItem): void {
-    selection.select(toSelection(item));
-  }
-
-  function open(item: TimelineItem): void {
-    select(item);
-    void labWindow.openSelection();
-  }
-
-  const startedAtMs = $derived(labWindow.runStartMs);
-  /** The earlier time being viewed, or null for the present. */
-  const checkpointMs = $derived(isDemo ? (demo.checkpoint?.atMs ?? null) : null);
-  const selectedId = $derived(findSelectedItem(timeline.items, selection.current)?.id ?? null);
-  /** The range that the user zoomed to. Null fits the whole run. */
-  let zoomedView = $state.raw<AxisView | null>(null);
-
-  const filteredItems = $derived(filterItems(items, filter));
-  const rows = $derived(buildTimelineRows(filteredItems, processes, expectedIds));
-  /** True while a transaction is open or a process is paused, whose displayed duration must update continuously. */
-  const hasRunningDuration = $derived(
-    transactions.list.value.some(({ state }) => state === 'Ongoing') ||
-      labStore.processes.value.some(({ state }) => state === 'paused'),
-  );
-  const endMs = $derived.by(() => {
-    if (!source.isLive) return timeline.items.at(-1)?.atMs ?? startedAtMs;
-    return hasRunningDuration ? ticker.nowMs : throttleIdleClock(ticker, items.at(-1)?.atMs ?? startedAtMs);
-  });
-  const viewedAtMs = $derived(checkpointMs ?? endMs);
-  const drawnEndMs = $derived(
-    filteredItems.length > THROTTLE_ITEM_COUNT
-      ? endMs - ((endMs - (filteredItems.at(-1)?.atMs ?? 0)) % THROTTLED_TICK_MS)
-      : endMs,
-  );
-  /** The end of the fitted range. It is derived as a number so that `view` is not recreated on every clock tick. */
-  const fittedEndMs = $derived(
-    fitView(endMs - startedAtMs, source.isLive ? SPAN_MIN_MS : RECORDED_SPAN_MIN_MS).to,
-  );
-  const view = $derived(zoomedView ?? { from: 0, to: fittedEndMs });
-  const selected = $derived(
-    selectedId === null ? undefined : filteredItems.findLast((item) => item.id === selectedId),
-  );
-
-  let previousStartMs: number | undefined;
-  $effect.pre(() => {
-    if (startedAtMs !== previousStartMs) zoomedView = null;
-    previousStartMs = startedAtMs;
-  });
-
-  /** Scrolls to an event selected elsewhere, when it is out of view. */
-  $effect(() => {
-    const item = selected;
-    if (item === undefined || zoomedView === null) return;
-    const at = item.atMs - startedAtMs;
-    if (at < zoomedView.from || at > zoomedView.to) {
-      const half = (zoomedView.to - zoomedView.from) / 2;
-      zoomedView = { from: Math.max(0, at - half), to: Math.max(0, at - half) + half * 2 };
-    }
-  });
-
-  function zoom(factor: number): void {
-    const middle = (view.from + view.to) / 2;
-    zoomedView = zoomView(view, factor, Math.min(viewedAtMs - startedAtMs, middle));
-  }
+  const { layout, settings, cursor } = useLabWindow();
+  const { t } = useText();
+  const isFolded = $derived(layout.isTimelineFolded);
 </script>
 
-<section class="timeline fill-column" aria-label={text.t('timeline.name')}>
-  <TimelineHeader
-    {filteredItems}
-    {view}
-    {startedAtMs}
-    {viewedAtMs}
-    isViewingPast={checkpointMs !== null}
-    {filters}
-    {filter}
-    onFilter={(next) => (selectedFilter = next)}
-    onZoom={zoom}
-    onFit={() => (zoomedView = null)}
-  />
-  {#if !layout.isTimelineFolded}
-    {#if panels.isEventList}
-      <TimelineList items={filteredItems} {startedAtMs} {selectedId} onSelect={select} onOpen={open} />
-    {:else}
-      <TimelineDrawing
-        {rows}
-        {view}
-        {startedAtMs}
-        nowMs={checkpointMs ?? drawnEndMs}
-        {selected}
-        onView={(next) => (zoomedView = next)}
-        onSelect={select}
-        onOpen={open}
-      />
-    {/if}
+<section class="fill-column" aria-label={t('timeline.name')}>
+  <header class={{ past: cursor.shown !== null }}>
+    <h2 class="sr-only">{t('timeline.name')}</h2>
+    <TimelineSlider />
+    <IconButton
+      size="small"
+      icon={isFolded ? ChevronUp : ChevronDown}
+      label={t(isFolded ? 'timeline.unfold' : 'timeline.fold')}
+      keyHint="`"
+      aria-expanded={!isFolded}
+      onclick={() => settings.foldTimeline(!isFolded)}
+    />
+  </header>
+  {#if !isFolded}
+    <TimelineDetail />
   {/if}
 </section>
 
 <style>
-  .timeline {
+  section {
     height: 100%;
-    background: var(--bg-0);
+  }
+  header {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 6px;
+    height: 31px;
+    padding: 0 8px;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+  }
+  .past {
+    background: var(--accent-tint);
   }
 </style>

@@ -18,6 +18,8 @@
     readonly view: AxisView;
     readonly startedAtMs: number;
     readonly nowMs: number;
+    /** The time of the cursor, or null if it is at `nowMs`. */
+    readonly pastMs: number | null;
     readonly selected: TimelineItem | undefined;
     /** Called with the new visible range, or null to fit the whole run. */
     readonly onView: (view: AxisView | null) => void;
@@ -25,7 +27,7 @@
     readonly onOpen: (item: TimelineItem) => void;
   }
 
-  const { rows, view, startedAtMs, nowMs, selected, onView, onSelect, onOpen }: Props = $props();
+  const { rows, view, startedAtMs, nowMs, pastMs, selected, onView, onSelect, onOpen }: Props = $props();
 
   const text = useText();
   const hatchId = $props.id();
@@ -45,6 +47,7 @@
     selected === undefined ? undefined : scene.hits.find((hit) => hit.item.id === selected.id),
   );
   const msPerPixel = $derived((view.to - view.from) / scene.bodyWidth);
+  const cursorX = $derived(LABEL_WIDTH + ((pastMs ?? nowMs) - startedAtMs - view.from) / msPerPixel);
 
   function getPointerPosition(event: MouseEvent & { currentTarget: HTMLElement }): { x: number; y: number } {
     const box = event.currentTarget.getBoundingClientRect();
@@ -147,10 +150,10 @@
         {/if}
       </div>
     </div>
-    {#if scene.nowX !== null}
+    {#if cursorX >= LABEL_WIDTH && cursorX <= LABEL_WIDTH + scene.bodyWidth}
       <svg class="now" {width} {height} aria-hidden="true">
-        <line x1={LABEL_WIDTH + scene.nowX} x2={LABEL_WIDTH + scene.nowX} y1={AXIS_HEIGHT - 3} y2={height} />
-        <path d="M{LABEL_WIDTH + scene.nowX - 4} {AXIS_HEIGHT - 5}h8l-4 5z" />
+        <line x1={cursorX} x2={cursorX} y1={AXIS_HEIGHT - 3} y2={height} />
+        <path d="M{cursorX - 4} {AXIS_HEIGHT - 5}h8l-4 5z" />
       </svg>
     {/if}
   {/if}

@@ -6,6 +6,23 @@ export const timelineEn = {
   'burst.both':
     '{appends, plural, one {# append} other {# appends}}, {markers, plural, one {# marker} other {# markers}}',
 
+  'slider.name': 'Position in the history',
+  'slider.back': 'Previous moment',
+  'slider.play': 'Replay the history',
+  'slider.pause': 'Stop replaying',
+  'slider.next': 'Next moment',
+  'slider.end': '{endKind, select, live {Live} other {End of the recording}}',
+  'slider.past': '{endKind, select, live {In the past, at} other {At}} {time}',
+  'slider.toEnd': '{endKind, select, live {Back to live} other {Go to the end}}',
+  'slider.commandsDisabled': 'Commands are disabled while the window shows the past.',
+  'slider.start': 'Nothing has happened yet.',
+  'slider.evicted': 'Earlier events are no longer recorded.',
+  'slider.evictedShort': 'Earlier: not kept',
+  'slider.noHistory': 'This source has no recorded history, so it cannot be rewound.',
+  'slider.locked': 'The slider is available after the prediction.',
+  'slider.presentScreen': 'This screen cannot be rewound.',
+  'slider.presentOnly': 'Not available for an earlier position.',
+
   'timeline.name': 'Timeline',
   'timeline.drawing':
     'Timeline of processes, requests, coordinator states and appends. The same events are in the event list (Shift+T).',
@@ -20,8 +37,6 @@ export const timelineEn = {
   'timeline.zoomOut': 'Zoom out',
   'timeline.fold': 'Collapse the timeline',
   'timeline.unfold': 'Expand the timeline',
-  'timeline.viewing': 'viewing state at {time}',
-  'timeline.backToNow': 'Back to now',
   'timeline.eventList': 'Event list',
   'timeline.paused': 'paused {seconds} s',
   'timeline.seconds': '{n} s',

@@ -1,28 +1,28 @@
 import PanelBottom from '@lucide/svelte/icons/panel-bottom';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import ClusterEvent from './inspector/ClusterEvent.svelte';
-import { findAdjacentItem, toSelection } from './timeline-selection.ts';
+import { findSelectedItem } from './timeline-selection.ts';
 
 /** Registers the timeline, which is docked below every area. */
 export const createTimelineFeature: FeatureFactory = (
-  { timeline, selection, settings, layout, panels },
+  { timeline, slider, cursor, selection, settings, layout, panels },
   { t },
 ) => {
   const toggleFolded = () => settings.foldTimeline(!layout.isTimelineFolded);
 
-  function selectAdjacent(step: -1 | 1): void {
-    const item = findAdjacentItem(timeline.items, selection.current, step);
-    if (item !== null) selection.select(toSelection(item));
-  }
-
   return {
     inspector: { clusterEvent: ({ item }) => withProps(ClusterEvent, { item }) },
     onSourceChanged: () => void timeline.reload(),
+    onMoved() {
+      // Deselect what has not happened yet.
+      const seq = findSelectedItem(timeline.items, selection.current)?.seq ?? 0;
+      if (seq > (cursor.target ?? Infinity)) selection.clear();
+    },
     onEvents: () => timeline.invalidate(),
     commands: () => [{ title: t('palette.foldTimeline'), hint: '`', icon: PanelBottom, run: toggleFolded }],
     shortcuts: [
-      { description: 'keys.eventBefore', keys: { '[': () => selectAdjacent(-1) } },
-      { description: 'keys.eventAfter', keys: { ']': () => selectAdjacent(1) } },
+      { description: 'keys.momentBefore', keys: { '[': () => slider.back() } },
+      { description: 'keys.momentAfter', keys: { ']': () => slider.next() } },
       { description: 'keys.timeline', keys: { '`': toggleFolded } },
       { description: 'keys.events', keys: { 'Shift T': () => (panels.isEventList = !panels.isEventList) } },
     ],

@@ -18,15 +18,15 @@ const TICK_DISTANCE_MIN_PX = 64;
 const IDLE_STEP_MS = 5000;
 
 /**
- * Returns the time to display: `nowMs` until five seconds after the last event, then a time that advances in
+ * Returns the time to display: the present until five seconds after the last event, then a time that advances in
  * five-second steps, so that an idle window rarely repaints.
  */
 export function throttleIdleClock(
-  clock: { readonly nowMs: number; readonly coarseNowMs: number },
+  clock: { readonly presentMs: number; readonly coarseNowMs: number },
   lastEventMs: number,
 ): number {
-  // Reading `nowMs` subscribes to the fast timer.
-  const nowMs = clock.coarseNowMs - lastEventMs < IDLE_STEP_MS ? clock.nowMs : clock.coarseNowMs;
+  // Reading `presentMs` subscribes to the fast timer.
+  const nowMs = clock.coarseNowMs - lastEventMs < IDLE_STEP_MS ? clock.presentMs : clock.coarseNowMs;
   const idleMs = nowMs - lastEventMs;
   return idleMs < IDLE_STEP_MS ? nowMs : nowMs - (idleMs % IDLE_STEP_MS);
 }

@@ -113,6 +113,14 @@ export function formatTimelineItem(item: TimelineItem, t: Translate): string {
   }
 }
 
+/** Returns the description of an event, preceded by its source unless the description names it. */
+export function formatMoment(item: TimelineItem, t: Translate): string {
+  const description = formatTimelineItem(item, t);
+  return ['append', 'state', 'fault'].includes(item.kind)
+    ? `${formatItemSource(item)}: ${description}`
+    : description;
+}
+
 function formatClusterEvent(item: ClusterEventItem, t: Translate): string {
   const { nodeId = 1 } = item;
   if (item.type === 'broker') return t('timeline.describeBroker', { nodeId, state: item.state });

@@ -24,7 +24,7 @@ export interface TimelineLayoutOptions {
   readonly height: number;
   readonly view: AxisView;
   readonly startedAtMs: number;
-  /** The time at which ongoing spans end: the present, or the earlier time being viewed. */
+  /** The time at which ongoing spans end. */
   readonly nowMs: number;
   readonly selected: TimelineItem | undefined;
   /** Shows all rows even if they overflow the height. */
@@ -42,8 +42,6 @@ export interface TimelineScene {
   readonly body: readonly Mark[];
   readonly hits: readonly HitArea[];
   readonly hiddenCount: number;
-  /** Position of the current time, or null if it is out of view. */
-  readonly nowX: number | null;
 }
 
 /**
@@ -75,7 +73,6 @@ export function layoutTimeline(
     hits.push(...drawing.hits);
   });
   const bodyHeight = TOP_GAP + slots * rowHeight;
-  const nowX = x(nowMs);
   return {
     bodyWidth,
     bodyHeight,
@@ -85,7 +82,6 @@ export function layoutTimeline(
     body: [...drawRowSeparators(rows, rowHeight, bodyWidth), ...body],
     hits,
     hiddenCount,
-    nowX: nowX >= 0 && nowX <= bodyWidth ? nowX : null,
   };
 }
 

@@ -53,14 +53,3 @@ export function findSelectedItem(
   if (selected === null) return null;
   return items.findLast((item) => matchesSelection(selected, item)) ?? null;
 }
-
-/** Returns the item before or after the selected one, or the newest item if none is selected. */
-export function findAdjacentItem(
-  items: readonly TimelineItem[],
-  selected: SelectedItem | null,
-  step: -1 | 1,
-): TimelineItem | null {
-  const current = findSelectedItem(items, selected);
-  if (current === null) return items.at(-1) ?? null;
-  return items[items.indexOf(current) + step] ?? null;
-}

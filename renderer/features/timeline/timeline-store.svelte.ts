@@ -40,16 +40,18 @@ export class TimelineStore {
     return found?.kind === 'frame' ? found.frame : undefined;
   }
 
-  /** Returns the last `count` matching requests up to `untilMs`, oldest first. */
-  findLastFrames(
-    count: number,
-    untilMs: number,
-    matches: (frame: FrameView) => boolean,
-  ): readonly FrameView[] {
+  /** The position up to which items may have been evicted, or 0 if none was. */
+  get evictedUntilSeq(): number {
+    return this.items.length < ITEMS_MAX ? 0 : (this.items.at(-ITEMS_MAX)?.seq ?? 0);
+  }
+
+  /** Returns the last `count` matching requests up to the cursor, oldest first. */
+  findLastFrames(count: number, matches: (frame: FrameView) => boolean): readonly FrameView[] {
+    const { at = Infinity } = this.#source.ref;
     const frames: FrameView[] = [];
     for (let i = this.items.length - 1; i >= 0 && frames.length < count; i--) {
       const item = this.items[i];
-      if (item?.kind === 'frame' && item.atMs <= untilMs && matches(item.frame)) frames.unshift(item.frame);
+      if (item?.kind === 'frame' && item.seq <= at && matches(item.frame)) frames.unshift(item.frame);
     }
     return frames;
   }
@@ -69,10 +71,10 @@ export class TimelineStore {
     if (this.#isResetDue) this.#seq = 0;
     this.#isResetDue = false;
     let items = this.#seq === 0 ? [] : this.items;
-    const { ref } = this.#source;
+    const source = this.#source.id;
     let sinceSeq = this.#seq;
     for (let hasMore = true; hasMore; ) {
-      const { seq, value } = await this.#session.call('timeline.read', { ...ref, sinceSeq });
+      const { seq, value } = await this.#session.call('timeline.read', { source, sinceSeq });
       if (value.length > 0) items = evictItems(items.concat(value), ITEMS_MAX);
       hasMore = value.length >= PAGE_SIZE;
       sinceSeq = seq;

@@ -1,14 +1,17 @@
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { getErrorColour } from '../../drawings/error-labels.ts';
 import { GLYPH_COLOURS } from '../../drawings/glyphs/glyph-name.ts';
-import type { AxisView } from './timeline-axis.ts';
+import type { Moment } from './moments.ts';
 
-/** All ticks of one colour in the collapsed timeline. */
+/** All marks of one colour on the slider. */
 export interface StripPath {
   /** Colour token. */
   readonly colour: string;
   readonly d: string;
 }
+
+/** SVG path commands from a point on the slider's line: a triangle above it, a tall bar or a short tick. */
+const SHAPES = { fault: 'v-6l-3-5h6l-3 5', outcome: 'm0-7v14', step: 'm0-3v6', prelude: 'm0-3v6' } as const;
 
 /** Returns the colour token and height of an event's tick. */
 export function getTickStyle(item: TimelineItem): { readonly colour: string; readonly isTall: boolean } {
@@ -36,23 +39,16 @@ export function getTickStyle(item: TimelineItem): { readonly colour: string; rea
   }
 }
 
-/** Draws a tick per event for the collapsed timeline. Identical ticks on the same pixel are drawn once. */
-export function drawStrip(
-  items: readonly TimelineItem[],
-  options: { readonly view: AxisView; readonly startedAtMs: number; readonly width: number },
+/** Draws a mark per moment on a slider from `start` to `end`. Identical marks on the same pixel are drawn once. */
+export function drawMoments(
+  moments: readonly Moment[],
+  { start, end, width }: { readonly start: number; readonly end: number; readonly width: number },
 ): StripPath[] {
-  const { view, startedAtMs, width } = options;
-  const paths = new Map<string, { d: string; readonly drawn: Set<number> }>();
-  for (const item of items) {
-    const x = Math.round(((item.atMs - startedAtMs - view.from) / (view.to - view.from)) * width);
-    if (x < 0 || x > width) continue;
-    const { colour, isTall } = getTickStyle(item);
-    const path = paths.get(colour) ?? { d: '', drawn: new Set<number>() };
-    const key = 2 * x + Number(isTall);
-    if (path.drawn.has(key)) continue;
-    path.drawn.add(key);
-    path.d += `M${x + 0.5} ${isTall ? '3v14' : '6v8'}`;
-    paths.set(colour, path);
+  const paths = new Map<string, Set<string>>();
+  for (const { item, kind, seq } of moments) {
+    const x = Math.round(((seq - start) / (end - start)) * width);
+    const colour = kind === 'fault' || kind === 'outcome' ? getTickStyle(item).colour : 'text-3';
+    paths.set(colour, (paths.get(colour) ?? new Set()).add(`M${x} 14${SHAPES[kind]}`));
   }
-  return [...paths].map(([colour, { d }]) => ({ colour, d }));
+  return [...paths].map(([colour, marks]) => ({ colour, d: [...marks].join('') }));
 }

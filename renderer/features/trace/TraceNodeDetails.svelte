@@ -40,7 +40,7 @@
     if (item.kind === 'frame') return text.t('traceView.bytes.frame', { frame: item.frame, side: item.side });
     if (item.position < 0)
       return text.t('logs.tab.batch', {
-        isFile: String(labWindow.source.kind !== 'remote'),
+        isFile: String(labWindow.source.hasFiles),
         offset: item.baseOffset ?? '–',
       });
     return text.t('traceView.bytes.file', { file: `.${item.file}`, position: item.position });

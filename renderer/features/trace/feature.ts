@@ -6,6 +6,10 @@ import TraceScreen from './TraceScreen.svelte';
 export const createTraceFeature: FeatureFactory = (labWindow) => ({
   screenOverride: () => (labWindow.trace.isOpen ? { component: TraceScreen } : undefined),
   onSourceChanged: () => labWindow.trace.close(),
+  onMoved() {
+    const { source, trace } = labWindow;
+    if (trace.query !== null && source.isLive) void trace.open(trace.query);
+  },
   inspector: { traceNode: ({ node }) => withProps(TraceNodeDetails, { id: node }) },
   shortcuts: [
     { description: 'traceView.keys', keys: { X: () => labWindow.openTrace() } },

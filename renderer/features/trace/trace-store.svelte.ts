@@ -1,5 +1,6 @@
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type {
   TraceBytesRef,
@@ -45,8 +46,9 @@ export class TraceStore {
   async reload(): Promise<void> {
     const { query } = this;
     if (query === null) return;
+    const ref = this.#ref;
     const view = await this.job.run((control) =>
-      this.#session.call('trace.read', { ...this.#source.ref, target: query }, control),
+      this.#session.call('trace.read', { ...ref, target: query }, control),
     );
     if (view !== null && this.query === query) this.view = view;
   }
@@ -54,6 +56,11 @@ export class TraceStore {
   close(): void {
     this.#reset();
     this.query = null;
+  }
+
+  /** A trace needs the log files, which only a source's end has. A lesson is never at its end, so it shows that trace. */
+  get #ref(): SourceRef {
+    return this.#source.isLive ? this.#source.ref : this.#source.toRef(null);
   }
 
   #reset(): void {
@@ -73,10 +80,10 @@ export class TraceStore {
   async readBytes(bytes: TraceBytesRef): Promise<ByteView> {
     if (bytes.kind === 'frame') {
       const { frame, side } = bytes;
-      return this.#session.call('requests.frameBytes', { ...this.#source.ref, frame, side });
+      return this.#session.call('requests.frameBytes', { ...this.#ref, frame, side });
     }
     const { topic, partition, segment, file, position, baseOffset } = bytes;
-    const target = { ...this.#source.ref, topic, partition };
+    const target = { ...this.#ref, topic, partition };
     if (baseOffset !== null)
       return this.#session.call('logs.batchBytes', { ...target, baseOffset, segment, position });
     const name = segmentFileName(segment, file);

@@ -76,8 +76,8 @@
 {#snippet empty()}
   {#if transaction === null}
     <EmptyState title={text.t('transactions.noSelection')} />
-  {:else if labWindow.source.kind === 'remote'}
-    <EmptyState title={text.t('transactions.recordsUnreadable')} />
+  {:else if !labWindow.source.hasFiles}
+    <EmptyState title={text.t('transactions.noRecentRecords')} />
   {/if}
 {/snippet}
 
@@ -85,7 +85,7 @@
   <Panel
     {title}
     subtitle={text.t('transactions.recordsSub')}
-    isLoading={transaction !== null && !transactions.records.isLoaded}
+    known={transaction === null ? undefined : transactions.records.known}
     isFilled
   >
     <Table

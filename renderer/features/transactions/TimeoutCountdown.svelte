@@ -14,7 +14,7 @@
   }
 
   const { transaction, nowMs, onSkip }: Props = $props();
-  const { session } = useLabWindow();
+  const { session, cursor } = useLabWindow();
   const text = useText();
   const ageMs = $derived(Math.max(0, nowMs - transaction.startedAtMs));
   const seconds = $derived(Math.ceil((transaction.timeoutMs - ageMs) / 1000));
@@ -28,7 +28,7 @@
     <Button
       size="small"
       icon={FastForward}
-      disabled={session.lacks('control')}
+      disabled={session.lacks('control') || cursor.isPast}
       title={text.t(session.lacks('control') ? 'remoteLab.noSkip' : 'timeout.skipHint')}
       onclick={onSkip}
     >

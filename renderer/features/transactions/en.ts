@@ -8,8 +8,8 @@ export const transactionsEn = {
   'transactions.list': 'Transactional IDs',
   'transactions.recordsSub': 'decoded state records, newest first',
   'transactions.noSelection': 'Select a transactional ID to see its __transaction_state records.',
-  'transactions.recordsUnreadable':
-    'No state records were found. Reading them needs the Read permission on __transaction_state. On a remote cluster, only recent records are searched.',
+  'transactions.noRecentRecords':
+    'No state records were found. On a remote cluster, only recent records are searched.',
   'transactions.empty': 'No transaction yet',
   'transactions.empty.body': 'A transactional.id is listed here once its producer calls initTransactions.',
   'transactions.openFor': '{age} s of {timeout} s',

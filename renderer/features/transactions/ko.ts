@@ -10,8 +10,8 @@ export const transactionsKo: Record<keyof typeof transactionsEn, string> = {
   'transactions.list': 'transactional.id 목록',
   'transactions.recordsSub': '디코딩한 상태 레코드, 최신순',
   'transactions.noSelection': 'transactional.id를 선택하면 해당 __transaction_state 레코드를 볼 수 있습니다.',
-  'transactions.recordsUnreadable':
-    '상태 레코드를 찾지 못했습니다. 읽으려면 __transaction_state의 Read 권한이 필요합니다. 원격 클러스터에서는 최근 레코드만 검색합니다.',
+  'transactions.noRecentRecords':
+    '상태 레코드를 찾지 못했습니다. 원격 클러스터에서는 최근 레코드만 검색합니다.',
   'transactions.empty': '아직 트랜잭션이 없습니다',
   'transactions.empty.body':
     'transactional.id가 있는 프로듀서가 initTransactions를 호출하면 이 목록에 표시됩니다.',

@@ -1,36 +1,29 @@
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { FencingView } from '#core/lab-api/views/client-views.ts';
 import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
-import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
-import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 
 /** Holds the coordinator's state for every transactional ID, and the state records of the selected one. */
 export class TransactionsStore {
-  readonly list: LiveView<readonly TransactionView[]>;
+  readonly list: SourceView<readonly TransactionView[]>;
   /** The `__transaction_state` records for `shownId`, oldest first. */
-  readonly records: LiveView<readonly TransactionRecordView[]>;
+  readonly records: SourceView<readonly TransactionRecordView[]>;
   shownId: string | null = $state(null);
   /** True if the source has no `__transaction_state` partition. */
   isLogMissing = $state(false);
 
   constructor(session: LabSession, source: SourceStore) {
-    this.list = new LiveView<readonly TransactionView[]>([], async () => {
-      const { value } = await session.call('transactions.list', source.ref);
+    this.list = new SourceView(source, [], async (ref) => {
+      const { value } = await session.call('transactions.list', ref);
       this.isLogMissing = value === null;
       return value ?? [];
     });
-    this.records = new LiveView<readonly TransactionRecordView[]>([], async () => {
+    this.records = new SourceView(source, [], async (ref) => {
       const transactionalId = this.shownId;
       if (transactionalId === null) return [];
-      try {
-        return (await session.call('transactions.records', { ...source.ref, transactionalId })).value;
-      } catch (error) {
-        // Most users of a remote cluster lack Read permission on `__transaction_state`. Return no records; the empty
-        // table shows the reason.
-        if (toLabFailure(error).code === 'NOT_AUTHORIZED') return [];
-        throw error;
-      }
+      return (await session.call('transactions.records', { ...ref, transactionalId })).value;
     });
   }
 

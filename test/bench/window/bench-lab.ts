@@ -2,6 +2,8 @@ import { type ChildProcess, fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Page, type ViewportSize } from '@playwright/test';
+import WebSocket from 'ws';
+import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { waitForUrl } from '../../e2e/lab-fixture.ts';
 import { browserExecutable } from '../../support/system/browser.ts';
 import { formatMs, quantile } from './report.ts';
@@ -50,6 +52,22 @@ export async function withBenchLab(
     lab.kill('SIGTERM');
     await exited;
   }
+}
+
+/** Makes one call on its own connection to the lab. */
+export async function callLab<N extends CallName>(
+  socketUrl: string,
+  name: N,
+  input: InputOf<N>,
+): Promise<OutputOf<N>> {
+  const socket = new WebSocket(socketUrl);
+  await once(socket, 'open');
+  socket.send(JSON.stringify({ kind: 'call', id: 1, name, input }));
+  const [data] = await once(socket, 'message');
+  socket.close();
+  const response = JSON.parse(String(data));
+  if (!response.ok) throw new Error(`${name} failed: ${data}`);
+  return response.value;
 }
 
 async function collectLatencies(pinger: ChildProcess): Promise<string> {

@@ -59,7 +59,8 @@ async function readSandbox({ ui, ledger }: ModelContext, topics: Parameters<type
   return shown;
 }
 
-function listUsedTopics({ partitions, consumers }: Ledger): string[] {
+/** Returns the topics with records or consumers. */
+export function listUsedTopics({ partitions, consumers }: Ledger): string[] {
   const used = partitions.filter(({ entries, rejectedCount }) => entries.length + rejectedCount > 0);
   return [...new Set([...used, ...consumers].map(({ topic }) => topic))];
 }

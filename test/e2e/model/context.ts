@@ -2,12 +2,14 @@ import type { SeededRandom } from '../../support/fakes/seeded-random.ts';
 import type { LabPage } from '../pages/lab-page.ts';
 import type { Ledger } from './ledger.ts';
 import type { ReferenceClient } from './reference-client.ts';
+import type { PageHistory } from './rewind.ts';
 
 /** The state of one run. */
 export interface ModelContext {
   readonly ui: LabPage;
   readonly client: ReferenceClient;
   readonly ledger: Ledger;
+  readonly history: PageHistory;
   readonly random: SeededRandom;
 }
 

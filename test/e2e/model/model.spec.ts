@@ -1,5 +1,6 @@
 /**
- * Model-based test of the sandbox. After every action, the page must agree with a ledger and with kafkajs.
+ * Model-based test of the sandbox. After every action, the page must agree with a ledger and with kafkajs. After a
+ * run, rewinding must show the earlier pages again.
  *
  * `MODEL_SEEDS=7` replays one seed, and `MODEL_SEEDS=1-20` runs a range. `MODEL_BROKERS=3` runs the seeds on three brokers.
  */
@@ -7,10 +8,11 @@ import { SeededRandom } from '../../support/fakes/seeded-random.ts';
 import { test as labTest } from '../lab-fixture.ts';
 import { LabPage } from '../pages/lab-page.ts';
 import { chooseAction, listActions } from './actions.ts';
-import { expectAgreement } from './compare.ts';
+import { expectAgreement, listUsedTopics } from './compare.ts';
 import type { ModelAction, ModelContext } from './context.ts';
 import { Ledger } from './ledger.ts';
 import { ReferenceClient } from './reference-client.ts';
+import { PageHistory } from './rewind.ts';
 
 const INITIAL_TOPIC_COUNT = 12;
 const ACTIONS_PER_SEED = 60;
@@ -19,6 +21,7 @@ const [firstSeed = 1, lastSeed = firstSeed] = (process.env['MODEL_SEEDS'] ?? '1-
 const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
   sandbox: async ({ page, lab, brokerCount }, use) => {
     const ui = new LabPage(page);
+    const history = new PageHistory(page);
     await ui.open(lab.url);
     await ui.openSandbox();
     const client = new ReferenceClient(await ui.readBootstrap());
@@ -30,7 +33,7 @@ const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
     }));
     await client.createTopics(topics);
     for (const { topic, numPartitions } of topics) ledger.addTopic(topic, numPartitions);
-    await use({ ui, client, ledger });
+    await use({ ui, client, ledger, history });
     await client.disconnect();
   },
 });
@@ -43,10 +46,17 @@ test.use({
 });
 
 function perform(context: ModelContext, action: ModelAction, step: number): Promise<void> {
-  return test.step(`${step}. ${action.name}`, async () => {
+  const name = `${step}. ${action.name}`;
+  return test.step(name, async () => {
     await action.run();
     await expectAgreement(context);
+    await context.history.record(context.ui, name, listUsedTopics(context.ledger));
   });
+}
+
+async function finish(context: ModelContext): Promise<void> {
+  await context.history.expectSamePages(context.ui, context.random);
+  await expectAgreement(context, context.ledger.topics);
 }
 
 async function performAll(sandbox: Omit<ModelContext, 'random'>, names: readonly string[]): Promise<void> {
@@ -56,7 +66,7 @@ async function performAll(sandbox: Omit<ModelContext, 'random'>, names: readonly
     if (action === undefined) throw new Error(`"${name}" is not possible at step ${index + 1}`);
     await perform(context, action, index + 1);
   }
-  await expectAgreement(context, context.ledger.topics);
+  await finish(context);
 }
 
 test('shows fencing, a kill and kafkajs transactions correctly among twelve topics', async ({ sandbox }) => {
@@ -118,7 +128,7 @@ test.describe(() => {
       const context = { ...sandbox, random: new SeededRandom(seed) };
       for (let step = 1; step <= ACTIONS_PER_SEED; step++)
         await perform(context, chooseAction(context), step);
-      await expectAgreement(context, context.ledger.topics);
+      await finish(context);
     });
   }
 });

@@ -190,6 +190,22 @@ export class LabPage {
     return this.page.getByRole('region', { name: 'Timeline' });
   }
 
+  get slider(): Locator {
+    return this.page.getByRole('slider', { name: 'Position in the history' });
+  }
+
+  /** Returns the slider's description of the position on screen. */
+  async readPosition(): Promise<string> {
+    return (await this.slider.getAttribute('aria-valuetext')) ?? '';
+  }
+
+  /** Moves the slider to an event and waits until the window shows that position. */
+  async rewindTo(seq: number): Promise<void> {
+    await this.slider.fill(String(seq));
+    await expect(this.timeline.locator('[aria-busy="true"]')).toHaveCount(0);
+    await expect(this.slider).toHaveValue(String(seq));
+  }
+
   /** Plays the demo by clicking each step button once it is enabled. */
   async playDemo(onStep?: (step: number) => Promise<void>): Promise<void> {
     for (const [i, name] of DEMO_BUTTONS.entries()) {

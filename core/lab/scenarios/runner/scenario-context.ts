@@ -34,9 +34,10 @@ import { assignReplicas } from '../../runs/temporary-lab.ts';
 import { sendRawRequest } from '../raw-request.ts';
 import { EditedRunComplete } from './edited-run.ts';
 import { ScenarioFailure, type ScenarioOutline, type ScenarioRun } from './scenario-run.ts';
-import { captureLanes } from './step-lanes.ts';
 
 type Config = { readonly [key: string]: string };
+
+const CATCH_UP_TIMEOUT_MS = 3000;
 
 /** The journal's summary of a request and its response. */
 export type JournalFrame = LabEvent<'frame.exchanged'>['data'];
@@ -185,14 +186,27 @@ export class ScenarioContext {
     });
   }
 
-  /** Records the event position and lanes at the end of a step. The runner also calls it for a step that failed. */
+  /** Records the event position at the end of a step. The runner also calls it for a step that failed. */
   async recordStepEnd(step: string): Promise<void> {
     const { scenario, scenarioRun } = this.#options;
-    if (scenario.lesson.diagram === 'lanes')
-      scenarioRun.lanesByStep.set(step, await captureLanes(this.#run, scenarioRun.topics));
+    if (scenario.lesson.diagram === 'lanes') await this.#waitForLaneConsumers();
     this.lab.stateReporter.flush();
     // Inserted first, so that a position from `setStepPosition` overrides it.
     scenarioRun.positions.unshift({ step, panel: null, untilSeq: this.mark() });
+  }
+
+  /** Waits until the lanes' consumers have read all that they can, or gives up after a timeout. */
+  async #waitForLaneConsumers(): Promise<void> {
+    const { cluster, lanes } = this.#run.lab;
+    await this.#run.waitFor(async () => {
+      const partitions = this.#options.scenarioRun.topics.flatMap((topic) =>
+        cluster.metadata.partitions(topic),
+      );
+      const views = await Promise.all(partitions.map((log) => lanes.read(log, 1)));
+      return views.every(({ consumers, highWatermark }) =>
+        consumers.every(({ position, blockingLso }) => blockingLso !== null || position >= highWatermark),
+      );
+    }, CATCH_UP_TIMEOUT_MS);
   }
 
   /** Places the lesson's question before the next step. The run does not wait for the user. */

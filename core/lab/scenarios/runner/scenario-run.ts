@@ -4,7 +4,7 @@ import type { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
-import type { BrokerCount, LabFailure, LaneView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { BrokerCount, LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type {
   LessonChart,
   LessonOutline,
@@ -81,8 +81,6 @@ export class ScenarioRun {
   /** The last event that each step's diagram shows. A later entry for the same step and panel replaces an earlier one. */
   readonly positions: StepPosition[] = [];
   resultStep: string | undefined;
-  /** The lanes at the end of each step, if the lesson draws lanes. */
-  readonly lanesByStep = new Map<string, readonly LaneView[]>();
   /** Set when the script ends. Undefined if the cluster did not start. */
   recording: Pick<ScenarioRunView, 'endSeq' | 'totals'> | undefined;
   readonly #charts: LessonChart[] = [];

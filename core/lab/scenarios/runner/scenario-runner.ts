@@ -4,7 +4,6 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import { CLAIM_OUTCOME } from '#core/lab-api/stored-run.ts';
-import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
 import type {
@@ -128,12 +127,6 @@ export class ScenarioRunner {
       scenario.variants.map((variant) => ({ scenario: scenario.id, variant })),
     );
     this.#startNext();
-  }
-
-  /** Returns the lanes as they were at the end of a step. Only the latest run has any. */
-  getLanes(runId: number, step: string): readonly LaneView[] {
-    const scenarioRun = this.#latest?.scenarioRun;
-    return (scenarioRun?.sourceId === toRunSourceId(runId) && scenarioRun.lanesByStep.get(step)) || [];
   }
 
   /** Returns the stopped temporary lab of the latest run, if `sourceId` is its ID. */

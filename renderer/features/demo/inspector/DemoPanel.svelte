@@ -38,12 +38,10 @@
   const { transactionalId, producer } = $derived(view.values);
   const { transaction } = $derived(demo.scene);
   const isReady = $derived(view.situation === 'ready');
-  const untilMs = $derived(demo.checkpoint?.atMs ?? Number.POSITIVE_INFINITY);
   // Earlier runs used the same transactional ID, so both lists are limited to this run.
   const frames = $derived(
     timeline.findLastFrames(
       LIST_ROWS_MAX,
-      untilMs,
       // Brokers also send requests with this ID, to add partitions to its transaction.
       (frame) =>
         frame.process !== null && frame.transactionalId === transactionalId && frame.atMs > view.startedAtMs,
@@ -52,7 +50,7 @@
   const records = $derived(
     transactions.shownId === transactionalId
       ? transactions.records.value
-          .filter(({ timestampMs }) => timestampMs > view.startedAtMs && timestampMs <= untilMs)
+          .filter(({ timestampMs }) => timestampMs > view.startedAtMs)
           .slice(-LIST_ROWS_MAX)
       : [],
   );

@@ -5,6 +5,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import EmptyState from '../../../ui/EmptyState.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import DiagramFrame from '../DiagramFrame.svelte';
   import { useDiagrams } from '../diagrams-store.svelte.ts';
   import Accumulator from './Accumulator.svelte';
@@ -134,8 +135,10 @@
       {/if}
     {/snippet}
   </DiagramFrame>
-{:else if live.isLoaded}
-  <EmptyState title={text.t('batches.empty')} text={text.t('batches.emptyHint')} />
+{:else}
+  <KnownContent known={live.known}
+    ><EmptyState title={text.t('batches.empty')} text={text.t('batches.emptyHint')} /></KnownContent
+  >
 {/if}
 
 <style>

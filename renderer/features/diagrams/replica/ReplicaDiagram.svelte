@@ -9,6 +9,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import EmptyState from '../../../ui/EmptyState.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
   import DiagramFrame from '../DiagramFrame.svelte';
   import { useDiagrams } from '../diagrams-store.svelte.ts';
@@ -47,7 +48,10 @@
     if ('frame' in mark) labWindow.selectFrame(mark.frame);
     else if (
       mark.isOnLeader &&
-      !isWriteLost({ ...view, ...mark, seq: scope.at ?? Infinity }, view.truncations)
+      !isWriteLost(
+        { ...view, ...mark, seq: scope.at ?? labWindow.cursor.shown ?? Infinity },
+        view.truncations,
+      )
     )
       selection.selectBatch(view, mark.baseOffset, mark.offset);
     else if (mark.produceFrame !== undefined) labWindow.selectFrame(mark.produceFrame);
@@ -100,8 +104,8 @@
   <DiagramFrame label={t('replica.name')} {table} {note} {tools}>
     <ReplicaRows {view} {controls} onSelect={select} />
   </DiagramFrame>
-{:else if diagram.isLoaded}
-  <EmptyState title={t('replica.empty')} />
+{:else}
+  <KnownContent known={diagram.known}><EmptyState title={t('replica.empty')} /></KnownContent>
 {/if}
 
 <style>

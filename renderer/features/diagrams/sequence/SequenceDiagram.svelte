@@ -5,6 +5,7 @@
   import type { EventRange, LogCell } from '#core/lab-api/views/sequence-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import DiagramFrame from '../DiagramFrame.svelte';
   import { useDiagrams } from '../diagrams-store.svelte.ts';
   import { isWriteLost, type Write } from './lost-writes.ts';
@@ -53,7 +54,11 @@
 
   function selectCell(log: TopicPartition, { baseOffset, offset, produceFrame }: LogCell): void {
     clickedKey = null;
-    selectWrite({ ...log, baseOffset, seq: scope.at ?? Infinity }, produceFrame, offset);
+    selectWrite(
+      { ...log, baseOffset, seq: scope.at ?? labWindow.cursor.shown ?? Infinity },
+      produceFrame,
+      offset,
+    );
   }
 
   function select({ key, item }: PlacedItem): void {
@@ -102,5 +107,7 @@
     {#if view.logs.length > 0}
       <SequenceLogs {view} onSelect={selectCell} />
     {/if}
+  {:else}
+    <KnownContent known={diagram.known} />
   {/if}
 </DiagramFrame>

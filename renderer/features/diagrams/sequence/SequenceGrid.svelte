@@ -3,7 +3,7 @@
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
   import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatRunTime, formatSeconds } from '../../../i18n/format-units.ts';
+  import { formatRelativeTime, formatRunTime, formatSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
@@ -32,7 +32,7 @@
   const { view, scope, highlightAfterSeq, selectedKey, onSelect }: Props = $props();
   const text = useText();
   const labWindow = useLabWindow();
-  const { ticker, session } = labWindow;
+  const { cursor, ticker, session } = labWindow;
   let isFollowing = $state(true);
   let lastScroll = $state.raw({ scrollTop: 0, range: 0 });
   let scroller: HTMLElement | undefined = $state();
@@ -190,7 +190,11 @@
             <SequenceNote {item} {label} />
           {/if}
         </button>
-        {#if isLive && 'delivery' in item && item.delivery === 'held' && view.heldFrames.includes(item.frame)}
+        {#if isLive &&
+          !labWindow.cursor.isPast &&
+          'delivery' in item &&
+          item.delivery === 'held' &&
+          view.heldFrames.includes(item.frame)}
           <div class="button-row">
             <Button size="small" onclick={() => release(item.frame, 'released')}
               >{text.t('fault.outcome.released')}</Button
@@ -209,7 +213,11 @@
       view.openTransaction &&
       ticker.nowMs - view.openTransaction.startedAtMs > COUNTDOWN_AFTER_MS}
       <div class="future" style:grid-row={endRow}>
-        <b class="now">{text.t('sequence.now')}</b>
+        <b class="now">
+          {cursor.shown === null
+            ? text.t('sequence.now')
+            : formatRelativeTime(ticker.nowMs, labWindow.runStartMs)}
+        </b>
         <div class="expected">
           <TimeoutCountdown transaction={view.openTransaction} nowMs={ticker.nowMs} />
           {text.t('sequence.expected')}

@@ -51,9 +51,10 @@ export class DiagnosisStore {
   watch(): void {
     $effect(() => {
       // Reading these restarts the updates when the source or its outage changes.
-      void this.#window.source.id;
+      const { at } = this.#window.source.ref;
       void this.#outage;
-      if (this.#window.session.connectionState !== 'connected') return;
+      // Only the present can be diagnosed.
+      if (at !== undefined || this.#window.session.connectionState !== 'connected') return;
       untrack(() => void this.run({ isAutoRefresh: this.result !== null }));
       return () => this.#stop();
     });

@@ -20,14 +20,9 @@
 
   const { id }: Props = $props();
   const labWindow = useLabWindow();
-  const { labStore, demo } = labWindow;
+  const { labStore, transactions } = labWindow;
   const text = useText();
-  // A lesson's cluster reuses the demo's process IDs.
-  const checkpoint = $derived(labWindow.source.isLive ? demo.checkpoint : null);
-  const process = $derived(checkpoint?.processes.find((item) => item.id === id) ?? labStore.findProcess(id));
-  const transactions = $derived(
-    checkpoint?.transaction ? [checkpoint.transaction] : labWindow.transactions.list.value,
-  );
+  const process = $derived(labStore.findProcess(id));
 </script>
 
 {#if process === null}
@@ -40,7 +35,7 @@
   <InspectorSection>
     <div><Chip {...describeProcessState(process, text.t)} /></div>
     {#if process.role !== 'consumer'}
-      <ProcessStatus {process} {transactions} />
+      <ProcessStatus {process} transactions={transactions.list.value} />
     {/if}
     <KeyValueList
       rows={[

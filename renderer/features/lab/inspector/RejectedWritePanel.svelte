@@ -76,7 +76,6 @@
   function findFencedRequests(write: RejectedWriteDetails): readonly FrameView[] {
     return timeline.findLastFrames(
       FENCED_REQUESTS_MAX,
-      Number.POSITIVE_INFINITY,
       (frame) =>
         frame.producerId === write.producerId &&
         frame.producerEpoch === write.producerEpoch &&

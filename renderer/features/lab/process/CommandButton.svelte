@@ -33,7 +33,8 @@
   {icon}
   {title}
   isBusy={runningAction === action}
-  disabled={!(isEnabled ?? process.availableCommands.some((command) => command === action))}
+  disabled={labWindow.cursor.isPast ||
+    !(isEnabled ?? process.availableCommands.some((command) => command === action))}
   onclick={run}
 >
   {text.t(`process.${action}`)}

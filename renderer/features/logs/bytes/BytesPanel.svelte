@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The hex view of the selected batch or of one of its segment's auxiliary files. */
+  import { getKnownValue } from '#core/base/known.ts';
   import type { PartitionView, SegmentView } from '#core/inspect/views/log-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import HexView from '../../../drawings/hex-view/HexView.svelte';
@@ -22,7 +23,7 @@
   const labWindow = useLabWindow();
   const { logs, inspected, selection, source } = labWindow;
   const text = useText();
-  const bytes = $derived(logs.bytes);
+  const bytes = $derived(getKnownValue(logs.bytes));
 
   const shownBatch = $derived.by(() => {
     const target = logs.loadedHexTarget;
@@ -36,7 +37,7 @@
     const base = target === null || target.kind === 'batch' ? shownBatch?.segment : target.segment;
     return partition.segments.find((candidate) => candidate.baseOffset === base) ?? partition.segments.at(-1);
   });
-  const isFile = $derived(String(source.kind !== 'remote'));
+  const isFile = $derived(String(source.hasFiles));
   const tabs = $derived([
     ...(logs.loadedHexTarget?.kind === 'position'
       ? [{ id: 'position', label: text.t('logs.tab.position', { byte: logs.loadedHexTarget.position }) }]
@@ -103,13 +104,14 @@
   <Panel
     title={text.t('logs.hexView')}
     subtitle={bytes === null ? '' : text.t('logs.hexViewRange', { range, file: bytes.file })}
+    known={logs.bytes ?? undefined}
     isFilled
   >
     {#snippet tools()}
       <Tabs label={text.t('logs.files')} {tabs} selected={selectedTab} onSelect={selectTab} />
     {/snippet}
     {#if bytes === null}
-      <EmptyState title={text.t(logs.hasReadFailed ? 'logs.hexViewFailed' : 'logs.hexViewEmpty')} />
+      <EmptyState title={text.t('logs.hexViewEmpty')} />
     {:else}
       {#if bytes.error && logs.loadedHexTarget?.kind !== 'position'}
         <ErrorBlock

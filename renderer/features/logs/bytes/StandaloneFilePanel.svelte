@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The hex view of an opened file that belongs to no partition. */
+  import { getKnownValue } from '#core/base/known.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import HexView from '../../../drawings/hex-view/HexView.svelte';
   import { formatDecodeError } from '../../../i18n/format-errors.ts';
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
   import Panel from '../../../ui/Panel.svelte';
 
@@ -16,7 +16,7 @@
   const { name }: Props = $props();
   const { logs, source } = useLabWindow();
   const text = useText();
-  const bytes = $derived(logs.bytes);
+  const bytes = $derived(getKnownValue(logs.bytes));
   const file = $derived(source.view?.files.find((item) => item.name === name) ?? null);
 </script>
 
@@ -31,7 +31,7 @@
   title={name}
   subtitle="{formatBytes(file?.sizeBytes ?? 0)}, {text.t('opened.file')}"
   isFilled
-  isLoading={bytes === null && !logs.hasReadFailed}
+  known={logs.bytes}
 >
   {#if bytes}
     {#if bytes.error && !file?.corruption}
@@ -42,7 +42,5 @@
       />
     {/if}
     <HexView {bytes} hasFilePositions />
-  {:else if logs.hasReadFailed}
-    <EmptyState title={text.t('logs.hexViewFailed')} />
   {/if}
 </Panel>

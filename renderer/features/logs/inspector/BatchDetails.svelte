@@ -18,6 +18,7 @@
   import Chip from '../../../ui/Chip.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import OpenTransactionTimer from '../../transactions/inspector/OpenTransactionTimer.svelte';
   import { formatPartitionLabel } from '../partition-labels.ts';
@@ -64,7 +65,7 @@
   });
   /** Timestamp of the batch's first record, if it is loaded. */
   const firstTimeMs = $derived(
-    (batch?.slice?.index ?? 0) === 0 ? (batch?.records[0]?.timestampMs ?? null) : null,
+    (batch?.slice?.index ?? 0) === 0 && !batch?.isRemoved ? (batch?.records[0]?.timestampMs ?? null) : null,
   );
   const sequences = $derived.by(() => {
     if (batch === null || batch.baseSequence < 0) return '-1';
@@ -79,6 +80,14 @@
   {#if inspected.isMissing}
     <MissingDetails title="{partition} @{selected.baseOffset}" />
   {/if}
+{:else if batch.isRemoved && batch.verdict === 'gap'}
+  <InspectorHeader
+    glyph="gap"
+    title={partition}
+    end="@{formatOffsets(batch.baseOffset, batch.lastOffset)}"
+    isMono
+  />
+  <KnownContent known={{ is: 'unknown', why: 'evicted' }} />
 {:else}
   <InspectorHeader
     glyph={batch.verdict}
@@ -178,10 +187,10 @@
       {/if}
     </InspectorSection>
   {/if}
-  {#if selectedRecordOffset !== null}
+  {#if selectedRecordOffset !== null && !batch.isRemoved}
     <RecordContents partition={selected} {batch} offset={selectedRecordOffset} />
   {/if}
-  {#if batch.records.length > 1 && batch.marker === null}
+  {#if (batch.records.length > 1 || batch.isRemoved) && batch.marker === null}
     <InspectorSection title={text.t('inspector.records')}>
       <ol class="records mono">
         <!-- Unkeyed, so that selecting another batch reuses the DOM nodes. -->

@@ -1,6 +1,5 @@
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { LiveView } from '../../../app/connection/live-view.svelte.ts';
-import { refreshFailures } from '../../../app/connection/refresh-failures.ts';
 import { getLoadedRange } from './batch-slices.ts';
 import type { LogPagesOptions } from './log-pages.ts';
 
@@ -40,9 +39,7 @@ export class FilteredLog {
   clear(): void {
     this.#recordsMax = INITIAL_RECORDS;
     this.#readFrom = null;
-    this.batches.value = [];
-    this.batches.isLoaded = false;
-    refreshFailures.delete(this.batches);
+    this.batches.clear();
   }
 
   /** Loads older records. Evicts the newest ones if the total would exceed `RECORDS_MAX`. */

@@ -112,6 +112,17 @@ export class LogPages {
     return this.#ensureReadLoop();
   }
 
+  /** Reads the viewport of the log at another position in its history, and returns the function that shows it. */
+  async prepare(bounds: LogBounds, read: LogPagesOptions['read']): Promise<() => void> {
+    const task = { ...this.#planViewportRead(bounds), end: bounds.end };
+    const batches = bounds.end > bounds.start ? await read(task.range) : null;
+    return () => {
+      this.#generation++;
+      if (batches === null) this.#set(null);
+      else this.#cache(toLoadedRange(task, batches, bounds));
+    };
+  }
+
   #ensureReadLoop(): Promise<void> {
     this.#hasChanged = true;
     this.#reading ??= this.#readLoop().finally(() => {
@@ -154,9 +165,8 @@ export class LogPages {
     return isAtTail ? to >= this.#options.range().end - 1 : from <= high && to >= low;
   }
 
-  /** Returns the viewport clamped to the log's current range. */
-  #clampViewport(): LogViewport {
-    const { start, end } = this.#options.range();
+  /** Returns the viewport clamped to a range, by default the log's current one. */
+  #clampViewport({ start, end } = this.#options.range()): LogViewport {
     const clamp = (offset: number) => Math.max(start, Math.min(end - 1, offset));
     const { low, high, anchorOffset, isAtTail } = this.#viewport;
     return { low: clamp(low), high: clamp(high), anchorOffset: clamp(anchorOffset), isAtTail };
@@ -171,16 +181,19 @@ export class LogPages {
       return null;
     }
     const loaded = this.#loaded;
-    const { anchorOffset, isAtTail } = this.#clampViewport();
-    if (loaded === null || !this.#overlapsViewport(loaded) || (this.#isStale && isAtTail)) {
-      const direction = isAtTail || this.#options.isNewestFirst() ? 'down' : 'up';
-      return this.#createRead('replace', isAtTail ? end - 1 : anchorOffset, direction, PAGE_ROWS);
-    }
+    if (loaded === null || !this.#overlapsViewport(loaded) || (this.#isStale && this.#viewport.isAtTail))
+      return this.#planViewportRead({ start, end });
     if (this.#isStale) {
       const near = this.#trim(loaded, MARGIN_ROWS);
       return this.#createRead('replace', near.from, 'up', Math.max(PAGE_ROWS, this.#countRows(near.batches)));
     }
     return this.#planExtension(loaded);
+  }
+
+  #planViewportRead(bounds: LogBounds): PageRead {
+    const { anchorOffset, isAtTail } = this.#clampViewport(bounds);
+    const direction = isAtTail || this.#options.isNewestFirst() ? 'down' : 'up';
+    return this.#createRead('replace', isAtTail ? bounds.end - 1 : anchorOffset, direction, PAGE_ROWS);
   }
 
   /** Plans a read for the side with fewer rows beyond the viewport. Returns null if both sides have enough. */

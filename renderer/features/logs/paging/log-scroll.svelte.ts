@@ -117,6 +117,11 @@ export class LogScroll {
     return this.#pages.refresh();
   }
 
+  /** See `LogPages.prepare`. */
+  prepare(...args: Parameters<LogPages['prepare']>): Promise<() => void> {
+    return this.#pages.prepare(...args);
+  }
+
   moveBy(px: number): void {
     void this.#goTo(movePosition(this.#layout, this.position, px));
   }

@@ -6,6 +6,7 @@
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import Table from '../../../ui/table/Table.svelte';
   import { focusFields } from '../logs-focus.ts';
   import type { DataRow, GapRow } from '../paging/log-rows.ts';
@@ -21,7 +22,7 @@
   const labWindow = useLabWindow();
   const { logs, selection, inspected, offsetSummary } = labWindow;
   const text = useText();
-  const hasFiles = $derived(labWindow.source.kind !== 'remote');
+  const { hasFiles } = $derived(labWindow.source);
 
   /** Below this width record rows omit the position and size. Batch rows and the inspector also show them. */
   const NARROW_WIDTH_PX = 810;
@@ -61,6 +62,10 @@
 
   /** Describes the known causes of an offset gap, or just its size if no scan has found a cause. */
   function formatGapCause({ first, last }: GapRow): string {
+    if (
+      logs.batches.some((batch) => batch.isRemoved && batch.baseOffset <= last && batch.lastOffset >= first)
+    )
+      return text.t('logs.removed');
     const overlapping = gaps.filter(({ fromOffset, toOffset }) => fromOffset <= last && toOffset >= first);
     const causes = [...new Set(overlapping.map(({ cause }) => cause))];
     return causes.length > 0
@@ -70,7 +75,7 @@
 
   /** Opens the offset summary at a gap. */
   function showCause({ first }: GapRow): void {
-    if (!hasFiles) return;
+    if (!hasFiles || labWindow.cursor.isPast) return;
     logs.mode = 'summary';
     void offsetSummary.explainOffset(partition, first);
   }
@@ -82,24 +87,30 @@
 </script>
 
 {#snippet statusCell({ batch }: DataRow)}
-  <Chip glyph={batch.verdict} isFlat />
+  {#if batch.isRemoved && batch.verdict === 'gap'}
+    {text.t('ui.notKnown')}
+  {:else}
+    <Chip glyph={batch.verdict} isFlat />
+  {/if}
 {/snippet}
 
 <div class="fill-column" bind:clientWidth={width}>
   {#if logs.isFiltering}
-    <Table
-      {label}
-      {columns}
-      rows={matchingRows}
-      keyOf={(row) => row.key}
-      {isSelected}
-      {isLinked}
-      onSelect={select}
-      onOpen={open}
-      tail={logs.isNewestFirst ? 'top' : 'bottom'}
-      isLoading={!logs.filtered.batches.isLoaded}
-      {empty}
-    />
+    <KnownContent known={logs.filtered.batches.known ?? undefined}>
+      <Table
+        {label}
+        {columns}
+        rows={matchingRows}
+        keyOf={(row) => row.key}
+        {isSelected}
+        {isLinked}
+        onSelect={select}
+        onOpen={open}
+        tail={logs.isNewestFirst ? 'top' : 'bottom'}
+        isLoading={logs.filtered.batches.known === null}
+        {empty}
+      />
+    </KnownContent>
   {:else}
     <LogTable
       {label}

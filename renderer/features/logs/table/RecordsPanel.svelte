@@ -24,7 +24,7 @@
   }
 
   const { partition }: Props = $props();
-  const { snapshots, logs, source } = useLabWindow();
+  const { snapshots, logs, source, cursor } = useLabWindow();
   const search = useSearch();
   const text = useText();
 
@@ -37,9 +37,10 @@
     return text.t('logs.filterBadStatus', { term, statuses: STATUS_FILTER_VALUES.join(', ') });
   }
 
-  const isRemote = $derived(source.kind === 'remote');
   const summaryAvailability = $derived(
-    isRemote ? { disabled: true, title: text.t('logs.remote.noSummary') } : {},
+    !source.hasFiles || cursor.isPast
+      ? { disabled: true, title: text.t(source.hasFiles ? 'slider.presentOnly' : 'logs.remote.noSummary') }
+      : {},
   );
   const isOffsetSummary = $derived(logs.mode === 'summary');
   const summary = $derived.by(() => {
@@ -109,7 +110,7 @@
           onclick={() => logs.toggleOrder()}
         />
       {/if}
-      {#if partition.segments.length > 0 || isRemote}
+      {#if (partition.segments.length > 0 || !source.hasFiles) && !cursor.isPast}
         <SaveMenu {partition} />
       {/if}
       <SegmentedControl

@@ -18,7 +18,7 @@
 
   const { process, faults }: Props = $props();
   const labWindow = useLabWindow();
-  const { session } = labWindow;
+  const { session, cursor } = labWindow;
   const text = useText();
   const { consumption, settings, fencing } = $derived(process);
   const endActions = $derived(
@@ -54,7 +54,7 @@
     <div class="commit">
       {#each endActions as action (action)}
         <Button
-          disabled={!process.availableCommands.includes(action)}
+          disabled={cursor.isPast || !process.availableCommands.includes(action)}
           onclick={() => labWindow.runProcessAction(process.id, action)}
         >
           {text.t(`member.${action}`)}
@@ -67,6 +67,7 @@
           { value: 'auto', label: text.t('member.commitMode.auto') },
         ]}
         value={commitMode}
+        disabled={cursor.isPast}
         onChange={setCommitMode}
       />
     </div>

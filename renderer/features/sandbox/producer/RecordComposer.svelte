@@ -59,7 +59,11 @@
   />
 {/snippet}
 
-<div class="composer" onchange={() => isAuto && submit('producers.startAuto')}>
+<fieldset
+  class="composer"
+  disabled={labWindow.cursor.isPast}
+  onchange={() => isAuto && submit('producers.startAuto')}
+>
   <div class="fields">
     <span>{text.t('compose.key')}</span>
     <TextField
@@ -114,11 +118,15 @@
   {#if isTransactional && isAuto}
     <CommandButton {process} action="killInTransaction" isEnabled={process.state === 'running'} />
   {/if}
-</div>
+</fieldset>
 
 <style>
   .composer {
     display: grid;
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
     gap: 6px;
     color: var(--text-2);
     font-size: var(--fs-dense);

@@ -34,7 +34,7 @@
 </div>
 <Button
   icon={FastForward}
-  disabled={session.lacks('control')}
+  disabled={session.lacks('control') || labWindow.cursor.isPast}
   title={text.t(session.lacks('control') ? 'remoteLab.noSkip' : 'timeout.skipHint')}
   onclick={() => void labWindow.attempt(() => labStore.skipToTimeout(transactionalId))}
   >{text.t('timeout.skip')}</Button

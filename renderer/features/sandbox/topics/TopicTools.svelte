@@ -9,7 +9,7 @@
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import TopicDialog from './TopicDialog.svelte';
 
-  const { labStore } = useLabWindow();
+  const { labStore, cursor } = useLabWindow();
   const sandbox = useSandbox();
   const text = useText();
   let dialog = $state<'add' | 'edit' | null>(null);
@@ -28,13 +28,13 @@
     kind="quiet"
     size="small"
     icon={Sliders}
-    disabled={sandbox.topic.isForeign ?? false}
+    disabled={sandbox.topic.isForeign || cursor.isPast}
     title={sandbox.topic.isForeign && text.t('remoteLab.foreignTopic')}
     onclick={() => (dialog = 'edit')}
     >{text.t('topic.edit')}</Button
   >
 {/if}
-<Button kind="quiet" size="small" icon={Plus} onclick={() => (dialog = 'add')}
+<Button kind="quiet" size="small" icon={Plus} disabled={cursor.isPast} onclick={() => (dialog = 'add')}
   >{text.t('lab.addTopic')}</Button
 >
 {#if dialog !== null}

@@ -7,6 +7,7 @@
   import { countLaneCells } from '../../../drawings/lane/lane-layout.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Tabs from '../../../ui/controls/Tabs.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
   import Panel from '../../../ui/Panel.svelte';
   import { useDiagrams } from '../../diagrams/diagrams-store.svelte.ts';
   import ProducerDiagram from '../../diagrams/producer/ProducerDiagram.svelte';
@@ -14,7 +15,7 @@
   import SequenceDiagram from '../../diagrams/sequence/SequenceDiagram.svelte';
   import Lanes from '../../lab/Lanes.svelte';
   import { sumTotals } from './lesson-headline.ts';
-  import { getEventRange, getShownDiagram, type LessonPage } from './lesson-pages.ts';
+  import { getEventRange, getShownDiagram, type LessonPage, markDuplicates } from './lesson-pages.ts';
   import SettingsList from './SettingsList.svelte';
 
   interface Props {
@@ -29,20 +30,25 @@
   }
 
   let { run, page, panel, diagram, title, subtitle, tab = $bindable() }: Props = $props();
-  const { session, layout } = useLabWindow();
+  const { session, layout, cursor, scenarios } = useLabWindow();
   const text = useText();
+  const LANE_RECORDS = 200;
   const TABS = ['lanes', 'sequence'] as const;
   const firstTab = $derived(diagram === 'lanes' || diagram === 'replicas' ? diagram : undefined);
   const shown = $derived(getShownDiagram(diagram, tab));
   const { untilSeq, afterSeq } = $derived(getEventRange(run, page, panel.id));
   const { clientIds, topics } = $derived(panel);
-  const scope = $derived({ source: toRunSourceId(run.runId), clientIds, topics, at: untilSeq });
+  const { position } = $derived(scenarios.lesson);
+  /** Compared panels ran in turn, so at a page's position each shows its own end of the step. Otherwise they follow the cursor. */
+  const ownSeq = $derived(cursor.target === position && untilSeq !== position ? untilSeq : undefined);
+  const scope = $derived({ source: toRunSourceId(run.runId), clientIds, topics, at: ownSeq });
   const recorded = useDiagrams().watch(
     () => scope,
-    async () =>
-      diagram === 'lanes'
-        ? session.call('scenarios.lanes', { runId: run.runId, step: page.step?.id ?? '' })
-        : [],
+    async ({ source, at }) => {
+      if (diagram !== 'lanes') return [];
+      const query = { source, at, topics: run.topics, recordsMax: LANE_RECORDS };
+      return (await session.call('lanes.list', query)).value.map(markDuplicates);
+    },
   );
   const lanes = $derived(
     recorded.value?.filter(({ topic }) => topics.length === 0 || topics.includes(topic)) ?? [],
@@ -76,6 +82,8 @@
   {:else if shown !== 'lanes'}
     <SequenceDiagram {...{ scope }} highlightAfterSeq={afterSeq} />
   {:else}
-    <Lanes {lanes} {cellCount} size={lanes.length === 1 ? 'large' : layout.laneSize} />
+    <KnownContent known={recorded.known}>
+      <Lanes {lanes} {cellCount} size={lanes.length === 1 ? 'large' : layout.laneSize} />
+    </KnownContent>
   {/if}
 </Panel>

@@ -75,9 +75,6 @@
     <RunResults {run} />
   {:else}
     <SourceLabels sources={run.sources} />
-    {#if selection.current !== null && !isResult}
-      <span>{text.t('lesson.inspectorNote')}</span>
-    {/if}
   {/if}
   <span class="space"></span>
   {#if scenario.variants.length > 1}

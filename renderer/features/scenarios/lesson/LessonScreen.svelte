@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A scenario run as a lesson: its settings, headline, stepper and diagrams. */
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import { untrack } from 'svelte';
   import type { LessonPanel } from '#core/lab-api/views/lesson-views.ts';
   import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
   import type { ScenarioRunView, ScenarioView } from '#core/lab-api/views/scenario-views.ts';
@@ -31,7 +32,7 @@
 
   const { run, scenario, messages, page }: Props = $props();
   const labWindow = useLabWindow();
-  const { scenarios } = labWindow;
+  const { scenarios, cursor } = labWindow;
   const { lesson } = scenarios;
   const text = useText();
   const source = $derived({ run, messages, text });
@@ -46,6 +47,17 @@
   const focusNext = () => controls?.querySelector<HTMLElement>('[data-primary]')?.focus();
 
   $effect(focusNext);
+  // The page moves the cursor when it is opened or the run's cluster becomes the source. The slider then selects the page.
+  $effect.pre(() => {
+    if (labWindow.source.kind !== 'run') return;
+    lesson.onPage = () => void cursor.moveTo(lesson.position);
+    untrack(lesson.onPage);
+    $effect.pre(() => {
+      const { target } = cursor;
+      untrack(() => lesson.follow(target));
+    });
+    return () => (lesson.onPage = () => undefined);
+  });
 
   function predict(option: string): void {
     lesson.next(option);

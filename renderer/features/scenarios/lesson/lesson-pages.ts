@@ -1,4 +1,6 @@
 /** Divides a run into the pages of a lesson, and selects what each page draws. */
+
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type {
   LessonChart,
   LessonDiagram,
@@ -37,8 +39,11 @@ function findPosition(run: ScenarioRunView, step: string | undefined, panel?: st
   return find(panel) ?? find(null);
 }
 
-/** Returns the last event that a page shows in a panel, and the event after which its step began. */
-export function getEventRange(run: ScenarioRunView, { kind, step }: LessonPage, panel: string) {
+/**
+ * Returns the last event that a page shows, and the event after which its step began. A compared panel can have its own range,
+ * because the script runs the panels in turn.
+ */
+export function getEventRange(run: ScenarioRunView, { kind, step }: LessonPage, panel?: string) {
   const previous = run.steps[run.steps.findIndex(({ id }) => id === step?.id) - 1];
   // The result page can show an earlier step (`resultStep`). A panel that has no part in that step shows its own last
   // step.
@@ -96,4 +101,20 @@ export function listCharts({ charts, steps }: ScenarioRunView, { step }: LessonP
 /** Returns the diagram on screen. Lessons with lanes or replicas also have a Sequence tab. */
 export function getShownDiagram(diagram: LessonDiagram, tab: 'lanes' | 'sequence'): LessonDiagram {
   return tab === 'sequence' && (diagram === 'lanes' || diagram === 'replicas') ? tab : diagram;
+}
+
+/**
+ * Marks the non-transactional batches that only repeat earlier records. A scenario gives each of its records a different key or
+ * value, so equal contents prove a duplicate, even if the application rather than the producer sent it again.
+ */
+export function markDuplicates(lane: LaneView): LaneView {
+  const seen = new Set<string>();
+  const duplicates: Record<number, 'certain'> = {};
+  for (const { baseOffset, records } of lane.batches.filter(({ verdict }) => verdict === 'plain')) {
+    const contents = records.map(({ key, value }) => JSON.stringify([key, value]));
+    if (contents.length > 0 && contents.every((content) => seen.has(content)))
+      duplicates[baseOffset] = 'certain';
+    for (const content of contents) seen.add(content);
+  }
+  return { ...lane, duplicates };
 }

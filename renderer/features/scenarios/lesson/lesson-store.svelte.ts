@@ -1,11 +1,14 @@
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
-import { type LessonPage, listPages } from './lesson-pages.ts';
+import type { Position } from '../../../app/connection/cursor.svelte.ts';
+import { getEventRange, type LessonPage, listPages } from './lesson-pages.ts';
 
-/** The user's position and prediction in the lesson on screen. */
+/** The user's page and prediction in the lesson on screen. Each page is a position of the window's cursor. */
 export class LessonStore {
   /** The chosen option. Null if the question was skipped; undefined while it is unanswered. */
   prediction: string | null | undefined = $state();
   isDetailsOpen = $state(false);
+  /** Called when the user opens a page. */
+  onPage = (): void => undefined;
   #requestedIndex = $state(0);
   readonly #getRun: () => ScenarioRunView | null;
 
@@ -33,6 +36,16 @@ export class LessonStore {
     this.page?.kind === 'predict' && this.prediction === undefined,
   );
 
+  /** The position of the page. */
+  readonly position: number = $derived(this.#getPosition(this.page));
+
+  /** Opens the page of the step that is in progress at a position, unless that is the position of the current page. */
+  follow(position: Position): void {
+    if (position === this.position) return;
+    const index = this.pages.findIndex((page) => this.#getPosition(page) >= (position ?? Infinity));
+    this.#requestedIndex = index < 0 ? this.reachableIndex : index;
+  }
+
   /** Starts a lesson at its first or last page. */
   open(page: 'setup' | 'result'): void {
     this.prediction = page === 'setup' ? undefined : null;
@@ -42,6 +55,7 @@ export class LessonStore {
   goTo(index: number): void {
     this.#requestedIndex = Math.max(0, index);
     this.isDetailsOpen = false;
+    this.onPage();
   }
 
   /** Moves to the next page. At an open question, `option` is the prediction, and null skips it. */
@@ -53,5 +67,10 @@ export class LessonStore {
 
   back(): void {
     if (this.index > 0) this.goTo(this.index - 1);
+  }
+
+  #getPosition(page: LessonPage | undefined): number {
+    const run = this.#getRun();
+    return run === null || page === undefined ? 0 : getEventRange(run, page).untilSeq;
   }
 }

@@ -64,7 +64,7 @@
   title={text.t('snapshots.contents')}
   subtitle={source.name ?? text.t(`source.kind.${source.kind}`)}
   isFilled
-  isLoading={!snapshots.plan.isLoaded}
+  known={snapshots.plan.known}
 >
   <div class={['form', { compact: layout.density === 'compact' }]}>
     <div class="choices">

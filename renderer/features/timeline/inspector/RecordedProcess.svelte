@@ -12,7 +12,10 @@
   const labWindow = useLabWindow();
   const { t } = useText();
   const changes = $derived(
-    labWindow.timeline.items.filter((item) => item.kind === 'process' && item.process === id),
+    labWindow.timeline.items.filter(
+      (item) =>
+        item.kind === 'process' && item.process === id && item.seq <= (labWindow.cursor.shown ?? Infinity),
+    ),
   );
 </script>
 

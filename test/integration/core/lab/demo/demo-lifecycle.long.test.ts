@@ -5,7 +5,9 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import type { DemoStep } from '#core/lab-api/views/demo-views.ts';
 import { playDemo } from '../../../../support/lab/demo-driver.ts';
 import { getBroker, getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
 import { sendExternally } from '../../../../support/lab/external-client.ts';
@@ -85,7 +87,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     expect(lab.processes.all()).toHaveLength(1);
   });
 
-  it('keeps a checkpoint of each step', async () => {
+  it('has a position for each step', async () => {
     const { steps } = await playDemo(lab, 'kill');
     expect(steps.map(({ situation }) => situation)).toEqual([
       'ready',
@@ -94,13 +96,14 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
       'restarted',
       'recovered',
     ]);
-    expect(steps.map((_, step) => lab.demo.findCheckpoint(step)?.lanes[0]?.lastStableOffset)).toEqual([
-      2, 5, 5, 8, 11,
-    ]);
-    expect(lab.demo.findCheckpoint(2)).toMatchObject({
-      processes: [{ state: 'dead' }],
-      transaction: { state: 'Ongoing' },
-    });
+    const calls = createLabHandlers(lab);
+    const readLso = async ({ seq: at }: DemoStep) =>
+      (await calls['lanes.list']({ at, topics: ['demo-orders'], recordsMax: 1 })).value[0]?.lastStableOffset;
+    expect(await Promise.all(steps.map(readLso))).toEqual([2, 5, 5, 8, 11]);
+    const killed = { at: steps[2]?.seq };
+    expect((await calls['demo.describe'](killed)).value.situation).toBe('killed');
+    expect((await calls['producers.list'](killed)).value).toMatchObject([{ state: 'dead' }]);
+    expect((await calls['transactions.list'](killed)).value).toMatchObject([{ state: 'Ongoing' }]);
   });
 
   it('starts clean after the lab is restarted with a transaction open', async () => {

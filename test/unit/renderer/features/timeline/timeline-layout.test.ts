@@ -12,7 +12,6 @@ import { filterItems } from '../../../../../renderer/features/timeline/timeline-
 import { formatTimelineItem } from '../../../../../renderer/features/timeline/timeline-labels.ts';
 import { findHit, layoutTimeline } from '../../../../../renderer/features/timeline/timeline-layout.ts';
 import { buildTimelineRows, fitRows } from '../../../../../renderer/features/timeline/timeline-rows.ts';
-import { drawStrip } from '../../../../../renderer/features/timeline/timeline-strip.ts';
 import { t } from '../../drawings/view-builders.ts';
 
 let seq = 0;
@@ -172,7 +171,9 @@ describe('the time axis', () => {
   it('follows the clock after an event, then advances in steps while idle', () => {
     const times = [1100, 5900, 6000, 6100, 10_900, 11_000];
     expect(
-      times.map((nowMs) => throttleIdleClock({ nowMs, coarseNowMs: nowMs - (nowMs % 1000) }, 1000)),
+      times.map((nowMs) =>
+        throttleIdleClock({ presentMs: nowMs, coarseNowMs: nowMs - (nowMs % 1000) }, 1000),
+      ),
     ).toEqual([1100, 5900, 6000, 6000, 6000, 11_000]);
   });
 
@@ -238,12 +239,6 @@ describe('the timeline layout', () => {
     const scene = layoutTimeline(buildTimelineRows([frameItem(5000)], []), OPTIONS);
     expect(scene.bodyWidth).toBe(1000);
     expect(scene.hits[0]?.x).toBe(497);
-    expect(scene.nowX).toBe(900);
-  });
-
-  it('omits the current-time line when it is out of view', () => {
-    const scene = layoutTimeline([], { ...OPTIONS, view: { from: 0, to: 5000 } });
-    expect(scene.nowX).toBeNull();
   });
 
   it('labels how long a process was paused', () => {
@@ -292,18 +287,6 @@ describe('the timeline layout', () => {
     const tick = scene.hits.find((hit) => hit.item.kind === 'frame');
     expect(tick && findHit(scene.hits, tick.x + 4, tick.y + 5)?.item.kind).toBe('frame');
     expect(findHit(scene.hits, 100, tick?.y ?? 0)).toBeUndefined();
-  });
-
-  it('draws the collapsed strip with one path per colour', () => {
-    const paths = drawStrip([frameItem(1000), frameItem(1001), appendItem(2000, 'marker-commit')], {
-      view: { from: 0, to: 10_000 },
-      startedAtMs: 0,
-      width: 100,
-    });
-    expect(paths).toEqual([
-      { colour: 'text-3', d: 'M10.5 6v8' },
-      { colour: 'status-committed', d: 'M20.5 3v14' },
-    ]);
   });
 });
 

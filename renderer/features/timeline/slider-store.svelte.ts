@@ -1,0 +1,166 @@
+import { untrack } from 'svelte';
+import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import { PRESENT_AREAS } from '../../app/areas.ts';
+import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import { listMoments, type Moment } from './moments.ts';
+import { type LabResources, scopeTimeline } from './timeline-filter.ts';
+
+const PLAY_STEP_MS = 1200;
+
+/** The part of the history that the current screen covers, and the controls that move the cursor through it. */
+export class SliderStore {
+  isPlaying = $state(false);
+  /** Serialised so that the timeline is filtered again only when the resources change, not whenever they reload. */
+  #resourcesJson = $state('{"topics":[],"transactionalIds":[],"processes":[]}');
+  #playTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #window: LabWindow;
+
+  /** Must be called while a component initialises. */
+  constructor(labWindow: LabWindow) {
+    this.#window = labWindow;
+    const { cursor, labStore } = labWindow;
+    // The timeline extends to the present, so it keeps the resources that do not exist yet at an earlier position.
+    $effect.pre(() => {
+      if (cursor.shown !== null) return;
+      const processes = labStore.processes.value.map(({ id, workspace }) => ({ id, workspace }));
+      this.#resourcesJson = JSON.stringify({ ...labStore.ownership.value, processes } satisfies LabResources);
+    });
+    // Return to the present when the screen cannot show the position, as after a restart of the demo.
+    $effect.pre(() => {
+      const { target } = cursor;
+      if (target !== null && (this.isPresentOnly || target < this.#demoStart)) untrack(() => this.seek(null));
+    });
+  }
+
+  /** The lab's resources, without the processes of other workspaces. */
+  readonly resources: LabResources = $derived.by(() => {
+    const { source, workspace } = this.#window;
+    const all: LabResources = JSON.parse(this.#resourcesJson);
+    const processes = all.processes.filter(
+      (process) => workspace === null || process.workspace === workspace,
+    );
+    return { ...all, processes: source.isLive ? processes : [] };
+  });
+
+  /** The position at which the demo on screen started, or 0 on other screens. */
+  readonly #demoStart = $derived.by(() =>
+    this.#window.isDemoShown ? (this.#window.demo.live.value?.steps[0]?.seq ?? 0) : 0,
+  );
+
+  /** Whether a lesson's question is open. The slider is then disabled, because its moments would reveal the answer. */
+  readonly isLocked: boolean = $derived.by(
+    () => this.#window.isLessonShown && this.#window.scenarios.lesson.isResultHidden,
+  );
+
+  /** The end of a lesson's script, after which its processes and brokers shut down. Undefined for other sources. */
+  readonly #lessonEnd = $derived.by(() =>
+    this.#window.source.kind === 'run' ? this.#window.scenarios.shown?.endSeq : undefined,
+  );
+
+  /** The timeline items of the current workspace. */
+  readonly items: readonly TimelineItem[] = $derived.by(() => {
+    const { cursor, source, timeline, workspace } = this.#window;
+    const last = this.isLocked ? (cursor.target ?? 0) : this.#lessonEnd;
+    if (last !== undefined) return timeline.items.filter(({ seq }) => seq <= last);
+    if (!source.isLive) return timeline.items;
+    const items = scopeTimeline(timeline.items, this.resources, workspace);
+    const start = this.#demoStart;
+    return start === 0 ? items : items.filter(({ seq }) => seq > start);
+  });
+
+  /** The oldest position that is still recorded, or 0 if nothing has been evicted. */
+  readonly #horizon = $derived.by(() =>
+    Math.max(this.#window.source.state.value?.range?.first ?? 0, this.#window.timeline.evictedUntilSeq),
+  );
+
+  readonly moments: readonly Moment[] = $derived(
+    this.isLocked ? [] : listMoments(this.items).filter(({ item }) => item.seq > this.#horizon),
+  );
+
+  /** The slider's lowest position, which precedes the first moment. */
+  readonly start: number = $derived(
+    this.#demoStart > this.#horizon ? this.#demoStart : Math.max(0, (this.moments[0]?.item.seq ?? 0) - 1),
+  );
+
+  /** The slider's highest value, which stands for the present. */
+  readonly end: number = $derived(Math.max(this.start, (this.#lessonEnd ?? this.items.at(-1)?.seq ?? 0) + 1));
+
+  /** The slider's value. */
+  get value(): number {
+    return Math.min(this.#window.cursor.target ?? this.end, this.end);
+  }
+
+  /** Whether events before `start` have been evicted. */
+  get isTruncated(): boolean {
+    return this.#horizon > this.#demoStart;
+  }
+
+  /** Whether the source has recorded what its earlier positions need. */
+  get hasHistory(): boolean {
+    return this.#window.source.state.value?.range !== null;
+  }
+
+  /** Whether the screen is not a function of the position. */
+  get isPresentOnly(): boolean {
+    const { area, isLessonShown, source, trace } = this.#window;
+    if (trace.isOpen) return !source.isLive;
+    return PRESENT_AREAS.includes(area) || (area === 'scenarios' && !isLessonShown);
+  }
+
+  get canMove(): boolean {
+    return this.hasHistory && !this.isPresentOnly && this.moments.length > 0;
+  }
+
+  /** Returns the latest moment that has begun at a position. */
+  findMoment(seq: number): Moment | undefined {
+    return this.moments.findLast(({ item }) => item.seq <= seq);
+  }
+
+  /** Stops playing and moves the cursor to a value of the slider, or to its end if `value` is null. */
+  seek(value: number | null): void {
+    this.pause();
+    void this.#moveTo(value);
+  }
+
+  back(): void {
+    const { value, moments } = this;
+    // The end already shows the last moment.
+    const before = value === this.end ? (moments.at(-1)?.seq ?? value) : value;
+    if (this.canMove && value > this.start)
+      this.seek(moments.findLast(({ seq }) => seq < before)?.seq ?? this.start);
+  }
+
+  next(): void {
+    if (this.canMove) this.seek(this.#findNext());
+  }
+
+  /** Steps through the moments up to the end. At the end, it starts over. */
+  async play(from = this.value === this.end ? this.start : this.#findNext()): Promise<void> {
+    const { cursor } = this.#window;
+    this.isPlaying = true;
+    const moving = this.#moveTo(from);
+    const { target } = cursor;
+    await moving;
+    // Stop if the move fails or anything else moves the cursor, as selecting another source does.
+    const step = (): void => void (cursor.target === target ? this.play() : this.pause());
+    clearTimeout(this.#playTimer);
+    if (this.value === this.end) this.pause();
+    else if (this.isPlaying) this.#playTimer = setTimeout(step, PLAY_STEP_MS);
+  }
+
+  pause(): void {
+    this.isPlaying = false;
+    clearTimeout(this.#playTimer);
+  }
+
+  #findNext(): number | null {
+    const { value, moments } = this;
+    const next = moments.find(({ seq }) => seq > value);
+    return next === undefined || next === moments.at(-1) ? null : next.seq;
+  }
+
+  #moveTo(value: number | null): Promise<void> {
+    const isEnd = value === null || value >= this.end;
+    return this.#window.cursor.moveTo(isEnd ? null : value);
+  }
+}

@@ -1,0 +1,103 @@
+import { expect, type Page } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { CallGate } from './call-gate.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+import { LessonPage } from './pages/lesson-page.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const findCells = (page: Page, name: RegExp) => page.getByRole('gridcell', { name });
+
+/** Commits one record in the sandbox, then pauses the producer. */
+async function commitAndPause(page: Page, url: string): Promise<LabPage> {
+  const ui = new LabPage(page);
+  await ui.open(url);
+  await ui.openSandbox();
+  const producer = await ui.addProducer({ recordCount: 1 });
+  for (const name of ['Begin', 'Send']) await producer.press(name);
+  await expect(findCells(page, /offset 0, open/)).toBeVisible();
+  await producer.press('Commit');
+  await expect(findCells(page, /offset 0, committed/)).toBeVisible();
+  await producer.press('Pause');
+  await producer.expectState('paused');
+  await expect(ui.slider).toHaveAttribute('aria-valuetext', 'Live');
+  return ui;
+}
+
+/** Presses the left arrow key on the slider until it describes a moment. */
+async function stepBackTo(ui: LabPage, moment: RegExp): Promise<void> {
+  for (let text = await ui.readPosition(); !moment.test(text); text = await ui.readPosition()) {
+    await ui.slider.press('ArrowLeft');
+    await expect(ui.slider).not.toHaveAttribute('aria-valuetext', text);
+  }
+}
+
+test('shows one earlier instant in every area, and disables commands there', async ({ page, lab }) => {
+  const ui = await commitAndPause(page, lab.url);
+  await stepBackTo(ui, /transactional records at offset 0/);
+  await expect(findCells(page, /offset/)).toHaveCount(1);
+  await expect(findCells(page, /offset 0, open/)).toBeVisible();
+  await expect(ui.clients).toContainText('running');
+  const commands = page
+    .getByRole('region', { name: /^Producer A, running/ })
+    .getByRole('button', { disabled: false });
+  await expect(commands).toHaveCount(0);
+  for (const name of ['Add producer', 'Crash broker']) await expect(ui.button(name)).toBeDisabled();
+  await expect(page.getByRole('radio', { name: 'TV1' })).toBeDisabled();
+  await page.keyboard.press('n');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expectNoViolations(page, 'sandbox in the past');
+
+  await ui.area('Transactions').click();
+  await expect(page.getByRole('row', { name: /payment-service.*Ongoing/ })).toHaveCount(2);
+  await ui.area('Requests').click();
+  await expect(page.getByRole('row', { name: /payment-service-A.*Produce v/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /EndTxn/ })).toHaveCount(0);
+  await ui.area('Logs').click();
+  await ui.button('payments-0').click();
+  const rows = page.getByRole('grid', { name: /^Records of/ }).getByRole('row', { name: /^\d/ });
+  await expect(rows).toHaveText([/open/]);
+
+  await ui.button('Replay the history').click();
+  await expect(rows).toHaveText([/COMMIT/, /committed/]);
+  await expect(ui.slider).toHaveAttribute('aria-valuetext', 'Live');
+  await ui.area('Lab').click();
+  await expect(ui.button('Resume')).toBeEnabled();
+});
+
+test('changes no view until all have loaded, and skips positions that were passed', async ({ page, lab }) => {
+  const gate = await CallGate.install(page);
+  const ui = await commitAndPause(page, lab.url);
+  const start = Number(await ui.slider.getAttribute('min'));
+  gate.hold('transactions.list');
+  for (const seq of [start + 1, start + 2, start + 3, start]) await ui.slider.fill(String(seq));
+  await expect(ui.button('Resume')).toBeDisabled();
+  await expect(findCells(page, /offset 0, committed/)).toBeVisible();
+  await expect(ui.slider).toHaveAttribute('aria-valuetext', 'Live');
+
+  gate.release();
+  await expect(ui.slider).toHaveAttribute('aria-valuetext', /Nothing has happened yet/);
+  await expect(findCells(page, /offset/)).toHaveCount(0);
+  const positions = new Set(gate.sent.map((message) => JSON.parse(message).input?.at));
+  expect([...positions]).toEqual([undefined, start + 1, start]);
+  await ui.button('Back to live').click();
+  await expect(findCells(page, /offset 0, committed/)).toBeVisible();
+  await expect(ui.slider).toBeFocused();
+});
+
+test('keeps a lesson and the slider at the same step, and hides the answer', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  const lesson = new LessonPage(page);
+  await ui.open(lab.url);
+  await lesson.start('at-least-once');
+  await expect(ui.slider).toBeDisabled();
+  await expect(ui.slider).toHaveAttribute('aria-valuetext', /after the prediction/);
+  await lesson.skipToResult();
+  await expect(ui.slider).toBeEnabled();
+  await ui.slider.press('Home');
+  await expect(lesson.steps.nth(1)).toHaveAttribute('aria-current', 'step');
+});
