@@ -61,14 +61,14 @@ export class Rejections {
     const copies = this.#sources.partitions.find(topicPartition, at)?.copies ?? [];
     const lastAppendSeq = copies[countBy(copies, at) - 1]?.seq ?? 0;
     return this.#writes
-      .filter((write) => isSamePartition(write, topicPartition) && this.#isCurrent(write, at))
+      .filter((write) => isSamePartition(write, topicPartition) && this.isCurrent(write, at))
       .slice(-LISTED_WRITES_MAX)
       .filter(({ seq, errorCode }) => seq > lastAppendSeq || !ERRORS[errorName(errorCode)].retriable);
   }
 
   /** Returns the latest rejected write of each partition at a position, oldest first. */
   listLatest(at: Seq = PRESENT): readonly RejectedWrite[] {
-    const current = this.#writes.filter((write) => this.#isCurrent(write, at));
+    const current = this.#writes.filter((write) => this.isCurrent(write, at));
     const latest = new Map(current.map((write) => [partitionName(write), write]));
     return [...latest.values()].sort((a, b) => a.seq - b.seq).slice(-PARTITIONS_MAX);
   }
@@ -77,6 +77,12 @@ export class Rejections {
   find(seq: Seq): RejectedWrite | undefined {
     const write = this.#writes[countBy(this.#writes, seq) - 1];
     return write?.seq === seq ? write : undefined;
+  }
+
+  /** Returns true if a write had been rejected at a position, and its topic had not been deleted or created since. */
+  isCurrent(write: RejectedWrite, at: Seq): boolean {
+    const endSeq = this.#endSeqs.get(write);
+    return write.seq <= at && (endSeq === undefined || at < endSeq);
   }
 
   handle(event: AnyEvent): void {
@@ -95,11 +101,6 @@ export class Rejections {
   clear(): void {
     this.#writes.length = 0;
     this.#latest.clear();
-  }
-
-  #isCurrent(write: RejectedWrite, at: Seq): boolean {
-    const endSeq = this.#endSeqs.get(write);
-    return write.seq <= at && (endSeq === undefined || at < endSeq);
   }
 
   #onRejected({ seq, atMs, data }: LabEvent<'produce.rejected'>): void {

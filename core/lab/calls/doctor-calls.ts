@@ -17,7 +17,7 @@ export function createDoctorCalls(lab: Lab): NamespaceHandlers<'doctor'> {
       const { logs: source, cluster, stoppedAtMs, readRecording } = await lab.getSource(ref);
       const scanWorker = verifiesFiles ? lab.scanWorker : undefined;
       return withUserErrors(source.path, async () => {
-        const history = (await readRecording()) ?? undefined;
+        const history = (await readRecording())?.history;
         return diagnose({ ...control, source, cluster, stoppedAtMs, clock, scanWorker, history, errorText });
       });
     },

@@ -4,6 +4,7 @@ import type { Message } from '#core/base/message.ts';
 import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
+import type { History } from '#core/history/history.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { isTransactionStateLog } from '#core/inspect/transactions/transaction-log.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
@@ -12,7 +13,6 @@ import { FINDING_CODES, type FindingCode } from '#core/lab-api/views/diagnosis-v
 import type { Cluster } from '../cluster/cluster.ts';
 import { countLag } from '../groups/count-lag.ts';
 import type { LoadedDirectory, LogSource } from '../logs/log-source.ts';
-import type { Recording } from '../sources/recording.ts';
 import type { Coverage } from './coverage.ts';
 import type { CorruptFileEvidence, Evidence, OpenTransactionEvidence } from './evidence.ts';
 import { readRequestHistory } from './read-request-history.ts';
@@ -64,7 +64,7 @@ export interface DiagnosisOptions extends TaskControl {
   /** Set if the cluster has stopped for good. Ages are then measured from this time. */
   readonly stoppedAtMs?: number | undefined;
   /** The requests and epoch bumps that the lab recorded for this source. */
-  readonly history?: Recording | undefined;
+  readonly history?: History | undefined;
   /** An exception, log excerpt or error name to explain. */
   readonly errorText?: string | undefined;
   /** If given, verifies every batch. Otherwise only the corruption that the source has already found is reported. */
@@ -243,7 +243,7 @@ async function readTransactionStateHistories(
   if (logs.some((log) => countOffsets(log) > TAIL_OFFSETS))
     coverage.skip(HISTORY_CHECKS, diagnosisMessage('diagnosis.skip.history', { count: TAIL_OFFSETS }));
   const records = await coverage.readEach(HISTORY_CHECKS, logs, (log) => sampleStateLog(source, log, task));
-  return groupStateRecords(records.flat(), history?.history.epochs);
+  return groupStateRecords(records.flat(), history?.epochs);
 }
 
 async function readLags(context: Context, partitions: Partitions): Promise<Evidence['lags']> {

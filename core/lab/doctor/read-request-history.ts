@@ -1,7 +1,9 @@
+import type { Entry } from '#core/history/entry.ts';
+import type { History } from '#core/history/history.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { Recording } from '../sources/recording.ts';
 import type { Rejection, RequestHistory } from './evidence.ts';
 
 const TRANSACTION_APIS = [
@@ -19,57 +21,58 @@ const IGNORED_CODES: readonly number[] = [
 ];
 const REJECTIONS_MAX = 200;
 
-type Request = Pick<Rejection, 'api' | 'transactionalId' | 'producerId' | 'producerEpoch' | 'topic'> & {
-  readonly frame: number;
-  readonly clientId: string | null;
-};
-
 /** Extracts the latest rejected producer requests from a source's history. */
 export function readRequestHistory(
-  history: Recording,
+  history: History,
   cluster?: Pick<Cluster, 'brokerEvents'>,
 ): RequestHistory {
-  const { journal } = history;
-  const injected = new Set<number>();
+  const entries = history.listEntries();
   /** Holds only the latest of identical rejections, so that a retry loop cannot displace the others. */
   const rejections = new Map<string, Rejection>();
-  const add = (request: Request, codes: readonly number[], atMs: number): void => {
-    const code = codes.find((each) => !IGNORED_CODES.includes(each));
-    if (code === undefined || ERRORS[errorName(code)].retriable) return;
-    const { api, clientId, transactionalId, producerId, producerEpoch, topic, frame } = request;
-    const fencing = history.history.epochs.findFencing(producerId, producerEpoch);
+  for (const entry of entries) {
+    const request = toProducerRequest(entry, history);
+    const code = request?.codes.find((each) => !IGNORED_CODES.includes(each));
+    if (request === undefined || code === undefined || ERRORS[errorName(code)].retriable) continue;
+    const { api, clientId, transactionalId, producerId, producerEpoch, topic, isInjected } = request;
+    const fencing = history.epochs.findFencing(producerId, producerEpoch);
     const key = JSON.stringify([api, clientId, transactionalId, producerId, producerEpoch, topic, code]);
     rejections.delete(key);
     rejections.set(key, {
-      atMs,
+      atMs: entry.atMs,
       api,
       transactionalId,
       producerId,
       producerEpoch,
       topic,
       error: errorName(code),
-      client: toProcessLabel(history.findProcessId(clientId)) ?? clientId,
-      isInjected: injected.has(frame),
+      client: toProcessLabel(request.process) ?? clientId,
+      isInjected,
       fencing: fencing && {
         cause: fencing.cause === 'timeout' ? 'timeout' : 'new-instance',
         by: toProcessLabel(fencing.by),
       },
     });
-  };
-  const events = journal.since(0);
-  for (const { type, data, atMs } of events) {
-    if (type === 'fault.applied' && data.action === 'error') injected.add(data.frame);
-    else if (type === 'topic.deleted') {
-      for (const [key, { topic }] of rejections) if (topic === data.topic) rejections.delete(key);
-    } else if (type === 'produce.rejected') add({ ...data, api: 'Produce' }, [data.errorCode], atMs);
-    else if (type === 'frame.exchanged' && TRANSACTION_APIS.includes(data.api))
-      add(data, [data.errorCode, ...data.partitionErrors.map(({ errorCode }) => errorCode)], atMs);
   }
   return {
     rejections: [...rejections.values()].slice(-REJECTIONS_MAX),
     hasAllClients: cluster
       ? Boolean(cluster.brokerEvents)
-      : events.some(({ type }) => type === 'frame.exchanged'),
-    isComplete: journal.hasAllSince(0) && rejections.size <= REJECTIONS_MAX,
+      : entries.some(({ kind }) => kind === 'requestCompleted'),
+    isComplete: history.isComplete && rejections.size <= REJECTIONS_MAX,
+  };
+}
+
+/** Returns a rejected write to a topic that has not been deleted since, or a completed request of a transactional API. */
+function toProducerRequest(entry: Entry, { rejections }: History) {
+  if (entry.kind === 'rejected' && rejections.isCurrent(entry.write, PRESENT))
+    return { ...entry.write, api: 'Produce', codes: [entry.write.errorCode] };
+  if (entry.kind !== 'requestCompleted' || !TRANSACTION_APIS.includes(entry.request.api)) return undefined;
+  const { completion, request } = entry;
+  return {
+    ...completion,
+    topic: undefined,
+    process: request.process,
+    codes: [completion, ...completion.partitionErrors].map(({ errorCode }) => errorCode),
+    isInjected: request.faults.some(({ action }) => action === 'error'),
   };
 }

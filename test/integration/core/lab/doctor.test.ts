@@ -258,7 +258,7 @@ simulate(
     await (await begin()).abortTransaction();
     await begin();
     lab.cluster.control?.skipToTimeout('pay-tx');
-    expect(await list({ history: lab })).toEqual(['warning producer-fenced timeout']);
+    expect(await list({ history: lab.history })).toEqual(['warning producer-fenced timeout']);
   },
 );
 
@@ -335,7 +335,7 @@ describe.each([1, 2] as const)('errors under transaction version %i', (version) 
       await staging.commitTransaction();
       const production = createProducer({ 'client.id': 'production', 'transactional.id': 'pay-tx' });
       await production.initTransactions();
-      expect(await list({ history: lab })).toEqual([]);
+      expect(await list({ history: lab.history })).toEqual([]);
       expect(await explain(FENCED)).toEqual(['possible new-instance', 'ruled-out timeout']);
 
       await lab.createTopic('journal', 1);
@@ -346,14 +346,14 @@ describe.each([1, 2] as const)('errors under transaction version %i', (version) 
 
       staging.beginTransaction();
       await expect(staging.send(RECORD)).rejects.toThrow();
-      const { findings, unobservable } = await run({ history: lab });
+      const { findings, unobservable } = await run({ history: lab.history });
       expect(findings).toMatchObject([{ severity: 'warning', code: 'producer-fenced' }]);
       expect(findings[0]?.observation.text).toMatch(
         new RegExp(`^production took over pay-tx at epoch ${version}\\. .* of staging .*was rejected`),
       );
       expect(unobservable.flatMap(({ codes }) => codes)).toEqual([]);
       expect((await run()).unobservable[0]?.codes).toContain('producer-error');
-      expect(await explain(FENCED, { history: lab })).toEqual([
+      expect(await explain(FENCED, { history: lab.history })).toEqual([
         'confirmed new-instance',
         'ruled-out timeout',
       ]);
@@ -368,8 +368,8 @@ describe.each([1, 2] as const)('errors under transaction version %i', (version) 
       await wait(12_000);
       await (await begin()).commitTransaction();
       await expect(slow.commitTransaction()).rejects.toThrow();
-      expect(await list({ history: lab })).toEqual(['warning producer-fenced timeout']);
-      expect(await explain(FENCED, { history: lab })).toEqual([
+      expect(await list({ history: lab.history })).toEqual(['warning producer-fenced timeout']);
+      expect(await explain(FENCED, { history: lab.history })).toEqual([
         'confirmed timeout',
         'ruled-out new-instance',
       ]);
@@ -387,7 +387,7 @@ describe.each([1, 2] as const)('errors under transaction version %i', (version) 
       expect(await explain('49')).toEqual(['ruled-out expired', 'ruled-out new-producer-id']);
       await lab.cluster.admin.releaseTransactionalId('pay-tx');
       expect(await list()).toEqual(['info transactional-id-expired expired']);
-      expect(await list({ history: lab })).toEqual([]);
+      expect(await list({ history: lab.history })).toEqual([]);
       expect(await explain('49')).toEqual(['confirmed expired', 'ruled-out new-producer-id']);
       const settings = { bootstrap: lab.cluster.bootstrap };
       expect((await readExpiry(lab.platform, settings, 'pay-tx'))?.observation.text).toContain('after 3 s');
@@ -396,7 +396,7 @@ describe.each([1, 2] as const)('errors under transaction version %i', (version) 
       idle.beginTransaction();
       await expect(idle.send(RECORD)).rejects.toThrow();
       await (await begin()).commitTransaction();
-      expect(await list({ history: lab })).toEqual(['warning transactional-id-expired expired']);
+      expect(await list({ history: lab.history })).toEqual(['warning transactional-id-expired expired']);
       expect(await explain('InvalidPidMappingException')).toEqual([
         'confirmed expired',
         'possible new-producer-id',
@@ -412,12 +412,12 @@ simulate(
     await expect(begin({ 'transaction.timeout.ms': '9000000' })).rejects.toThrow();
     const large = createProducer({ 'max.request.size': '3000000' });
     await expect(large.send({ ...RECORD, value: 'x'.repeat(2_000_000) })).rejects.toThrow();
-    expect((await run({ history: lab })).findings).toMatchObject([
+    expect((await run({ history: lab.history })).findings).toMatchObject([
       { code: 'producer-error', error: 'INVALID_TRANSACTION_TIMEOUT', transactionalId: 'pay-tx' },
       { code: 'producer-error', error: 'MESSAGE_TOO_LARGE', topic: 'payments' },
     ]);
     await lab.cluster.admin.deleteTopics(['payments']);
-    expect((await run({ history: lab })).findings).toHaveLength(1);
+    expect((await run({ history: lab.history })).findings).toHaveLength(1);
   },
 );
 
