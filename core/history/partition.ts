@@ -22,6 +22,8 @@ export type CopyStatus = 'plain' | 'open' | 'committed' | 'aborted' | 'marker-co
 export interface Copy extends Stamp {
   readonly partition: Partition;
   readonly append: EventPayload<'log.appended'>;
+  /** The number of the Produce, TxnOffsetCommit or WriteTxnMarkers request that wrote it. The last two set it on completion. */
+  frame: number | undefined;
   /** Undefined if a coordinator wrote it, or its request was not recorded. */
   readonly attempt: Attempt | undefined;
   /** Undefined outside a transaction, and if the coordinator has no open transaction for its PID. */

@@ -1,5 +1,6 @@
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
+import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { Attempt } from '../batch.ts';
 import type { AddEntry } from '../entry.ts';
@@ -49,7 +50,7 @@ export class Partitions {
     else if (type === 'partition.changed') this.#onChanged(event);
     else if (type === 'log.appended') this.#onAppended(event);
     else if (type === 'log.duplicate') this.#onDeduplicated(event);
-    else if (type === 'frame.exchanged') this.#onFetched(event);
+    else if (type === 'frame.exchanged') this.#onExchanged(event);
     else if (type === 'group.offsetCommitted') this.#onOffsetCommitted(event);
     else if (type === 'replica.appended') this.#onReplicated(event);
     else if (type === 'replica.highWatermarkChanged') this.#onHighWatermarkChanged(event);
@@ -106,6 +107,7 @@ export class Partitions {
       atMs,
       partition,
       append,
+      frame: append.frame,
       attempt,
       transaction,
       markerCause,
@@ -152,6 +154,21 @@ export class Partitions {
     replica.truncate(seq, data.baseOffset);
     if (copy !== undefined) replica.store(seq, copy);
     replica.setOffsets(seq, { logEndOffset: data.lastOffset + 1 });
+  }
+
+  /** A coordinator's append carries no request number. It is the producer's latest in that log when the request completes. */
+  #onExchanged(event: LabEvent<'frame.exchanged'>): void {
+    const { api, frame, producerId, partitions, receivedAtMs } = event.data;
+    const attribute = (copy: Copy | undefined) => {
+      if (copy !== undefined && copy.atMs >= receivedAtMs) copy.frame ??= frame;
+    };
+    const isMarker = ({ append }: Copy) => append.producerId === producerId && append.marker !== '';
+    const isOffsetCommit = ({ append }: Copy) => append.topic === CONSUMER_OFFSETS && append.marker === '';
+    if (api === 'WriteTxnMarkers')
+      for (const name of partitions) attribute(this.#partitions.get(name)?.copies.findLast(isMarker));
+    else if (api === 'TxnOffsetCommit')
+      attribute(this.#transactions.findCurrent(producerId)?.copies.findLast(isOffsetCommit));
+    else this.#onFetched(event);
   }
 
   #onFetched({ seq, nodeId, data: { clientId, fetched } }: LabEvent<'frame.exchanged'>): void {

@@ -6,6 +6,8 @@ import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.
 import { FrameStore } from '../frames/frame-store.ts';
 import type { Recording } from '../sources/recording.ts';
 
+const REQUESTED_CAUSES = ['initProducerId', 'fence', 'addPartitions', 'endTxn'];
+
 /** A recording as a log snapshot stores it. */
 interface StoredRecording {
   readonly lines: readonly TimelineLine[];
@@ -32,8 +34,9 @@ export async function restoreRecording(
   }
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
   const history = new History(findProcessId);
+  const upgraded = lines.some(({ type }) => type === 'frame.received') ? lines : addRequestNumbers(lines);
   if (!isComplete) history.trim((lines[0]?.seq ?? 1) - 1);
-  for (const line of lines) {
+  for (const line of upgraded) {
     // Successive processes can use one client.id.
     if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
     else if (line.type === 'frame.exchanged') processes.set(line.data.clientId, line.process);
@@ -46,6 +49,25 @@ export async function restoreRecording(
     hasAllSince: () => isComplete,
   };
   return { history, journal, frames, findProcessId };
+}
+
+/**
+ * Upgrades a recording from before arrivals were exported, whose coordinator events lack the number of their request. That request
+ * is the next one of the transactional ID to complete, because the requests for one ID are handled in order.
+ */
+function addRequestNumbers(lines: readonly TimelineLine[]): readonly TimelineLine[] {
+  const nextFrames = new Map<string | null, number>();
+  const upgrade = (line: TimelineLine): TimelineLine => {
+    if (line.type === 'frame.exchanged' && line.data.api !== 'FindCoordinator')
+      nextFrames.set(line.data.transactionalId, line.data.frame);
+    const isRequested =
+      line.type === 'txn.refused' ||
+      (line.type === 'txn.stateChanged' && REQUESTED_CAUSES.includes(line.data.cause));
+    if (!isRequested) return line;
+    const frame = line.data.frame ?? nextFrames.get(line.data.transactionalId);
+    return { ...line, data: { ...line.data, frame } } as TimelineLine;
+  };
+  return [...lines].reverse().map(upgrade).reverse();
 }
 
 function tryDecodeExchange(

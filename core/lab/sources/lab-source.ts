@@ -8,7 +8,7 @@ import type { LabContext } from '../runs/lab-context.ts';
 import { listClusterTopics } from '../snapshots/cluster-topics.ts';
 import type { ExportSource } from '../snapshots/export-source.ts';
 import { createRemoteExport } from '../snapshots/remote-export.ts';
-import { readCapturedTrace } from '../trace/read-trace.ts';
+import { readTrace } from '../trace/read-trace.ts';
 import { readRemoteTrace } from '../trace/remote-trace.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
 import { createPresentState } from './lab-state.ts';
@@ -26,7 +26,7 @@ export function createLabSource(lab: LabContext, at?: Seq): Source {
     at === undefined
       ? createPresentState(lab)
       : createPastState(lab, Math.max(at, lab.stateReporter.firstSeq));
-  const { cluster, platform, processes } = lab;
+  const { cluster, platform } = lab;
   const { disk } = platform;
   const { fetcher } = cluster;
   return {
@@ -42,9 +42,7 @@ export function createLabSource(lab: LabContext, at?: Seq): Source {
       requirePresent({ at });
       if (fetcher) return readRemoteTrace(cluster, { disk, task }, target);
       const logs = await requireCapability(cluster, 'files').capture();
-      const { journal, frames } = lab;
-      const history = { journal, frames, findProcessId: (id: string | null) => processes.findProcessId(id) };
-      return readCapturedTrace({ disk, logs, task }, history, target);
+      return readTrace({ disk, logs, task, recorded: lab }, target).finally(logs.release);
     },
     prepareExport: async ({ createTempDirectory }) =>
       fetcher

@@ -4,7 +4,7 @@ import { dirName } from '#core/inspect/read/partition-files.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
 import { createOpenedExport } from '../snapshots/opened-export.ts';
-import { readCapturedTrace } from '../trace/read-trace.ts';
+import { readTrace } from '../trace/read-trace.ts';
 import type { Source } from './source.ts';
 
 /** Returns the source of an opened directory, file or log snapshot. */
@@ -15,7 +15,7 @@ export function createOpenedSource(opened: DirectoryLogSource, platform: Platfor
     readRecording: opened.readRecording,
     readTransactionRecords: (id, task) => opened.readTransactionRecords(id, task),
     async readTrace(target, task) {
-      const history = await opened.readRecording();
+      const recorded = await opened.readRecording();
       const { disk } = opened.files;
       const { path, kind } = opened.view();
       // A transaction's other partitions and its coordinator's log are in the enclosing log directory.
@@ -23,7 +23,7 @@ export function createOpenedSource(opened: DirectoryLogSource, platform: Platfor
         kind
       ];
       const logs = await captureDirectory(disk, { directory, yieldIfDue: task.yieldIfDue });
-      return readCapturedTrace({ disk, logs, task }, history, target);
+      return readTrace({ disk, logs, task, recorded }, target).finally(logs.release);
     },
     prepareExport: ({ codecs }) => createOpenedExport(platform, codecs, opened),
   };

@@ -1,6 +1,6 @@
 /**
- * Builds a transaction trace from logs, indexes, producer snapshots and both internal topics, adding events and frames
- * where available. Each column reports any data that is missing.
+ * Builds a transaction trace from logs, indexes, producer snapshots and both internal topics, adding the history and
+ * frames where available. Each column reports any data that is missing.
  *
  * Logs may be large, so reading starts near the target and most batches are counted rather than retained.
  */
@@ -12,15 +12,13 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
-import type { Recording } from '../sources/recording.ts';
-import { addEvents } from './event-nodes.ts';
 import { findTracedRecord, type TracedRecord } from './find-record.ts';
 import {
   findOpenTransactionStart,
   type PartitionTransaction,
   readPartitionTransaction,
 } from './find-transaction.ts';
+import { addHistory } from './history-nodes.ts';
 import {
   addCoordinatorStates,
   addNonTransactionalRecord,
@@ -31,11 +29,10 @@ import {
   toStateNodeId,
 } from './log-nodes.ts';
 import { findInOtherPartitions, findTransactionByHistory } from './other-partitions.ts';
-import { findTraceBounds } from './trace-bounds.ts';
 import { describeColumns } from './trace-columns.ts';
 import { TraceGraph } from './trace-graph.ts';
-import type { TraceScanSource } from './trace-source.ts';
 import { isFetched, type TraceSource } from './trace-source.ts';
+import { selectTracedEntries } from './traced-entries.ts';
 import {
   findHistory,
   groupByTransaction,
@@ -57,21 +54,6 @@ export async function readTrace(source: TraceSource, target: TraceTarget): Promi
     target,
     (await resolveStateRecord(source, found)) ?? (await resolveRecord(source, found)),
   );
-}
-
-/** Like `readTrace`, for captured log files, which it releases. */
-export function readCapturedTrace(
-  source: TraceScanSource & { readonly logs: CapturedLogs },
-  history: Pick<Recording, 'journal' | 'frames' | 'findProcessId'> | null,
-  target: TraceTarget,
-): Promise<TransactionTraceView> {
-  const recorded = history && {
-    events: history.journal.since(0),
-    isComplete: history.journal.hasAllSince(0),
-    findProcessId: (clientId: string | null) => history.findProcessId(clientId),
-    hasFrame: (frame: number) => history.frames.get(frame) !== undefined,
-  };
-  return readTrace({ ...source, recorded }, target).finally(source.logs.release);
 }
 
 /** The transaction or non-transactional record that a target resolves to. */
@@ -225,8 +207,10 @@ async function buildTrace(
     batches.set(topicPartition, { from: transaction.firstOffset, to: marker?.baseOffset ?? Infinity });
   }
   const markers = partitionTxns.flatMap(({ marker }) => marker ?? []);
-  const bounds = findTraceBounds(source.recorded, { transactionalId, producerId, epoch, batches, states });
-  if (source.recorded !== null && bounds !== undefined) addEvents(graph, source.recorded, bounds);
+  const write = { transactionalId, producerId, epoch, batches, states };
+  const { recorded } = source;
+  const traced = recorded && selectTracedEntries(recorded.history, write);
+  if (recorded && traced) addHistory(graph, write, traced, recorded.frames);
   return {
     target,
     transactionalId,
@@ -240,7 +224,7 @@ async function buildTrace(
       nodes: graph.all(),
       history,
       nonTransactionalTopic: nonTransactional?.log.topic ?? null,
-      isWriteRecorded: bounds?.isWriteRecorded ?? false,
+      isWriteRecorded: traced?.isWriteRecorded ?? false,
       partitionTxns,
       missingFiles,
     }),

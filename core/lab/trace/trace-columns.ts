@@ -76,7 +76,7 @@ function explainMissingProcesses(
 ): TraceMessage | null {
   if (recorded === null) return createTraceMessage('missing.notInSnapshot');
   if (count > 0) return null;
-  if (!recorded.isComplete) return createTraceMessage('missing.eventsEvicted');
+  if (!recorded.history.isComplete) return createTraceMessage('missing.eventsEvicted');
   return findings.isWriteRecorded
     ? createTraceMessage('missing.noProcess')
     : createTraceMessage('missing.earlierProcess');
@@ -90,7 +90,7 @@ function explainMissingRequests(
   const requestNodes = nodes.filter(({ column }) => column === 'requests');
   if (requestNodes.length === 0)
     return createTraceMessage(
-      recorded.isComplete && !isWriteRecorded ? 'missing.earlierRequests' : 'missing.eventsEvicted',
+      recorded.history.isComplete && !isWriteRecorded ? 'missing.earlierRequests' : 'missing.eventsEvicted',
     );
   return requestNodes.some(({ bytes }) => bytes.length === 0)
     ? createTraceMessage('missing.framesEvicted')

@@ -1,8 +1,7 @@
-/** The inputs of a transaction trace: logs and, where available, recorded events and frames. */
+/** The inputs of a transaction trace: logs and, where available, a history and frames. */
 
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
 import { loadBatch } from '#core/inspect/pages/file-partition-reader.ts';
 import {
   findLogPosition,
@@ -14,17 +13,7 @@ import { type LogPosition, type WalkedBatch, walkBatches } from '#core/inspect/p
 import { sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import type { CapturedPartition } from '#core/snapshot/source/captured-logs.ts';
-
-/** The history recorded by the running lab or stored in a snapshot. */
-export interface TraceEvents {
-  /** Oldest first. */
-  readonly events: readonly AnyEvent[];
-  /** False if older events have been dropped. */
-  readonly isComplete: boolean;
-  readonly findProcessId: (clientId: string | null) => string | null;
-  /** Returns true if a frame's bytes are still available. */
-  readonly hasFrame: (frame: number) => boolean;
-}
+import type { Recording } from '../sources/recording.ts';
 
 /** A partition that is read through the Kafka protocol, and so has no index or producer snapshot files. */
 export interface FetchedPartition
@@ -47,12 +36,12 @@ export interface TraceLogs<Partition = TracePartition> {
   findStateLogs?(producerId: number, transactionalId?: string): readonly Partition[];
 }
 
-/** The logs and recorded events from which a trace is built. */
+/** The logs and history from which a trace is built. */
 export interface TraceSource {
   readonly disk: Disk;
   readonly logs: TraceLogs;
-  /** The recorded events; null if the source has only logs. */
-  readonly recorded: TraceEvents | null;
+  /** Null if the source has only logs. */
+  readonly recorded: Pick<Recording, 'history' | 'frames'> | null;
   readonly task: YieldingTask & Pick<Task, 'setRemaining'>;
 }
 

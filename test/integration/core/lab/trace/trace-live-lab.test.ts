@@ -8,6 +8,7 @@ import type { DemoView } from '#core/lab-api/views/demo-views.ts';
 import type { TraceNode, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import { playDemo } from '../../../../support/lab/demo-driver.ts';
 import { startLabWithClient } from '../../../../support/lab/running-lab.ts';
+import { fixturePath } from '../../../../support/log-harness.ts';
 
 const LIVE_LAB = undefined;
 
@@ -147,6 +148,23 @@ describe('tracing in a running lab', () => {
         .filter(({ column }) => !fromFiles.nodes.some((node) => node.column === column))
         .map(({ column }) => column),
     ).toEqual(['process', 'requests']);
+  });
+
+  it('links requests to state changes in a snapshot whose events lack request numbers', async () => {
+    const path = fixturePath('snapshots/zombie-is-fenced.fence');
+    const { archiveId: source } = await client.call('snapshots.open', { path, upload: null });
+    const target = { kind: 'record', topic: 'c39-orders', partition: 0, offset: 0 } as const;
+    const view = await client.call('trace.read', { source, target });
+    const findApi = ({ causes }: TraceNode) =>
+      view.nodes.find(({ id, column }) => column === 'requests' && causes.includes(id))?.description.params[
+        'api'
+      ];
+    expect(findNodes(view, 'coordinator.recorded').map(findApi)).toEqual([
+      'InitProducerId',
+      expect.any(String),
+      'InitProducerId',
+      undefined,
+    ]);
   });
 
   it('shows the records of a committed transaction as delivered', async () => {
