@@ -24,7 +24,7 @@ async function drawLesson(id: string, edits: LessonSettings = {}) {
         .filter((page) => page.kind === kind)
         .flatMap((page) =>
           listPanels(run).map((panel) => {
-            const scope = { ...panel, ...getEventRange(run, page, panel.id) };
+            const scope = { ...panel, at: getEventRange(run, page, panel.id).untilSeq };
             return sim.settle(
               Promise.resolve(calls['diagrams.sequence']({ ...scope, source: toRunSourceId(run.runId) })),
             );

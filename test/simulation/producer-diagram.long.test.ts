@@ -25,7 +25,7 @@ async function start(config: Config, { partitions = 1, release = '4.3', topicCon
   const { process, ready } = await sim.settle(run.startProducer({ name: 'orders', topic, config, release }));
   await sim.settle(ready);
   const draw = (at?: number) => {
-    const scope = { clientIds: [process.clientId], topics: [], at };
+    const scope = { clientIds: [process.clientId], topics: [], at, source: 'r1' };
     return requireNonNull(buildProducerDiagram(sim.lab.history, scope), 'a diagram');
   };
   const read = (partition: number) =>
