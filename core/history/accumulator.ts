@@ -1,8 +1,9 @@
 /** A lab producer's record accumulator, as the producer reported it. */
+
 import type { BatchCloseReason } from '#core/events/batching.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import type { ProcessInstance } from './handlers/clients.ts';
-import type { CallerReport } from './request.ts';
+import type { CallerReport } from './entities.ts';
+import type { ProcessInstance } from './entry.ts';
 import type { Stamp, Timeline } from './timeline.ts';
 
 /** The stage of a producer batch. */

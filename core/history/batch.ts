@@ -1,38 +1,8 @@
 /** A producer batch across its attempts, and what became of it. */
-import type { SentBatch } from '#core/events/sent-batch.ts';
-import type { Copy, CopyStatus } from './partition.ts';
-import { getCallerOutcome, type Request } from './request.ts';
+
+import type { Attempt, Batch, Copy, CopyStatus, Evidence, Request } from './entities.ts';
+import { getCallerOutcome } from './request.ts';
 import { countBy, isBy, type Seq } from './timeline.ts';
-
-/**
- * Why an attempt is taken to repeat an earlier one. Only `sameContent` is uncertain.
- * - `reported`: the producer said so, although no broker has read the earlier attempt.
- * - `protocol`: it has the same PID, epoch, sequence numbers and records.
- * - `sameBytes`: it has the CRC of a batch whose producer received no ACK.
- * - `sameContent`: its records equal those of a batch that may not have been acknowledged.
- */
-export type Evidence = 'reported' | 'protocol' | 'sameBytes' | 'sameContent';
-
-/** One batch of a producer. */
-export interface Batch {
-  /** In the order in which brokers read them, which for a delayed request is not the order of sending. */
-  readonly attempts: Attempt[];
-}
-
-/** One transmission of a batch. */
-export interface Attempt {
-  readonly request: Request;
-  readonly sent: SentBatch;
-  readonly batch: Batch;
-  /** Null for the first attempt that a broker read. */
-  readonly evidence: Evidence | null;
-  /** The offset that the leader gave it, by writing a copy or recognising an earlier one. */
-  baseOffset?: number;
-  /** The copy that it wrote. */
-  copy?: Copy;
-  /** The earlier copy whose offset the leader returned instead of writing another. */
-  original?: Copy | undefined;
-}
 
 /** What had become of a batch at a position. */
 export interface Fate {

@@ -1,14 +1,40 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { ProcessState } from '#core/events/process-state.ts';
-import type { Attempt } from './batch.ts';
-import type { BrokerChange, BrokerState } from './handlers/brokers.ts';
-import type { ProcessChange, ProcessInstance } from './handlers/clients.ts';
-import type { RejectedWrite } from './handlers/rejections.ts';
-import type { Copy, Leadership, Partition, ProducerStates } from './partition.ts';
-import type { Fault, Request } from './request.ts';
+import type { Attempt, Copy, Fault, Request, Transaction } from './entities.ts';
+import type { Leadership, Partition, ProducerStates } from './partition.ts';
 import type { Stamp } from './timeline.ts';
-import type { Transaction } from './transaction.ts';
+import type { Fencing } from './transaction.ts';
+
+/** The state of an embedded broker. */
+export type BrokerState = EventPayload<'broker.stateChanged'>['state'];
+
+/** What happened to a broker. */
+export type BrokerChange = 'stopped' | 'crashed' | 'started' | 'paused' | 'resumed';
+
+/** What happened to a lab process. `failed`: a fatal error, such as being fenced, made its client unusable. */
+export type ProcessChange = 'restarted' | 'paused' | 'resumed' | 'killed' | 'exited' | 'failed';
+
+/** One OS process of a lab process. Correlation IDs and batch numbers restart with each. Its stamp is that of its start. */
+export interface ProcessInstance extends Stamp {
+  readonly process: string;
+  readonly clientId: string;
+  readonly osPid: number;
+}
+
+/** A batch that a broker rejected, and why. */
+export type RejectedWrite = Stamp &
+  EventPayload<'produce.rejected'> & {
+    /** Position among the partition's rejected writes, from 1. */
+    readonly ordinal: number;
+    readonly process: string | null;
+    /** The newer epoch that the failed check compared it with. Null if the rejection had another cause. */
+    readonly currentEpoch: number | null;
+    /** The fencing that invalidated its epoch, if that was recorded. */
+    readonly fencing: Fencing | undefined;
+    /** True if fault injection returned the error instead of the broker. */
+    readonly isInjected: boolean;
+  };
 
 type EntryFields = {
   /** A request arrived. For an API that is recorded only on completion, this directly precedes its next entry. */

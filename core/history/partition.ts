@@ -3,9 +3,8 @@ import { findFirstIndex } from '#core/base/find-first-index.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
-import type { Attempt } from './batch.ts';
-import { countBy, PRESENT, type Seq, type Stamp, Timeline, trimList } from './timeline.ts';
-import type { MarkerCause, Transaction } from './transaction.ts';
+import type { Copy, CopyStatus, Placement } from './entities.ts';
+import { countBy, PRESENT, type Seq, Timeline, trimList } from './timeline.ts';
 
 /** The end of a log is part of its present state, so it outlives the horizon. */
 const KEPT_COPIES = 64;
@@ -14,38 +13,6 @@ const LISTED_PRODUCERS_MAX = 3;
 
 /** The controller's state of a partition. Recorded only if there are several brokers. */
 export type Leadership = EventPayload<'partition.changed'>;
-
-/** The transaction status of a batch according to the markers that follow it, or the type of a marker. */
-export type CopyStatus = 'plain' | 'open' | 'committed' | 'aborted' | 'marker-commit' | 'marker-abort';
-
-/** A data batch or marker that a leader appended. The replicas that have it share this object. */
-export interface Copy extends Stamp {
-  readonly partition: Partition;
-  readonly append: EventPayload<'log.appended'>;
-  /** The number of the Produce, TxnOffsetCommit or WriteTxnMarkers request that wrote it. The last two set it on completion. */
-  frame: number | undefined;
-  /** Undefined if a coordinator wrote it, or its request was not recorded. */
-  readonly attempt: Attempt | undefined;
-  /** Undefined outside a transaction, and if the coordinator has no open transaction for its PID. */
-  readonly transaction: Transaction | undefined;
-  /** Why a marker was written. Null for data, and if the decision was not recorded. */
-  readonly markerCause: MarkerCause | null;
-  readonly placements: Placement[];
-  /** The first Fetch response with this copy to each consumer and isolation level, for the first few of them. */
-  readonly reads: {
-    readonly seq: Seq;
-    readonly clientId: string | null;
-    readonly isReadCommitted: boolean;
-  }[];
-}
-
-/** The period in which one replica had a copy. Retention and compaction do not end it. */
-interface Placement {
-  readonly copy: Copy;
-  readonly replica: Replica;
-  readonly seq: Seq;
-  removedSeq?: Seq;
-}
 
 /** The offsets of a replica. Null means that no recorded event gave one. */
 export interface Offsets {

@@ -1,7 +1,8 @@
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { type Accumulator, type BatchProgress, isIncomplete, type ProducerBatch } from '../accumulator.ts';
+import type { ProcessInstance } from '../entry.ts';
 import { isBy, type Seq, type Stamp, Timeline, trimList } from '../timeline.ts';
-import type { Clients, ProcessInstance } from './clients.ts';
+import type { Clients } from './clients.ts';
 
 const RECORDS_PER_BATCH_MAX = 6;
 

@@ -2,14 +2,15 @@
  * Decides which attempts belong to one batch. This is the history's only inference: without idempotence, nothing in a request
  * says that it is a retry. Each link states its `Evidence`.
  */
+
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { SentBatch } from '#core/events/sent-batch.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import { type Attempt, type Batch, type Evidence, hasAck } from '../batch.ts';
-import type { Request } from '../request.ts';
+import { hasAck } from '../batch.ts';
+import type { Attempt, Batch, Evidence, Request } from '../entities.ts';
 import { PRESENT, type Seq } from '../timeline.ts';
 import type { Requests } from './requests.ts';
 

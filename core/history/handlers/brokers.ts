@@ -1,13 +1,6 @@
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
-import type { EventPayload } from '#core/events/events.ts';
-import type { AddEntry } from '../entry.ts';
+import type { AddEntry, BrokerChange, BrokerState } from '../entry.ts';
 import { type Seq, TimelineMap } from '../timeline.ts';
-
-/** The state of an embedded broker. */
-export type BrokerState = EventPayload<'broker.stateChanged'>['state'];
-
-/** What happened to a broker. */
-export type BrokerChange = 'stopped' | 'crashed' | 'started' | 'paused' | 'resumed';
 
 /** Follows the state of each broker. */
 export class Brokers {

@@ -1,24 +1,13 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { ProcessState } from '#core/events/process-state.ts';
-import type { AddEntry } from '../entry.ts';
-import type { CallerReport } from '../request.ts';
-import type { Stamp } from '../timeline.ts';
+import type { CallerReport } from '../entities.ts';
+import type { AddEntry, ProcessChange, ProcessInstance } from '../entry.ts';
 
 const PROCESSES_MAX = 1_000;
 /** A report is needed only until the broker's and the producer's events about its request have all arrived. */
 const REPORTS_MAX = 4_096;
 const LAST_FRAMES_MAX = 4_096;
-
-/** What happened to a lab process. `failed`: a fatal error, such as being fenced, made its client unusable. */
-export type ProcessChange = 'restarted' | 'paused' | 'resumed' | 'killed' | 'exited' | 'failed';
-
-/** One OS process of a lab process. Correlation IDs and batch numbers restart with each. Its stamp is that of its start. */
-export interface ProcessInstance extends Stamp {
-  readonly process: string;
-  readonly clientId: string;
-  readonly osPid: number;
-}
 
 /** Returns the ID of the lab process or external client that now uses a client.id; null for an internal or anonymous one. */
 export type ProcessLookup = (clientId: string | null) => string | null;

@@ -1,7 +1,7 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import type { Request } from '../request.ts';
+import type { Request } from '../entities.ts';
 import { PRESENT, type Seq, type Stamp, TimelineMap, trimList } from '../timeline.ts';
 import type { Epoch, Fencing } from '../transaction.ts';
 import type { Requests } from './requests.ts';

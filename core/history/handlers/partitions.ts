@@ -2,9 +2,9 @@ import { isSamePartition, partitionName, type TopicPartition } from '#core/base/
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import type { Attempt } from '../batch.ts';
+import type { Attempt, Copy } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
-import { type Copy, Partition } from '../partition.ts';
+import { Partition } from '../partition.ts';
 import { PRESENT, type Seq, type Stamp, TimelineMap } from '../timeline.ts';
 import type { Requests } from './requests.ts';
 import type { Transactions } from './transactions.ts';

@@ -3,10 +3,9 @@ import { isSamePartition, partitionName, type TopicPartition } from '#core/base/
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
-import type { AddEntry } from '../entry.ts';
+import type { AddEntry, RejectedWrite } from '../entry.ts';
 import { NO_PRODUCER_STATES } from '../partition.ts';
-import { countBy, PRESENT, type Seq, type Stamp, trimList } from '../timeline.ts';
-import type { Fencing } from '../transaction.ts';
+import { countBy, PRESENT, type Seq, trimList } from '../timeline.ts';
 import type { Clients } from './clients.ts';
 import type { Epochs } from './epochs.ts';
 import type { Partitions } from './partitions.ts';
@@ -17,20 +16,6 @@ const LISTED_WRITES_MAX = 50;
 const KEPT_WRITES = 200;
 /** Clients can write to any number of partitions that do not exist. */
 const PARTITIONS_MAX = 500;
-
-/** A batch that a broker rejected, and why. */
-export type RejectedWrite = Stamp &
-  EventPayload<'produce.rejected'> & {
-    /** Position among the partition's rejected writes, from 1. */
-    readonly ordinal: number;
-    readonly process: string | null;
-    /** The newer epoch that the failed check compared it with. Null if the rejection had another cause. */
-    readonly currentEpoch: number | null;
-    /** The fencing that invalidated its epoch, if that was recorded. */
-    readonly fencing: Fencing | undefined;
-    /** True if fault injection returned the error instead of the broker. */
-    readonly isInjected: boolean;
-  };
 
 interface Sources {
   readonly requests: Requests;

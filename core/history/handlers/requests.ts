@@ -1,8 +1,9 @@
 import { BoundedMap } from '#core/base/bounded-map.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { Request } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
-import { getBrokerOutcome, type Request } from '../request.ts';
+import { getBrokerOutcome } from '../request.ts';
 import { PRESENT, type Stamp } from '../timeline.ts';
 import type { Clients } from './clients.ts';
 

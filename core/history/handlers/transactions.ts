@@ -1,8 +1,8 @@
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
+import type { MarkerCause, Transaction } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
 import { PRESENT, type Seq, sliceBy, Timeline, TimelineMap, trimList } from '../timeline.ts';
-import type { MarkerCause, Transaction } from '../transaction.ts';
 import type { Clients } from './clients.ts';
 import type { ProducerIds } from './producer-ids.ts';
 import type { Requests } from './requests.ts';

@@ -2,12 +2,10 @@
 
 import type { BatchCloseReason } from '#core/events/batching.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import type { BatchProgress, ProducerBatchState } from '#core/history/accumulator.ts';
+import type { BatchProgress } from '#core/history/accumulator.ts';
 
 /** A record as the producer appended it. */
 export type AppendedRecordView = EventPayload<'producer.recordAppended'>;
-
-export type { ProducerBatchState };
 
 /** A batch as its producer reported it. */
 export type ProducerBatchView = BatchProgress & {

@@ -1,4 +1,4 @@
-import type { RejectedWrite } from '#core/history/handlers/rejections.ts';
+import type { RejectedWrite } from '#core/history/entry.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';

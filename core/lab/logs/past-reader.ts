@@ -1,8 +1,8 @@
 import type { YieldingTask } from '#core/base/task.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { PartitionState } from '#core/events/cluster-fields.ts';
+import type { Copy } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
-import type { Copy } from '#core/history/partition.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { PartitionReader, ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
 import { findStart, type TransactionalBatch } from '#core/inspect/pages/transaction-outcome.ts';

@@ -1,7 +1,7 @@
 import { findDuplicateEvidence } from '#core/history/batch.ts';
+import type { Completion, Copy } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
-import type { Copy } from '#core/history/partition.ts';
-import { type Completion, findErrorCode } from '#core/history/request.ts';
+import { findErrorCode } from '#core/history/request.ts';
 import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';

@@ -1,9 +1,10 @@
 /** The views of what became of writes, which lanes and diagrams share. */
 
-import { type Evidence, findDuplicateEvidence } from '#core/history/batch.ts';
-import type { RejectedWrite } from '#core/history/handlers/rejections.ts';
+import { findDuplicateEvidence } from '#core/history/batch.ts';
+import type { Copy, Evidence } from '#core/history/entities.ts';
+import type { RejectedWrite } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
-import type { Copy, Partition } from '#core/history/partition.ts';
+import type { Partition } from '#core/history/partition.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RejectedWriteView } from '#core/lab-api/views/lab-views.ts';

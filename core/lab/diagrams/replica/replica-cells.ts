@@ -1,5 +1,6 @@
-import { type Attempt, getFate } from '#core/history/batch.ts';
-import type { Copy, Partition, Replica } from '#core/history/partition.ts';
+import { getFate } from '#core/history/batch.ts';
+import type { Attempt, Copy } from '#core/history/entities.ts';
+import type { Partition, Replica } from '#core/history/partition.ts';
 import { findErrorCode, getBrokerOutcome, getCallerOutcome } from '#core/history/request.ts';
 import { isBy, type Seq, sliceBy } from '#core/history/timeline.ts';
 import type {

@@ -4,10 +4,11 @@ import {
   partitionName,
   type TopicPartition,
 } from '#core/base/topic-partition.ts';
-import { type Attempt, findDuplicateEvidence, getFate, isOvertaken } from '#core/history/batch.ts';
+import { findDuplicateEvidence, getFate, isOvertaken } from '#core/history/batch.ts';
+import type { Attempt, Copy } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
-import type { Copy, Partition } from '#core/history/partition.ts';
+import type { Partition } from '#core/history/partition.ts';
 import { isDiscarded } from '#core/history/request.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { DeliveryOutcome, LogCell, PartitionLogTail } from '#core/lab-api/views/sequence-views.ts';

@@ -1,8 +1,10 @@
 /** Draws requests and responses, and what a request did to a partition or a group. */
+
 import { partitionName } from '#core/base/topic-partition.ts';
 import { findDuplicateEvidence, findRetryEvidence } from '#core/history/batch.ts';
+import type { Fault, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
-import { type Fault, findErrorCode, isDiscarded, type Request } from '#core/history/request.ts';
+import { findErrorCode, isDiscarded } from '#core/history/request.ts';
 import { isBy, type Seq, type Stamp } from '#core/history/timeline.ts';
 import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import { toConfidence } from '../../views/write-views.ts';

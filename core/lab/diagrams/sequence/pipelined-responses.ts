@@ -1,4 +1,4 @@
-import type { Request } from '#core/history/request.ts';
+import type { Request } from '#core/history/entities.ts';
 import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 
 /**

@@ -3,8 +3,8 @@
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, EventBus } from '#core/events/event-bus.ts';
+import type { Copy } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
-import type { Copy } from '#core/history/partition.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import {
   AWAITED_DELAY_MAX_MS,
