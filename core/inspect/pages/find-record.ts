@@ -1,7 +1,7 @@
 /** Extracts a single record from a batch without materialising the others, yielding to the event loop periodically. */
 
 import type { Task } from '#core/base/task.ts';
-import { LegacyMessage } from '#core/protocol/records/legacy-record.ts';
+import { LegacyMessage, type LegacyRecord } from '#core/protocol/records/legacy-record.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { openBoundedRecords, readBoundedLegacyRecords } from '../read/bounded-records.ts';
 import { type FoundRecord, type RecordContentsRequest, toRecordContentsView } from '../record-contents.ts';
@@ -35,6 +35,16 @@ export async function findRecord(
   }
 }
 
+/** Returns undefined if the record is absent or the message is malformed. */
+function findLegacyRecord(message: LegacyMessage, offset: number): LegacyRecord | undefined {
+  try {
+    return readBoundedLegacyRecords(message).find((record) => record.offset === offset);
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
 /**
  * Returns the contents of a record in the batch at a log position. Returns null if no valid batch starts there or it
  * lacks the record.
@@ -52,7 +62,7 @@ export async function readRecordAt(
     const batch = await load();
     const found =
       batch instanceof LegacyMessage
-        ? readBoundedLegacyRecords(batch).find(({ offset }) => offset === request.offset)
+        ? findLegacyRecord(batch, request.offset)
         : batch && (await findRecord(batch, request.offset, task.yieldIfDue));
     if (!found) return null;
     return toRecordContentsView(

@@ -224,6 +224,13 @@ it.each([
   expect(summary).not.toContain('"kind":"records"');
 });
 
+it('finds no record in a legacy message whose key exceeds it', async () => {
+  const message = buildLegacyMessage(0, Buffer.from('value'));
+  message.writeInt32BE(1 << 30, 18);
+  message.writeUInt32BE(crc32(message.subarray(16)), 12);
+  expect(formatOutcomes(await exerciseBatch(message), 'logs.record')).toContain('NO_SUCH_RECORD');
+});
+
 it('limits the fields of a hex view', async () => {
   const { responses } = await exerciseBatch(buildWithHeaders(3, 10_000));
   const view = responses.find(({ call }) => call === 'logs.batchBytes')?.value as ByteView;
