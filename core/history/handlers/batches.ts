@@ -11,6 +11,7 @@ import type { SentBatch } from '#core/events/sent-batch.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import { hasAck } from '../batch.ts';
 import type { Attempt, Batch, Evidence, Request } from '../entities.ts';
+import { getCallerOutcome } from '../request.ts';
 import { PRESENT, type Seq } from '../timeline.ts';
 import type { Requests } from './requests.ts';
 
@@ -87,7 +88,8 @@ function findOriginal(recent: readonly Batch[], isLate: boolean, arrival: Arriva
 }
 
 function compare(batch: Batch, isLate: boolean, arrival: Arrival, sent: SentBatch): Evidence | null {
-  const earlier = batch.attempts.at(-1);
+  // A late request was sent before the attempts that a broker read first.
+  const earlier = batch.attempts.findLast(({ request }) => !request.isLate) ?? batch.attempts.at(-1);
   if (!earlier?.request.arrival) return null;
   const { producerId, producerEpoch, connection, acks } = earlier.request.arrival;
   const hasSameBytes = earlier.sent.crc === sent.crc;
@@ -99,7 +101,8 @@ function compare(batch: Batch, isLate: boolean, arrival: Arrival, sent: SentBatc
   if (arrival.transactionalId !== null || !(hasSameBytes || hasSameRecords(earlier.sent, sent))) return null;
   // A late request may be read after its retry has succeeded.
   if (hasSameBytes && isLate) return 'sameBytes';
-  if (!hasAck(batch, PRESENT)) return hasSameBytes ? 'sameBytes' : 'sameContent';
+  if (getCallerOutcome(earlier.request, PRESENT, earlier.sent) !== 'ok')
+    return hasSameBytes && earlier.evidence !== 'sameContent' ? 'sameBytes' : 'sameContent';
   // An ACK can be lost where the broker does not see it. The retry then comes on a new connection.
   return hasSameBytes && acks !== 0 && connection !== arrival.connection ? 'sameContent' : null;
 }

@@ -97,6 +97,9 @@ export class Transactions {
     const { transactionalId, producerId, producerEpoch: epoch, to } = data;
     const isPrepared = to.startsWith('Prepare');
     let transaction = transactions.at(-1)?.completed === undefined ? transactions.at(-1) : undefined;
+    // The decision of a coordinator that was replaced before it could replicate it never takes effect.
+    if (transaction?.decision && isOverruled(transaction.decision.isCommit, data))
+      delete transaction.decision;
     // A coordinator can load a prepared transaction whose beginning was not recorded.
     const isLoaded = isPrepared && transaction === undefined && data.partitions.length > 0;
     if (isLoaded || (to === 'Ongoing' && (transaction === undefined || transaction.decision !== undefined))) {
@@ -113,6 +116,10 @@ export class Transactions {
     }
     return transaction;
   }
+}
+
+function isOverruled(isCommit: boolean, { to, cause }: StateChange): boolean {
+  return to === 'Ongoing' ? cause === 'loaded' : to.endsWith(isCommit ? 'Abort' : 'Commit');
 }
 
 function toMarkerCause({ cause, to }: StateChange): MarkerCause | null {

@@ -83,6 +83,13 @@ describe('a batch without a PID', () => {
     expect(findDuplicates()).toEqual({ 1: 'certain' });
   });
 
+  it('is probably duplicated by a second retry after an ACK that was sent but did not arrive', () => {
+    write('a', 100, 1, 0);
+    script.respond(script.produce('a', 100, { connection: 2 }), { errorCode: 6 });
+    write('a', 100, 2, 1);
+    expect(findDuplicates()).toEqual({ 1: 'likely' });
+  });
+
   it('is lost if log recovery removed it after its ACK', () => {
     write('a', 100, 1, 0);
     const { batch } = findAttempt(0);

@@ -111,6 +111,21 @@ describe('a transaction', () => {
     expect(statuses).toEqual([['open'], ['completing'], ['aborted']]);
   });
 
+  it.each([true, false])(
+    'follows the new coordinator, not one that was replaced (decided before the load: %s)',
+    (isBefore) => {
+      script.changeState('Ongoing', 0, 'addPartitions');
+      if (isBefore) script.changeState('PrepareCommit', 0, 'endTxn');
+      script.changeState('Ongoing', 0, 'loaded');
+      if (!isBefore) script.changeState('PrepareCommit', 0, 'endTxn');
+      script.changeState('PrepareAbort', 1, 'fence');
+      script.changeState('CompleteAbort', 1, 'markersWritten');
+      expect(script.history.transactions.list('tx')).toMatchObject([
+        { decision: { isCommit: false, cause: 'fence' } },
+      ]);
+    },
+  );
+
   it('is represented by the marker in its lowest partition, regardless of write order', () => {
     const write = (marker?: 'COMMIT') => () => {
       for (const partition of [1, 0]) append(partition, marker ? 1 : 0, marker);
