@@ -72,4 +72,4 @@ export const NODE_FOLDERS = ['core/platform', 'core/host', 'core/cli', 'electron
 
 /** Files outside core/lab-api that the renderer may import: utilities, message catalogues, Kafka's names and errors. */
 export const RENDERER_SHARED_FILES =
-  /^core\/(base\/(bounded-map|find-first-index|java-hash|message|min-isr|task|topic-partition)|format\/file-names|protocol\/errors|.+-messages)\.ts$/;
+  /^core\/(base\/(bounded-map|find-first-index|java-hash|known|message|min-isr|task|topic-partition)|format\/file-names|protocol\/errors|.+-messages)\.ts$/;

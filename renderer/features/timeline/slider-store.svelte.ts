@@ -1,11 +1,32 @@
 import { untrack } from 'svelte';
 import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
-import { PRESENT_AREAS } from '../../app/areas.ts';
-import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
+import { type Area, PRESENT_AREAS } from '../../app/areas.ts';
+import type { Cursor } from '../../app/connection/cursor.svelte.ts';
+import type { DemoStore } from '../demo/demo-store.svelte.ts';
+import type { LabStore } from '../lab/lab-store.svelte.ts';
+import type { ScenariosStore } from '../scenarios/scenarios-store.svelte.ts';
+import type { SourceStore } from '../sources/source-store.svelte.ts';
+import type { TraceStore } from '../trace/trace-store.svelte.ts';
 import { listMoments, type Moment } from './moments.ts';
 import { type LabResources, scopeTimeline } from './timeline-filter.ts';
+import type { TimelineStore } from './timeline-store.svelte.ts';
 
 const PLAY_STEP_MS = 1200;
+
+interface SliderDependencies {
+  readonly area: Area;
+  readonly workspace: Workspace | null;
+  readonly isDemoShown: boolean;
+  readonly isLessonShown: boolean;
+  readonly cursor: Cursor;
+  readonly demo: DemoStore;
+  readonly labStore: LabStore;
+  readonly scenarios: ScenariosStore;
+  readonly source: SourceStore;
+  readonly timeline: TimelineStore;
+  readonly trace: TraceStore;
+}
 
 /** The part of the history that the current screen covers, and the controls that move the cursor through it. */
 export class SliderStore {
@@ -13,10 +34,10 @@ export class SliderStore {
   /** Serialised so that the timeline is filtered again only when the resources change, not whenever they reload. */
   #resourcesJson = $state('{"topics":[],"transactionalIds":[],"processes":[]}');
   #playTimer: ReturnType<typeof setTimeout> | undefined;
-  readonly #window: LabWindow;
+  readonly #window: SliderDependencies;
 
   /** Must be called while a component initialises. */
-  constructor(labWindow: LabWindow) {
+  constructor(labWindow: SliderDependencies) {
     this.#window = labWindow;
     const { cursor, labStore } = labWindow;
     // The timeline extends to the present, so it keeps the resources that do not exist yet at an earlier position.
