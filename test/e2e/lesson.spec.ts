@@ -171,6 +171,10 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await expect(page.getByRole('main')).toContainText('partitionLeaderEpoch');
   await expect(source).toContainText('Temporary cluster');
   await ui.area('Requests').click();
+  // Requests stays at the lesson's step, which precedes the second topic.
+  await expect(page.getByRole('main')).toContainText('c44-leader');
+  await expect(page.getByRole('main')).not.toContainText('c44-all');
+  await ui.button('Go to the end').click();
   await expect(page.getByRole('main')).toContainText('c44-all');
 
   await ui.area('Doctor').click();
