@@ -13,7 +13,15 @@ describe('transaction state change events', () => {
     const startedAtMs = harness.clock.nowMs();
     harness.coordinator.endTransaction({ ...PRODUCER, commit: true, transactionVersion: 2 });
     await harness.settle();
-    const common = { transactionalId: 'tx', producerId: 1000, timeoutMs: 60000, logPartition: 0 };
+    const common = {
+      transactionalId: 'tx',
+      producerId: 1000,
+      timeoutMs: 60000,
+      logPartition: 0,
+      lastUpdateMs: startedAtMs,
+      coordinatorEpoch: 0,
+      clientTransactionVersion: 2,
+    };
     expect(harness.listEvents('txn.stateChanged')).toEqual([
       {
         ...common,
@@ -22,6 +30,7 @@ describe('transaction state change events', () => {
         cause: 'initProducerId',
         producerEpoch: 0,
         startedAtMs: -1,
+        clientTransactionVersion: 0,
         partitions: [],
         logOffset: 0,
       },
