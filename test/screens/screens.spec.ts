@@ -22,9 +22,10 @@ async function study({ page, guide, choose, draw }: Part): Promise<void> {
   await page.getByRole('option', { name: /^C17/ }).dblclick();
   await lesson.waitForRun();
   const answer = page.getByRole('button', { name: choose('Twice', '두 번') });
-  while (!(await answer.isVisible())) await guide.press('Next');
+  const next = guide.find('button', 'Next', page.getByRole('main'));
+  while (!(await answer.isVisible())) await next.click();
   await answer.click();
-  await guide.press('Next');
+  await next.click();
   await expect(lesson.steps.filter({ hasText: guide.label('Result') })).toHaveAttribute(
     'aria-current',
     'step',
