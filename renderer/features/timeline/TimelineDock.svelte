@@ -15,7 +15,6 @@
 
 <section class="fill-column" aria-label={t('timeline.name')}>
   <header class={{ past: cursor.shown !== null }}>
-    <h2 class="sr-only">{t('timeline.name')}</h2>
     <TimelineSlider />
     <IconButton
       size="small"
