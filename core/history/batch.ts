@@ -4,7 +4,7 @@ import type { Attempt, Batch, Copy, CopyStatus, Evidence, Request } from './enti
 import { getCallerOutcome } from './request.ts';
 import { countBy, isBy, type Seq } from './timeline.ts';
 
-/** What had become of a batch at a position. */
+/** The outcome of a batch at a position. */
 export interface Fate {
   /**
    * `lost`: the producer was told, or with acks=0 assumes, that it is stored, but the leader lacks it. `absent`: the leader lacks

@@ -13,7 +13,7 @@ export interface Fault extends Stamp, Pick<EventPayload<'fault.applied'>, 'actio
   release?: Stamp & Pick<EventPayload<'fault.released'>, 'outcome'>;
 }
 
-/** What one of the lab's producers reported about a request. It can arrive before or after the broker's events. */
+/** A lab producer's report about a request. It can arrive before or after the broker's events. */
 export interface CallerReport {
   request?: Request;
   /** The period in flight, as positions among the producer's own events. */

@@ -9,10 +9,10 @@ import type { Fencing } from './transaction.ts';
 /** The state of an embedded broker. */
 export type BrokerState = EventPayload<'broker.stateChanged'>['state'];
 
-/** What happened to a broker. */
+/** A lifecycle change of a broker. */
 export type BrokerChange = 'stopped' | 'crashed' | 'started' | 'paused' | 'resumed';
 
-/** What happened to a lab process. `failed`: a fatal error, such as being fenced, made its client unusable. */
+/** A lifecycle change of a lab process. `failed`: a fatal error, such as being fenced, made its client unusable. */
 export type ProcessChange = 'restarted' | 'paused' | 'resumed' | 'killed' | 'exited' | 'failed';
 
 /** One OS process of a lab process. Correlation IDs and batch numbers restart with each. Its stamp is that of its start. */

@@ -7,10 +7,10 @@ import { isSamePartition, type TopicPartition } from '#core/base/topic-partition
 import type { Completion, Fault, Request } from './entities.ts';
 import { isBy, type Seq } from './timeline.ts';
 
-/** What the broker did. `dropped`: it sent no response, because of a fault, acks=0 or its own stop. */
+/** The broker's outcome of a request. `dropped`: it sent no response, because of a fault, acks=0 or its own stop. */
 export type BrokerOutcome = 'handling' | 'held' | 'responded' | 'dropped';
 
-/** What the caller knows. As with Jepsen's `:info`, an `indeterminate` request may or may not have taken effect. */
+/** The caller's outcome of a request. As with Jepsen's `:info`, an `indeterminate` request may or may not have taken effect. */
 export type CallerOutcome = 'waiting' | 'ok' | 'failed' | 'indeterminate';
 
 /** Returns what the broker had done with a request at a position. */

@@ -10,7 +10,7 @@ const LINES_MAX = 80;
 type Configuration = EventPayload<'process.configured'>;
 type Line = Stamp & Pick<EventPayload<'process.output'>, 'text' | 'tone' | 'frame'>;
 
-/** What a consumer or processor has read from its topic, across its restarts. */
+/** The records that a consumer or processor has read from its topic, across its restarts. */
 interface Consumption {
   readonly count: number;
   /** The latest records, oldest first. */

@@ -6,7 +6,7 @@ import type { ConfigFinding } from '../config-findings.ts';
 /** The client types whose configuration can be analysed. */
 export type AnalyzedClientType = 'producer' | 'consumer';
 
-/** What a text configures: a client, or a Kafka Streams application, whose producer is analysed. */
+/** The kind of application that a text configures: a client, or a Kafka Streams application, whose producer is analysed. */
 export type ConfigTarget = AnalyzedClientType | 'streams';
 
 /** The Spring profiles that the result applies to, and those that the text mentions. */

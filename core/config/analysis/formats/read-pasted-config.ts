@@ -23,7 +23,7 @@ const YAML_LINE = /^[ \t]*(?:\w+-[\w-]+: |[\w.]+: +(?:["']|\S+ +#))/m;
 
 /** The choices for a text that configures several clients or Spring profiles. */
 export interface ConfigSelection {
-  /** What to read if the text configures several clients or does not show which. Defaults to the producer. */
+  /** The client type to read if the text configures several clients or does not show which. Defaults to the producer. */
   readonly client?: ConfigTarget | undefined;
   /** Comma-separated Spring profiles that replace `spring.profiles.active`. */
   readonly springProfile?: string | undefined;

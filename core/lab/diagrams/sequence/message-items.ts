@@ -10,7 +10,7 @@ import type { MessageDelivery, SequenceItem } from '#core/lab-api/views/sequence
 import { toConfidence } from '../../views/write-views.ts';
 import { findBrokerRole, findClient, type Participants } from '../participants.ts';
 
-/** What a sequence diagram includes. */
+/** The clients, requests and position that a sequence diagram includes. */
 export interface SequenceScope {
   readonly participants: Participants;
   readonly showsPolling: boolean;
