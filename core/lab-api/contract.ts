@@ -81,6 +81,7 @@ import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SequenceView } from './views/sequence-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from './views/snapshot-views.ts';
+import type { WriteOutcome } from './views/write-outcome.ts';
 import { WINDOW_SETTINGS } from './window-settings.ts';
 import type { OwnershipView } from './workspace.ts';
 
@@ -416,6 +417,8 @@ export const labContract = {
 
   /** Returns the producer diagram, or null if no producer in the scope has reported a record. */
   'diagrams.producer': query(diagramScope).returns<ProducerDiagramView | null>(),
+  /** Returns the result of a client's latest write or transaction, or null if there is none. */
+  'diagrams.outcome': query(object({ ...sourceRef, clientId: string() })).returns<WriteOutcome | null>(),
   /** Returns the replica diagram of a partition of the scope's first topic, or null if it does not exist or there is one broker. */
   'diagrams.replicas': query(
     object({ ...diagramScope.entries, partition: integerBetween(0, PARTITIONS_MAX) }),

@@ -25,8 +25,10 @@ test('a killed processor delivers each output once, in at most 10 actions', { ta
   page,
   lab,
 }) => {
-  const { actions, press, outputs } = await startProcessing(page, lab.url);
-  await press('Kill', 'Restart', 'Commit', 'Add consumer', 'Start');
+  const { ui, actions, press, outputs } = await startProcessing(page, lab.url);
+  await press('Kill', 'Restart', 'Commit');
+  await expect(ui.status).toContainText('The input was read twice and its output committed once');
+  await press('Add consumer', 'Start');
   expect(actions.length).toBeLessThanOrEqual(10);
   await expect(outputs('aborted')).toHaveCount(1);
   await expect(outputs('committed')).toHaveCount(1);

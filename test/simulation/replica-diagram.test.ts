@@ -12,7 +12,6 @@ import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
 import { isWriteLost } from '../../renderer/features/diagrams/sequence/lost-writes.ts';
-import { describeLastWrite } from '../../renderer/features/sandbox/status/last-write.ts';
 import { replayHistory } from '../support/history/events.ts';
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
 
@@ -115,10 +114,12 @@ test('draws an acknowledged acks=1 record as lost, then as truncated, and any ea
   expect(sequence.clients).toHaveLength(1);
   expect(sequence.roles).toMatchObject([{ role: 'leader', nodeIds: [successor] }]);
   expect(sequence.logs[0]?.cells).toHaveLength(1);
-  expect(describeLastWrite(sequence.items)?.name).toBe('lostInFailover');
+  expect(await driver.readOutcome(producer)).toMatchObject({ name: 'lostInFailover', count: 1, offset: 1 });
+  expect(await driver.readOutcome(producer, beforeKill)).toMatchObject({ name: 'stored' });
   await cluster.expectDiskToMatch();
 
   await driver.send(producer, 'C');
+  expect(await driver.readOutcome(producer)).toMatchObject({ name: 'stored', offset: 1 });
   await sim.settle(cluster.control.start(leader));
   await cluster.waitForLane(leader, 'A B- C LEO 2');
   expect(await draw()).toMatchObject({ loss: { isTruncated: true }, acknowledgedCount: 3, highWatermark: 2 });
@@ -252,7 +253,7 @@ test.each([
       { kind: 'rejected' },
       { kind: 'response', delivery: 'lost' },
     ]);
-    expect(describeLastWrite(items)?.name).toBe('retried');
+    expect((await driver.readOutcome(producer))?.name).toBe('retried');
     expect((await draw()).rejection).toBeNull();
 
     // The late request is also recognised if it is the first Produce request on its connection.

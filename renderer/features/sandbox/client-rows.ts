@@ -4,7 +4,7 @@ import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
 import { describeProcessState } from '../lab/process/producer-state-labels.ts';
-import { classifyGuarantee } from './producer/producer-form.ts';
+import { qualifyGuarantee } from './producer/producer-form.ts';
 
 /** An entry of the client list. */
 interface ClientRow {
@@ -22,7 +22,7 @@ export function toProcessRow(process: ProcessView, t: Translate): ClientRow {
   const { clientId, name, settings, role, state } = process;
   const detail = settings.consumer
     ? settings.consumer.isolation
-    : t(`guarantee.${classifyGuarantee(settings)}`);
+    : t(`guarantee.${qualifyGuarantee(settings)}`);
   return {
     clientId,
     name,

@@ -41,6 +41,9 @@ export const sandboxEn = {
   'guarantee.atLeastOnce': 'At least once',
   'guarantee.atLeastOnce.about':
     'The producer retries until it receives an ACK, so a lost ACK causes a duplicate.',
+  'guarantee.leaderOnly': 'acks=1: loss possible',
+  'guarantee.leaderOnly.about':
+    'With acks=1, at least once holds only while the leader survives. A failover can lose acknowledged records.',
   'guarantee.idempotent': 'Idempotent',
   'guarantee.idempotent.about':
     'The broker detects a retry by its PID and sequence number, and stores the batch once.',
@@ -181,7 +184,7 @@ export const sandboxEn = {
     'Nothing was stored. The producer waits for an ACK until request.timeout.ms expires.',
   'status.recordsLost': '{subject} lost {count, plural, one {# record} other {# records}} without an error.',
   'status.recordsLost.detail':
-    'The request never reached the broker. With acks=0 the producer expects no ACK, so it does not retry.',
+    '{cause, select, network {The request never reached the broker} rejected {The broker did not store the batch} other {The leader failed before the batch was replicated}}. With acks=0 the producer expects no ACK, so it does not retry.',
   'status.retried': '{subject} retried, and the broker stored the batch once.',
   'status.retried.detail':
     'The first attempt left nothing in the leader’s log. The retried batch is at offset {offset} of {partition}.',
@@ -243,6 +246,17 @@ export const sandboxEn = {
     '{reason, select, noTopic {Create the topic {topic} to continue.} unassigned {Each partition of {topic} is assigned to only one member of the group.} other {The consumer reads {topic} once it has its partitions and their committed offsets.}}',
   'status.consuming': '{subject} has received {count, plural, one {# record} other {# records}}.',
   'status.consuming.detail': 'The consumer reads {topic}. Send records to that topic with a producer.',
+  'status.processed':
+    'The input was read {readCount, plural, =1 {once} =2 {twice} other {# times}} and its output committed once.',
+  'status.processed.detail':
+    '{subject} committed its output and its offsets in {topic} in one transaction.{readCount, plural, =1 {} other { Earlier output was aborted, so read_committed consumers skip it.}}',
+  'status.reprocessing': 'The first output was aborted, and {subject} read the input again.',
+  'status.reprocessing.detail':
+    'The offsets in {topic} were not committed, so the same records were delivered again. Press Commit to commit the new output and the offsets together.',
+  'status.outputDuplicated':
+    'The input was read {readCount, plural, =2 {twice} other {# times}}, and its output was duplicated.',
+  'status.outputDuplicated.detail':
+    '{subject} wrote its output before it committed its offsets in {topic}. Without a transaction, the earlier output stays visible.',
   'status.held': 'The {api} {phase, select, request {request from} other {response to}} {client} is held.',
   'status.held.detail':
     'Release or drop the held {phase, select, request {request} other {response}} in the banner above. The client stops waiting after request.timeout.ms.',
@@ -266,7 +280,7 @@ export const sandboxEn = {
     'It has {count, plural, one {# replica} other {# replicas}}, but min.insync.replicas is {minIsr}. The leader rejects acks=all writes, and the high watermark does not advance.',
   'status.replicationHeld': 'Replication is held.',
   'status.replicationHeld.detail':
-    'With acks=1 the leader still acknowledges new records; with acks=all the producer waits. Followers leave the ISR after replica.lag.time.max.ms.',
+    'With acks=1 the leader still acknowledges new records; with acks=all the producer waits. Release the hold, or followers leave the ISR after replica.lag.time.max.ms.',
   'status.markerHeld': 'A transaction marker is held.',
   'status.markerHeld.detail':
     'The coordinator has recorded its decision, but the LSO cannot advance until the marker is written. Clear the fault, or kill the coordinator first.',
@@ -280,7 +294,7 @@ export const sandboxEn = {
   'status.lostInFailover':
     '{subject} lost {count, plural, one {an acknowledged record} other {# acknowledged records}}.',
   'status.lostInFailover.detail':
-    'The leader of {partition} sent the ACK for offset {offset} and failed before the new leader had fetched it. The Replicas tab shows both logs.',
+    'The leader of {partition} sent the ACK for offset {offset} and failed before the new leader had fetched it. {next, select, release {Release the replication hold so that the old leader can rejoin and truncate it.} start {Start the old leader in the Replicas tab to see it truncate its copy.} other {The Replicas tab shows both logs.}}',
   'status.brokerDown':
     '{state, select, several {No} other {The}} broker {state, select, several {is running} paused {is paused} crashed {has crashed} starting {is starting} stopping {is shutting down} other {is stopped}}.',
   'status.brokerDown.detail':

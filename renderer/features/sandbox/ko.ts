@@ -43,6 +43,9 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'guarantee.atMostOnce.about': '재전송하지 않으므로 요청이 유실되면 레코드도 사라집니다.',
   'guarantee.atLeastOnce': '적어도 한 번 전송',
   'guarantee.atLeastOnce.about': 'ACK를 받을 때까지 재전송하므로 ACK가 유실되면 중복이 생깁니다.',
+  'guarantee.leaderOnly': 'acks=1: 유실 가능',
+  'guarantee.leaderOnly.about':
+    'acks=1에서는 리더가 살아 있을 때만 적어도 한 번 전송이 보장됩니다. 리더가 바뀌면 ACK를 받은 레코드도 유실될 수 있습니다.',
   'guarantee.idempotent': '중복 없는 전송',
   'guarantee.idempotent.about': '브로커가 PID와 시퀀스 번호로 재전송을 감지해 배치를 한 번만 저장합니다.',
   'guarantee.transactional': '트랜잭션',
@@ -182,7 +185,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '아무것도 저장되지 않았습니다. 프로듀서는 request.timeout.ms 동안 ACK를 기다립니다.',
   'status.recordsLost': '{subject}의 레코드 {count, number}개가 오류 없이 유실되었습니다.',
   'status.recordsLost.detail':
-    '요청이 브로커에 도착하지 않았습니다. acks=0에서는 ACK를 기다리지 않으므로 재전송하지 않습니다.',
+    '{cause, select, network {요청이 브로커에 도착하지 않았습니다} rejected {브로커가 배치를 저장하지 않았습니다} other {배치가 복제되기 전에 리더가 멈췄습니다}}. acks=0에서는 ACK를 기다리지 않으므로 재전송하지 않습니다.',
   'status.retried': '{subject:이/가} 재전송했고 배치는 한 번만 저장되었습니다.',
   'status.retried.detail':
     '처음 보낸 배치는 리더의 로그에 없습니다. 재전송한 배치는 {partition}의 오프셋 {offset}에 있습니다.',
@@ -243,6 +246,16 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.consuming': '{subject:이/가} 레코드 {count, number}개를 받았습니다.',
   'status.consuming.detail':
     '컨슈머가 {topic} 토픽을 읽고 있습니다. 프로듀서로 이 토픽에 레코드를 보내 보세요.',
+  'status.processed':
+    '입력은 {readCount, plural, =1 {한 번} =2 {두 번} other {#번}} 읽었고, 출력은 한 번만 커밋되었습니다.',
+  'status.processed.detail':
+    '{subject:이/가} 출력과 {topic} 토픽의 오프셋을 한 트랜잭션으로 커밋했습니다.{readCount, plural, =1 {} other { 이전 출력은 중단되었으므로 read_committed 컨슈머가 건너뜁니다.}}',
+  'status.reprocessing': '첫 출력이 중단되어 {subject:이/가} 입력을 다시 읽었습니다.',
+  'status.reprocessing.detail':
+    '{topic} 토픽의 오프셋이 커밋되지 않아 같은 레코드를 다시 받았습니다. 커밋을 누르면 새 출력과 오프셋이 함께 커밋됩니다.',
+  'status.outputDuplicated': '입력을 {readCount, plural, =2 {두 번} other {#번}} 읽어 출력이 중복되었습니다.',
+  'status.outputDuplicated.detail':
+    '{subject:이/가} {topic} 토픽의 오프셋을 커밋하기 전에 출력을 썼습니다. 트랜잭션이 없으면 이전 출력도 그대로 남습니다.',
   'status.held': '{client}의 {api} {phase, select, request {요청} other {응답}}이 보류되었습니다.',
   'status.held.detail':
     '보류된 {phase, select, request {요청} other {응답}}을 위 배너에서 전달하거나 폐기하세요. 클라이언트는 request.timeout.ms까지만 기다립니다.',
@@ -266,7 +279,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     'min.insync.replicas={minIsr}인데 ISR의 레플리카는 {count, number}개입니다. 리더는 acks=all 쓰기를 거부하고, 하이 워터마크는 올라가지 않습니다.',
   'status.replicationHeld': '복제가 보류 중입니다.',
   'status.replicationHeld.detail':
-    'acks=1이면 리더가 계속 ACK를 보내고, acks=all이면 프로듀서가 기다립니다. replica.lag.time.max.ms가 지나면 팔로워가 ISR에서 빠집니다.',
+    'acks=1이면 리더가 계속 ACK를 보내고, acks=all이면 프로듀서가 기다립니다. 보류를 해제하지 않은 채 replica.lag.time.max.ms가 지나면 팔로워가 ISR에서 빠집니다.',
   'status.markerHeld': '트랜잭션 마커가 보류 중입니다.',
   'status.markerHeld.detail':
     '코디네이터는 결정을 기록했지만 마커가 쓰이기 전에는 LSO가 올라가지 않습니다. 장애를 해제하거나, 그 전에 코디네이터를 강제 종료해 보세요.',
@@ -280,7 +293,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
     '파티션의 ISR이 min.insync.replicas보다 작아지면 acks=all 쓰기가 실패합니다. 레플리카 탭에서 브로커를 시작하거나 재개하세요.',
   'status.lostInFailover': '{subject}의 레코드 {count, number}개가 ACK를 받고도 유실되었습니다.',
   'status.lostInFailover.detail':
-    '{partition}의 리더가 오프셋 {offset}에 대한 ACK를 보낸 뒤, 새 리더가 복제하기 전에 멈췄습니다. 레플리카 탭에서 두 로그를 비교할 수 있습니다.',
+    '{partition}의 리더가 오프셋 {offset}에 대한 ACK를 보낸 뒤, 새 리더가 복제하기 전에 멈췄습니다. {next, select, release {복제 보류를 해제하세요. 그래야 이전 리더가 다시 실행된 뒤 남은 레코드를 잘라 냅니다.} start {레플리카 탭에서 이전 리더를 시작하면 남은 레코드를 잘라 내는 과정을 볼 수 있습니다.} other {레플리카 탭에서 두 로그를 비교할 수 있습니다.}}',
   'status.brokerDown':
     '브로커가 {state, select, several {모두 멈춰 있습니다} paused {일시 정지되었습니다} crashed {강제 종료되었습니다} starting {시작하는 중입니다} stopping {종료하는 중입니다} other {중지되었습니다}}.',
   'status.brokerDown.detail':

@@ -13,8 +13,7 @@ import {
   SHORT_TIMEOUT_CONFIG,
 } from './producer/presets.ts';
 import { createDraft, type RecordDraft } from './producer/record-draft.ts';
-import { describeLastWrite } from './status/last-write.ts';
-import type { Status } from './status/status.ts';
+import { type Status, toStatus } from './status/status.ts';
 
 /** The tabs of the main panel. */
 export const TABS = ['partitions', 'sequence', 'batches', 'replicas'] as const;
@@ -139,11 +138,8 @@ export class SandboxStore {
       process?.settings.transactionsPerSecond
     )
       return null;
-    const { items } = await session.call('diagrams.sequence', {
-      ...createClientScope(clientId),
-      at: ref.at,
-    });
-    return { clientId, status: describeLastWrite(items) };
+    const outcome = await session.call('diagrams.outcome', { ...ref, clientId });
+    return { clientId, status: outcome === null ? undefined : toStatus(outcome) };
   }
 
   /** Creates topics and producers, and selects the first producer. */

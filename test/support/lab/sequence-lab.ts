@@ -92,6 +92,10 @@ export class SequenceLab {
     });
   }
 
+  async readOutcome({ clientId }: Pick<LabProcess, 'clientId'>, at?: number) {
+    return this.calls['diagrams.outcome']({ clientId, at });
+  }
+
   /** Returns the duplicates that the first partition's lane marks. */
   async readLaneDuplicates() {
     const lanes = this.calls['lanes.list']({ topics: [TOPIC], recordsMax: 20 });

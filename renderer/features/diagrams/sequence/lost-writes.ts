@@ -1,5 +1,5 @@
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { SequenceItem, Truncation } from '#core/lab-api/views/sequence-views.ts';
+import type { Truncation } from '#core/lab-api/views/sequence-views.ts';
 
 /** A batch that was in a partition at the event with the sequence number `seq`. */
 export interface Write extends TopicPartition {
@@ -8,14 +8,11 @@ export interface Write extends TopicPartition {
 }
 
 /** Returns true if a later truncation removed the batch, so that its offset is empty or holds another batch. */
-export function isWriteLost(
-  write: Write,
-  changes: readonly (Truncation | SequenceItem<'leaderChanged'>)[],
-): boolean {
+export function isWriteLost(write: Write, changes: readonly Truncation[]): boolean {
   return changes.some(
     (change) =>
       change.seq > write.seq &&
       isSamePartition(change, write) &&
-      (change.missingFromOffset ?? Infinity) <= write.baseOffset,
+      change.missingFromOffset <= write.baseOffset,
   );
 }

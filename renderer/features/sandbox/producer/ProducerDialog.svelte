@@ -19,6 +19,7 @@
     findProblems,
     GUARANTEES,
     type Guarantee,
+    qualifyGuarantee,
     toForm,
     toSettings,
   } from './producer-form.ts';
@@ -129,7 +130,7 @@
         value={guarantee}
         onChange={chooseGuarantee}
       />
-      {text.t(`guarantee.${guarantee}.about`)}
+      {text.t(`guarantee.${qualifyGuarantee(settings)}.about`)}
     </div>
     <div class="column">
       <TextField label={text.t('producer.name')} disabled={processId !== undefined} bind:value={form.name} />

@@ -57,13 +57,23 @@ export function classifyGuarantee({ transactionalId, config, profile }: Producer
   return isEnabled && config['acks'] !== '1' ? 'idempotent' : 'atLeastOnce';
 }
 
+/** Returns the name of a producer's guarantee for display. With acks=1, at least once holds only while the leader survives. */
+export function qualifyGuarantee(settings: ProducerSettings): Guarantee | 'leaderOnly' {
+  const guarantee = classifyGuarantee(settings);
+  return guarantee === 'atLeastOnce' && getAcks(settings) === '1' ? 'leaderOnly' : guarantee;
+}
+
+function getAcks({ profile, config, transactionalId }: ProducerSettings): string {
+  const isIdempotent = transactionalId !== null || config['enable.idempotence'] === 'true';
+  return config['acks']?.replace('-1', 'all') ?? (profile === '2.x' && !isIdempotent ? '1' : 'all');
+}
+
 /** Returns the form for a producer's settings. `unusedTransactionalId` is used if the user enables transactions. */
 export function toForm(settings: ProducerSettings, unusedTransactionalId: string): ProducerForm {
   const config: ProducerSettings['config'] = {
     ...GUARANTEES[classifyGuarantee(settings)],
     ...settings.config,
   };
-  const defaultAcks = settings.profile === '2.x' && config['enable.idempotence'] === 'false' ? '1' : 'all';
   const controlled = Object.fromEntries(CONTROLLED_KEYS.map((key) => [key, config[key] ?? '']));
   return {
     name: settings.name,
@@ -71,10 +81,7 @@ export function toForm(settings: ProducerSettings, unusedTransactionalId: string
     isTransactional: settings.transactionalId !== null,
     transactionalId: settings.transactionalId ?? unusedTransactionalId,
     transactionTimeout: String(settings.transactionTimeoutMs),
-    config: {
-      ...(controlled as ProducerForm['config']),
-      acks: settings.config['acks']?.replace('-1', 'all') ?? defaultAcks,
-    },
+    config: { ...(controlled as ProducerForm['config']), acks: getAcks(settings) },
     extraProperties: Object.entries(config)
       .filter(([key]) => !RESERVED_KEYS.includes(key))
       .map((pair) => pair.join('='))

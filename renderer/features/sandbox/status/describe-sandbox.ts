@@ -3,6 +3,7 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ExternalClientView, FencingView } from '#core/lab-api/views/client-views.ts';
 import type { HeldMessageView } from '#core/lab-api/views/fault-views.ts';
 import type { LabView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
+import { findBrokerHold } from '../../faults/fault-rules.ts';
 import { classifyMember } from '../clients/member-status.ts';
 import {
   describeAbsentBrokers,
@@ -17,7 +18,14 @@ import type { Status } from './status.ts';
  */
 const AUTOMATIC_TRANSACTION_AGE_MIN_MS = 2_000;
 /** Write results that are shown only if no transaction is open. */
-const ROUTINE_STATUSES: readonly Status['name'][] = ['stored', 'committed', 'aborted'];
+const ROUTINE_STATUSES: readonly Status['name'][] = ['stored', 'committed', 'aborted', 'processed'];
+/** Write results that rank above everything else, including an active fault. */
+const BROKEN_GUARANTEES: readonly Status['name'][] = [
+  'recordsLost',
+  'lostInFailover',
+  'duplicated',
+  'outputDuplicated',
+];
 /** Statuses that only suggest a first action. */
 const IDLE_STATUSES: readonly Status['name'][] = ['empty', 'external', 'ready', 'readyToBegin'];
 
@@ -31,7 +39,7 @@ export interface SandboxState {
   readonly process: ProcessView | undefined;
   /** The selected client, if it is external. */
   readonly external: ExternalClientView | undefined;
-  /** The selected client's result of `describeLastWrite`. */
+  /** The selected client's latest write. */
   readonly lastWrite: Status | undefined;
   /** The result of `listLastingTransactions`. */
   readonly open: readonly TransactionView[];
@@ -62,9 +70,10 @@ export function describeSandbox(state: SandboxState): Status {
   const open = state.open.map((transaction) => describeTransaction(transaction, state));
   const isRoutine = lastWrite === undefined || ROUTINE_STATUSES.includes(lastWrite.name);
   const stopped = describeStopped(state);
+  const fault = describeOutage(state) ?? describeBlockedWrites(state.replication);
   const { name, params, note } =
-    describeOutage(state) ??
-    describeBlockedWrites(state.replication) ??
+    describeBrokenGuarantee(state, fault ?? stopped) ??
+    fault ??
     describeFencing(state) ??
     (stopped ? undefined : (describePending(state) ?? (isRoutine ? undefined : lastWrite))) ??
     open.find((status) => status.name === 'killedOpen' || status.name === 'pausedOpen') ??
@@ -76,6 +85,16 @@ export function describeSandbox(state: SandboxState): Status {
     note,
     params: { client: process ? toProcessLabel(process.id) : (external?.clientId ?? ''), ...params },
   };
+}
+
+/** Returns a loss or duplicate, with the fault that still needs attention, unless the client has buffered a later write. */
+function describeBrokenGuarantee(state: SandboxState, fault: Status | undefined): Status | undefined {
+  const { lastWrite, replication } = state;
+  if (!lastWrite || !BROKEN_GUARANTEES.includes(lastWrite.name) || describePending(state)) return undefined;
+  const absent = describeAbsentBrokers(replication.brokers);
+  const isHeld = replication.rules.some((rule) => findBrokerHold(rule) === 'replication');
+  const next = isHeld ? 'release' : absent ? 'start' : 'compare';
+  return { ...lastWrite, params: { ...lastWrite.params, next }, note: fault ?? absent };
 }
 
 /** Adds a note about a paused or stopped broker to a client's status. Returns only the broker's status if no client has a result yet. */
@@ -182,6 +201,9 @@ function describeActivity({ process, external, processes, lastWrite }: SandboxSt
     const reason = classifyMember(process, true);
     if (['noTopic', 'joining', 'unassigned', 'findingOffsets'].includes(reason))
       return { name: 'notConsuming', params: { ...params, reason } };
+    // In auto mode, an ordinary commit is replaced too quickly to read.
+    if (lastWrite?.name === 'processed' && (lastWrite.params?.['readCount'] !== 1 || !isAutomatic(process)))
+      return lastWrite;
     return consumption.lag
       ? { name: 'lag', params: { lag: consumption.lag } }
       : { name: 'consuming', params };

@@ -1,3 +1,5 @@
+import type { WriteOutcome } from '#core/lab-api/views/write-outcome.ts';
+import { formatErrorLabel } from '../../../drawings/error-labels.ts';
 import type { MessageKey } from '../../../i18n/en.ts';
 
 type StatusName<Key> = Key extends `status.${infer Name}.detail` ? Name : never;
@@ -8,4 +10,9 @@ export interface Status {
   readonly params?: { readonly [name: string]: string | number };
   /** A second status, such as a broker that is down. Its headline is shown before this status's detail text. */
   readonly note?: Status | undefined;
+}
+
+/** Returns the status message for the result of a write. */
+export function toStatus({ name, ...params }: WriteOutcome): Status {
+  return { name, params: 'errorCode' in params ? { error: formatErrorLabel(params.errorCode) } : params };
 }

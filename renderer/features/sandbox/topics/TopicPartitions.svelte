@@ -9,16 +9,26 @@
   import Chip from '../../../ui/Chip.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
   import Lanes from '../../lab/Lanes.svelte';
+  import { useSandbox } from '../sandbox-store.svelte.ts';
 
   const LARGE_LANES_MAX = 2;
   const LANES_MAX = 4;
 
   const { topic }: { readonly topic: SandboxTopicView } = $props();
   const { labStore, session } = useLabWindow();
+  const sandbox = useSandbox();
   const text = useText();
   let selectedPartition = $state<number>();
   const isBlocked = (lane: LaneView): boolean => lane.lastStableOffset < lane.highWatermark;
-  const lanes = $derived(labStore.lanes.value.filter((lane) => lane.topic === topic.name));
+  const listLanes = (name: string | undefined) => labStore.lanes.value.filter((lane) => lane.topic === name);
+  /** A processor's input partitions that have records are drawn above its output, if all fit. */
+  const lanes = $derived.by(() => {
+    const { consumer, topic: output } = sandbox.process?.settings ?? {};
+    const own = listLanes(topic.name);
+    if (output !== topic.name || consumer?.topic === output) return own;
+    const both = [...listLanes(consumer?.topic).filter(({ logEndOffset }) => logEndOffset > 0), ...own];
+    return both.length <= LANES_MAX ? both : own;
+  });
   /** Partitions with an open transaction come first, except during auto-send, when rows would move too fast to click. */
   const rows = $derived(
     labStore.autoProducers.length > 0

@@ -59,6 +59,10 @@ function describeState(overrides: Partial<ProcessView>, state: Partial<SandboxSt
 }
 
 it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
+  ['recordsLost', {}, { brokerState: 'crashed', lastWrite: { name: 'recordsLost' } }],
+  ['duplicated', { fencing }, { held, lastWrite: { name: 'duplicated' } }],
+  ['zombie', { fencing }, { open: [], lastWrite: { name: 'processed' } }],
+  ['reprocessing', {}, { lastWrite: { name: 'reprocessing' } }],
   ['brokerDown', { state: 'dead' }, { brokerState: 'crashed' }],
   ['noLeader', {}, { replication: replicate([], { rules, brokers }) }],
   ['underMinIsr', {}, { replication: replicate([1], { rules, brokers }) }],
@@ -79,6 +83,18 @@ it.each<[string, Partial<ProcessView>, Partial<SandboxState>]>([
   ['timedOut', { fencing: { ...fencing, cause: 'timeout' } }, {}],
 ])('ranks %s first', (name, overrides, state) => {
   expect(describeState(overrides, state)).toMatchObject({ name, params: { client: 'A' } });
+});
+
+it.each([
+  [rules, 'replicationHeld', 'release'],
+  [[], 'brokerAbsent', 'start'],
+])('ranks a lost record above a fault, and names the next action', (rules, note, next) => {
+  const replication = replicate([1, 2], { rules, brokers });
+  expect(describeState({}, { replication, lastWrite: { name: 'lostInFailover' } })).toMatchObject({
+    name: 'lostInFailover',
+    params: { next },
+    note: { name: note },
+  });
 });
 
 it('shows the transaction of an auto-mode producer only once it is stuck', () => {
