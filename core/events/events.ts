@@ -863,6 +863,7 @@ const DIRECT_EVENTS = {
       ...PRODUCER_ORIGIN,
       api: name,
       version: integer,
+      transactionalId: optional(name),
       /** The first error in the response, or 0. */
       errorCode: integer,
       /** The epoch that the producer held; −1 if none. */

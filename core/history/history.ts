@@ -12,6 +12,7 @@ import { Faults } from './handlers/faults.ts';
 import { Partitions } from './handlers/partitions.ts';
 import { Processes } from './handlers/processes.ts';
 import { ProducerIds } from './handlers/producer-ids.ts';
+import { ProducerResponses } from './handlers/producer-responses.ts';
 import { Rejections } from './handlers/rejections.ts';
 import { Requests } from './handlers/requests.ts';
 import { Transactions } from './handlers/transactions.ts';
@@ -42,6 +43,7 @@ export class History {
   readonly producerIds: ProducerIds;
   readonly requests: Requests;
   readonly epochs: Epochs;
+  readonly responses: ProducerResponses;
   readonly transactions: Transactions;
   readonly partitions: Partitions;
   readonly rejections: Rejections;
@@ -69,6 +71,7 @@ export class History {
     this.producerIds = new ProducerIds(this.clients);
     this.requests = new Requests(add, this.clients);
     this.epochs = new Epochs(this.requests);
+    this.responses = new ProducerResponses(this.requests, this.clients, this.epochs);
     this.transactions = new Transactions(add, this.requests, this.clients, this.producerIds);
     this.partitions = new Partitions(add, this.requests, this.transactions);
     this.rejections = new Rejections(add, this);
@@ -82,6 +85,7 @@ export class History {
       this.requests,
       new Batches(this.requests),
       this.epochs,
+      this.responses,
       this.transactions,
       this.partitions,
       this.rejections,

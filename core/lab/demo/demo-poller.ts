@@ -1,68 +1,62 @@
 import { sleep } from '#core/base/clock.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import type { DemoRole } from '#core/lab-api/views/demo-views.ts';
 import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
-import type { LabProcess } from '../producers/lab-process.ts';
 import type { Run } from '../runs/runner.ts';
+import { type DemoScope, findEndTxnVersion } from './demo-history.ts';
 import type { DemoObservation, ObservedTransaction } from './observation.ts';
 
 /** The number of offsets read from the end of the demo's partition, which is far more than a run writes. */
 const OFFSETS_MAX = 1_000;
 const RETRY_MS = 200;
 
-interface DemoPollerOptions {
-  readonly run: Run;
-  readonly topic: string;
-  readonly transactionalId: string;
-  /** The run's producers. `DemoRun` appends to this array when it starts another. */
-  readonly producers: readonly { readonly role: DemoRole; readonly process: LabProcess }[];
-}
-
 /**
  * Observes the demo's transactions on a cluster without broker events, by reading partition 0 and the coordinator's state. These and
  * the producers' reports arrive at different times, so the observation is marked as stale until all three agree.
  */
 export class DemoPoller {
-  readonly #options: DemoPollerOptions;
+  readonly #lab: Run['lab'];
+  readonly #scope: DemoScope;
   #batches: readonly BatchView[] = [];
   #readEndOffset = 0;
-  #acknowledgedOffset = -1;
-  #endTxnVersion: number | undefined;
   #isPolling = false;
   #isStopped = false;
 
   /** Polls until the run stops. */
-  constructor(options: DemoPollerOptions) {
-    const { run } = options;
-    this.#options = options;
-    run.onStop(run.lab.bus.subscribe((event) => this.#onEvent(event)));
+  constructor(run: Run, scope: DemoScope) {
+    this.#lab = run.lab;
+    this.#scope = scope;
+    run.onStop(
+      run.lab.bus.subscribe(({ type }) => {
+        if (type === 'cluster.refreshed' || type === 'demo.changed') void this.#catchUp();
+      }),
+    );
     run.onStop(() => {
       this.#isStopped = true;
     });
   }
 
-  /** Returns the fields of the observation that `DemoRecorder` can only fill from broker events. */
+  /** Returns the fields of the observation that the history has only with broker events. */
   observe(): Pick<DemoObservation, 'transactions' | 'isIdTaken' | 'isStale'> {
-    const { run, transactionalId, producers } = this.#options;
-    const coordinator = run.lab.cluster.metadata.transaction(transactionalId);
+    const coordinator = this.#lab.cluster.metadata.transaction(this.#scope.transactionalId);
+    const producers = this.#lab.processes.all().filter(({ id }) => this.#scope.roles.has(id));
     const heldEpoch = Math.max(
       -1,
-      ...producers.map(({ process }) => process.reportedState?.producerEpoch ?? -1),
+      ...producers.map(({ reportedState }) => reportedState?.producerEpoch ?? -1),
     );
     const isBehind =
       heldEpoch > (coordinator?.producerEpoch ?? -1) || (coordinator !== undefined && this.#isLogStale());
     if (coordinator === undefined) return { transactions: [], isIdTaken: false, isStale: isBehind };
     const transactions = this.#listTransactions(coordinator);
     const { state, producerId, producerEpoch: epoch } = coordinator;
-    const owner = this.#findProducer(producerId, epoch);
+    const ownerId = this.#lab.history.producerIds.findOwner(producerId, epoch);
+    const writer = this.#scope.roles.get(ownerId);
     const last = transactions.at(-1);
     const isOpenInLog = last?.status === 'open';
     if (state === 'Ongoing') {
-      if (!isOpenInLog && owner !== undefined)
-        transactions.push({ writer: owner.role, epoch, status: 'open' });
-      const hasEnded = owner?.process.reportedState?.state === 'READY';
-      return { transactions, isIdTaken: owner === undefined, isStale: isBehind || hasEnded };
+      if (!isOpenInLog && writer !== undefined) transactions.push({ writer, epoch, status: 'open' });
+      const hasEnded = producers.find(({ id }) => id === ownerId)?.reportedState?.state === 'READY';
+      return { transactions, isIdTaken: writer === undefined, isStale: isBehind || hasEnded };
     }
     const isPrepared = state.startsWith('Prepare');
     if (isPrepared && last !== undefined) transactions.splice(-1, 1, { ...last, status: 'completing' });
@@ -70,12 +64,13 @@ export class DemoPoller {
   }
 
   #listTransactions({ transactionalId, producerId }: ClusterTransaction): ObservedTransaction[] {
-    const epochs = this.#options.run.lab.history.epochs.list(transactionalId);
+    const { history } = this.#lab;
+    const epochs = history.epochs.list(transactionalId);
     const transactions: ObservedTransaction[] = [];
     for (const batch of this.#batches.filter((candidate) => candidate.producerId === producerId)) {
       const { baseOffset, lastOffset, producerEpoch: epoch, marker } = batch;
       const open = transactions.at(-1)?.status === 'open' ? transactions.pop() : undefined;
-      const writer = this.#findProducer(producerId, epoch)?.role;
+      const writer = this.#scope.roles.get(history.producerIds.findOwner(producerId, epoch));
       if (marker === null && writer !== undefined) {
         transactions.push({ writer, epoch, status: 'open', firstOffset: baseOffset, ...open, lastOffset });
       } else if (marker !== null && open !== undefined) {
@@ -85,26 +80,21 @@ export class DemoPoller {
           status: marker.type === 'COMMIT' ? 'committed' : 'aborted',
           marker: { offset: baseOffset, epoch },
           endCause: epochs.find((entry) => entry.epoch === epoch)?.cause,
-          endTxnVersion: this.#endTxnVersion,
+          endTxnVersion: findEndTxnVersion(history, this.#scope, PRESENT),
         });
       }
     }
     return transactions;
   }
 
-  #findProducer(producerId: number, epoch: number) {
-    const id = this.#options.run.lab.history.producerIds.findOwner(producerId, epoch);
-    return this.#options.producers.find(({ process }) => process.id === id);
-  }
-
   #findLog() {
-    return this.#options.run.lab.cluster.metadata.partition({ topic: this.#options.topic, partition: 0 });
+    return this.#lab.cluster.metadata.partition({ topic: this.#scope.topic, partition: 0 });
   }
 
   #isLogStale(): boolean {
     const log = this.#findLog();
     if (log === undefined) return false;
-    if (this.#readEndOffset < Math.max(log.highWatermark, this.#acknowledgedOffset + 1)) return true;
+    if (this.#readEndOffset < Math.max(log.highWatermark, this.#findAcknowledgedOffset() + 1)) return true;
     // The LSO is requested separately, and may still point to a transaction whose marker has been read.
     const unstable = this.#batches.filter(({ baseOffset }) => baseOffset >= log.lastStableOffset);
     return unstable.some(
@@ -112,20 +102,19 @@ export class DemoPoller {
     );
   }
 
-  #onEvent({ type, data }: AnyEvent): void {
-    if (type === 'producer.batchCompleted' && data.topic === this.#options.topic && data.partition === 0)
-      this.#acknowledgedOffset = Math.max(this.#acknowledgedOffset, data.baseOffset);
-    if (type === 'process.responseReceived' && data.api === 'EndTxn') {
-      if (this.#options.producers.some(({ process }) => process.id === data.process))
-        this.#endTxnVersion = data.version;
-    }
-    if (type === 'cluster.refreshed' || type === 'demo.changed') void this.#catchUp();
+  /** Returns the highest base offset in partition 0 that the run's producers have received, or −1. */
+  #findAcknowledgedOffset(): number {
+    return this.#lab.history.accumulators
+      .list()
+      .flatMap(({ instance, batches }) => (this.#scope.roles.has(instance.process) ? batches : []))
+      .filter(({ partition }) => partition === 0)
+      .reduce((highest, { progress }) => Math.max(highest, progress.latest?.baseOffset ?? -1), -1);
   }
 
   async #catchUp(): Promise<void> {
     if (this.#isPolling) return;
     this.#isPolling = true;
-    const { clock, bus } = this.#options.run.lab;
+    const { clock, bus } = this.#lab;
     while (!this.#isStopped && this.#findLog() !== undefined && this.observe().isStale) {
       // Ignore read errors, which the cluster reports separately. The demo shows "waiting" until a read succeeds.
       await this.#read().catch(() => undefined);
@@ -136,7 +125,7 @@ export class DemoPoller {
   }
 
   async #read(): Promise<void> {
-    const { cluster, lanes } = this.#options.run.lab;
+    const { cluster, lanes } = this.#lab;
     await cluster.refresh?.();
     const log = this.#findLog();
     if (log === undefined) return;

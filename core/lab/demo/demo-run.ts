@@ -1,5 +1,6 @@
 import { assert, unreachable } from '#core/base/assert.ts';
-import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { ProcessInstance } from '#core/history/handlers/clients.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
 import { requireCapability } from '../cluster/cluster.ts';
@@ -7,8 +8,8 @@ import type { PartitionedRecord } from '../lab-clients.ts';
 import type { LabProcess } from '../producers/lab-process.ts';
 import { runTransaction, sendOrAbort } from '../runs/producer-actions.ts';
 import type { Run } from '../runs/runner.ts';
+import { type DemoScope, observeResponses, observeRun } from './demo-history.ts';
 import { DemoPoller } from './demo-poller.ts';
-import { type ClientRecord, DemoRecorder } from './demo-recorder.ts';
 import type { DemoObservation, ObservedProducer } from './observation.ts';
 
 const SERVICE = 'order-service';
@@ -45,13 +46,12 @@ export const ZOMBIE_ORDERS: readonly PartitionedRecord[] = [
 /** Every record that the demo can write. */
 export const ALL_ORDERS = [...SEED_ORDERS, ...FIRST_ORDERS, ...OPEN_ORDERS, ...ZOMBIE_ORDERS];
 
-/** The fields of `DemoProducer` that a restart resets. */
-const INITIAL_STATE = { isBusy: false, exception: undefined, initRetries: 0, wasRejected: false };
-
-interface DemoProducer extends ClientRecord {
+interface DemoProducer {
+  readonly role: DemoRole;
   readonly process: LabProcess;
   isBusy: boolean;
-  exception: string | undefined;
+  /** The exception that ended its last step, and the OS process that it concerns. */
+  failure?: { readonly exception: string; readonly instance: ProcessInstance | undefined };
 }
 
 /** One run of the demo: its topic, transactional ID and producers. Performs actions and reports the observed state. */
@@ -61,28 +61,26 @@ export class DemoRun {
   readonly startedAtMs: number;
   readonly topic: string;
   readonly transactionalId: string;
-  readonly #recorder: DemoRecorder;
+  readonly #roles = new Map<string, DemoRole>();
+  readonly #scope: DemoScope;
   readonly #poller: DemoPoller | undefined;
   readonly #producers: DemoProducer[] = [];
-  #isTopicDeleted = false;
+  /** Distinguishes the run's topic from a later one of the same name. */
+  #topicId: string | undefined;
 
-  /** Reserves a transactional ID and starts recording. `topic` must be empty. */
+  /** Reserves a transactional ID. `topic` must be empty. */
   constructor(run: Run, startedAtMs: number, topic: string) {
     this.run = run;
     this.startedAtMs = startedAtMs;
     this.topic = topic;
     this.transactionalId = run.lab.workspaces.reserveDemoTransactionalId(`demo-${SERVICE}`);
-    this.#recorder = new DemoRecorder(this.topic, this.transactionalId, (clientId) =>
-      this.#producers.find(({ process }) => process.clientId === clientId),
-    );
-    run.onStop(run.lab.bus.subscribe((event) => this.#onEvent(event)));
-    if (run.lab.cluster.brokerEvents === undefined)
-      this.#poller = new DemoPoller({
-        run,
-        topic,
-        transactionalId: this.transactionalId,
-        producers: this.#producers,
-      });
+    this.#scope = {
+      startSeq: run.lab.history.last,
+      topic,
+      transactionalId: this.transactionalId,
+      roles: this.#roles,
+    };
+    if (run.lab.cluster.brokerEvents === undefined) this.#poller = new DemoPoller(run, this.#scope);
   }
 
   /** Returns the process in a role, or undefined if it has not been started. */
@@ -93,18 +91,17 @@ export class DemoRun {
   /** Returns the current state of the run. */
   observe(): DemoObservation {
     const { topic, transactionalId } = this;
-    const { transactions, rejection, isIdTaken } = this.#recorder;
+    const log = this.run.lab.cluster.metadata.partitions(topic)[0];
+    this.#topicId ??= log?.topicId;
     return {
       topic,
       transactionalId,
-      log: this.#isTopicDeleted ? undefined : this.run.lab.cluster.metadata.partitions(topic)[0],
       consumerPosition: this.run.lab.history.deliveries.find({ topic, partition: 0 }, 'read_committed')
         ?.position,
+      log: log?.topicId === this.#topicId ? log : undefined,
       coordinator: this.run.lab.cluster.metadata.transaction(transactionalId),
-      producers: this.#producers.map(observeProducer),
-      transactions,
-      rejection,
-      isIdTaken,
+      producers: this.#producers.map((producer) => this.#observeProducer(producer)),
+      ...observeRun(this.run.lab.history, this.#scope, PRESENT),
       mustAwaitTimeout: this.run.lab.cluster.control === undefined,
       ...this.#poller?.observe(),
     };
@@ -155,7 +152,8 @@ export class DemoRun {
       config: { 'linger.ms': '20' },
     };
     const { process, ready } = await this.run.startProducer(settings, 'demo');
-    const producer = { role, process, initCount: 0, ...INITIAL_STATE };
+    const producer = { role, process, isBusy: false };
+    this.#roles.set(process.id, role);
     this.#producers.push(producer);
     this.#track(producer, role === 'A' ? ready.then(() => this.#leaveOpen(process)) : ready);
   }
@@ -179,8 +177,12 @@ export class DemoRun {
     producer.isBusy = true;
     void step
       .catch((error: unknown) => {
-        producer.exception =
+        const exception =
           error instanceof LabError ? (error.failure.exception ?? error.failure.code) : String(error);
+        producer.failure = {
+          exception,
+          instance: this.run.lab.history.clients.findInstance(producer.process.id),
+        };
       })
       .then(() => {
         producer.isBusy = false;
@@ -192,30 +194,19 @@ export class DemoRun {
     return this.#producers.find((producer) => producer.role === role);
   }
 
-  #onEvent(event: AnyEvent): void {
-    const { type, data } = event;
-    this.#recorder.record(event);
-    if (type === 'process.responseReceived')
-      this.#recorder.recordResponse(data, this.observe().coordinator?.producerEpoch);
-    if (type === 'topic.deleted' && data.topic === this.topic) this.#isTopicDeleted = true;
-    if (type === 'process.started') {
-      const restarted = this.#producers.find(({ process }) => process.id === data.process);
-      if (restarted !== undefined) Object.assign(restarted, INITIAL_STATE);
-    }
+  #observeProducer({ role, process, isBusy, failure }: DemoProducer): ObservedProducer {
+    const { history } = this.run.lab;
+    const { id, state, reportedState } = process;
+    const epoch = reportedState?.producerEpoch ?? -1;
+    return {
+      role,
+      state,
+      isBusy,
+      exception: failure?.instance === history.clients.findInstance(id) ? failure?.exception : undefined,
+      osPid: process.osPid ?? undefined,
+      unexpectedExit: process.unexpectedExit ?? undefined,
+      epoch: state === 'starting' || epoch < 0 ? undefined : epoch,
+      ...observeResponses(history, this.#scope, id, PRESENT),
+    };
   }
-}
-
-function observeProducer({ process, initCount, ...recorded }: DemoProducer): ObservedProducer {
-  const { state, reportedState } = process;
-  return {
-    ...recorded,
-    state,
-    osPid: process.osPid ?? undefined,
-    unexpectedExit: process.unexpectedExit ?? undefined,
-    epoch:
-      state === 'starting' || reportedState === undefined || reportedState.producerEpoch < 0
-        ? undefined
-        : reportedState.producerEpoch,
-    isRestarted: initCount > 1,
-  };
 }

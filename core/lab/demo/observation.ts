@@ -29,11 +29,11 @@ export interface ObservedTransaction {
   readonly writer: DemoRole;
   readonly epoch: number;
   readonly status: 'open' | 'completing' | 'committed' | 'aborted';
-  /** The cause that the coordinator reported for ending it, as in the `txn.stateChanged` event. */
+  /** Why it ended, such as `fence` or `timeout`. */
   readonly endCause?: string | undefined;
-  readonly firstOffset?: number;
-  readonly lastOffset?: number;
-  readonly marker?: { readonly offset: number; readonly epoch: number };
+  readonly firstOffset?: number | undefined;
+  readonly lastOffset?: number | undefined;
+  readonly marker?: { readonly offset: number; readonly epoch: number } | undefined;
   readonly endTxnVersion?: number | undefined;
 }
 
@@ -46,7 +46,7 @@ export interface ObservedRejection {
   /** The epoch that the partition or the coordinator compared it with. */
   readonly requiredEpoch: number;
   /** The error code of the producer's following EndTxn request. */
-  readonly endTxnCode?: number;
+  readonly endTxnCode?: number | undefined;
 }
 
 /** Everything that the narration depends on. */

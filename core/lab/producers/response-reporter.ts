@@ -79,7 +79,11 @@ export class ResponseReporter {
     } else if (api === 'EndTxn') {
       this.#epochCause = state === 'COMMITTING_TRANSACTION' ? 'endTxnCommit' : 'endTxnAbort';
     } else if (errorCode === 0) return;
-    this.#send({ type: 'process.responseReceived', data: { api, version, errorCode, producerEpoch } });
+    const transactionalId = this.#settings.transactionalId ?? undefined;
+    this.#send({
+      type: 'process.responseReceived',
+      data: { api, version, transactionalId, errorCode, producerEpoch },
+    });
     if (api === 'Produce') this.#reportRejections(notice);
   }
 

@@ -1,19 +1,17 @@
 import { partitionName } from '#core/base/topic-partition.ts';
 import { type Batch, findDuplicateEvidence, findRetryEvidence, getFate } from '#core/history/batch.ts';
 import type { Entry } from '#core/history/entry.ts';
+import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
 import type { Copy } from '#core/history/partition.ts';
 import { findErrorCode, getBrokerOutcome, isDiscarded, type Request } from '#core/history/request.ts';
 import { isBy, PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { WriteOutcome } from '#core/lab-api/views/write-outcome.ts';
-import { ERRORS } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { toConfidence } from '../../views/write-views.ts';
 import { findParticipants } from '../participants.ts';
 import { findRequest } from '../sequence/message-items.ts';
 import { findInputReads } from './input-reads.ts';
-
-const EPOCH_ERRORS: readonly number[] = [ERRORS.INVALID_PRODUCER_EPOCH.code, ERRORS.PRODUCER_FENCED.code];
 
 /**
  * Returns the most important result of a client's latest write at a position: lost, duplicated, fenced, and then committed or
@@ -134,11 +132,7 @@ function describeLastResult(entries: readonly Entry[], sinceSeq: Seq, at: Seq): 
     const errorCode = request === undefined ? 0 : getErrorCode(request, at);
     // The client never learns that the broker rejected a request which it had given up.
     if (request?.isLate && errorCode !== 0) return false;
-    return (
-      isStep(entry) ||
-      isMarker(entry) ||
-      (entry.kind === 'requestCompleted' && EPOCH_ERRORS.includes(errorCode))
-    );
+    return isStep(entry) || isMarker(entry) || (entry.kind === 'requestCompleted' && isEpochError(errorCode));
   });
   if (last !== undefined && isMarker(last)) {
     const name = last.copy.append.marker === 'COMMIT' ? 'committed' : 'aborted';

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { startLab } from '#core/host/start-lab.ts';
+import { observeRun } from '#core/lab/demo/demo-history.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { playDemo, settleDemo } from '../../../../support/lab/demo-driver.ts';
 
@@ -32,4 +33,29 @@ test("expects no zombie after A is killed, and does not attribute B's abort to A
   const { situation, sentences } = await settleDemo(lab);
   expect(situation).toBe('restarted');
   expect(sentences).not.toContain('abortedByInit');
+});
+
+test('narrates a run whose events have left the horizon, at any of its positions', async () => {
+  const lab = await start();
+  const { history } = lab;
+  for (let step = 0; step < 8; step++) {
+    await playDemo(lab, 'pause', 1);
+    history.trim(history.last);
+  }
+  const { situation, sentences, values, processes, steps } = await settleDemo(lab);
+  expect([situation, sentences[0], values.endTxnVersion]).toEqual([
+    'rejected',
+    'rejection',
+    expect.any(Number),
+  ]);
+
+  const roles = new Map((['A', 'B'] as const).map((role) => [processes[role], role]));
+  const pausedSeq = steps.find((step) => step.situation === 'paused')?.seq ?? 0;
+  expect(observeRun(history, { ...values, startSeq: 0, roles }, pausedSeq)).toMatchObject({
+    transactions: [
+      { status: 'committed' },
+      { writer: 'A', status: 'open', endCause: undefined, marker: undefined },
+    ],
+    rejection: undefined,
+  });
 });
