@@ -1,9 +1,11 @@
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
-import { findErrorCode, type Request } from '../request.ts';
+import type { Request } from '../entities.ts';
+import type { ProcessInstance } from '../entry.ts';
+import { findErrorCode } from '../request.ts';
 import { PRESENT, type Seq, type Stamp, sliceBy, trimList } from '../timeline.ts';
-import type { Clients, ProcessInstance } from './clients.ts';
+import type { Clients } from './clients.ts';
 import type { Epochs } from './epochs.ts';
 import { findFencingEpoch } from './rejections.ts';
 import type { Requests } from './requests.ts';

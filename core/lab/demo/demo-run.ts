@@ -1,5 +1,5 @@
 import { assert, unreachable } from '#core/base/assert.ts';
-import type { ProcessInstance } from '#core/history/handlers/clients.ts';
+import type { ProcessInstance } from '#core/history/entry.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';

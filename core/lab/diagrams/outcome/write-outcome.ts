@@ -1,10 +1,10 @@
 import { partitionName } from '#core/base/topic-partition.ts';
-import { type Batch, findDuplicateEvidence, findRetryEvidence, getFate } from '#core/history/batch.ts';
+import { findDuplicateEvidence, findRetryEvidence, getFate } from '#core/history/batch.ts';
+import type { Batch, Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { isEpochError } from '#core/history/handlers/producer-responses.ts';
 import type { History } from '#core/history/history.ts';
-import type { Copy } from '#core/history/partition.ts';
-import { findErrorCode, getBrokerOutcome, isDiscarded, type Request } from '#core/history/request.ts';
+import { findErrorCode, getBrokerOutcome, isDiscarded } from '#core/history/request.ts';
 import { isBy, PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { WriteOutcome } from '#core/lab-api/views/write-outcome.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
