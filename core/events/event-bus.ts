@@ -12,13 +12,35 @@ export interface LabEvent<T extends EventType = EventType> {
 }
 
 export type AnyEvent = { [T in EventType]: LabEvent<T> }[EventType];
+/** An event that has no sequence number yet. */
+export type PendingEvent = { [T in EventType]: Pick<LabEvent<T>, 'type' | 'data'> }[EventType];
+
+/** A Produce request on arrival, or a successful Fetch request on completion. */
+export interface BulkRequest {
+  readonly api: 'Produce' | 'Fetch';
+  readonly clientId: string | null;
+  /** The size of the Produce request or of the Fetch response. */
+  readonly bytes: number;
+  readonly listTopics: () => readonly string[];
+}
+
+/** Decides which requests are only counted under load, and summarizes their events. */
+export interface RecordingLimit {
+  /** The numbers of the Produce requests in progress that are only counted. The dispatcher maintains this set. */
+  readonly countedFrames: Set<number>;
+  /** Returns true, and counts the request, if it must not be recorded. */
+  count(request: BulkRequest): boolean;
+  /** Returns true if an event is an effect of a counted request, and has been added to a summary instead. */
+  absorb(event: PendingEvent, nodeId: number | undefined): boolean;
+}
+
 export type EventListener = (event: AnyEvent) => void;
 
 /** A synchronous, typed event bus. Its sequence-numbered events are the lab's only logging mechanism (ADR 0007). */
 export class EventBus {
   readonly #clock: Clock;
   /** Shared with the views that `forNode` returns. */
-  #stream = { seq: 0, listeners: new Set<EventListener>() };
+  #stream = { seq: 0, listeners: new Set<EventListener>(), limit: undefined as RecordingLimit | undefined };
   #nodeId: number | undefined;
 
   constructor(clock: Clock) {
@@ -43,7 +65,17 @@ export class EventBus {
     return this.#stream.listeners.size > 0;
   }
 
+  /** Undefined if every request is recorded. */
+  get limit(): RecordingLimit | undefined {
+    return this.#stream.limit;
+  }
+
+  set limit(limit: RecordingLimit | undefined) {
+    this.#stream.limit = limit;
+  }
+
   publish<T extends EventType>(type: T, data: EventPayload<T>): void {
+    if (this.#stream.limit?.absorb({ type, data } as PendingEvent, this.#nodeId)) return;
     this.#stream.seq++;
     if (this.#stream.listeners.size === 0) return;
     const { seq, listeners } = this.#stream;

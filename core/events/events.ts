@@ -199,6 +199,21 @@ const DIRECT_EVENTS = {
     'high',
   ),
 
+  'recording.skipped': event(
+    {
+      clientId: nullable(name),
+      /** The time of the first of these requests. The event's own time ends the interval. */
+      fromMs: time,
+      produceRequests: integer,
+      fetchRequests: integer,
+      /** The size of the Produce requests and the Fetch responses. */
+      bytes: integer,
+      /** Up to 20 of the topics that they wrote or read. */
+      topics: list(name),
+    },
+    'Requests of one client were only counted, because it exceeded the recording rate.',
+  ),
+
   'produce.rejected': event(
     {
       /** Number of the request, as in `frame.exchanged`. −1 on a remote cluster, where `checks` is empty too. */
@@ -227,7 +242,7 @@ const DIRECT_EVENTS = {
       returnedErrorCode: nullable(integer),
       checks: list(PRODUCE_CHECK),
     },
-    'The batch for one partition of a Produce request was rejected and not appended. Precedes its `frame.exchanged`.',
+    'The batch for one partition of a Produce request was rejected and not appended. Precedes its `frame.exchanged`, unless the request was only counted.',
     'high',
   ),
 
@@ -346,6 +361,19 @@ const DIRECT_EVENTS = {
     },
     'A leader wrote a batch to a partition.',
     'high',
+  ),
+  'log.advanced': event(
+    {
+      topic: name,
+      partition: integer,
+      /** The replica's new offsets. An absent one is unchanged. */
+      logEndOffset: optional(integer),
+      highWatermark: optional(integer),
+      lastStableOffset: optional(integer),
+      /** The PIDs whose batches it appended as the leader. */
+      producerIds: list(integer),
+    },
+    'A replica appended or committed batches of requests that were only counted.',
   ),
   'log.refused': event(
     {

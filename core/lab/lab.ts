@@ -4,6 +4,7 @@ import { Scope } from '#core/base/scope.ts';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Journal } from '#core/events/journal.ts';
+import { RecordingLimiter } from '#core/events/recording-limiter.ts';
 import type { FaultInjector } from '#core/faults/fault-injector.ts';
 import { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
@@ -293,6 +294,9 @@ export class Lab implements LabContext {
   #subscribe(): void {
     const { cluster, bus, frames, journal, history } = this;
     const topicNames = createTopicResolver(cluster);
+    const limiter = new RecordingLimiter(this.clock, bus, (id) => this.workspaces.isLabClient(id));
+    bus.limit = limiter;
+    this.scope.add(() => limiter.flush());
     cluster.brokerEvents?.observe((exchange) => frames.add(exchange, topicNames));
     // The coordinators load their state, and may resume writing markers, while the brokers start.
     for (const event of journal.since(0)) history.add(event);

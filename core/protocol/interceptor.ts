@@ -12,7 +12,7 @@ export interface Exchange {
   readonly api: ApiDefinition;
   readonly version: number;
   readonly correlationId: number;
-  /** The request bytes as received, without the size prefix. Observers may retain it. */
+  /** The request bytes as received, without the size prefix. Only completion observers may retain it. */
   readonly requestFrame: Buffer;
   /** The decoded request. Its byte fields are views of a buffer that the log may modify. */
   readonly request: { readonly [field: string]: unknown };
@@ -97,7 +97,7 @@ export class Interceptor {
     return register(this.#responseHooks, { apiKey, hook });
   }
 
-  /** Registers an observer that is called after each exchange, in completion order. */
+  /** Registers an observer that is called after each recorded exchange, in completion order. */
   observe(observer: ExchangeObserver): Cancel {
     this.#observers.add(observer);
     return () => this.#observers.delete(observer);

@@ -154,6 +154,7 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
       if (batch.dropped > 0) categories.add('log').add('produce');
       // With replicas, the high watermark and the leader change independently of appends.
       if (categories.has('replica') || categories.has('partition')) categories.add('log');
+      if (categories.has('recording')) categories.add('frame');
       const affectsAll = hasClusterChange(batch);
       if (affectsAll) void retryFailedRefreshes();
       for (const feature of features) feature.onEvents?.(batch);

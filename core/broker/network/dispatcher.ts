@@ -14,8 +14,10 @@ import {
 } from '#core/protocol/headers.ts';
 import type { Exchange, InterceptAction, Interceptor } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
+import { Fetch } from '#core/protocol/messages/01-fetch.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
-import type { ApiDefinition, RequestData } from '#core/protocol/schema/api.ts';
+import { findTopicName } from '#core/protocol/request-resources.ts';
+import type { ApiDefinition, RequestData, ResponseData } from '#core/protocol/schema/api.ts';
 import { isFlexible, requestCodec, responseCodec } from '#core/protocol/schema/codec.ts';
 import type { BrokerServices, NoResponseAction, RequestContext, ServedApi } from '../handler.ts';
 import { toHandlerFailure } from '../handler-failure.ts';
@@ -46,6 +48,8 @@ interface DecodedRequest {
 /** An exchange tracked for hooks or observers, with its monotonic start time. */
 type TrackedExchange = Exchange & {
   readonly startedMs: number;
+  /** True for a Produce request that is not recorded. Its `requestFrame` is not a copy. */
+  readonly isCounted: boolean;
   readonly disconnect: () => void;
   /** Releases the request's memory reservation. */
   readonly markLongRunning: () => void;
@@ -104,19 +108,21 @@ export class Dispatcher {
       return { kind: 'close', reason: `malformed request: ${error.message}` };
     }
     if ('kind' in request) return request;
-    // Recycle only the frames of unobserved Produce requests. Observers and other handlers keep views of the frame,
+    const isCounted = this.#countProduce(request, frame);
+    // Recycle only the frames of unrecorded Produce requests. Observers and other handlers keep views of the frame,
     // such as a group assignment that a later response includes.
-    const isRecyclable = request.served.api === Produce && !this.#isObserved;
+    const isRecyclable = isCounted || (request.served.api === Produce && !this.#isObserved);
     if (!isRecyclable) preventRecycling(frame);
     const decodedBytes = (ELEMENTS_MAX - reader.elementsLeft) * ELEMENT_BYTES;
     this.#services.memory.countGarbage(decodedBytes);
     const retainedBytes = frame.length + decodedBytes;
     const exchange = this.#isObserved
-      ? this.#createExchange(request, frame, connection, retainedBytes)
+      ? this.#createExchange(request, frame, connection, { retainedBytes, isCounted })
       : undefined;
     const result = exchange === undefined ? this.#runHandler(request) : this.#runObserved(request, exchange);
     const complete = (resolved: DispatchResult): ResponseAction => {
       const action = this.#complete(request, resolved, exchange);
+      if (isCounted) this.#bus.limit?.countedFrames.delete(request.context.frame);
       // The Produce handler resolves only after the appends to all partitions have finished, also if one fails.
       if (isRecyclable) recycle(frame);
       return action;
@@ -129,9 +135,44 @@ export class Dispatcher {
     return result.then((resolved) => complete(this.#signal.aborted ? 'close' : resolved));
   }
 
+  /** Returns true if a request is a Produce that exceeds the recording rate. Nothing does while a fault can be injected. */
+  #countProduce({ served, body, context }: DecodedRequest, frame: Buffer): boolean {
+    const { limit } = this.#bus;
+    if (served.api !== Produce || limit === undefined || this.#interceptor.hasHooks) return false;
+    const isCounted = limit.count({
+      api: 'Produce',
+      clientId: context.clientId,
+      bytes: frame.length,
+      listTopics: () => this.#listTopicNames((body as RequestData<typeof Produce>).topicData),
+    });
+    if (isCounted) limit.countedFrames.add(context.frame);
+    return isCounted;
+  }
+
+  /** Returns true if a completed request is a successful Fetch that exceeds the recording rate. */
+  #countFetch(
+    { api, clientId }: Exchange,
+    response: Message | null,
+    chunks: readonly Buffer[] | null,
+  ): boolean {
+    const { limit } = this.#bus;
+    if (api !== Fetch || limit === undefined || response === null || chunks === null) return false;
+    const { errorCode, responses = [] } = response as Partial<ResponseData<typeof Fetch>>;
+    if (errorCode || responses.some(({ partitions }) => partitions.some((entry) => entry.errorCode)))
+      return false;
+    const bytes = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
+    return limit.count({ api: 'Fetch', clientId, bytes, listTopics: () => this.#listTopicNames(responses) });
+  }
+
+  #listTopicNames(entries: readonly Message[]): readonly string[] {
+    return entries
+      .map((entry) => findTopicName(entry, this.#services.metadata))
+      .filter((name) => name !== undefined);
+  }
+
   #runObserved(request: DecodedRequest, exchange: TrackedExchange): DispatchResult | Promise<DispatchResult> {
     try {
-      if (this.#bus.isObserved && ARRIVAL_APIS.has(exchange.api.name)) {
+      if (this.#bus.isObserved && !exchange.isCounted && ARRIVAL_APIS.has(exchange.api.name)) {
         const { metadata } = this.#services;
         const batches = request.context.produceTrace?.listBatches(metadata) ?? [];
         this.#bus.publish('frame.received', toArrivalEvent(exchange, batches, metadata));
@@ -210,22 +251,18 @@ export class Dispatcher {
     response: Message | null,
     responseFrame: readonly Buffer[] | null,
   ): void {
+    const { metadata } = this.#services;
+    const rejections = request.context.produceTrace?.findRejections(exchange, response, metadata);
+    for (const rejection of rejections ?? []) this.#bus.publish('produce.rejected', rejection);
+    const hasRunHooks = exchange.handlerResponse !== undefined || exchange.injectedResponse !== undefined;
+    if (!hasRunHooks && (exchange.isCounted || this.#countFetch(exchange, response, responseFrame))) return;
     responseFrame?.forEach(preventRecycling);
     const tookMs = this.#clock.monotonicMs() - exchange.startedMs;
     const lostResponse = response === null ? exchange.handlerResponse : undefined;
     const lostResponseFrame = lostResponse === undefined ? null : this.#encode(request, lostResponse);
     const completed = { response, responseFrame, lostResponseFrame, tookMs, ...exchange };
     this.#interceptor.notifyObservers(completed);
-    const { produceTrace } = request.context;
-    const rejections = produceTrace?.findRejections(
-      completed,
-      exchange.injectedResponse,
-      this.#services.metadata,
-    );
-    for (const rejection of rejections ?? []) this.#bus.publish('produce.rejected', rejection);
-    if (this.#bus.isObserved) {
-      this.#bus.publish('frame.exchanged', toExchangeEvent(completed, this.#services.metadata));
-    }
+    if (this.#bus.isObserved) this.#bus.publish('frame.exchanged', toExchangeEvent(completed, metadata));
   }
 
   /**
@@ -276,7 +313,7 @@ export class Dispatcher {
     { header, served, body, context }: DecodedRequest,
     frame: Buffer,
     connection: Connection,
-    retainedBytes: number,
+    { retainedBytes, isCounted }: { readonly retainedBytes: number; readonly isCounted: boolean },
   ): TrackedExchange {
     return {
       frame: context.frame,
@@ -287,11 +324,12 @@ export class Dispatcher {
       version: header.apiVersion,
       correlationId: header.correlationId,
       // Copied because the log writes offsets and epochs into the request buffer.
-      requestFrame: served.api === Produce ? Buffer.from(frame) : frame,
+      requestFrame: served.api === Produce && !isCounted ? Buffer.from(frame) : frame,
       request: body,
       receivedAtMs: this.#clock.nowMs(),
       disconnect: () => connection.close(),
       markLongRunning: () => connection.markLongRunning(retainedBytes),
+      isCounted,
       startedMs: this.#clock.monotonicMs(),
     };
   }

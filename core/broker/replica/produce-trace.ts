@@ -7,7 +7,7 @@ import type { RecordPreview, SentBatch } from '#core/events/sent-batch.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { CompressionError } from '#core/protocol/compression/compression-error.ts';
 import { type ErrorName, errorCode } from '#core/protocol/errors.ts';
-import type { CompletedExchange } from '#core/protocol/interceptor.ts';
+import type { CompletedExchange, Exchange } from '#core/protocol/interceptor.ts';
 import type { Produce } from '#core/protocol/messages/00-produce.ts';
 import { canReadSync, openRecords } from '#core/protocol/records/batch-reader.ts';
 import { BATCH_HEADER_SIZE, NONE, RecordBatch } from '#core/protocol/records/record-batch.ts';
@@ -65,16 +65,16 @@ export class ProduceTrace {
 
   /** Yields an event for each rejected batch. An appended batch is skipped even if its replication failed or an error was injected into its response. */
   *findRejections(
-    exchange: CompletedExchange,
-    injectedResponse: ProduceResponse | undefined,
+    exchange: Exchange & { readonly injectedResponse?: ProduceResponse },
+    response: ProduceResponse,
     topics: TopicNameResolver,
   ): Generator<Rejection> {
-    const { frame, version, clientId } = exchange;
+    const { frame, version, clientId, injectedResponse } = exchange;
     const { acks, transactionalId, topicData } = this.#request;
     for (const [t, { name, topicId, partitionData }] of topicData.entries()) {
       for (const [p, { index, records }] of partitionData.entries()) {
         const result = this.results?.[t]?.[p];
-        const returnedErrorCode = findErrorCode(exchange.response, t, p);
+        const returnedErrorCode = findErrorCode(response, t, p);
         const code =
           result === undefined ? findErrorCode(injectedResponse ?? null, t, p) : errorCode(result.error);
         if (code === null || code === 0 || (result?.baseOffset ?? -1) >= 0) continue;

@@ -76,6 +76,7 @@ export class LabConsumer {
       }
       if (
         type !== 'log.appended' &&
+        type !== 'log.advanced' &&
         type !== 'log.startRaised' &&
         type !== 'replica.highWatermarkChanged' &&
         type !== 'partition.changed'
