@@ -92,6 +92,11 @@ export class RecordingLimiter implements RecordingLimit {
       case 'log.truncated':
       case 'partition.changed':
         return this.#keep(event.data);
+      case 'fault.applied':
+        // The retry shows what the fault caused, so it must be recorded too.
+        this.#buckets.delete(event.data.clientId);
+        this.flush();
+        return false;
       case 'topic.deleted':
         this.#ranges.delete(event.data.topic);
         this.flush();

@@ -66,6 +66,8 @@ export type Evidence = 'reported' | 'protocol' | 'sameBytes' | 'sameContent';
 export interface Batch {
   /** In the order in which brokers read them, which for a delayed request is not the order of sending. */
   readonly attempts: Attempt[];
+  /** Set if it had no ACK when its client's requests stopped being recorded, so that a retry may be missing. */
+  skipped?: Pick<Stamp, 'seq'>;
 }
 
 /** One transmission of a batch. */

@@ -3,7 +3,7 @@ import type { EventPayload } from '#core/events/events.ts';
 import type { ProcessState } from '#core/events/process-state.ts';
 import type { Attempt, Copy, Fault, Request, Transaction } from './entities.ts';
 import type { Leadership, Partition, ProducerStates } from './partition.ts';
-import type { Stamp } from './timeline.ts';
+import type { Seq, Stamp } from './timeline.ts';
 import type { Fencing } from './transaction.ts';
 
 /** The state of an embedded broker. */
@@ -36,6 +36,18 @@ export type RejectedWrite = Stamp &
     readonly isInjected: boolean;
   };
 
+/** A period in which a client's Produce and Fetch requests were only counted, as far as it had lasted at its stamp. */
+export interface Gap extends Stamp {
+  /** The position of its first summary, which identifies it while it grows. */
+  readonly id: Seq;
+  readonly clientId: string | null;
+  /** The time (epoch ms) of its first request. */
+  readonly fromMs: number;
+  readonly produceRequests: number;
+  readonly fetchRequests: number;
+  readonly topics: readonly string[];
+}
+
 type EntryFields = {
   /** A request arrived. For an API that is recorded only on completion, this directly precedes its next entry. */
   requestReceived: { readonly request: Request };
@@ -45,6 +57,8 @@ type EntryFields = {
   requestCompleted: { readonly request: Request; readonly completion: EventPayload<'frame.exchanged'> };
   /** The caller stopped waiting before the broker had responded. */
   requestAbandoned: { readonly request: Request };
+  /** A gap began or grew. What its requests did is unknown, apart from the offsets that they moved. */
+  requestsSkipped: { readonly gap: Gap };
   /** A producer's `send()` failed for good, with the name of an error or a Java exception. */
   sendFailed: { readonly clientId: string; readonly topic: string | undefined; readonly error: string };
 

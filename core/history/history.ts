@@ -9,6 +9,7 @@ import { Deliveries } from './handlers/deliveries.ts';
 import { Epochs } from './handlers/epochs.ts';
 import { ExternalClients } from './handlers/external-clients.ts';
 import { Faults } from './handlers/faults.ts';
+import { Gaps } from './handlers/gaps.ts';
 import { Partitions } from './handlers/partitions.ts';
 import { Processes } from './handlers/processes.ts';
 import { ProducerIds } from './handlers/producer-ids.ts';
@@ -53,6 +54,7 @@ export class History {
   readonly processes = new Processes();
   readonly deliveries = new Deliveries();
   readonly faults = new Faults();
+  readonly gaps: Gaps;
   /** In dependency order. */
   readonly #handlers: readonly Handler[];
   readonly #entries: Entry[] = [];
@@ -78,6 +80,7 @@ export class History {
     this.brokers = new Brokers(add);
     this.cluster = new ClusterState(this.producerIds);
     this.externalClients = new ExternalClients(this.clients);
+    this.gaps = new Gaps(add);
     this.#handlers = [
       this.clients,
       this.accumulators,
@@ -95,6 +98,7 @@ export class History {
       this.processes,
       this.deliveries,
       this.faults,
+      this.gaps,
     ];
   }
 

@@ -153,6 +153,8 @@ export class Partition implements TopicPartition {
   readonly committedOffset = new Timeline<number>();
   /** The replica that leads, or led last. */
   readonly leader = new Timeline<Replica>();
+  /** The position at which the leader last reported appends that were not recorded. */
+  readonly skippedSeq = new Timeline<Seq>();
   /** Every retained copy in order of appending, including those that were lost. */
   readonly copies: Copy[] = [];
   /** By node ID; undefined is the only broker. */
@@ -222,9 +224,20 @@ export class Partition implements TopicPartition {
     this.#producers.set(producerId, { producerId, producerEpoch, lastSequence });
   }
 
+  /** Discards the state of producers whose latest batches were not recorded. */
+  forgetProducers(producerIds: readonly number[]): void {
+    for (const producerId of producerIds) this.#producers.delete(producerId);
+  }
+
   trim(horizon: Seq): void {
     trimList(this.copies, horizon, KEPT_COPIES);
-    for (const part of [this.leadership, this.committedOffset, this.leader, ...this.#replicas.values()])
+    for (const part of [
+      this.leadership,
+      this.committedOffset,
+      this.skippedSeq,
+      this.leader,
+      ...this.#replicas.values(),
+    ])
       part.trim(horizon);
   }
 }

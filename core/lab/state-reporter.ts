@@ -22,6 +22,7 @@ const TRIGGERS: ReadonlySet<EventType> = new Set([
   'broker.stateChanged',
   'cluster.refreshed',
   'coordinator.loaded',
+  'log.advanced',
   'log.cleaned',
   'log.recovered',
   'log.rolled',

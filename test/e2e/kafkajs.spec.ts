@@ -34,6 +34,34 @@ test.describe('kafkajs', { tag: '@long' }, () => {
     await expect(ui.clients).toHaveText([/Producer/]);
   });
 
+  test('shows the requests of a heavy load as a gap, and all of its records', async ({ page, lab }) => {
+    const ui = new LabPage(page);
+    await ui.open(lab.url);
+    await ui.openSandbox();
+    const brokers = [await ui.readBootstrap()];
+    const producer = new kafkajs.Kafka({
+      clientId: 'load',
+      brokers,
+      logLevel: kafkajs.logLevel.NOTHING,
+    }).producer();
+    await producer.connect();
+    const send = (key: string) =>
+      producer.send({ topic: 'bulk', messages: [{ key, value: 'x'.repeat(900_000), partition: 0 }] });
+    await send('first');
+    await ui.selectClient('load');
+    await Promise.all(Array.from({ length: 40 }, () => send('next')));
+    await send('last');
+    await producer.disconnect();
+    await expect(ui.lane('bulk-0').getByRole('gridcell', { name: 'key last' })).toHaveAccessibleName(
+      /offset 41,/,
+    );
+    const gap = /\d+ requests from load were not recorded/;
+    await page.getByRole('tab', { name: 'Sequence' }).click();
+    await expect(page.getByRole('main')).toContainText(gap);
+    await ui.area('Requests').click();
+    await expect(page.getByRole('note')).toContainText(gap);
+  });
+
   // kafkajs sends ApiVersions v2, which has no software name.
   defineExternalClientTests(
     'not reported by the client',

@@ -5,6 +5,7 @@ import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { LabEvent } from '#core/events/event-bus.ts';
 import type { EventType } from '#core/events/events.ts';
+import { PRESENT } from '#core/history/timeline.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
 
@@ -56,6 +57,46 @@ describe('an external client above the recording rate', () => {
     await wait(1_000);
     await send(1);
     expect(count('load')).toEqual({ recorded: recorded + 1, counted });
+  });
+
+  it('has one gap in the list of requests, the timeline and the sequence diagram, and its offsets in the history', async () => {
+    const { driver, lab, send, wait, count } = await start();
+    await send(RECORDS);
+    await wait(600);
+    const middle = lab.bus.seq;
+    await send(2);
+    await wait(1_000);
+    const { recorded, counted } = count('load');
+    const gap = { clientId: 'load', requestCount: counted };
+    const filter = {
+      clientIds: [],
+      apis: [],
+      topics: [],
+      text: '',
+      onlyErrors: false,
+      includeIdle: false,
+      untilFrame: null,
+    };
+    const listGaps = async (changes: object) =>
+      (await driver.calls['requests.list']({ ...filter, ...changes })).gaps;
+    expect(await listGaps({})).toMatchObject([gap]);
+    expect(await listGaps({ at: middle })).toMatchObject([{ requestCount: counted - 2 }]);
+    const lanes = driver.calls['lanes.list']({ topics: ['payments'], recordsMax: 2, at: middle });
+    expect((await driver.sim.settle(Promise.resolve(lanes))).value).toMatchObject([
+      { logEndOffset: RECORDS },
+    ]);
+    expect(await listGaps({ apis: ['Fetch'] })).toEqual([]);
+
+    const { items, logs } = await driver.view({ clientId: 'load' });
+    expect(items.filter(({ kind }) => kind === 'gap')).toMatchObject([{ gap }]);
+    expect(logs).toMatchObject([{ unrecorded: { offset: recorded, lastOffset: RECORDS + 1 } }]);
+    const timeline = (await driver.calls['timeline.read']({ sinceSeq: 0 })).value;
+    expect(timeline.findLast(({ kind }) => kind === 'cluster')).toMatchObject({ type: 'gap', gap });
+    const partition = lab.history.partitions.find(PARTITION);
+    expect([middle, PRESENT].map((at) => partition?.getOffsets(at).highWatermark)).toEqual([
+      RECORDS,
+      RECORDS + 2,
+    ]);
   });
 
   it('stays visible in the lanes, with its topics and the true offsets', async () => {
@@ -116,14 +157,17 @@ describe('an external client above the recording rate', () => {
     expect(list('frame.received').map(({ data }) => data.frame)).not.toContain(rejection.frame);
   });
 
-  it('has a request recorded in full when a fault applies to it', async () => {
+  it('has a request and its retry recorded in full when a fault applies to it', async () => {
     const { driver, lab, send, list } = await start();
     await send(RECORDS);
     await driver.addFault('Produce', { kind: 'disconnect' });
     await send(1);
     const { frame } = requireNonNull(list('fault.applied')[0], 'a fault').data;
     expect(lab.frames.get(frame)).toMatchObject({ clientId: 'load', faults: [{ action: 'disconnect' }] });
-    expect(list('frame.received').map(({ data }) => data.frame)).toContain(frame);
+    const arrivals = list('frame.received').filter(
+      ({ data }) => data.api === 'Produce' && data.frame >= frame,
+    );
+    expect(arrivals.map(({ data }) => data.batches[0]?.baseSequence)).toEqual([RECORDS, RECORDS]);
   });
 
   it('has its fetches counted', async () => {
@@ -141,7 +185,7 @@ describe('an external client above the recording rate', () => {
   });
 
   it('has its replication summarized, unlike that of a recorded batch in the same partition', async () => {
-    const { driver, send, wait, list, count } = await start(3);
+    const { driver, lab, send, wait, list, count } = await start(3);
     const process = await driver.startProducer({});
     await send(RECORDS);
     await driver.send(process, 'A');
@@ -154,5 +198,11 @@ describe('an external client above the recording rate', () => {
     expect(replicated.filter(({ data }) => data.baseOffset === RECORDS)).toHaveLength(2);
     const ends = list('log.advanced').filter(({ data }) => data.logEndOffset === RECORDS + 2);
     expect(ends.map(({ nodeId }) => nodeId).sort()).toEqual([1, 2, 3]);
+    const partition = requireNonNull(lab.history.partitions.find(PARTITION), 'the partition');
+    for (const nodeId of [1, 2, 3])
+      expect(partition.getReplica(nodeId).getOffsets(PRESENT)).toMatchObject({
+        logEndOffset: RECORDS + 2,
+        highWatermark: RECORDS + 2,
+      });
   });
 });

@@ -34,10 +34,15 @@ export class Batches {
     this.#requests = requests;
   }
 
-  handle({ type, data }: AnyEvent): void {
+  handle({ seq, type, data }: AnyEvent): void {
     if (type === 'frame.received') {
       const request = this.#requests.findOpen(data.frame);
       if (request !== undefined) for (const sent of data.batches) this.#addAttempt(request, data, sent);
+    } else if (type === 'recording.skipped' && data.produceRequests > 0) {
+      for (const batches of this.#recent.values()) {
+        if (batches[0]?.attempts[0]?.request.clientId !== data.clientId) continue;
+        for (const batch of batches) if (!hasAck(batch, seq)) batch.skipped ??= { seq };
+      }
     } else if (type === 'topic.deleted') {
       for (const [key, [batch]] of this.#recent)
         if (batch?.attempts[0]?.sent.topic === data.topic) this.#recent.delete(key);

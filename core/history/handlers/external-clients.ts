@@ -63,6 +63,7 @@ export class ExternalClients {
     if (type === 'frame.received' || type === 'frame.exchanged') this.#onRequest(event);
     // A client whose first request is held is listed too.
     else if (type === 'fault.applied') this.#getOrAdd(seq, data.clientId);
+    else if (type === 'recording.skipped') this.#onSkipped(event);
     else if (type === 'connection.opened') this.#connections.set(data.connection, { nodeId });
     else if (type === 'connection.closed') this.#disconnect(seq, data.connection);
     else if (type === 'broker.stopped') {
@@ -107,6 +108,13 @@ export class ExternalClients {
         topics: [...new Set([...client.topics, ...used])].slice(0, TOPICS_MAX),
       }),
     });
+  }
+
+  #onSkipped({ seq, data }: LabEvent<'recording.skipped'>): void {
+    const client = this.#getOrAdd(seq, data.clientId);
+    if (client === undefined) return;
+    const topics = [...new Set([...client.topics, ...data.topics])].slice(0, TOPICS_MAX);
+    this.#update(seq, client, { topics });
   }
 
   #disconnect(seq: Seq, connection: number): void {

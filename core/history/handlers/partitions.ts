@@ -49,6 +49,7 @@ export class Partitions {
     else if (type === 'topic.deleted') this.#onDeleted(event);
     else if (type === 'partition.changed') this.#onChanged(event);
     else if (type === 'log.appended') this.#onAppended(event);
+    else if (type === 'log.advanced') this.#onAdvanced(event);
     else if (type === 'log.duplicate') this.#onDeduplicated(event);
     else if (type === 'frame.exchanged') this.#onExchanged(event);
     else if (type === 'group.offsetCommitted') this.#onOffsetCommitted(event);
@@ -131,6 +132,29 @@ export class Partitions {
       copy,
       producers: partition.describeProducers(append.producerId),
     });
+  }
+
+  /** Moves a replica's offsets past batches that have no copies, because their requests were only counted. */
+  #onAdvanced({ seq, nodeId, data }: LabEvent<'log.advanced'>): void {
+    const partition = this.#getOrCreate(seq, data);
+    const replica = partition.getReplica(nodeId);
+    const before = replica.getOffsets(seq);
+    const {
+      logEndOffset = before.logEndOffset,
+      highWatermark = before.highWatermark,
+      lastStableOffset = before.lastStableOffset,
+    } = data;
+    replica.setOffsets(seq, { logEndOffset, highWatermark, lastStableOffset });
+    if (nodeId === undefined) partition.leader.set(seq, replica);
+    if (replica !== partition.leader.latest) return;
+    if (data.logEndOffset !== undefined) partition.skippedSeq.set(seq, seq);
+    partition.forgetProducers(data.producerIds);
+    if (
+      nodeId !== undefined &&
+      highWatermark !== null &&
+      highWatermark > (partition.committedOffset.latest ?? 0)
+    )
+      partition.committedOffset.set(seq, highWatermark);
   }
 
   #onDeduplicated({ seq, atMs, nodeId, data: duplicate }: LabEvent<'log.duplicate'>): void {

@@ -43,8 +43,8 @@ export class Rejections {
    * NOT_LEADER_OR_FOLLOWER, once the partition has accepted a later write.
    */
   list(topicPartition: TopicPartition, at: Seq = PRESENT): readonly RejectedWrite[] {
-    const copies = this.#sources.partitions.find(topicPartition, at)?.copies ?? [];
-    const lastAppendSeq = copies[countBy(copies, at) - 1]?.seq ?? 0;
+    const { copies = [], skippedSeq } = this.#sources.partitions.find(topicPartition, at) ?? {};
+    const lastAppendSeq = Math.max(copies[countBy(copies, at) - 1]?.seq ?? 0, skippedSeq?.at(at) ?? 0);
     return this.#writes
       .filter((write) => isSamePartition(write, topicPartition) && this.isCurrent(write, at))
       .slice(-LISTED_WRITES_MAX)

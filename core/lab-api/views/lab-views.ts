@@ -379,7 +379,17 @@ export type FrameView = {
   readonly partitions: readonly string[];
 };
 
-/** A timeline item for a change of a broker's state, of a partition's leader or ISR, or for a follower's truncation. */
+/** A period in which a client exceeded the recording rate, so that its Produce and Fetch requests were only counted. */
+export type GapView = {
+  readonly id: number;
+  readonly clientId: string | null;
+  /** Epoch ms. */
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly requestCount: number;
+};
+
+/** A timeline item for a change of a broker's state, of a partition's leader or ISR, for a follower's truncation or for a gap. */
 export type ClusterEventItem = {
   readonly kind: 'cluster';
   readonly id: string;
@@ -389,6 +399,8 @@ export type ClusterEventItem = {
   readonly seq: number;
 } & (
   | { readonly type: 'broker'; readonly state: 'running' | 'paused' | 'stopped' | 'crashed' }
+  /** A growing gap has an item for each report, with its totals so far. */
+  | { readonly type: 'gap'; readonly gap: GapView }
   | {
       readonly type: 'leadership';
       readonly topic: string;

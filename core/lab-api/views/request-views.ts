@@ -1,5 +1,5 @@
 import type { EventPayload } from '#core/events/events.ts';
-import type { FrameView } from './lab-views.ts';
+import type { FrameView, GapView } from './lab-views.ts';
 
 /** A captured request, paired with its response. */
 export type RequestView = FrameView & {
@@ -19,6 +19,8 @@ export type RequestListView = {
   readonly matchCount: number;
   /** The frame number of the newest captured request, or 0 if there is none. */
   readonly lastFrame: number;
+  /** The gaps that may contain further matches: those of clients, then those of followers, each newest first. */
+  readonly gaps: readonly GapView[];
   /** The sorted values that occur in any captured request. */
   readonly choices: { readonly [Key in 'clientIds' | 'apis' | 'topics']: readonly string[] };
 };

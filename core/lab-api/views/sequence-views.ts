@@ -1,8 +1,10 @@
 /** The views of the sequence diagram. */
+
 import type { EventPayload } from '#core/events/events.ts';
 import type { ProduceCheck } from '#core/events/produce-checks.ts';
 import type { RecordPreview, SentBatch } from '#core/events/sent-batch.ts';
 import type { FencingView } from './client-views.ts';
+import type { GapView } from './lab-views.ts';
 
 /** A role of a broker. Each has its own lifeline, even if one broker performs them all. */
 export type BrokerRole = 'leader' | 'transactionCoordinator' | 'groupCoordinator';
@@ -133,6 +135,8 @@ type ItemFields = {
     /** The new leader's log end offset, if it lacks records that the previous leader had appended. */
     readonly missingFromOffset: number | undefined;
   };
+  /** A client's requests were only counted, because it exceeded the recording rate. */
+  gap: { readonly gap: GapView };
   fold: {
     /** The number of requests that this item collapses, by API. */
     readonly counts: { readonly [api: string]: number };
@@ -176,6 +180,8 @@ export type DeliveryOutcome =
 /** The latest records and markers of a partition, from all producers, including those that the diagram omits. */
 export type PartitionLogTail = PartitionNote & {
   readonly cells: readonly LogCell[];
+  /** The offsets after the last cell, if their batches were not recorded. */
+  readonly unrecorded: { readonly offset: number; readonly lastOffset: number } | null;
   readonly outcome: DeliveryOutcome | null;
 };
 

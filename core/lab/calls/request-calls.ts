@@ -10,7 +10,7 @@ import type { RequestDetailsView } from '#core/lab-api/views/request-views.ts';
 import { createTopicResolver } from '../cluster/cluster.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
 import { FieldTreeBuilder } from '../frames/field-tree.ts';
-import { listRequests, toRequestView } from '../frames/list-requests.ts';
+import { listGaps, listRequests, toRequestView } from '../frames/list-requests.ts';
 import type { Lab } from '../lab.ts';
 import { toTimelineItem } from '../views/timeline-items.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -25,12 +25,13 @@ export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 're
     'requests.list': async (filter) => {
       const history = await readRecording(lab, filter);
       const findProcessId = (clientId: string | null) => history?.findProcessId(clientId) ?? null;
-      return listRequests(
+      const list = await listRequests(
         history?.frames.list(filter.at) ?? [],
         filter,
         findProcessId,
         new Task({ clock: lab.clock }),
       );
+      return { ...list, gaps: listGaps(history?.history.gaps.list(filter.at) ?? [], filter) };
     },
     'requests.read': (input) => readRequest(lab, input),
     'requests.frameBytes': (input) => readFrameBytes(lab, input),

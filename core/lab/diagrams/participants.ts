@@ -1,4 +1,4 @@
-import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
@@ -129,6 +129,14 @@ function collectActivity(
     if (arrival?.groupId) activity.groupIds.add(arrival.groupId);
     if (api === 'Produce' || api === 'Fetch')
       for (const name of details.partitions) activity.partitions.add(name);
+  }
+  for (const gap of history.gaps.list(source === undefined ? at : PRESENT)) {
+    if (isBrokerClientId(gap.clientId)) continue;
+    const { apis, partitions } = getActivity(gap.clientId);
+    if (gap.produceRequests > 0) apis.add('Produce');
+    if (gap.fetchRequests > 0) apis.add('Fetch');
+    for (const partition of history.partitions.list(gap.seq))
+      if (gap.topics.includes(partition.topic)) partitions.add(partitionName(partition));
   }
   return byClientId;
 }

@@ -1,11 +1,14 @@
 import type { YieldingTask } from '#core/base/task.ts';
+import type { Gap } from '#core/history/entry.ts';
 import type { ProcessLookup } from '#core/history/handlers/clients.ts';
 import { findErrorCode } from '#core/history/request.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
+import type { GapView } from '#core/lab-api/views/lab-views.ts';
 import type { RequestListView, RequestView } from '#core/lab-api/views/request-views.ts';
+import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
-import { toFrameView } from '../views/timeline-items.ts';
+import { toFrameView, toGapView } from '../views/timeline-items.ts';
 import type { StoredFrame } from './frame-store.ts';
 
 const REQUESTS_MAX = 500;
@@ -18,7 +21,7 @@ export async function listRequests(
   filter: RequestFilter,
   findProcessId: ProcessLookup,
   task: YieldingTask,
-): Promise<RequestListView> {
+): Promise<Omit<RequestListView, 'gaps'>> {
   const matching: StoredFrame[] = [];
   const [clientIds, apis, topics] = [new Set<string>(), new Set<string>(), new Set<string>()];
   for (const stored of frames) {
@@ -35,6 +38,27 @@ export async function listRequests(
     lastFrame: frames[0]?.frame ?? 0,
     choices: { clientIds: [...clientIds].sort(), apis: [...apis].sort(), topics: [...topics].sort() },
   };
+}
+
+/** Returns the gaps whose clients, APIs and topics match a filter. Their contents are unknown. */
+export function listGaps(
+  gaps: readonly Gap[],
+  { clientIds, apis, topics }: RequestFilter,
+): readonly GapView[] {
+  const keep = (api: string, count: number) => (apis.length === 0 || apis.includes(api) ? count : 0);
+  return gaps
+    .filter((gap) => clientIds.length === 0 || clientIds.includes(gap.clientId ?? ''))
+    .filter((gap) => topics.length === 0 || topics.some((topic) => gap.topics.includes(topic)))
+    .map((gap) =>
+      toGapView({
+        ...gap,
+        produceRequests: keep('Produce', gap.produceRequests),
+        fetchRequests: keep('Fetch', gap.fetchRequests),
+      }),
+    )
+    .filter(({ requestCount }) => requestCount > 0)
+    .reverse()
+    .sort((a, b) => Number(isBrokerClientId(a.clientId)) - Number(isBrokerClientId(b.clientId)));
 }
 
 /** Summarises a captured request. A pending one has only its header fields and topics. */

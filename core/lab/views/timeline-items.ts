@@ -1,8 +1,9 @@
 import { findDuplicateEvidence } from '#core/history/batch.ts';
 import type { Completion, Copy } from '#core/history/entities.ts';
-import type { Entry } from '#core/history/entry.ts';
+import type { Entry, Gap } from '#core/history/entry.ts';
 import { findErrorCode } from '#core/history/request.ts';
-import type { FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import type { FrameView, GapView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
+import { isBrokerClientId } from '#core/protocol/broker-client-id.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 
@@ -76,6 +77,10 @@ export function toTimelineItem(entry: Entry): TimelineItem | undefined {
         isUnclean,
       };
     }
+    case 'requestsSkipped':
+      // The gaps of followers only accompany that of a client.
+      if (isBrokerClientId(entry.gap.clientId)) return undefined;
+      return { kind: 'cluster', ...stamp, type: 'gap', gap: toGapView(entry.gap) };
     case 'replicaTruncated': {
       const { topic, partition, previousEndOffset, logEndOffset } = entry.truncation;
       const truncation = { nodeId: entry.nodeId, topic, partition, previousEndOffset, logEndOffset };
@@ -92,6 +97,11 @@ function toMark(copy: Copy): AppendItem['mark'] {
   const { marker, isTransactional } = copy.append;
   if (marker !== '') return marker === 'COMMIT' ? 'marker-commit' : 'marker-abort';
   return isTransactional ? 'transactional' : 'plain';
+}
+
+/** Converts a gap for the window. */
+export function toGapView({ id, clientId, fromMs, atMs, produceRequests, fetchRequests }: Gap): GapView {
+  return { id, clientId, fromMs, toMs: atMs, requestCount: produceRequests + fetchRequests };
 }
 
 /** Converts an exchange to a row of the request list. */

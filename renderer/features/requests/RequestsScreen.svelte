@@ -15,6 +15,7 @@
   import Table from '../../ui/table/Table.svelte';
   import { createMonoColumn, createNumberColumn, type TableColumn } from '../../ui/table/table-column.ts';
   import RequestFilters from './RequestFilters.svelte';
+  import RequestGaps from './RequestGaps.svelte';
   import RequestOutcome from './RequestOutcome.svelte';
   import { formatResponseTime } from './request-labels.ts';
   import type { RequestsStore } from './requests-store.svelte.ts';
@@ -76,6 +77,7 @@
   {/if}
 </ScreenHeader>
 <RequestFilters {store} />
+<RequestGaps gaps={store.list.value.gaps} />
 <Panel
   title={t('requests.list')}
   subtitle={matchCount > 0 ? t('requests.count', { shown: requests.length, count: matchCount }) : undefined}

@@ -7,6 +7,12 @@ export const requestsEn = {
   'requests.follow': 'Follow new requests',
   'requests.paused': 'List paused; requests are still captured',
   'requests.older': 'Show older requests',
+  'requests.gap':
+    '{count, plural, one {# request from {client} was} other {# requests from {client} were}} not recorded',
+  'requests.gap.period': '{from} to {to}',
+  'requests.gap.earlier': '{count, plural, one {# more gap} other {# more gaps}}',
+  'requests.gap.reason':
+    'Under heavy load, Produce and Fetch requests are only counted. The logs are complete, and transactions, rejected writes and faults are still recorded.',
   'requests.empty': 'No requests yet',
   'requests.empty.body': 'Add a producer in the sandbox, or connect any Kafka client to {bootstrap}.',
   'requests.noMatch': 'No matching requests',

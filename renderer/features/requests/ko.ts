@@ -9,6 +9,11 @@ export const requestsKo: Record<keyof typeof requestsEn, string> = {
   'requests.follow': '목록 자동 갱신',
   'requests.paused': '목록 일시 정지됨(요청은 계속 기록됩니다)',
   'requests.older': '이전 요청 보기',
+  'requests.gap': '{client}의 요청 {count, number}건은 기록되지 않았습니다',
+  'requests.gap.period': '{from} ~ {to}',
+  'requests.gap.earlier': '그 밖의 구간 {count, number}개',
+  'requests.gap.reason':
+    '부하가 높을 때는 Produce와 Fetch 요청의 건수만 셉니다. 로그에는 빠짐없이 저장되며 트랜잭션, 거부된 쓰기, 장애 주입은 계속 기록됩니다.',
   'requests.empty': '아직 요청이 없습니다',
   'requests.empty.body': '자유 실습에서 프로듀서를 추가하거나 Kafka 클라이언트를 {bootstrap}에 연결하세요.',
   'requests.noMatch': '일치하는 요청이 없습니다',

@@ -27,6 +27,7 @@ export class RequestsStore {
       requests: [],
       matchCount: 0,
       lastFrame: 0,
+      gaps: [],
       choices: { clientIds: [], apis: [], topics: [] },
     };
     this.list = new SourceView<RequestListView>(

@@ -51,6 +51,7 @@ export const timelineEn = {
   'timeline.describeRequest':
     '{api} v{version} from {client}{code, select, none {} other { returned {code}}}, {took} ms',
   'timeline.cluster': 'brokers',
+  'timeline.kindGap': 'not recorded',
   'timeline.kindFault': 'fault',
   'timeline.describeFault':
     '{api} {action, select, loseRequest {request lost} loseResponse {response lost} hold {held} delay {delayed} disconnect {disconnected} other {failed}} by an injected fault',

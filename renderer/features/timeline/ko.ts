@@ -52,6 +52,7 @@ export const timelineKo: Record<keyof typeof timelineEn, string> = {
   'timeline.describeRequest':
     '{api} v{version}, 클라이언트 {client}{code, select, none {} other {, 응답 {code}}}, {took} ms 소요',
   'timeline.cluster': '브로커',
+  'timeline.kindGap': '기록되지 않음',
   'timeline.kindFault': '장애',
   'timeline.describeFault':
     '장애 주입으로 {api} {action, select, loseRequest {요청 유실} loseResponse {응답 유실} hold {보류} delay {지연} disconnect {연결 끊김} other {오류 발생}}',

@@ -36,7 +36,9 @@ export function filterItems(items: readonly TimelineItem[], filter: TimelineFilt
     if (item.kind === 'fault') return true;
     if (item.kind === 'cluster')
       return (
-        item.type === 'broker' || (filter.kind === 'partition' && partitionName(item) === filter.partition)
+        item.type === 'broker' ||
+        item.type === 'gap' ||
+        (filter.kind === 'partition' && partitionName(item) === filter.partition)
       );
     if (item.kind === 'state') {
       return filter.kind === 'producerId'
@@ -106,6 +108,7 @@ export function scopeTimeline(
     if (item.kind === 'state') return transactionalIds.has(item.transactionalId);
     if (item.kind === 'fault') return workspace === null || workspace === 'sandbox';
     if (item.kind === 'append') return isInScope(item.topic);
+    if (item.type === 'gap') return workspace === null || workspace === 'sandbox';
     return item.type === 'broker' || isInScope(item.topic);
   });
 }

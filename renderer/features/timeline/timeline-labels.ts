@@ -41,6 +41,7 @@ export function formatItemKind(item: TimelineItem, t: Translate): string {
     case 'fault':
       return t('timeline.kindFault');
     case 'cluster':
+      if (item.type === 'gap') return t('timeline.kindGap');
       return t(item.type === 'broker' ? 'timeline.kindBroker' : 'timeline.kindReplica');
     case 'append':
       return t(item.mark === 'rejected' ? 'glyph.rejected' : 'timeline.kindAppend');
@@ -59,6 +60,7 @@ export function formatItemSource(item: TimelineItem): string {
     case 'fault':
       return item.clientId ?? '';
     case 'cluster':
+      if (item.type === 'gap') return item.gap.clientId ?? '';
       return item.type === 'broker' ? `broker-${item.nodeId ?? 1}` : partitionName(item);
     case 'append':
       return partitionName(item);
@@ -124,6 +126,8 @@ export function formatMoment(item: TimelineItem, t: Translate): string {
 function formatClusterEvent(item: ClusterEventItem, t: Translate): string {
   const { nodeId = 1 } = item;
   if (item.type === 'broker') return t('timeline.describeBroker', { nodeId, state: item.state });
+  if (item.type === 'gap')
+    return t('requests.gap', { count: item.gap.requestCount, client: item.gap.clientId ?? '–' });
   const partition = partitionName(item);
   if (item.type === 'truncation')
     return t('timeline.describeTruncation', {

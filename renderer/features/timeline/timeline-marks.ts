@@ -7,6 +7,7 @@ import { drawLine, drawRect, drawText, type Mark } from '../../drawings/marks/ma
 import { measureText } from '../../drawings/marks/text-width.ts';
 import { formatSeconds } from '../../i18n/format-units.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { formatTimelineItem } from './timeline-labels.ts';
 import type {
   AppendStatus,
   FrameItem,
@@ -175,10 +176,10 @@ function drawClusterEvents(
   events: readonly (ClusterEventItem | FaultItem)[],
   context: RowContext,
 ): RowDrawing {
-  const marks: Mark[] = [];
-  const hits: HitArea[] = [];
+  const { marks, hits } = drawGaps(events, context);
   const { y } = context;
   for (const item of sliceVisible(events, context)) {
+    if (item.kind === 'cluster' && item.type === 'gap') continue;
     const x = context.x(item.atMs);
     const { colour, isTall } = getTickStyle(item);
     const half = isTall ? 7 : 4;
@@ -192,6 +193,29 @@ function drawClusterEvents(
           anchor: 'end',
         }),
       );
+  }
+  return { marks, hits };
+}
+
+/** Draws each period whose requests were not recorded as a dashed bar, with their number if it fits. */
+function drawGaps(events: readonly (ClusterEventItem | FaultItem)[], context: RowContext): RowDrawing {
+  const marks: Mark[] = [];
+  const hits: HitArea[] = [];
+  const { y, t } = context;
+  const reports = events.filter((item) => item.kind === 'cluster').filter((item) => item.type === 'gap');
+  for (const item of new Map(reports.map((report) => [report.gap.id, report])).values()) {
+    const bounds = clipSpan({ ...item.gap, state: 'gap', item }, context);
+    if (bounds === undefined) continue;
+    const { a, b } = bounds;
+    const w = Math.max(4, b - a);
+    marks.push(
+      drawRect([a, y - 6], [w, 12], { radius: 2, fill: 'bg-0', stroke: 'text-2', width: 1, dash: '3 2' }),
+    );
+    hits.push({ x: a, y: y - 6, w, h: 12, item });
+    const start = Math.max(a, 0) + 6;
+    const labels = [formatTimelineItem(item, t), t('timeline.kindGap')];
+    const text = labels.find((label) => measureText(label, { size: LABEL_FONT_SIZE }) <= b - start - 4);
+    if (text) marks.push(drawText(text, [start, y + 3.5], { size: LABEL_FONT_SIZE, fill: 'text-2' }));
   }
   return { marks, hits };
 }

@@ -24,7 +24,7 @@ export function getTickStyle(item: TimelineItem): { readonly colour: string; rea
         ? { colour: 'text-3', isTall: false }
         : { colour: getErrorColour(item.frame.errorCode), isTall: false };
     case 'cluster': {
-      if (item.type === 'leadership') return { colour: 'text-2', isTall: false };
+      if (item.type === 'leadership' || item.type === 'gap') return { colour: 'text-2', isTall: false };
       const state = item.type === 'truncation' ? undefined : item.state;
       const colour =
         state === 'running' ? 'process-running' : state === 'paused' ? 'process-paused' : 'status-aborted';

@@ -54,6 +54,7 @@ function isNotable(item: SequenceItem): boolean {
         'sendFailed',
         'broker',
         'leaderChanged',
+        'gap',
       ].includes(item.kind);
   }
 }

@@ -13,6 +13,7 @@ import { isDiscarded } from '#core/history/request.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { DeliveryOutcome, LogCell, PartitionLogTail } from '#core/lab-api/views/sequence-views.ts';
 import { splitIntoCells, toConfidence } from '../../views/write-views.ts';
+import { findClient } from '../participants.ts';
 import { findRequest, isDrawn, type SequenceScope } from './message-items.ts';
 
 const LOGS_MAX = 3;
@@ -28,6 +29,7 @@ export function listLogTails(history: History, scope: SequenceScope): readonly P
     .map((partition) => ({
       ...partition,
       cells: listCells(history.partitions.find(partition, at), at),
+      unrecorded: findUnrecorded(history.partitions.find(partition, at), at),
       outcome: outcomes.get(partitionName(partition)) ?? null,
     }))
     .sort((a, b) => rank(b) - rank(a) || comparePartitions(a, b))
@@ -56,6 +58,13 @@ function listCells(partition: Partition | undefined, at: Seq): readonly LogCell[
   return cells?.slice(-CELLS_MAX) ?? [];
 }
 
+function findUnrecorded(partition: Partition | undefined, at: Seq): PartitionLogTail['unrecorded'] {
+  if (partition?.skippedSeq.at(at) === undefined) return null;
+  const { logStartOffset, logEndOffset } = partition.getOffsets(at);
+  const offset = Math.max((partition.read(at).at(-1)?.append.lastOffset ?? -1) + 1, logStartOffset ?? 0);
+  return logEndOffset !== null && offset < logEndOffset ? { offset, lastOffset: logEndOffset - 1 } : null;
+}
+
 /** Returns what became of each partition's latest lost, rejected or resent batch, by partition name. */
 function findOutcomes(history: History, scope: SequenceScope): ReadonlyMap<string, DeliveryOutcome | null> {
   const { partitions } = history;
@@ -76,6 +85,11 @@ function findOutcomes(history: History, scope: SequenceScope): ReadonlyMap<strin
       const isRemoved = (outcome: DeliveryOutcome | null) =>
         outcome !== null && 'offset' in outcome && outcome.offset >= entry.missingFromOffset;
       update(entry.partition, (previous) => (isRemoved(previous) ? null : previous));
+    } else if (entry.kind === 'requestsSkipped' && findClient(scope.participants, entry.gap.clientId) >= 0) {
+      // A lost or rejected batch may have been stored since.
+      for (const [name, outcome] of outcomes)
+        if (outcome !== null && 'batch' in outcome && entry.gap.topics.includes(outcome.batch.topic))
+          outcomes.set(name, null);
     } else if (isDrawn(request, scope)) {
       for (const attempt of request.attempts)
         update(attempt.sent, (previous) => toOutcome(entry, attempt, previous));

@@ -4,6 +4,7 @@ import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { BrokerRole, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
+import { toGapView } from '../../views/timeline-items.ts';
 import { findClient } from '../participants.ts';
 import { listStatePartitions } from '../role-brokers.ts';
 import { type SequenceScope, toMessageItem } from './message-items.ts';
@@ -31,6 +32,7 @@ export class SequenceItems {
     else if (entry.kind === 'appended') this.#addMarker(entry);
     else if (entry.kind === 'markerRejected') this.#addRejectedMarker(entry);
     else if (entry.kind === 'sendFailed') this.#addSendFailure(entry);
+    else if (entry.kind === 'requestsSkipped') this.#addGap(entry);
     else if (entry.kind === 'transactionBegun') this.#addBegin(entry);
     else if (entry.kind === 'processChanged') this.#addProcessChange(entry);
     else if (entry.kind === 'brokerChanged') this.#addBrokerChange(entry);
@@ -105,6 +107,14 @@ export class SequenceItems {
     const last = this.all.at(-1);
     const isRepeated = last?.kind === 'sendFailed' && last.client === client && last.error === error;
     if (client >= 0 && !isRepeated) this.all.push({ kind: 'sendFailed', seq, atMs, client, error });
+  }
+
+  /** A gap has one row, which moves down as it grows. */
+  #addGap({ seq, atMs, gap }: Entry<'requestsSkipped'>): void {
+    if (findClient(this.#scope.participants, gap.clientId) < 0) return;
+    const earlier = this.all.findLastIndex((item) => item.kind === 'gap' && item.gap.id === gap.id);
+    if (earlier >= 0) this.all.splice(earlier, 1);
+    this.all.push({ kind: 'gap', seq, atMs, gap: toGapView(gap) });
   }
 
   /** Omits a report that arrived after the transaction's first request, because it would be shown out of order. */

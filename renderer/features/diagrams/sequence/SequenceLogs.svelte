@@ -85,8 +85,14 @@
             </span>
           </button>
         {:else}
-          <span class="faint">{text.t('sequence.noAppends')}</span>
+          {#if log.unrecorded === null}
+            <span class="faint">{text.t('sequence.noAppends')}</span>
+          {/if}
         {/each}
+        {#if log.unrecorded}
+          {@const offsets = formatOffsets(log.unrecorded.offset, log.unrecorded.lastOffset)}
+          <span class="unrecorded faint">{text.t('sequence.unrecorded', { offsets })}</span>
+        {/if}
       </div>
     </div>
     {#if log.outcome}
@@ -106,6 +112,11 @@
 </div>
 
 <style>
+  .unrecorded {
+    flex: none;
+    align-self: center;
+    white-space: nowrap;
+  }
   .logs {
     display: grid;
     grid-template-columns: fit-content(22%) minmax(0, 1fr) fit-content(36%);

@@ -83,6 +83,7 @@ export const sequenceEn = {
     'Broker {leader} became the {role, select, leader {leader of {partition} (leader epoch {leaderEpoch})} other {transaction coordinator}}',
   'sequence.noLeader': '{partition} has no leader',
   'sequence.missingRecords': 'The new leader does not have the records from offset {offset} on',
+  'sequence.unrecorded': 'Not recorded: offset {offsets}',
   'sequence.fold': 'Show more',
   'sequence.time': '{seconds} s',
   'sequence.earlier': '↑ earlier',

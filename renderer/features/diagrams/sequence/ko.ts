@@ -84,6 +84,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
     '{role, select, leader {{partition}의 새 리더(리더 에포크 {leaderEpoch})} other {새 트랜잭션 코디네이터}}: 브로커 {leader}',
   'sequence.noLeader': '{partition}에 리더 없음',
   'sequence.missingRecords': '새 리더에는 오프셋 {offset}부터의 레코드가 없습니다',
+  'sequence.unrecorded': '기록되지 않음: 오프셋 {offsets}',
   'sequence.fold': '더 보기',
   'sequence.time': '{seconds}초',
   'sequence.earlier': '↑ 이전',

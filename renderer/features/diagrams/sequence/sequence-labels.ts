@@ -152,7 +152,7 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
 }
 
 function describeNotice(
-  item: SequenceItem<'process' | 'noResponse' | 'sendFailed' | 'broker' | 'leaderChanged' | 'fold'>,
+  item: SequenceItem<'process' | 'noResponse' | 'sendFailed' | 'broker' | 'leaderChanged' | 'gap' | 'fold'>,
   t: Translate,
 ): SequenceLabel {
   switch (item.kind) {
@@ -189,6 +189,11 @@ function describeNotice(
         glyph: leader < 0 || offset !== undefined ? 'fails' : 'running',
       };
     }
+    case 'gap':
+      return {
+        title: t('requests.gap', { count: item.gap.requestCount, client: item.gap.clientId ?? '–' }),
+        glyph: 'inconclusive',
+      };
     case 'fold':
       return {
         title: join(...Object.entries(item.counts).map(([api, count]) => `${api} × ${formatCount(count)}`)),

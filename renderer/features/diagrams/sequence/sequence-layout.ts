@@ -38,7 +38,7 @@ export function getSpacerName(item: SequenceItem): string | undefined {
 
 /** Returns true for an item that spans all lifelines. */
 export function isBand({ kind }: SequenceItem): boolean {
-  return kind === 'fold' || kind === 'broker' || kind === 'leaderChanged';
+  return kind === 'fold' || kind === 'gap' || kind === 'broker' || kind === 'leaderChanged';
 }
 
 function isOtherExchange(a: SequenceItem, b: SequenceItem): boolean {

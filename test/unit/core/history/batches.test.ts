@@ -128,3 +128,22 @@ describe('a batch without a PID', () => {
     expect(findDuplicates()).toEqual(expected);
   });
 });
+
+describe('a gap', () => {
+  it('makes the fate of a lost request unknown, because its retry may not have been recorded', () => {
+    const frame = script.produce('a', 100);
+    const { batch } = requireNonNull(script.history.requests.findOpen(frame)?.attempts[0], 'an attempt');
+    const rule = { match: {}, action: { kind: 'loseRequest' }, when: { kind: 'once' } } as const;
+    script.add('fault.applied', { frame, rule, action: 'loseRequest', phase: 'request' });
+    const before = script.respond(frame, { responseSize: -1 });
+    const summary = { fromMs: 0, produceRequests: 9, fetchRequests: 0, topics: ['orders'] };
+    const afterOther = script.add('recording.skipped', { ...summary, clientId: 'B' });
+    script.add('recording.skipped', { ...summary, clientId: 'A' });
+
+    const positions = [before, afterOther, PRESENT];
+    expect(positions.map((at) => getFate(batch, at).outcome)).toEqual(['absent', 'absent', 'unknown']);
+    const draw = (at: number) =>
+      buildSequenceView(script.history, { clientIds: ['A'], topics: [], at }, { startedAtMs: 0 });
+    expect(positions.map((at) => draw(at).logs[0]?.outcome?.kind)).toEqual(['lost', 'lost', undefined]);
+  });
+});
