@@ -16,6 +16,15 @@ export interface Digest {
   hex(): string;
 }
 
+/** An entry of an archive, as stored. Its name is not validated. */
+export interface ArchiveEntry {
+  readonly name: string;
+  readonly type: 'file' | 'directory' | 'link' | 'special';
+  readonly sizeBytes: number;
+  /** The contents, which are available until the next entry is requested. */
+  readonly chunks: AsyncIterable<Buffer>;
+}
+
 /** A factory for compressors, decompressors and digests. */
 export interface ArchiveCodecs {
   /** A raw deflate `CompressionStream` that accepts a zlib level, 1 (fastest) to 9. */
@@ -24,5 +33,7 @@ export interface ArchiveCodecs {
     options?: { readonly level?: number },
   ) => TransformStream;
   inflater(): Inflater;
+  /** Yields the entries of a tar archive. Throws the error of `input`, or a plain `Error` if the archive is malformed. */
+  readTar(input: AsyncIterable<Buffer>, isGzip: boolean): AsyncIterable<ArchiveEntry>;
   sha256(): Digest;
 }

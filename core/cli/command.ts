@@ -9,7 +9,7 @@ export const EXIT_USAGE = 2;
 /** Conventional exit status after Ctrl+C. */
 export const EXIT_INTERRUPTED = 130;
 
-const INTERRUPT_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+export const INTERRUPT_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 /** An expected failure. The entry point prints its message after the command's name and exits with its status. */
 export class CommandError extends Error {

@@ -3,6 +3,7 @@
 import { Task, type TaskControl } from '#core/base/task.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
 import { EventBus } from '#core/events/event-bus.ts';
+import { toRelativePath } from '#core/inspect/read/nested-log-directory.ts';
 import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import type { DiagnosisOptions } from '#core/lab/doctor/collect-evidence.ts';
@@ -13,7 +14,6 @@ import { LogSourceRegistry } from '#core/lab/opened/log-source-registry.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { type DiagnosisView, ERROR_TEXT_MAX } from '#core/lab-api/views/diagnosis-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { ARCHIVE_FILES } from '#core/snapshot/archive/entries.ts';
 import {
   CommandError,
   EXIT_INTERRUPTED,
@@ -112,10 +112,10 @@ async function diagnoseDirectory(
 }
 
 function diagnosePath(path: string, control: Control): Promise<DiagnosisView> {
-  return withLogDirectory(disk, path, new Task({ ...control, clock }), (directory) => {
-    if (directory === path) return diagnoseDirectory(directory, control);
-    // The directory is temporary, so suggested commands use paths relative to the root of the log snapshot.
-    const toCommandPath = (file: string) => ARCHIVE_FILES.logs + file.slice(directory.length);
+  return withLogDirectory(disk, path, new Task({ ...control, clock }), (directory, root) => {
+    if (root === undefined) return diagnoseDirectory(directory, control);
+    // The directory is temporary, so suggested commands use paths relative to the root of the log snapshot or archive.
+    const toCommandPath = (file: string) => toRelativePath(root, file);
     return diagnoseDirectory(directory, { ...control, toCommandPath });
   });
 }

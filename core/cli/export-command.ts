@@ -11,14 +11,9 @@ import { verbatim } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { parsePartitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import { tryStat } from '#core/inspect/read/file-access.ts';
-import {
-  findPartitions,
-  NotALogError,
-  statUserPath,
-  UnreadableError,
-} from '#core/inspect/read/partition-files.ts';
-import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
+import { tryListDirectory, tryStat } from '#core/inspect/read/file-access.ts';
+import { NotALogError, statUserPath, UnreadableError } from '#core/inspect/read/partition-files.ts';
+import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -54,6 +49,7 @@ import { type ExportInput, openClusterInput, openDirectoryInput } from './export
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { ReadProgress } from './progress-line.ts';
 import { loadClusterSettings, type SourceArguments } from './source-options.ts';
+import { withLogDirectory } from './with-log-directory.ts';
 
 const platform = createNodePlatform();
 const { disk, clock } = platform;
@@ -91,12 +87,20 @@ export async function runExport(args: ExportArguments): Promise<number> {
     checkOutputFile(args, out);
     return await runInterruptibly(async (signal) => {
       const task = new Task({ clock, signal, onProgress: progress.show });
-      const input =
-        args.data === undefined
-          ? await openClusterInput(platform, await loadClusterSettings(disk, args), task)
-          : openDirectoryInput(platform, args.data, task);
       const exportInput = args.partition === undefined ? exportSnapshot : exportPartition;
-      return exportInput(args, { input, out, task, progress }).finally(() => input.close());
+      const run = async (input: ExportInput): Promise<number> => {
+        try {
+          return await exportInput(args, { input, out, task, progress });
+        } finally {
+          await input.close();
+        }
+      };
+      const { data } = args;
+      if (data === undefined)
+        return run(await openClusterInput(platform, await loadClusterSettings(disk, args), task));
+      return withLogDirectory(disk, resolvePath(data), task, async (directory) =>
+        run(await openDirectoryInput(platform, directory, data, task)),
+      );
     });
   } catch (error) {
     progress.clear();
@@ -113,16 +117,14 @@ function checkDirectory(data: string, { partition }: ExportArguments, out: strin
   const directory = resolvePath(data);
   const stat = statUserPath(disk, directory);
   rejectSnapshotFile(disk, data);
-  if (stat.isFile && partition === undefined)
+  if (stat.isFile && partition === undefined && !isLogArchiveName(data))
     throw new NotALogError(verbatim(`--data ${data} is a file; specify the log directory that contains it`));
   assertNotSource(disk, out, directory);
-  const sourceDirectories = stat.isDirectory
-    ? [
-        directory,
-        ...findPartitions(createSourceDisk(disk, directory), directory).map((files) => files.directory),
-      ]
-    : [];
-  if (sourceDirectories.some((folder) => isWithin(disk, out, folder)))
+  const partitions = tryListDirectory(disk, directory).filter(
+    ({ name }) => parsePartitionName(name) !== undefined,
+  );
+  const sourceDirectories = [directory, ...partitions.map(({ name }) => `${directory}/${name}`)];
+  if (stat.isDirectory && sourceDirectories.some((folder) => isWithin(disk, out, folder)))
     throw new UnsafeOutputPathError(verbatim(`it is inside --data ${data}, which must not be modified`));
 }
 

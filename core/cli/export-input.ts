@@ -7,8 +7,9 @@ import { Scope } from '#core/base/scope.ts';
 import type { Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
+import { findSourcePartitions } from '#core/inspect/cluster-copies.ts';
 import { findOffsetByTimestamp, type TimestampLookupResult } from '#core/inspect/pages/index-lookup.ts';
-import { findPartitions, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import type { ExportSource } from '#core/lab/snapshots/export-source.ts';
@@ -32,11 +33,15 @@ export interface ExportInput extends Pick<ExportSource, 'topics' | 'findTopics' 
   close(): Promise<void>;
 }
 
-/** Opens the log directory at `data`, which may be relative. @throws {NotALogError} If it contains no logs. */
-export function openDirectoryInput(platform: Platform, data: string, task: Task): ExportInput {
-  const directory = resolvePath(data);
+/** Opens the logs at the absolute path `directory`, which the user specified as `data`. @throws {NotALogError} If it contains no logs. */
+export async function openDirectoryInput(
+  platform: Platform,
+  directory: string,
+  data: string,
+  task: Task,
+): Promise<ExportInput> {
   const disk = createSourceDisk(platform.disk, directory);
-  const partitions = findPartitions(disk, directory);
+  const partitions = await findSourcePartitions(disk, directory, task);
   const getFiles = (partition: TopicPartition): PartitionFiles => {
     const files = partitions.find((each) => partitionName(each) === partitionName(partition));
     if (files === undefined)

@@ -21,6 +21,7 @@ import {
 } from '#core/inspect/auxiliary/auxiliary-file.ts';
 import { inspect, type SelectPartitions, searchFiles } from '#core/inspect/inspect.ts';
 import { tryStat } from '#core/inspect/read/file-access.ts';
+import { findLogDirectories, toRelativePath } from '#core/inspect/read/nested-log-directory.ts';
 import { baseName, NotALogError, statUserPath, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import {
@@ -164,9 +165,12 @@ async function printPartitions(target: string, context: PrintContext): Promise<b
   }
   // Validate the log directory's checkpoints. Each partition report already covers that partition's files.
   const isLogDirectory = !isPartitionDirectory && tryStat(disk, target)?.isDirectory === true;
-  const corruptFiles = isLogDirectory
-    ? findCorruptAuxiliaryFiles(disk, target).map(toReportedCorruption)
-    : [];
+  const corruptFiles = (isLogDirectory ? await findLogDirectories(disk, target, task) : []).flatMap(
+    (directory) =>
+      findCorruptAuxiliaryFiles(disk, directory)
+        .map(toReportedCorruption)
+        .map((found) => ({ ...found, file: toRelativePath(target, `${directory}/${found.file}`) })),
+  );
   if (json)
     output.print(`\n]${corruptFiles.length === 0 ? '' : `,"sideFiles":${JSON.stringify(corruptFiles)}`}}\n`);
   else

@@ -12,6 +12,7 @@ import {
   type StartLabOptions,
   startUserLab,
 } from '#core/host/start-lab.ts';
+import { openLogPath } from '#core/lab/calls/log-calls.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { parseBrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
@@ -122,9 +123,9 @@ async function openPaths(lab: Lab, paths: readonly string[]): Promise<undefined>
   }
 }
 
-async function openPath({ opened, snapshots }: Lab, path: string): Promise<Lab['launchTarget']> {
-  if (!SNAPSHOT_EXTENSION.test(path)) return (await opened.open(path)).id;
-  const view = await snapshots?.open({ path, upload: null });
+async function openPath(lab: Lab, path: string): Promise<Lab['launchTarget']> {
+  if (!SNAPSHOT_EXTENSION.test(path)) return (await openLogPath(lab, path)).id;
+  const view = await lab.snapshots?.open({ path, upload: null });
   return view?.archiveId ?? null;
 }
 

@@ -29,6 +29,8 @@ import type { ScenarioRunArguments } from './scenario-command.ts';
 import { addClusterOptions, selectsCluster } from './source-options.ts';
 import { addTransactions } from './transactions-options.ts';
 
+const LOG_DIRECTORIES = "log directory, or a folder, .zip or .tar.gz with one cluster's log directories";
+
 /** Collects the values of a repeatable option. */
 function collectValues(value: string, previous: readonly string[]): readonly string[] {
   return [...previous, value];
@@ -113,7 +115,7 @@ function addLab(fencepost: Command): void {
   fencepost
     .command('lab')
     .description('Run the lab and serve its UI to a browser')
-    .argument('[path...]', 'log snapshots, Kafka log directories or files to open read-only')
+    .argument('[path...]', 'log snapshots, Kafka log directories, archives or files to open read-only')
     .option('--port <port>', "the broker's port (default: 9092, or any free port if 9092 is unavailable)")
     .addOption(
       new Option(
@@ -158,7 +160,7 @@ function addInspect(fencepost: Command): void {
   fencepost
     .command('inspect')
     .description('List the records in Kafka log files with their transaction status')
-    .argument('<path>', 'log snapshot, log directory, partition directory or a file in one')
+    .argument('<path>', `log snapshot, partition directory, file or ${LOG_DIRECTORIES}`)
     .option('--json', 'print one JSON document instead of text', false)
     .option(
       '--summary',
@@ -188,7 +190,7 @@ function addDoctor(fencepost: Command): void {
   addClusterOptions(fencepost.command('doctor'))
     .description('Diagnose blocked LSOs, hanging transactions, fencing and other problems, read-only')
     .argument('[path]', 'same as --data')
-    .option('--data <dir>', 'Kafka log directory, partition directory or log snapshot')
+    .option('--data <dir>', `log snapshot, partition directory or ${LOG_DIRECTORIES}`)
     .option(
       '--error <text>',
       'explain an exception, error name or code (- reads stdin); a source narrows its causes',
@@ -305,7 +307,7 @@ function addExport(fencepost: Command): void {
     .description(
       'Export a log directory or a cluster as a log snapshot, or the records or a segment of one partition',
     )
-    .argument('[dir]', 'log directory; it is not modified')
+    .argument('[dir]', `${LOG_DIRECTORIES}; it is not modified`)
     .option('--data <dir>', 'alternative to the dir argument')
     .requiredOption('--out <file>', 'file to write')
     .option('--force', 'replace the output file if it exists', false)

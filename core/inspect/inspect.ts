@@ -4,9 +4,10 @@
 
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
+import { findSourcePartitions } from './cluster-copies.ts';
 import { createFileReader } from './pages/file-partition-reader.ts';
 import { loadSchemaDecoder, SCHEMAS_PARTITION } from './payload/schema-registry.ts';
-import { findPartitions, type PartitionFiles, sumSegmentBytes } from './read/partition-files.ts';
+import { type PartitionFiles, sumSegmentBytes } from './read/partition-files.ts';
 import { searchRecords } from './search-records.ts';
 import type { PartitionReport } from './transactions/partition-report.ts';
 import { reportPartition } from './transactions/partition-report.ts';
@@ -32,7 +33,7 @@ export async function* inspect(
     decodesPayloads = false,
   }: { readonly select?: SelectPartitions; readonly decodesPayloads?: boolean } = {},
 ): AsyncGenerator<PartitionReport, void> {
-  const all = findPartitions(disk, path);
+  const all = await findSourcePartitions(disk, path, task);
   const partitions = select(all);
   const decoding = decodesPayloads ? { schemas: await loadSchemas(disk, all, task) } : undefined;
   task.setRemaining(sumSegmentBytes(partitions));
@@ -56,7 +57,7 @@ export async function searchFiles(
   },
   task: Task,
 ): Promise<SearchView> {
-  const all = findPartitions(disk, path);
+  const all = await findSourcePartitions(disk, path, task);
   const partitions = select(all).map((files) => ({ ...files, sizeBytes: sumSegmentBytes([files]) }));
   const schemas = await loadSchemas(disk, all, task);
   return searchRecords(

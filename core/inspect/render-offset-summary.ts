@@ -5,6 +5,7 @@ import { groupBy } from '#core/base/group-by.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
 import { sortUserTopicsFirst } from '#core/protocol/internal-topics.ts';
+import { renderCopy } from './render-text.ts';
 import { addCounts, ZERO_COUNTS } from './summary/offset-counter.ts';
 import type { CorruptionView } from './views/corruption-views.ts';
 import { formatStartupEffects, MISSING_INDEXES_NOTE } from './views/startup-messages.ts';
@@ -114,6 +115,7 @@ export function renderPartitionSummary(summary: PartitionSummaryView): string {
   return [
     `${topic}-${partition}: log start ${logStartOffset}, LSO ${lastStableOffset}, HW ${highWatermark}, LEO ${logEndOffset}; ${pluralize(segments.length, 'segment')}, ${pluralize(sizeBytes, 'byte')}`,
     `  ${formatCounts(counts)}`,
+    ...renderCopy(summary.copy),
     ...lsoBlockerLines,
     ...summary.holes.map(formatGap),
     ...formatOmitted(summary.holesLeftOut, 'offset gaps'),

@@ -6,6 +6,7 @@ import { segmentFileName } from '#core/format/file-names.ts';
 import type { AuxiliaryEntry } from './auxiliary/auxiliary-entries.ts';
 import type { AuxiliaryFileCorruption } from './auxiliary/auxiliary-file.ts';
 import type { PartitionReport, RecordReport } from './transactions/partition-report.ts';
+import type { PartitionCopy } from './views/log-views.ts';
 import type { SearchView } from './views/record-views.ts';
 
 function renderRecord(record: RecordReport): string {
@@ -22,6 +23,16 @@ function renderRecord(record: RecordReport): string {
   return `  ${String(record.offset).padStart(8)}  ${record.verdict.padEnd(13)}${producer}${sequence}${transaction}${marker}${content}`;
 }
 
+/** Renders the line that names the copy of a partition, if the source has several log directories. */
+export function renderCopy(copy: PartitionCopy | undefined): readonly string[] {
+  if (copy === undefined) return [];
+  const reason =
+    copy.count === 1
+      ? 'the only copy'
+      : `of ${copy.count} copies, it has the highest leader epoch, then the highest LEO`;
+  return [`  read from ${copy.directory}: ${reason}`];
+}
+
 /** Renders a partition's header line, records and corruption. */
 export function renderPartition(report: PartitionReport): string {
   const { topic, partition, logStartOffset, lastStableOffset, logEndOffset, segments, damage, records } =
@@ -29,6 +40,7 @@ export function renderPartition(report: PartitionReport): string {
   const head = `${topic}-${partition}: log start ${logStartOffset}, LSO ${lastStableOffset}, LEO ${logEndOffset}, ${segments.length === 0 ? 'no segments' : `segment base offsets ${segments.join(' ')}`}`;
   return [
     head,
+    ...renderCopy(report.copy),
     ...records.map(renderRecord),
     ...(damage === null ? [] : [`  corruption: ${damage}`]),
     ...renderAfterCorruption(report),

@@ -387,7 +387,12 @@ export const labContract = {
   'logs.fileBytes': query(
     object({
       ...maybePartition,
-      file: pipe(string(), regex(/^[A-Za-z0-9._-]{1,255}$/, 'is not the name of a file')),
+      // The files of a source with several log directories are in subdirectories.
+      file: pipe(
+        string(),
+        maxLength(4096),
+        regex(/^((?!\.\.\/)[^/\\\0]+\/)*[A-Za-z0-9._-]{1,255}$/, 'is not the name of a file'),
+      ),
       position: integerBetween(0, OFFSET_MAX),
     }),
   ).returns<ByteView>(),
@@ -398,10 +403,15 @@ export const labContract = {
 
   /** Lists the log snapshots, directories and files that are open read-only. */
   'opened.list': query(noInput).returns<Sequenced<readonly LogSourceView[]>>(),
-  /** Opens an absolute path as a log source. Returns the existing source if the path is already open. */
+  /**
+   * Opens an absolute path as a log source. Returns the existing source if the path is already open. A ZIP or tar archive is
+   * extracted each time, which can be cancelled.
+   */
   'opened.open': command(
     object({ path: pipe(string(), minLength(1), maxLength(4096)) }),
   ).returns<LogSourceView>(),
+  /** Opens a ZIP or tar archive from `snapshots.startUpload`. Cancellable. */
+  'opened.openUpload': command(object({ upload: pipe(string(), maxLength(32)) })).returns<LogSourceView>(),
   /** Opens the bundled sample log directory. */
   'opened.openSample': command(noInput).returns<LogSourceView>(),
   /** Returns the time at which a source's logs were exported or last written, in ms since the Unix epoch; null if unknown. */

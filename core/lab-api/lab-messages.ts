@@ -134,6 +134,7 @@ export const labMessage = defineMessages({
   'hint.compacted': 'Retention or compaction may have removed them.',
   'hint.enableWriting': 'Enable writing in the Lab area, or select the built-in broker.',
   'hint.differentName': 'Enter a different name.',
-  'hint.invalidSnapshot': 'Nothing was imported. If the file is corrupt, export it again from its source.',
+  'hint.invalidSnapshot':
+    'Nothing was imported. If the file is corrupt, export or copy it again from its source.',
   'hint.otherLocation': 'Choose another location.',
 });

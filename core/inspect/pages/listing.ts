@@ -6,7 +6,8 @@ import type { Task } from '#core/base/task.ts';
 import { comparePartitions, parsePartitionName, partitionName } from '#core/base/topic-partition.ts';
 import { matchSegmentFileName } from '#core/format/file-names.ts';
 import { describeInvalidEntry, identifyAuxiliaryFile } from '../auxiliary/auxiliary-file.ts';
-import { tryReadText, tryStat } from '../read/file-access.ts';
+import { tryStat } from '../read/file-access.ts';
+import { tryReadClusterId } from '../read/nested-log-directory.ts';
 import {
   baseName,
   dirName,
@@ -122,7 +123,7 @@ async function listLogDirectory(disk: Disk, path: string, task: Task): Promise<P
     partitions: partitions.sort((a, b) => comparePartitions(a.files, b.files)),
     files,
     isCleanlyStopped: detectCleanShutdown(files),
-    clusterId: tryReadClusterId(disk, `${path}/meta.properties`),
+    clusterId: tryReadClusterId(disk, path),
     sizeBytes: sumSegmentBytes(partitions.map((listed) => listed.files)),
   };
 }
@@ -262,10 +263,4 @@ function groupFiles(disk: Disk, directory: string, { entries }: PartitionDirecto
     else byBase.set(base, [...(byBase.get(base) ?? []), view]);
   }
   return { byBase, shared, corruptions, signature };
-}
-
-/** Returns the `cluster.id` of a `meta.properties` file, even if the rest is invalid. Returns null if it is unreadable. */
-function tryReadClusterId(disk: Disk, path: string): string | null {
-  const text = tryReadText(disk, path) ?? '';
-  return /^cluster\.id=(.+)$/m.exec(text)?.[1]?.trim() ?? null;
 }

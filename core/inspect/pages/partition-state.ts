@@ -51,6 +51,22 @@ export async function readLogEnd(
   return { ...view, highWatermark: Math.min(Math.max(highWatermark, logStartOffset), logEndOffset) };
 }
 
+/** How far a replica has advanced. */
+export type ReplicaEnd = Pick<LogEnd, 'leaderEpoch' | 'logEndOffset'>;
+
+/**
+ * Returns the latest leader epoch and the log end offset.
+ * @throws {TaskCancelledError}
+ */
+export async function readReplicaEnd(
+  disk: Disk,
+  files: PartitionFiles,
+  task: YieldingTask,
+): Promise<ReplicaEnd> {
+  const { leaderEpoch, logEndOffset } = await findEnd(disk, files, task);
+  return { leaderEpoch: Math.max(leaderEpoch, readLatestLeaderEpoch(disk, files)), logEndOffset };
+}
+
 /**
  * Adds the open transactions and the LSO to a view from `readLogEnd`. Without a producer snapshot, this scans the whole
  * log.
@@ -93,6 +109,7 @@ function toView({ files, filesBySegment }: ListedPartition, state: LogEnd): Sour
   return {
     topic,
     partition,
+    ...(files.copy && { copy: files.copy }),
     isInternal: topic.startsWith('__'),
     leaderEpoch: state.leaderEpoch,
     sizeBytes: segments.reduce((sum, { size }) => sum + size, 0),

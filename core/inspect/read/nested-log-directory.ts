@@ -1,42 +1,111 @@
-import { findClusterDirectory } from '#core/base/broker-directory.ts';
+/** Finds the log directories in a folder or an extracted archive, such as the copies of several brokers' directories. */
 import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
-import { tryListDirectory, tryStat } from './file-access.ts';
+import { matchSegmentFileName } from '#core/format/file-names.ts';
+import { tryListDirectory, tryReadText, tryStat } from './file-access.ts';
 import { baseName, NotALogError, readPartitionDirectory } from './partition-files.ts';
 import { pathMessage } from './path-messages.ts';
 
+/** Enough for `incident/broker-1/var/lib/kafka/data`. */
+const DEPTH_MAX = 8;
+/** The search does not descend into a level with more folders, because the path is then not a collection of logs. */
+const LEVEL_FOLDERS_MAX = 200;
+
 /**
- * Returns the log directory directly inside `parent`, if there is one, or those of all brokers if `parent` is the data directory
- * of a cluster. A broker's own directory, which has `meta.properties`, takes precedence over copied partitions.
- * @throws {NotALogError} If there are several others.
+ * Returns the log directories that a path stands for, sorted. That is the path itself if it is a file, holds logs or has none
+ * below it. Otherwise it is those at the first depth that has any, where a broker's own directory, which has `meta.properties`,
+ * takes precedence over copied partitions.
+ * @throws {NotALogError} If there are several that do not all have the same cluster ID.
  */
-export async function findNestedLogDirectories(
+export async function findLogDirectories(
   disk: Disk,
-  parent: string,
+  path: string,
   task: YieldingTask,
 ): Promise<readonly string[]> {
-  const formatted: string[] = [];
-  const copied: string[] = [];
-  for (const { name, isDirectory } of tryListDirectory(disk, parent)) {
-    if (!isDirectory) continue;
-    const path = `${parent}/${name}`;
-    if (tryStat(disk, `${path}/meta.properties`)?.isFile) formatted.push(path);
-    else if (hasSegments(disk, path)) copied.push(path);
-    await task.yieldIfDue();
+  if (await holdsLogs(disk, path, task)) return [path];
+  let parents = [path.replace(/(?<=.)\/$/, '')];
+  for (let depth = 0; depth < DEPTH_MAX && parents.length <= LEVEL_FOLDERS_MAX; depth++) {
+    const children: string[] = [];
+    const formatted: string[] = [];
+    const copied: string[] = [];
+    for (const parent of parents) {
+      for (const { name, isDirectory } of tryListDirectory(disk, parent)) {
+        if (!isDirectory) continue;
+        const child = `${parent}/${name}`;
+        children.push(child);
+        if (tryStat(disk, `${child}/meta.properties`)?.isFile) formatted.push(child);
+        else if (await holdsPartitions(disk, child, task)) copied.push(child);
+        await task.yieldIfDue();
+      }
+    }
+    const found = (formatted.length > 0 ? formatted : copied).sort();
+    if (found.length > 1) await requireOneCluster(disk, path, found, task);
+    if (found.length > 0) return found;
+    parents = children;
   }
-  const found = (formatted.length > 0 ? formatted : copied).sort();
-  const [first = ''] = found;
-  if (found.length <= 1 || found.every((each) => findClusterDirectory(each) !== undefined)) return found;
-  throw new NotALogError(
-    pathMessage('path.severalLogDirectories', { name: baseName(parent), count: found.length, first }),
-  );
+  return [path];
 }
 
-function hasSegments(disk: Disk, path: string): boolean {
-  return tryListDirectory(disk, path).some(
-    ({ name }) =>
-      parsePartitionName(name) !== undefined &&
-      readPartitionDirectory(disk, `${path}/${name}`).segments.length > 0,
+/**
+ * Returns the only log directory below a path, and otherwise the path itself.
+ * @throws {NotALogError} Like `findLogDirectories`.
+ */
+export async function resolveLogPath(disk: Disk, path: string, task: YieldingTask): Promise<string> {
+  const [first = path, ...others] = await findLogDirectories(disk, path, task);
+  return others.length === 0 ? first : path;
+}
+
+/** Returns the path of a directory within `parent`. */
+export function toRelativePath(parent: string, directory: string): string {
+  return directory.slice(parent.length).replace(/^\//, '');
+}
+
+/** Returns the `cluster.id` in a directory's `meta.properties`, even if the rest is invalid. Returns null if it is unreadable. */
+export function tryReadClusterId(disk: Disk, directory: string): string | null {
+  const text = tryReadText(disk, `${directory}/meta.properties`) ?? '';
+  return /^cluster\.id=(.+)$/m.exec(text)?.[1]?.trim() ?? null;
+}
+
+/** Returns true for a log directory or a partition directory, and for one with a link that is reported as a skipped partition. */
+async function holdsLogs(disk: Disk, path: string, task: YieldingTask): Promise<boolean> {
+  const hasKafkaEntry = tryListDirectory(disk, path).some(
+    ({ name, isFile, isDirectory }) =>
+      name === 'meta.properties' ||
+      matchSegmentFileName(name) !== undefined ||
+      (!isFile && !isDirectory && parsePartitionName(name) !== undefined),
   );
+  return hasKafkaEntry || holdsPartitions(disk, path, task);
+}
+
+async function holdsPartitions(disk: Disk, path: string, task: YieldingTask): Promise<boolean> {
+  for (const { name, isDirectory } of tryListDirectory(disk, path)) {
+    if (!isDirectory || parsePartitionName(name) === undefined) continue;
+    const { segments, fault } = readPartitionDirectory(disk, `${path}/${name}`);
+    if (segments.length > 0 || fault !== undefined) return true;
+    await task.yieldIfDue();
+  }
+  return false;
+}
+
+async function requireOneCluster(
+  disk: Disk,
+  parent: string,
+  directories: readonly string[],
+  task: YieldingTask,
+): Promise<void> {
+  const [firstDirectory = ''] = directories;
+  const first = toRelativePath(parent, firstDirectory);
+  const firstId = tryReadClusterId(disk, firstDirectory);
+  for (const directory of directories) {
+    const other = toRelativePath(parent, directory);
+    const otherId = tryReadClusterId(disk, directory);
+    if (firstId === null || otherId === null) {
+      const params = { name: baseName(parent), count: directories.length, other };
+      throw new NotALogError(pathMessage('path.severalLogDirectories', params));
+    }
+    if (otherId !== firstId)
+      throw new NotALogError(pathMessage('path.differentClusters', { first, firstId, other, otherId }));
+    await task.yieldIfDue();
+  }
 }

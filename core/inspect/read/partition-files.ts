@@ -1,6 +1,5 @@
 /** Discovers the partitions and segments in a log directory, a partition directory or a single file. */
 
-import { findClusterDirectory } from '#core/base/broker-directory.ts';
 import type { Disk, DiskEntry, DiskStat } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { diskMessage } from '#core/base/disk-messages.ts';
@@ -20,6 +19,7 @@ import {
 } from '#core/format/file-names.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { parseOffsetCheckpoint } from '#core/protocol/stored/text-files.ts';
+import type { PartitionCopy } from '../views/log-views.ts';
 import {
   describeNonFile,
   describeUnresolvedEntry,
@@ -32,6 +32,8 @@ import {
 import { pathMessage } from './path-messages.ts';
 import { looksPreallocated } from './preallocation.ts';
 
+const ARCHIVE_NAME = /\.(7z|bz2|gz|rar|tar|tgz|xz|zip|zst)$/i;
+
 /** A partition on disk. */
 export interface PartitionFiles extends TopicPartition {
   readonly directory: string;
@@ -41,6 +43,7 @@ export interface PartitionFiles extends TopicPartition {
   readonly checkpointedLogStart: number;
   /** Set if the partition has no segments, giving the reason. */
   readonly fault?: PartitionDirectoryProblem;
+  readonly copy?: PartitionCopy;
 }
 
 /** Thrown when a path cannot be inspected. The message gives the reason and a remedy. */
@@ -192,16 +195,7 @@ function* scanDirectories(disk: Disk, path: string): Generator<void, readonly Pa
     yield;
   }
   if (partitions.length > 0) return partitions.sort(comparePartitions);
-  const brokers = entries
-    .map(({ name }) => `${trimmed}/${name}`)
-    .filter((entry) => findClusterDirectory(entry) !== undefined)
-    .sort();
-  const [first = ''] = brokers;
-  throw new NotALogError(
-    brokers.length > 1
-      ? pathMessage('path.severalLogDirectories', { name: path, count: brokers.length, first })
-      : pathMessage('path.noPartitions', { path }),
-  );
+  throw new NotALogError(pathMessage('path.noPartitions', { path }));
 }
 
 /**
@@ -222,7 +216,9 @@ export function toSingleSegmentPartition(disk: Disk, path: string, size: number)
   }
   const parsed = parseSegmentFileName(name);
   if (parsed?.kind !== 'log' || parsed.temporary !== '') {
-    throw new NotALogError(pathMessage('path.notALog', { name }));
+    throw new NotALogError(
+      pathMessage(ARCHIVE_NAME.test(name) ? 'path.unsupportedArchive' : 'path.notALog', { name }),
+    );
   }
   if (matchSegmentFileName(name) === undefined) {
     throw new NotALogError(pathMessage('path.offsetTooLarge', { name }));

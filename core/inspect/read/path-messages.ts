@@ -10,7 +10,11 @@ export const pathMessage = defineMessages({
   'path.noPartitions':
     '{path} contains no partitions. Expected directories such as orders-0 that contain .log segments.',
   'path.severalLogDirectories':
-    '{name} contains {count} log directories. Specify one of them, such as {first}.',
+    '{name} contains {count} log directories, but {other} has no meta.properties with a cluster ID. Add that file, or open one directory.',
+  'path.differentClusters':
+    '{first} (cluster {firstId}) and {other} (cluster {otherId}) belong to different clusters. Put the directories of each cluster in their own folder.',
+  'path.unsupportedArchive':
+    '{name} is an archive that cannot be opened here. Extract it, and open the extracted folder.',
   'path.notALog':
     '{name} is not a Kafka log file. Expected a 20-digit offset followed by .log, .index, .timeindex, .txnindex or .snapshot, a checkpoint file, or partition.metadata.',
   'path.offsetTooLarge':

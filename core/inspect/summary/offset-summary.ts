@@ -2,6 +2,7 @@ import type { Clock } from '#core/base/clock.ts';
 import type { Disk } from '#core/base/disk.ts';
 import type { Task, YieldingTask } from '#core/base/task.ts';
 import { comparePartitions, partitionName } from '#core/base/topic-partition.ts';
+import { findSourcePartitions } from '../cluster-copies.ts';
 import {
   dirName,
   findPartitions,
@@ -39,12 +40,13 @@ export interface LivePartitionOffsets {
   readonly sizes: { readonly [baseOffset: string]: number };
 }
 
-function findScannedPartitions(
+async function findScannedPartitions(
   disk: Disk,
   { path, liveOffsets = {} }: OffsetSummaryOptions,
-): readonly PartitionFiles[] {
+  task: YieldingTask,
+): Promise<readonly PartitionFiles[]> {
   const directories = new Set(Object.values(liveOffsets).map(({ directory }) => directory));
-  if (directories.size === 0) return findPartitions(disk, path);
+  if (directories.size === 0) return findSourcePartitions(disk, path, task);
   return [...new Set([...directories].map(dirName))]
     .flatMap((logDirectory) => findPartitions(disk, logDirectory))
     .filter(({ directory }) => directories.has(directory))
@@ -92,7 +94,7 @@ export async function computeOffsetSummary(
   // Only a running broker's own files are trusted.
   const disk = options.liveOffsets === undefined ? createSourceDisk(hostDisk, options.path) : hostDisk;
   const startedAtMs = clock.monotonicMs();
-  const all = findScannedPartitions(disk, options);
+  const all = await findScannedPartitions(disk, options, task);
   const found = selectPartitions(all, options);
   const stateLogs = all.filter(isTransactionStateLog);
   task.setRemaining(sumSegmentBytes(found) + sumSegmentBytes(stateLogs));

@@ -345,7 +345,7 @@ export class PartitionSummarizer {
   }
 
   #buildSummary(): PartitionSummaryView {
-    const { topic, partition } = this.#files;
+    const { topic, partition, copy } = this.#files;
     const { logStartOffset, highWatermark, transactionalIds, fromOffset, recoveryPoint } = this.#context;
     const logEndOffset = Math.max(this.#nextOffset, logStartOffset);
     if (this.#gaps.isCompacted || this.#context.cleanerCheckpointOffset > 0)
@@ -367,6 +367,7 @@ export class PartitionSummarizer {
     return {
       topic,
       partition,
+      ...(copy && { copy }),
       isInternal: topic.startsWith('__'),
       sizeBytes: this.#files.segments.reduce((sum, { size }) => sum + size, 0),
       fromOffset,

@@ -27,7 +27,7 @@ import {
 import { baseName, type PartitionFiles } from '../read/partition-files.ts';
 import { decodeCoordinatorRecord, findRecordSchemas } from '../stored/decode-coordinator-record.ts';
 import { formatCoordinatorValue } from '../stored/summarize-coordinator-record.ts';
-import type { RecordStatus } from '../views/log-views.ts';
+import type { PartitionCopy, RecordStatus } from '../views/log-views.ts';
 
 /** A record with its transaction status. */
 export interface RecordReport {
@@ -65,6 +65,7 @@ export interface ConsumerReport {
 export interface PartitionReport {
   readonly topic: string;
   readonly partition: number;
+  readonly copy?: PartitionCopy;
   readonly logStartOffset: number;
   readonly logEndOffset: number;
   readonly lastStableOffset: number;
@@ -181,6 +182,7 @@ export async function reportPartition(
   return {
     topic: files.topic,
     partition: files.partition,
+    ...(files.copy && { copy: files.copy }),
     ...range,
     segments: baseOffsets,
     damage: failure?.message ?? (fault === undefined ? null : `${directory}: ${fault.reason.text}`),

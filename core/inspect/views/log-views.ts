@@ -134,6 +134,15 @@ export type SourcePartitionView = PartitionView & {
   readonly isChecked: boolean;
   /** Corruption found so far; complete once `isChecked`. Log corruption comes first, then the most severe. */
   readonly corruptions: readonly CorruptionView[];
+  readonly copy?: PartitionCopy;
+};
+
+/** The copy of a partition that is read. It is present only in a source with several log directories. */
+export type PartitionCopy = {
+  /** The log directory, relative to the source. */
+  readonly directory: string;
+  /** The number of log directories that have the partition. */
+  readonly count: number;
 };
 
 /** The file types that the hex view can annotate. */

@@ -1,5 +1,7 @@
 /** The offset summary. `inspect --summary --json` prints these types, so their field names are fixed. */
+
 import type { CorruptionView } from './corruption-views.ts';
+import type { PartitionCopy } from './log-views.ts';
 
 /** Offset counts by category. Each offset from `fromOffset` to the log end is counted exactly once. */
 export type OffsetCounts = {
@@ -98,6 +100,7 @@ export type SegmentSummaryView = {
 export type PartitionSummaryView = {
   readonly topic: string;
   readonly partition: number;
+  readonly copy?: PartitionCopy;
   readonly isInternal: boolean;
   readonly sizeBytes: number;
   /** The first offset that is counted. It is 0 unless the partition's files indicate a later start. */

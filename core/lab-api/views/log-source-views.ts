@@ -37,5 +37,12 @@ export type LogSourceView = {
   readonly clusterId: string | null;
   /** The log snapshot that was extracted to `path`, if any. */
   readonly archive: SnapshotArchiveView | null;
+  /** True if `path` is a temporary copy, extracted from a log snapshot or an archive called `name`. */
+  readonly isExtracted: boolean;
   readonly check: IntegrityCheckView;
 };
+
+/** Returns true if a file is named like an archive of log directories that can be opened. */
+export function isLogArchiveName(name: string): boolean {
+  return /\.(zip|tar|tar\.gz|tgz)$/i.test(name);
+}

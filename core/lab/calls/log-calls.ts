@@ -1,3 +1,4 @@
+import type { TaskControl } from '#core/base/task.ts';
 import { onAbort, type Task } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import { parseSegmentFileName } from '#core/format/file-names.ts';
@@ -6,17 +7,21 @@ import { readFileHexView, toFetchedHexView } from '#core/inspect/pages/hex-view.
 import { detectFileKind } from '#core/inspect/pages/listing.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { type LogPosition, walkBatches } from '#core/inspect/pages/walk-batches.ts';
+import { tryStat } from '#core/inspect/read/file-access.ts';
 import type { PartitionFiles } from '#core/inspect/read/partition-files.ts';
+import { baseName } from '#core/inspect/read/partition-files.ts';
 import { searchRecords } from '#core/inspect/search-records.ts';
 import type { ByteView } from '#core/inspect/views/byte-views.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import { isUserTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
 import type { LogFiles, LogSource } from '../logs/log-source.ts';
 import { createSchemaCache } from '../logs/schema-cache.ts';
+import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
 import { requirePresent } from '../sources/source.ts';
 import {
@@ -25,8 +30,18 @@ import {
   readWithSequence,
   withSequence,
 } from './handler-support.ts';
+import { requireSnapshots } from './snapshot-calls.ts';
 
 const SEARCH_MATCHES_MAX = 1000;
+
+/**
+ * Opens a file, a directory or an archive of log directories.
+ * @throws {LabError} If it cannot be opened.
+ */
+export function openLogPath(lab: Lab, path: string, control?: TaskControl): Promise<DirectoryLogSource> {
+  const isArchive = isLogArchiveName(path) && tryStat(lab.platform.disk, path)?.isFile;
+  return isArchive ? requireSnapshots(lab).openLogs({ path, upload: null, control }) : lab.opened.open(path);
+}
 
 /** Returns the handlers that open and close external log sources. */
 export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened'> {
@@ -34,7 +49,10 @@ export function createOpenedCalls(lab: Lab): NamespaceHandlers<'opened'> {
   const read = createSourceReader(lab);
   return {
     'opened.list': () => withSequence(bus, opened.list()),
-    'opened.open': async ({ path }) => (await recentPaths.track(path, () => opened.open(path))).view(),
+    'opened.open': async ({ path }, control) =>
+      (await recentPaths.track(path, () => openLogPath(lab, path, control))).view(),
+    'opened.openUpload': async ({ upload }, control) =>
+      (await requireSnapshots(lab).openLogs({ path: null, upload, control })).view(),
     'opened.openSample': async () => (await opened.open(installation.sampleDirectory)).view(),
     'opened.close': ({ id }) => opened.close(id),
     'opened.time': ({ id }) => read({ source: id }, () => opened.get(id).readTimeMs()),
@@ -90,7 +108,7 @@ export function createLogCalls(lab: Lab): NamespaceHandlers<'logs'> {
         const files = requireFiles(source, input);
         const { directory } = topic === null ? files : await files.findPartition({ topic, partition });
         const path = `${directory}/${file}`;
-        const kind = detectFileKind(file);
+        const kind = detectFileKind(baseName(file));
         if (kind === undefined || files.disk.stat(path)?.isDirectory !== false)
           throw labError('NO_SUCH_FILE', labMessage('lab.noFile', { file }), 'hint.deleted');
         const baseOffset = parseSegmentFileName(file)?.baseOffset ?? 0;

@@ -3,12 +3,15 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { Lab } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
+/** @throws {LabError} If the host cannot read or write archives. */
+export function requireSnapshots({ snapshots }: Lab): NonNullable<Lab['snapshots']> {
+  if (snapshots !== undefined) return snapshots;
+  throw labError('SNAPSHOTS_UNAVAILABLE', labMessage('lab.snapshotsUnavailable'));
+}
+
 /** Returns the handlers of the calls that export, transfer and open log snapshots. */
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
-  const getService = () => {
-    if (lab.snapshots !== undefined) return lab.snapshots;
-    throw labError('SNAPSHOTS_UNAVAILABLE', labMessage('lab.snapshotsUnavailable'));
-  };
+  const getService = () => requireSnapshots(lab);
   return {
     'snapshots.plan': ({ source, ...selection }) => getService().plan(selection, source),
     'snapshots.export': ({ path, scenario, source, ...selection }, control) =>

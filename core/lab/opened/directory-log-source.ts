@@ -3,9 +3,10 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
 import { Task, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { listSource } from '#core/inspect/cluster-copies.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
-import { type ListedPartition, listPath, type PathListing } from '#core/inspect/pages/listing.ts';
+import type { ListedPartition, PathListing } from '#core/inspect/pages/listing.ts';
 import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
 import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
 import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
@@ -54,9 +55,18 @@ interface CachedPartition {
   view: SourcePartitionView;
 }
 
+/** A log snapshot or an archive, and the temporary folder with its contents. */
+export interface ExtractedFile {
+  readonly path: string;
+  readonly name: string;
+  readonly folder: string;
+}
+
 interface DirectoryLogSourceOptions {
   readonly id: string;
-  /** The log snapshot that the directory was extracted from. It is closed with the source. */
+  /** The file that the directory was extracted from. */
+  readonly extracted?: ExtractedFile | undefined;
+  /** Set if that file is a log snapshot. */
   readonly archive?: OpenedArchive | undefined;
   readonly disk: Disk;
   readonly clock: Clock;
@@ -70,7 +80,7 @@ interface DirectoryLogSourceOptions {
 }
 
 /**
- * A Kafka log directory or file opened read-only. Partition end offsets load in the background; a partition that is
+ * A Kafka log directory, those of one cluster, or a file opened read-only. Partition end offsets load in the background; a partition that is
  * requested explicitly loads immediately.
  */
 export class DirectoryLogSource implements LogSource {
@@ -113,16 +123,21 @@ export class DirectoryLogSource implements LogSource {
     const disk = createSourceDisk(options.disk, path);
     if (archive?.view.partitions.length === 0)
       return new DirectoryLogSource({ ...options, disk }, { ...NO_LOGS, path });
-    return new DirectoryLogSource({ ...options, disk }, await listPath(disk, path, new Task({ clock })));
+    return new DirectoryLogSource({ ...options, disk }, await listSource(disk, path, new Task({ clock })));
   }
 
   get path(): string {
     return this.#listing.path;
   }
 
-  /** The path that the user opened: the `.fence` file of a log snapshot, otherwise `path`. */
+  /** The temporary folder to remove when the source is closed, if any. */
+  get temporaryFolder(): string | undefined {
+    return this.#options.extracted?.folder;
+  }
+
+  /** The path that the user opened: the log snapshot or archive, otherwise `path`. */
   get filePath(): string {
-    return this.#options.archive?.path ?? this.path;
+    return this.#options.extracted?.path ?? this.path;
   }
 
   view(): LogSourceView {
@@ -130,7 +145,8 @@ export class DirectoryLogSource implements LogSource {
     return {
       id: this.id,
       path,
-      name: this.#options.archive?.view.name ?? baseName(path),
+      name: this.#options.extracted?.name ?? baseName(path),
+      isExtracted: this.#options.extracted !== undefined,
       archive: this.#options.archive?.view ?? null,
       kind,
       revision: this.revision,
@@ -196,7 +212,7 @@ export class DirectoryLogSource implements LogSource {
     await Promise.all([this.#loading, this.#validating]);
     const { disk, archive } = this.#options;
     // The cached state outlives the files, so check that the path can still be listed.
-    if (archive?.view.partitions.length !== 0) await this.#run((task) => listPath(disk, this.path, task));
+    if (archive?.view.partitions.length !== 0) await this.#run((task) => listSource(disk, this.path, task));
     const timeMs = await this.readTimeMs();
     return { ...this.view(), timeMs };
   }
@@ -446,7 +462,7 @@ export class DirectoryLogSource implements LogSource {
 
   async #listAgain(): Promise<PathListing | undefined> {
     try {
-      return await this.#run((task) => listPath(this.#options.disk, this.path, task));
+      return await this.#run((task) => listSource(this.#options.disk, this.path, task));
     } catch (error) {
       if (error instanceof NotALogError) return undefined;
       throw error;
@@ -457,7 +473,6 @@ export class DirectoryLogSource implements LogSource {
     this.#abort.abort();
     this.#summaryScan?.cancel();
     this.#check.close();
-    this.#options.archive?.close();
   }
 }
 

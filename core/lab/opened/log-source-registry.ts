@@ -4,7 +4,7 @@ import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
 import { Task, TaskCancelledError, type TaskProgress } from '#core/base/task.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
-import { findNestedLogDirectories } from '#core/inspect/read/nested-log-directory.ts';
+import { resolveLogPath } from '#core/inspect/read/nested-log-directory.ts';
 import { NotALogError, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { pathMessage } from '#core/inspect/read/path-messages.ts';
 import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
@@ -13,7 +13,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { OpenedArchive } from '../snapshots/opened-archive.ts';
-import { DirectoryLogSource } from './directory-log-source.ts';
+import { DirectoryLogSource, type ExtractedFile } from './directory-log-source.ts';
 
 const POLL_INTERVAL_MS = 2_000;
 /** Limits polling to about 1/20 of the elapsed time for directories that are slow to list. */
@@ -59,27 +59,18 @@ export class LogSourceRegistry {
    */
   open(path: string): Promise<DirectoryLogSource> {
     return withUserErrors(path, async () => {
-      const normalizedPath = normalizeAbsolutePath(path);
+      const { disk, clock } = this.#options;
+      const chosenPath = normalizeAbsolutePath(path);
+      const normalizedPath = await resolveLogPath(
+        createSourceDisk(disk, chosenPath),
+        chosenPath,
+        new Task({ clock }),
+      );
       const existing = [...this.#sources.values()].find((source) => source.path === normalizedPath);
       if (existing !== undefined) return existing;
       const opening = this.#opening.get(normalizedPath) ?? this.#openNow(this.reserveId(), normalizedPath);
       this.#opening.set(normalizedPath, opening);
-      return opening
-        .finally(() => this.#opening.delete(normalizedPath))
-        .catch(async (error: unknown) => {
-          if (!(error instanceof NotALogError)) throw error;
-          const { disk, clock } = this.#options;
-          const [first, ...others] = await findNestedLogDirectories(
-            createSourceDisk(disk, normalizedPath),
-            normalizedPath,
-            new Task({ clock }),
-          );
-          if (first === undefined) throw error;
-          const source = await this.open(first);
-          // A broker that has no partitions yet cannot be opened.
-          for (const other of others) await this.open(other).catch(() => undefined);
-          return source;
-        });
+      return opening.finally(() => this.#opening.delete(normalizedPath));
     });
   }
 
@@ -90,21 +81,35 @@ export class LogSourceRegistry {
 
   /** Adds an extracted log snapshot, whose `archiveId` must come from `reserveId`. */
   async addArchive(archive: OpenedArchive): Promise<void> {
-    await this.#openNow(archive.view.archiveId, archive.view.directory, archive);
+    const { path, folder, view } = archive;
+    await this.#openNow(view.archiveId, view.directory, { path, folder, name: view.name }, archive);
   }
 
-  async #openNow(id: string, path: string, archive?: OpenedArchive): Promise<DirectoryLogSource> {
+  /**
+   * Adds the logs at `path`, which were extracted from an archive.
+   * @throws {NotALogError} If there are none.
+   */
+  addExtracted(path: string, extracted: ExtractedFile): Promise<DirectoryLogSource> {
+    return this.#openNow(this.reserveId(), path, extracted);
+  }
+
+  async #openNow(
+    id: string,
+    path: string,
+    extracted?: ExtractedFile,
+    archive?: OpenedArchive,
+  ): Promise<DirectoryLogSource> {
     const { disk, clock, scanWorker, bus } = this.#options;
     const onChange = (what: string): void => this.#publish(id, what);
     const onProgress = ({ doneBytes, totalBytes }: TaskProgress): void =>
       bus.publish('inspect.progress', { opened: id, doing: 'check', doneBytes, totalBytes });
     const source = await DirectoryLogSource.open(
-      { id, archive, disk, clock, scanWorker, onChange, onProgress },
+      { id, extracted, archive, disk, clock, scanWorker, onChange, onProgress },
       path,
     );
     this.#sources.set(id, source);
     this.#publish(id, 'opened');
-    if (archive === undefined) this.#schedulePoll(source, POLL_INTERVAL_MS);
+    if (extracted === undefined) this.#schedulePoll(source, POLL_INTERVAL_MS);
     return source;
   }
 
@@ -113,6 +118,7 @@ export class LogSourceRegistry {
     this.#pollTimers.get(id)?.();
     this.#pollTimers.delete(id);
     source.close();
+    if (source.temporaryFolder !== undefined) this.#options.disk.removeDirectory(source.temporaryFolder);
     this.#sources.delete(id);
     this.#options.bus.publish('opened.changed', { opened: id, what: 'closed', revision: source.revision });
   }

@@ -58,9 +58,4 @@ export class OpenedArchive {
     const isComplete = this.view.checks.every(({ check }) => check !== 'timelineForgotten');
     return restoreRecording({ lines, captured, isComplete }, task);
   }
-
-  /** Deletes the extracted files. */
-  close(): void {
-    this.#disk.removeDirectory(this.folder);
-  }
 }

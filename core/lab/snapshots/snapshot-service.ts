@@ -16,12 +16,14 @@ import type {
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import { extractLogs } from '#core/snapshot/archive/extract-logs.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import type { DirectoryLogSource, ExtractedFile } from '../opened/directory-log-source.ts';
 import type { LogSourceRegistry } from '../opened/log-source-registry.ts';
 import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
 import type { ExportSource, SnapshotPlatform } from './export-source.ts';
@@ -35,6 +37,13 @@ interface SnapshotServiceContext extends LogExportContext {
   readonly opened: LogSourceRegistry;
   /** The data directory. */
   readonly directory: string;
+}
+
+/** The file to open: either a path or an upload. */
+interface OpenOptions {
+  readonly control?: TaskControl | undefined;
+  readonly path: string | null;
+  readonly upload: string | null;
 }
 
 const OPEN_ARCHIVES_MAX = 16;
@@ -140,16 +149,36 @@ export class SnapshotService {
     });
   }
 
-  open(options: {
-    readonly control?: TaskControl | undefined;
-    readonly path: string | null;
-    readonly upload: string | null;
-  }): Promise<SnapshotArchiveView> {
+  /** Verifies and opens a log snapshot. */
+  open(options: OpenOptions): Promise<SnapshotArchiveView> {
+    return this.#extract(options, async ({ path, name, folder }, task) => {
+      const { disk } = this.#lab.platform;
+      const contents = await openArchive({ disk, codecs: this.#host.codecs, path, task }, folder);
+      const archiveId = this.#lab.opened.reserveId();
+      const sizeBytes = disk.stat(path)?.size ?? 0;
+      const opened = new OpenedArchive(disk, folder, { archiveId, name, sizeBytes, path }, contents);
+      await this.#lab.opened.addArchive(opened);
+      return opened.view;
+    });
+  }
+
+  /** Opens a ZIP or tar archive of log directories. */
+  openLogs(options: OpenOptions): Promise<DirectoryLogSource> {
+    return this.#extract(options, async (extracted, task) => {
+      const { disk } = this.#lab.platform;
+      const archive = { disk, codecs: this.#host.codecs, path: extracted.path, task };
+      const { path } = await extractLogs(archive, extracted.folder);
+      return this.#lab.opened.addExtracted(path, extracted);
+    });
+  }
+
+  /** Runs `open` as a job with a new temporary folder, which is removed if it fails. */
+  #extract<T>(options: OpenOptions, open: (extracted: ExtractedFile, task: Task) => Promise<T>): Promise<T> {
     const { control, upload } = options;
     const received = upload === null ? null : this.transfers.getCompletedUpload(upload);
     const path = received?.path ?? (options.path === null ? null : normalizeSeparators(options.path));
     if (path === null) throw labError('BAD_INPUT', verbatim('snapshots.open requires a path or an upload.'));
-    if (this.#lab.opened.list().filter(({ archive }) => archive !== null).length >= OPEN_ARCHIVES_MAX) {
+    if (this.#lab.opened.list().filter(({ isExtracted }) => isExtracted).length >= OPEN_ARCHIVES_MAX) {
       throw labError(
         'TOO_MANY_SNAPSHOTS',
         labMessage('lab.tooManySnapshots', { count: OPEN_ARCHIVES_MAX }),
@@ -161,14 +190,9 @@ export class SnapshotService {
       const { disk } = this.#lab.platform;
       const folder = this.#host.createTempDirectory();
       try {
-        const contents = await openArchive({ disk, codecs: this.#host.codecs, path, task }, folder);
-        const archiveId = this.#lab.opened.reserveId();
-        const sizeBytes = disk.stat(path)?.size ?? 0;
-        const opened = new OpenedArchive(disk, folder, { archiveId, name, sizeBytes, path }, contents);
-        await this.#lab.opened.addArchive(opened);
-        return opened.view;
+        return await open({ path, name, folder }, task);
       } catch (error) {
-        disk.removeDirectory(folder);
+        await disk.removeAsync(folder);
         throw toSnapshotError(error, (reason) => labMessage('lab.openFailed', { name, reason }));
       } finally {
         if (upload !== null) this.transfers.drop(upload);

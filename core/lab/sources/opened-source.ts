@@ -22,7 +22,8 @@ export function createOpenedSource(opened: DirectoryLogSource, platform: Platfor
       const directory = { 'log-directory': path, partition: dirName(path), file: dirName(dirName(path)) }[
         kind
       ];
-      const logs = await captureDirectory(disk, { directory, yieldIfDue: task.yieldIfDue });
+      const selected = opened.partitionFiles[0]?.copy && opened.partitionFiles;
+      const logs = await captureDirectory(disk, { directory, selected, yieldIfDue: task.yieldIfDue });
       return readTrace({ disk, logs, task, recorded }, target).finally(logs.release);
     },
     prepareExport: ({ codecs }) => createOpenedExport(platform, codecs, opened),

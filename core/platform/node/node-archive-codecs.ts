@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import zlib from 'node:zlib';
 import type { ArchiveCodecs, Digest, Inflater } from '#core/base/archive-codecs.ts';
+import { readTar } from './read-tar.ts';
 
 /** A promise-based wrapper that processes a zlib stream one chunk at a time. */
 class ChunkedZlibStream {
@@ -95,6 +96,7 @@ class DeflateStream extends TransformStream<Buffer, Buffer> {
 /** Deflate and SHA-256 backed by Node's zlib and crypto modules. */
 export class NodeArchiveCodecs implements ArchiveCodecs {
   readonly DeflateStream = DeflateStream;
+  readonly readTar = readTar;
 
   inflater(): Inflater {
     return new NodeInflater();

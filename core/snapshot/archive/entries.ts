@@ -27,6 +27,23 @@ export const ENTRY_BYTES_MAX = {
   [ARCHIVE_FILES.scenarioResults]: 4 * MIB,
 } as const;
 
+/** Bounds memory: zip.js keeps several KiB per entry while the headers are validated. */
+export const ENTRIES_MAX = 100_000;
+/** Extracted size in bytes that is always allowed, however small the archive. */
+const EXTRACTED_BYTES_ALLOWED = 1024 * 1024 * 1024;
+/**
+ * Maximum ratio of extracted size to archive size, applied above `EXTRACTED_BYTES_ALLOWED`. Real logs compress far less
+ * than this.
+ */
+const EXPANSION_RATIO_MAX = 200;
+/** Extraction requires this multiple of its size to be free, so that it does not fill the disk. */
+export const FREE_SPACE_FACTOR = 1.1;
+
+/** Returns the limit on the extracted size of an archive, in bytes. */
+export function getExtractedBytesMax(archiveBytes: number): number {
+  return Math.max(EXTRACTED_BYTES_ALLOWED, archiveBytes * EXPANSION_RATIO_MAX);
+}
+
 /** Yields an entry that was extracted to `folder` in chunks that share one buffer. A missing entry is empty. */
 export function* readExtracted(disk: Disk, folder: string, name: string): Generator<Buffer, void> {
   const path = `${folder}/${name}`;

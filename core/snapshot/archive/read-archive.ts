@@ -10,7 +10,13 @@ import { sumSizeBytes } from '../source/log-snapshot.ts';
 import { foldName } from '../zip/entry-name.ts';
 import { zipMessage } from '../zip/zip-messages.ts';
 import { type ZipEntry, ZipReader } from '../zip/zip-reader.ts';
-import { ARCHIVE_FILES, ENTRY_BYTES_MAX } from './entries.ts';
+import {
+  ARCHIVE_FILES,
+  ENTRIES_MAX,
+  ENTRY_BYTES_MAX,
+  FREE_SPACE_FACTOR,
+  getExtractedBytesMax,
+} from './entries.ts';
 import { parseManifest, type SnapshotManifest } from './manifest.ts';
 import { checkSkipped } from './stored-checks.ts';
 import { readScenario } from './stored-scenario.ts';
@@ -18,17 +24,6 @@ import { readLines } from './text-entry.ts';
 import { readTimeline } from './timeline.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from './verify-logs.ts';
 
-/** Bounds memory: zip.js keeps several KiB per entry while the headers are validated. */
-const ENTRIES_MAX = 100_000;
-/** Extracted size in bytes that is always allowed, however small the archive. */
-const EXTRACTED_BYTES_ALLOWED = 1024 * 1024 * 1024;
-/**
- * Maximum ratio of extracted size to archive size, applied above `EXTRACTED_BYTES_ALLOWED`. Real logs compress far less
- * than this.
- */
-const EXPANSION_RATIO_MAX = 200;
-/** Extraction requires this multiple of its size to be free, so that it does not fill the disk. */
-const FREE_SPACE_FACTOR = 1.1;
 /** Typical file system block size, in bytes. */
 const BLOCK_SIZE = 4096;
 const CHECKSUM_LIMITS = { name: ARCHIVE_FILES.checksums, linesMax: ENTRIES_MAX, lineBytesMax: 2048 };
@@ -143,8 +138,7 @@ async function withArchive<T>(
   const { disk, codecs, path, task } = archive;
   const file = disk.open(path, 'read');
   try {
-    const bytesMax =
-      archive.extractedBytesMax ?? Math.max(EXTRACTED_BYTES_ALLOWED, file.size() * EXPANSION_RATIO_MAX);
+    const bytesMax = archive.extractedBytesMax ?? getExtractedBytesMax(file.size());
     const yieldIfDue = async (): Promise<void> => task.yieldIfDue();
     const reader = await ZipReader.open(file, codecs, { entriesMax: ENTRIES_MAX, bytesMax, yieldIfDue });
     const names = new Set(reader.entries.map(({ name }) => name));

@@ -38,14 +38,17 @@ export async function captureDirectory(
   disk: Disk,
   {
     directory,
+    selected,
     yieldIfDue = () => undefined,
   }: {
     readonly directory: string;
+    /** The copies to read, if `directory` holds several log directories. */
+    readonly selected?: readonly PartitionFiles[] | undefined;
     readonly yieldIfDue?: () => Promise<void> | undefined;
   },
 ): Promise<CapturedLogs> {
   assertDirectoryReadable(disk, directory);
-  const all = await findPartitionsAsync(disk, directory, yieldIfDue);
+  const all = selected ?? (await findPartitionsAsync(disk, directory, yieldIfDue));
   const partitions = all.filter(({ topic }) => topic !== CLUSTER_METADATA);
   for (const files of partitions) {
     assertPartitionReadable(disk, files);

@@ -15,12 +15,9 @@ import {
   parseSegmentFileName,
   SWAP_SUFFIX,
 } from '#core/format/file-names.ts';
-import {
-  baseName,
-  findPartitions,
-  type PartitionFiles,
-  sumSegmentBytes,
-} from '#core/inspect/read/partition-files.ts';
+import { findSourcePartitions } from '#core/inspect/cluster-copies.ts';
+import { findLogDirectories } from '#core/inspect/read/nested-log-directory.ts';
+import { baseName, type PartitionFiles, sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
 import { tryReadProducerSnapshot } from '#core/inspect/summary/auxiliary-state.ts';
 import type { SnapshotCheck, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import { HIGH_WATERMARK_CHECKPOINT, RECOVERY_POINT_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
@@ -87,7 +84,7 @@ export interface DirectorySnapshotOptions {
 }
 
 /**
- * Scans a log directory and returns the files to export. I/O errors propagate.
+ * Scans a log directory, or those of one cluster, and returns the files to export. I/O errors propagate.
  * @throws {SnapshotChangedError} If a running process holds the directory's lock, or a file disappears.
  * @throws {NotALogError} If there are no logs, or a selected partition is unreadable.
  */
@@ -104,12 +101,15 @@ export async function snapshotDirectory(source: DirectorySnapshotOptions): Promi
 
 async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnapshot> {
   const { disk, directory, partitionFilter, task, origin } = source;
-  assertNotLocked(disk, directory);
-  const isClean = disk.exists(`${directory}/${CLEAN_SHUTDOWN_FILE}`);
+  const directories = await findLogDirectories(disk, directory, task);
+  const [firstDirectory = directory] = directories;
+  const isCleanNow = () => directories.every((each) => disk.exists(`${each}/${CLEAN_SHUTDOWN_FILE}`));
+  for (const each of directories) assertNotLocked(disk, each);
+  const isClean = isCleanNow();
   const ranges: ExportRange[] = [];
   const exclusions: SnapshotCheck[] = [];
-  const found = findPartitions(disk, directory);
-  assertDirectoryReadable(disk, directory);
+  const found = await findSourcePartitions(disk, directory, task);
+  for (const each of directories) assertDirectoryReadable(disk, each);
   const scan = createPartitionScanner(source, isClean);
   task.beginPhase('read', sumSegmentBytes(found.filter(partitionFilter)));
   for (const files of found) {
@@ -142,7 +142,7 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
     ...exclusions,
   ];
   const files = [
-    ...(await collectClusterFiles(source)),
+    ...(await collectClusterFiles({ ...source, directory: firstDirectory }, isClean)),
     ...createCheckpoints(source, exported, isClean),
     ...ranges.flatMap((range) => [
       ...(isClean ? collectFilesAfterCleanShutdown(disk, range) : collectFilesAfterCrash(disk, range)),
@@ -152,14 +152,14 @@ async function buildSnapshot(source: DirectorySnapshotOptions): Promise<LogSnaps
   return {
     point: origin?.point ?? (isClean ? 'closed' : 'crashed'),
     capturedAtMs: origin?.createdAtMs,
-    clusterId: readClusterId(disk, directory),
+    clusterId: readClusterId(disk, firstDirectory),
     partitions,
     files,
     checks,
     decided,
     assertUnchanged: () => {
-      assertNotLocked(disk, directory);
-      const isSame = isClean === disk.exists(`${directory}/${CLEAN_SHUTDOWN_FILE}`);
+      for (const each of directories) assertNotLocked(disk, each);
+      const isSame = isClean === isCleanNow();
       const hasSizeChanged = ranges.some(({ files: { segments } }) =>
         segments.some(({ path, size }) => disk.stat(path)?.size !== size),
       );
@@ -204,7 +204,10 @@ function toManifestPartition({ files, summary, ...planned }: ExportRange): Snaps
 }
 
 /** Returns the files that describe the directory as a whole: its IDs, its settings and the clean shutdown marker. */
-async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<readonly SnapshotFile[]> {
+async function collectClusterFiles(
+  source: DirectorySnapshotOptions,
+  isClean: boolean,
+): Promise<readonly SnapshotFile[]> {
   const { disk, directory, nowMs, task } = source;
   const copy = (name: string) => referenceFileIfExists(disk, `${directory}/${name}`, name);
   const meta = readMetaProperties(disk, directory);
@@ -224,7 +227,7 @@ async function collectClusterFiles(source: DirectorySnapshotOptions): Promise<re
             nowMs,
           ),
         ]),
-    ...copy(CLEAN_SHUTDOWN_FILE),
+    ...(isClean ? copy(CLEAN_SHUTDOWN_FILE) : []),
     ...createClusterFile(state, source),
   ];
 }

@@ -1,9 +1,10 @@
 import { defineMessages } from '#core/base/message.ts';
 
-/** Reasons why a ZIP file is rejected. Each is appended to a message that names the failed operation. */
+/** Reasons why an archive is rejected. Each is appended to a message that names the failed operation. */
 export const zipMessage = defineMessages({
   'zip.notZip': 'it is not a ZIP file, or its end is missing',
   'zip.malformed': 'the ZIP structure is corrupt or ambiguous ({reason})',
+  'zip.malformedTar': 'it is not a tar archive, or it is corrupt or incomplete ({reason})',
   'zip.split': 'split ZIP archives are not supported',
   'zip.headersTooLarge': 'the ZIP headers are too large',
   'zip.tooManyEntries': 'it has more than {max} entries; export fewer topics',
@@ -21,7 +22,7 @@ export const zipMessage = defineMessages({
   'zip.fileAndDirectory': '{name} is both a file and a directory',
   'zip.nameTooLong': 'the path {name} is too long',
   'zip.nameUnprintable': 'the path {name} contains an unprintable character',
-  'zip.nameEscapes': 'the path {name} points outside the snapshot',
+  'zip.nameEscapes': 'the path {name} points outside the archive',
   'zip.nameEmpty': 'the path {name} has an empty component',
   'zip.nameNotPortable': 'the path {name} is not valid on Windows',
 });

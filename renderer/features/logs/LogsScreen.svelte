@@ -75,6 +75,9 @@
           <CorruptionBanner {partition} {corruptions} />
         {/key}
       {/if}
+      {#if partition.copy}
+        <p class="copy">{text.t('opened.copy', partition.copy)}</p>
+      {/if}
       <PartialCheckNotice {partition} />
       {#if logs.mode !== 'summary' && partition.segments.length > 0}
         <SegmentsPanel {partition} {corruptions} />
@@ -117,5 +120,11 @@
     gap: var(--gutter);
     /* A corruption banner can make the panels overflow. */
     overflow-y: auto;
+  }
+  .copy {
+    flex: none;
+    color: var(--text-2);
+    font-size: var(--fs-dense);
+    overflow-wrap: anywhere;
   }
 </style>

@@ -138,6 +138,8 @@ export const logsEn = {
   'opened.uncleanShutdown': 'unclean shutdown',
   'opened.file': 'opened read-only',
   'opened.checking': 'Integrity check: {done} of {total}',
+  'opened.copy':
+    '{count, plural, one {Read from {directory}, the only directory with this partition.} other {Read from {directory}. Of # copies, it has the highest leader epoch, then the highest log end offset.}}',
   'opened.onlyEnds': 'logs partly checked',
   'opened.onlyEnds.why':
     'These logs total {total}, which is too large for an automatic full integrity check. Only the first and last batches of each segment, the indexes and the producer snapshots were checked.',

@@ -136,6 +136,8 @@ export const logsKo: Record<keyof typeof logsEn, string> = {
   'opened.uncleanShutdown': '비정상 종료',
   'opened.file': '읽기 전용으로 열었습니다',
   'opened.checking': '무결성 검사: {total} 중 {done}',
+  'opened.copy':
+    '{count, plural, =1 {{directory}에서 읽었습니다. 이 파티션은 이 디렉터리에만 있습니다.} other {{directory}에서 읽었습니다. 사본 #개 중 리더 에포크가 가장 높은 것을, 에포크가 같으면 로그 끝 오프셋이 가장 큰 것을 읽습니다.}}',
   'opened.onlyEnds': '로그 일부만 검사함',
   'opened.onlyEnds.why':
     '로그가 너무 커서(총 {total}) 전체 무결성 검사를 자동으로 실행하지 않았습니다. 각 세그먼트의 처음과 끝에 있는 배치, 인덱스, 프로듀서 스냅샷만 검사했습니다.',

@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** Prompts for a path to open and lists the recent ones. The desktop application also offers native file dialogs. */
   import FileIcon from '@lucide/svelte/icons/file';
   import FolderOpen from '@lucide/svelte/icons/folder-open';
   import { desktop } from '../../app/connection/desktop.ts';
+  /** Prompts for a path to open and lists the recent ones. The desktop application also offers native file dialogs. */
+  import JobProgressBar from '../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -48,6 +49,7 @@
       error={problem}
       onInput={(value) => (opener.path = value)}
     />
+    <JobProgressBar job={opener.extraction} label={text.t('open.extracting')} />
   </form>
   {#if opener.recent.value.length > 0}
     <section aria-label={text.t('recent.title')}>

@@ -3,8 +3,9 @@ export const sourcesEn = {
   'open.action': 'Open a directory or file',
   'open.title': 'Open read-only',
   'open.body':
-    'Open a log directory, a partition directory, a .log, .index, .timeindex, .txnindex or .snapshot file, a checkpoint or a log snapshot (.fence). Files are not modified or locked, so the broker can keep running.',
+    'Open a log directory, a partition directory, a .log, .index, .timeindex, .txnindex or .snapshot file, a checkpoint or a log snapshot (.fence). A folder, .zip or .tar.gz with several brokers’ log directories opens as one cluster. Files are not modified or locked, so the broker can keep running.',
   'open.path': 'path on this machine',
+  'open.extracting': 'Extracting the archive',
   'open.go': 'Open',
   'open.chooseFile': 'Choose a file',
   'open.chooseDirectory': 'Choose a directory',

@@ -5,8 +5,9 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'open.action': '디렉터리나 파일 열기',
   'open.title': '읽기 전용으로 열기',
   'open.body':
-    '로그·파티션 디렉터리, 개별 파일(.log, .index, .timeindex, .txnindex, .snapshot, 체크포인트), 로그 스냅샷을 열 수 있습니다. 파일을 수정하거나 잠그지 않으므로 브로커가 실행 중이어도 됩니다.',
+    '로그·파티션 디렉터리, 개별 파일(.log, .index, .timeindex, .txnindex, .snapshot, 체크포인트), 로그 스냅샷을 열 수 있습니다. 여러 브로커의 로그 디렉터리를 모은 폴더나 .zip, .tar.gz 파일은 하나의 클러스터로 엽니다. 파일을 수정하거나 잠그지 않으므로 브로커가 실행 중이어도 됩니다.',
   'open.path': '로컬 파일 또는 디렉터리 경로',
+  'open.extracting': '압축을 푸는 중',
   'open.go': '열기',
   'open.chooseFile': '파일 선택',
   'open.chooseDirectory': '디렉터리 선택',

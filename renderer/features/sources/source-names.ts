@@ -1,10 +1,10 @@
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 
-type NamedSource = Pick<LogSourceView, 'id' | 'path' | 'name'> & { readonly archive: object | null };
+type NamedSource = Pick<LogSourceView, 'id' | 'path' | 'name' | 'isExtracted'>;
 
-/** Returns distinct names by source ID: the shortest distinct path suffix, or a snapshot's file name, numbered if it repeats. */
+/** Returns distinct names by source ID: the shortest distinct path suffix, or an extracted file's name, numbered if it repeats. */
 export function assignDisplayNames(sources: readonly NamedSource[]): ReadonlyMap<string, string> {
-  const paths = getDistinctNames(sources.flatMap(({ archive, path }) => (archive === null ? path : [])));
+  const paths = getDistinctNames(sources.flatMap(({ isExtracted, path }) => (isExtracted ? [] : path)));
   return new Map(
     sources.map(({ id, path, name }, i) => {
       const before = sources.slice(0, i).filter((other) => other.name === name).length;

@@ -1,10 +1,15 @@
+import type { TaskControl } from '#core/base/task.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import { isLogArchiveName, type LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
 import type { Area } from '../../app/areas.ts';
+import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { SelectionStore } from '../../app/selection/selection-store.svelte.ts';
+import { uploadFile } from '../snapshots/file-transfer.ts';
 import type { SnapshotsStore } from '../snapshots/snapshots-store.svelte.ts';
 import type { SourceStore } from './source-store.svelte.ts';
 import { unquotePath } from './unquote-path.ts';
@@ -20,12 +25,12 @@ interface OpenerContext {
 }
 
 const AREAS_KEPT_ON_OPEN: readonly Area[] = ['transactions', 'groups', 'doctor'];
-const ARCHIVE_EXTENSION = /\.fence$/i;
+const SNAPSHOT_EXTENSION = /\.fence$/i;
 
 /**
- * Opens the log file, directory or log snapshot that the user types, chooses or drops on the window.
+ * Opens the log file, directory, archive or log snapshot that the user types, chooses or drops on the window.
  *
- * A browser does not expose the path of a dropped file. In a browser, a dropped `.fence` file is therefore uploaded,
+ * A browser does not expose the path of a dropped file. In a browser, a dropped `.fence` file or archive is therefore uploaded,
  * and dropping any other file shows a dialog in which the user types its path.
  */
 export class SourceOpener {
@@ -37,6 +42,8 @@ export class SourceOpener {
   droppedName: string | null = $state(null);
   /** The hidden `<input type="file">` that shows the file chooser for a `.fence` file when the app runs in a browser. */
   picker: HTMLInputElement | undefined = $state();
+  /** The upload and extraction of a ZIP or tar archive, whose progress the dialog shows. */
+  readonly extraction = new BackgroundJob();
   /** The recently opened paths, newest first. The native menu and other windows change them without an event. */
   readonly recent = new LiveView<readonly string[]>([], () => this.#window.session.call('recent.list', null));
 
@@ -109,7 +116,10 @@ export class SourceOpener {
   /** Queues a path to be opened and shown. A failure is displayed in the dialog. */
   open(path: string): Promise<void> {
     return this.#enqueue(path, async () => {
-      if (ARCHIVE_EXTENSION.test(path)) await this.#showArchive(() => this.#window.snapshots.openPath(path));
+      if (SNAPSHOT_EXTENSION.test(path))
+        await this.#showSnapshot(() => this.#window.snapshots.openPath(path));
+      else if (isLogArchiveName(path))
+        await this.#extract((control) => this.#window.session.call('opened.open', { path }, control));
       else {
         await this.show((await this.#window.session.call('opened.open', { path })).id);
         // Clear any earlier failure to open an archive.
@@ -143,8 +153,10 @@ export class SourceOpener {
     for (const file of files) {
       const path = desktop?.pathOf(file) ?? '';
       if (path !== '') await this.open(path);
-      else if (ARCHIVE_EXTENSION.test(file.name)) {
-        await this.#enqueue('', () => this.#showArchive(() => this.#window.snapshots.openUpload(file)));
+      else if (SNAPSHOT_EXTENSION.test(file.name)) {
+        await this.#enqueue('', () => this.#showSnapshot(() => this.#window.snapshots.openUpload(file)));
+      } else if (isLogArchiveName(file.name)) {
+        await this.#enqueue('', () => this.#extract((control) => this.#openUpload(file, control)));
       } else {
         this.showDialog(file.name);
         return;
@@ -152,7 +164,21 @@ export class SourceOpener {
     }
   }
 
-  async #showArchive(open: () => Promise<SnapshotArchiveView | null>): Promise<void> {
+  async #openUpload(file: File, control: TaskControl): Promise<LogSourceView> {
+    const { session } = this.#window;
+    const upload = await uploadFile(session, file, (progress) => this.extraction.report(progress));
+    return session.call('opened.openUpload', { upload }, control);
+  }
+
+  async #extract(open: (control: TaskControl) => Promise<LogSourceView>): Promise<void> {
+    this.droppedName = null;
+    this.isDialogOpen = true;
+    const source = await this.extraction.run(open);
+    if (this.extraction.failure !== null) throw new LabError(this.extraction.failure);
+    if (source !== null) await this.show(source.id);
+  }
+
+  async #showSnapshot(open: () => Promise<SnapshotArchiveView | null>): Promise<void> {
     // Close the dialog, because it would cover the progress and any error in the Snapshots area.
     if (this.failure === null) this.isDialogOpen = false;
     this.#window.goTo('snapshots');

@@ -11,7 +11,10 @@ export const pathMessagesKo: Translation<typeof pathMessage> = {
   'path.noPartitions':
     '{path}에 파티션이 없습니다. orders-0처럼 .log 세그먼트가 들어 있는 디렉터리가 필요합니다.',
   'path.severalLogDirectories':
-    '{name}에 로그 디렉터리가 {count}개 있습니다. 그중 하나를 지정하세요(예: {first}).',
+    '{name}에 로그 디렉터리가 {count}개 있지만 {other}에는 클러스터 ID가 담긴 meta.properties가 없습니다. 이 파일을 추가하거나 디렉터리를 하나만 여세요.',
+  'path.differentClusters':
+    '서로 다른 클러스터의 디렉터리가 섞여 있습니다: {first}(클러스터 {firstId}), {other}(클러스터 {otherId}). 클러스터별로 폴더를 나눈 뒤 여세요.',
+  'path.unsupportedArchive': '{name} 파일은 바로 열 수 없는 압축 파일입니다. 압축을 푼 뒤 그 폴더를 여세요.',
   'path.notALog':
     '{name} 파일은 Kafka 로그 파일이 아닙니다. 이름이 20자리 오프셋인 .log, .index, .timeindex, .txnindex, .snapshot 파일이나 체크포인트 파일, partition.metadata를 지정하세요.',
   'path.offsetTooLarge':

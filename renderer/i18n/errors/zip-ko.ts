@@ -5,6 +5,7 @@ import type { zipMessage } from '#core/snapshot/zip/zip-messages.ts';
 export const zipMessagesKo: Translation<typeof zipMessage> = {
   'zip.notZip': 'ZIP 파일이 아니거나 끝부분이 잘렸습니다.',
   'zip.malformed': 'ZIP 구조가 손상되었거나 모호합니다({reason}).',
+  'zip.malformedTar': 'tar 파일이 아니거나, 손상되었거나, 끝부분이 잘렸습니다({reason}).',
   'zip.split': '분할 압축된 ZIP 파일은 지원하지 않습니다.',
   'zip.headersTooLarge': 'ZIP 헤더가 너무 큽니다.',
   'zip.tooManyEntries': '항목이 {max}개를 넘습니다. 토픽 수를 줄여 내보내세요.',
@@ -23,7 +24,7 @@ export const zipMessagesKo: Translation<typeof zipMessage> = {
   'zip.fileAndDirectory': '{name} 경로가 파일과 디렉터리에 모두 쓰였습니다.',
   'zip.nameTooLong': '{name} 경로가 너무 깁니다.',
   'zip.nameUnprintable': '{name} 경로에 표시할 수 없는 문자가 있습니다.',
-  'zip.nameEscapes': '{name} 경로가 스냅샷 외부를 가리킵니다.',
+  'zip.nameEscapes': '{name} 경로가 압축 파일 외부를 가리킵니다.',
   'zip.nameEmpty': '{name} 경로에 빈 구성 요소가 있습니다.',
   'zip.nameNotPortable': '{name} 경로는 Windows에서 사용할 수 없습니다.',
 };

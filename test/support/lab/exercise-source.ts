@@ -14,7 +14,7 @@ type SourceCallName = Exclude<
   {
     [N in CallName]: N extends `opened.${string}` ? N : 'source' extends keyof InputOf<N> ? N : never;
   }[CallName],
-  'opened.open' | 'opened.openSample' | 'opened.close' | `diagrams.${string}`
+  'opened.open' | 'opened.openUpload' | 'opened.openSample' | 'opened.close' | `diagrams.${string}`
 >;
 
 /** The outcome of `exerciseSource`. */

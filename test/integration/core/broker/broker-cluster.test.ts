@@ -376,10 +376,8 @@ describe('the cluster', () => {
     expect([1, 2, 3].map((nodeId) => getLog(nodeId).config['retention.bytes'])).toEqual([100, 200, 100]);
   });
 
-  test("has a directory for which the inspector suggests a broker's directory", async () => {
-    await expect(inspect(disk, options.directory).next()).rejects.toThrow(
-      /contains 3 log directories\. Specify one of them, such as .*broker-1\./,
-    );
+  test('has a directory that the inspector reads as one cluster', async () => {
+    expect((await inspect(disk, options.directory).next()).value).toMatchObject({ copy: { count: 3 } });
   });
 
   test('rejects a directory with another broker count and leaves it unchanged', async () => {

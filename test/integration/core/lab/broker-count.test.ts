@@ -95,11 +95,9 @@ test("a snapshot and an offset summary read each partition's leader, and the sna
   );
   await lab.stop();
 
-  await client.call('opened.open', { path: data });
-  const { value: opened } = await client.call('opened.list', null);
-  expect(opened.map((source) => source.path.split('/').at(-1)).slice(1)).toEqual([
-    'broker-1',
-    'broker-2',
-    'broker-3',
-  ]);
+  const { id } = await client.call('opened.open', { path: data });
+  const { value: partitions } = await client.call('logs.partitions', { source: id });
+  expect(partitions.filter(({ topic }) => topic === 'orders')).toMatchObject(
+    RECORDS.map(() => ({ copy: { count: 3 } })),
+  );
 });

@@ -60,11 +60,11 @@ describe('extraction of an untrusted snapshot archive', () => {
   });
 
   it.each([
-    ['../outside', 'points outside the snapshot'],
-    ['logs/../../outside', 'points outside the snapshot'],
-    ['logs/..', 'points outside the snapshot'],
-    ['/etc/passwd', 'points outside the snapshot'],
-    ['C:/windows', 'points outside the snapshot'],
+    ['../outside', 'points outside the archive'],
+    ['logs/../../outside', 'points outside the archive'],
+    ['logs/..', 'points outside the archive'],
+    ['/etc/passwd', 'points outside the archive'],
+    ['C:/windows', 'points outside the archive'],
     ['logs\\..\\..\\outside', 'is not valid on Windows'],
     ['logs//a', 'has an empty component'],
     ['./a', 'has an empty component'],
@@ -84,7 +84,7 @@ describe('extraction of an untrusted snapshot archive', () => {
     ['logs/what?', 'is not valid on Windows'],
     ['logs/a|b', 'is not valid on Windows'],
     ['logs/a ', 'is not valid on Windows'],
-    ['//server/share', 'points outside the snapshot'],
+    ['//server/share', 'points outside the archive'],
     ['\\\\server\\share', 'is not valid on Windows'],
     ['logs/a:b', 'is not valid on Windows'],
     ['logs/a.', 'is not valid on Windows'],

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { assignDisplayNames } from '../../../../../renderer/features/sources/source-names.ts';
 
-const archive = (id: string, name: string) => ({ id, name, path: `/tmp/${id}/logs`, archive: {} });
-const directory = (path: string) => ({ id: path, path, name: path.replace(/.*\//, ''), archive: null });
+const archive = (id: string, name: string) => ({ id, name, path: `/tmp/${id}/logs`, isExtracted: true });
+const directory = (path: string) => ({ id: path, path, name: path.replace(/.*\//, ''), isExtracted: false });
 
 it('distinguishes directories with the same name by their parent directories', () => {
   const sources = ['/lab/one/data', '/lab/two/data', '/lab/logs'].map(directory);

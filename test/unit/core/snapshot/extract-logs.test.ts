@@ -1,0 +1,101 @@
+import { randomBytes } from 'node:crypto';
+import fs from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { Task, TaskCancelledError } from '#core/base/task.ts';
+import { extractLogs, type LogArchive } from '#core/snapshot/archive/extract-logs.ts';
+import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
+import { ArchiveHarness } from '../../../support/snapshot/archive-harness.ts';
+import { buildTar, type TarEntry } from '../../../support/snapshot/build-tar.ts';
+import { buildZip } from '../../../support/snapshot/build-zip.ts';
+
+const MIB = 1024 * 1024;
+const FORMATS = [
+  ['zip', async (entries: readonly TarEntry[]) => buildZip(entries)],
+  ['tar', buildTar],
+  ['tar.gz', async (entries: readonly TarEntry[]) => gzipSync(await buildTar(entries))],
+] as const;
+
+let harness: ArchiveHarness;
+beforeEach(() => {
+  harness = new ArchiveHarness();
+});
+afterEach(() => harness.close());
+
+function extract(bytes: Buffer, options: Partial<LogArchive> = {}) {
+  const { disk, codecs } = harness;
+  const path = harness.path('input');
+  fs.writeFileSync(path, bytes);
+  return extractLogs({ disk, codecs, path, task: harness.createTask(), ...options }, harness.path('out'));
+}
+
+async function expectRejection(extraction: Promise<unknown>, reason: string): Promise<void> {
+  await expect(extraction).rejects.toBeInstanceOf(InvalidSnapshotError);
+  await expect(extraction).rejects.toThrow(reason);
+  expect(fs.readdirSync(harness.path('out'))).toEqual(['archive']);
+}
+
+it.each(FORMATS)(
+  'extracts a %s, where only data other than zeros counts towards the limit',
+  async (_, build) => {
+    const data = Buffer.concat([Buffer.alloc(MIB), Buffer.from('data'), Buffer.alloc(MIB)]);
+    const names = ['var/data/meta.properties', 'var/data/._meta.properties', 'var/data/.lock'];
+    const { path } = await extract(await build(names.map((name) => ({ name, data }))), {
+      extractedBytesMax: MIB,
+    });
+    expect(path).toBe(harness.path('out/archive/var/data'));
+    expect(fs.readdirSync(path)).toEqual(['meta.properties']);
+    expect(fs.readFileSync(`${path}/meta.properties`).equals(data)).toBe(true);
+  },
+);
+
+it.each(FORMATS)('rejects a %s that expands beyond the limit', async (_, build) => {
+  const bytes = await build([{ name: 'a', data: Buffer.alloc(2 * MIB, 'a') }]);
+  await expectRejection(extract(bytes, { extractedBytesMax: MIB }), 'exceeds the limit');
+});
+
+it.each(FORMATS)('rejects a %s with a path that leaves it', async (_, build) => {
+  await expectRejection(extract(await build([{ name: 'a/../../b' }])), 'outside the archive');
+});
+
+it.each(FORMATS)('rejects a truncated %s', async (format, build) => {
+  const bytes = await build([{ name: 'a', data: randomBytes(MIB) }]);
+  await expectRejection(
+    extract(bytes.subarray(0, MIB / 2)),
+    format === 'zip' ? 'end is missing' : 'incomplete',
+  );
+});
+
+it.each(FORMATS)('stops extracting a %s when cancelled', async (_, build) => {
+  const abort = new AbortController();
+  const task = new Task({ clock: harness.clock, signal: abort.signal });
+  const extraction = extract(await build([{ name: 'a', data: randomBytes(MIB) }]), { task });
+  abort.abort();
+  await expect(extraction).rejects.toBeInstanceOf(TaskCancelledError);
+});
+
+it.each<[readonly TarEntry[], string]>([
+  [[{ name: '/etc/passwd' }], 'outside the archive'],
+  [[{ name: '..\\a' }], 'not valid on Windows'],
+  [[{ name: 'a', type: 'symlink', linkname: '..' }, { name: 'a/b' }], 'is a link'],
+  [[{ name: 'a', type: 'link', linkname: '/etc/passwd' }], 'is a link'],
+  [[{ name: 'a', type: 'fifo' }], 'not a regular file'],
+  [[{ name: './a' }, { name: 'a' }], 'appears twice'],
+  [[{ name: 'a', pax: { size: String(2 ** 52) } }], 'free'],
+])('rejects a tar archive with %j', async (entries, reason) => {
+  await expectRejection(extract(await buildTar(entries)), reason);
+});
+
+it('rejects a tar archive with oversized headers', async () => {
+  const bytes = await buildTar([{ name: 'a', pax: { comment: 'a'.repeat(2 * MIB) } }]);
+  await expectRejection(extract(gzipSync(bytes)), 'headers are too large');
+});
+
+it('rejects a tar archive with too many entries', async () => {
+  const header = (await buildTar([{ name: 'a', type: 'directory' }])).subarray(0, 512);
+  await expectRejection(extract(Buffer.alloc(512 * 100_001, header)), 'more than 100000 entries');
+});
+
+it('rejects a compressed file that is not a tar archive', async () => {
+  await expectRejection(extract(gzipSync('text'.repeat(1000))), 'not a tar archive');
+});
