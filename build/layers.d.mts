@@ -3,3 +3,4 @@ export declare const LAYERS: { readonly [folder: string]: readonly string[] };
 export declare const TYPE_ONLY_IMPORTS: typeof LAYERS;
 export declare const NODE_FOLDERS: readonly string[];
 export declare const RENDERER_SHARED_FILES: RegExp;
+export declare const VIEW_FILES: RegExp;

@@ -304,9 +304,10 @@ export class Lab implements LabContext {
     this.scope.add(
       bus.subscribe(({ type, data, nodeId }) => {
         if (type === 'broker.stateChanged' && data.state === 'stopping') this.faults.dropHeld(nodeId);
+        if (type === 'topic.deleted') this.lanes.forgetTopic(data.topic);
       }),
     );
-    for (const listener of [this.journal, this.#idleJournal, this.processes, this.lanes])
+    for (const listener of [this.journal, this.#idleJournal, this.processes])
       this.scope.add(() => listener.close());
     this.scope.add(() => this.stateReporter.close());
   }

@@ -4,7 +4,7 @@ import type { Translator } from '../i18n/use-text.svelte.ts';
 import type { Icon } from '../ui/icon.ts';
 import { AREAS, type Area } from './areas.ts';
 import type { CursorFollower } from './connection/cursor.svelte.ts';
-import { hasClusterChange, type LabEventBatch } from './connection/lab-session.svelte.ts';
+import { hasClusterChange, type LabEventBatch } from './connection/event-batch.ts';
 import { type LiveView, SourceView } from './connection/live-view.svelte.ts';
 import { retryFailedRefreshes } from './connection/refresh-failures.ts';
 import type { Shortcut } from './keyboard-shortcuts.ts';

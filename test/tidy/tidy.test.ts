@@ -3,6 +3,7 @@ import { crossLayerImportsUseAlias, importsRespectLayers } from './rules/import-
 import type { TextRule } from './rules/text-rules.ts';
 import {
   documentsHaveOneTitle,
+  historyIsPortable,
   noColourLiterals,
   noImportedAddons,
   noLeftOvers,
@@ -12,6 +13,7 @@ import {
   noUnescapedCliOutput,
   noUnsafeElectronApis,
   suppressionsHaveReasons,
+  viewsUseHistory,
 } from './rules/text-rules.ts';
 import type { TrackedFile } from './tracked-files.ts';
 import { readTrackedFiles } from './tracked-files.ts';
@@ -76,6 +78,26 @@ const RULES: readonly { name: string; rule: TextRule; broken: TrackedFile }[] = 
     name: 'imports respect the layers',
     rule: importsRespectLayers,
     broken: createFile('core/client/a.ts', "import type { B } from '#core/broker/b.ts';"),
+  },
+  {
+    name: 'views do not import event types',
+    rule: viewsUseHistory,
+    broken: createFile('core/lab/views/a.ts', "import type { AnyEvent } from '#core/events/event-bus.ts';"),
+  },
+  {
+    name: 'views do not read a journal',
+    rule: viewsUseHistory,
+    broken: createFile('core/lab/calls/a.ts', 'lab.journal.since(0);'),
+  },
+  {
+    name: 'views do not match events',
+    rule: viewsUseHistory,
+    broken: createFile('renderer/features/a.ts', "if (type === 'log.appended') count++;"),
+  },
+  {
+    name: 'the history uses no Node APIs',
+    rule: historyIsPortable,
+    broken: createFile('core/history/a.ts', 'Buffer.from(text);'),
   },
   {
     name: 'cross-layer imports use #core/',

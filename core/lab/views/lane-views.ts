@@ -22,14 +22,14 @@ export class LaneViews {
   readonly #lab: ObservedLab;
   /** By topic and partition number. */
   readonly #cache = new Map<string, Map<number, CachedBatches>>();
-  /** Stops watching for deleted topics. */
-  readonly close: () => void;
 
   constructor(lab: ObservedLab) {
     this.#lab = lab;
-    this.close = lab.bus.subscribe(({ type, data }) => {
-      if (type === 'topic.deleted') this.#cache.delete(data.topic);
-    });
+  }
+
+  /** Frees the cached batches of a deleted topic. */
+  forgetTopic(topic: string): void {
+    this.#cache.delete(topic);
   }
 
   /** Returns a lane that covers the last `recordsMax` offsets of a partition. */

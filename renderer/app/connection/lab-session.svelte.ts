@@ -1,6 +1,6 @@
 import { describeError } from '#core/base/message.ts';
 import type { TaskControl } from '#core/base/task.ts';
-import { changesCluster, type EventBatchListener, LabClient } from '#core/lab-api/client.ts';
+import { changesCluster, LabClient } from '#core/lab-api/client.ts';
 import type { CallName, InputOf, OutputOf } from '#core/lab-api/contract.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -8,16 +8,9 @@ import type { LabFailure, LabView, SourceStateView } from '#core/lab-api/views/l
 import { nextFrame } from '../../ui/next-frame.ts';
 import { reloadPage, saveView } from '../saved-view.ts';
 import { createConnector } from './connect.ts';
+import { hasClusterChange, hasReset, type LabEventBatch } from './event-batch.ts';
 import { trackRefresh } from './refresh-failures.ts';
 import type { Ticker } from './ticker.svelte.ts';
-
-/** A batch of events, as the lab sends it. */
-export type LabEventBatch = Parameters<EventBatchListener>[0];
-
-/** Returns whether an event batch invalidates all views, as a broker restart or a poll of a remote cluster does. */
-export function hasClusterChange({ events }: LabEventBatch): boolean {
-  return events.some(({ type }) => /^(broker|cluster|remote)\./.test(type));
-}
 
 /** The connection state. `noKey`: the URL has no access key. `rejected`: the first connection attempt failed. */
 export type LabConnectionState = 'connecting' | 'connected' | 'lost' | 'rejected' | 'noKey';
@@ -169,8 +162,7 @@ export class LabSession {
   /** Dispatches events and resolves after the next animation frame, which applies backpressure to the lab. */
   async #onBatch(client: LabClient, batch: LabEventBatch): Promise<void> {
     this.#listener?.onEvents(batch);
-    if (hasClusterChange(batch) || batch.events.some(({ type }) => type === 'lab.reset'))
-      void trackRefresh(this, () => this.describe());
+    if (hasClusterChange(batch) || hasReset(batch)) void trackRefresh(this, () => this.describe());
     if (batch.resync && client === this.#client) await this.#loadEverything(client);
     await nextFrame();
   }

@@ -1,4 +1,5 @@
-import type { LabEventBatch } from '../connection/lab-session.svelte.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import { type LabEventBatch, listAppends } from '../connection/event-batch.ts';
 
 const SUMMARY_INTERVAL_MS = 1000;
 
@@ -17,12 +18,12 @@ export class Announcer {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   handleEvents(batch: LabEventBatch): void {
-    for (const event of batch.events) {
-      if (event.type !== 'log.appended' || event.data.topic.startsWith('__')) continue;
-      const partition = `${event.data.topic}-${event.data.partition}`;
+    for (const append of listAppends(batch)) {
+      if (append.topic.startsWith('__')) continue;
+      const partition = partitionName(append);
       const count = this.#counts.get(partition) ?? { appends: 0, markers: 0 };
-      if (event.data.marker === '') count.appends++;
-      else count.markers++;
+      if (append.isMarker) count.markers++;
+      else count.appends++;
       this.#counts.set(partition, count);
     }
     if (this.#counts.size > 0) this.#timer ??= setTimeout(() => this.#flush(), SUMMARY_INTERVAL_MS);

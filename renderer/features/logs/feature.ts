@@ -2,6 +2,7 @@ import Binary from '@lucide/svelte/icons/binary';
 import Logs from '@lucide/svelte/icons/logs';
 import TextSearch from '@lucide/svelte/icons/text-search';
 import { partitionName } from '#core/base/topic-partition.ts';
+import { listDeletedTopics } from '../../app/connection/event-batch.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import BatchDetails from './inspector/BatchDetails.svelte';
 import LogsScreen from './LogsScreen.svelte';
@@ -60,9 +61,8 @@ export const createLogsFeature: FeatureFactory = (labWindow, { t }) => {
     onMoved() {
       for (const store of [offsetSummary, inspected, search]) store.clear();
     },
-    onEvents({ events }) {
-      for (const { type, data } of events)
-        if (type === 'topic.deleted' && source.isLive && !labWindow.cursor.isPast) forgetTopic(data.topic);
+    onEvents(batch) {
+      if (source.isLive && !labWindow.cursor.isPast) listDeletedTopics(batch).forEach(forgetTopic);
     },
     inspector: { batch: (selected) => withProps(BatchDetails, { selected }) },
     paletteGroups: () => [

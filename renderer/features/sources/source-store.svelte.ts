@@ -5,7 +5,8 @@ import type { SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import type { Cursor, Position } from '../../app/connection/cursor.svelte.ts';
-import type { LabEventBatch, LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { findCheckProgress, type LabEventBatch } from '../../app/connection/event-batch.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { Ticker } from '../../app/connection/ticker.svelte.ts';
 import { assignDisplayNames } from './source-names.ts';
@@ -196,9 +197,8 @@ export class SourceStore {
     await this.opened.reload();
   }
 
-  handleEvents({ events }: LabEventBatch): void {
-    for (const { type, data } of events)
-      if (type === 'inspect.progress' && data.opened === this.#id) this.#checkProgress = data;
+  handleEvents(batch: LabEventBatch): void {
+    this.#checkProgress = findCheckProgress(batch, this.#id) ?? this.#checkProgress;
   }
 
   async #list(): Promise<readonly LogSourceView[]> {

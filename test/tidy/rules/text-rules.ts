@@ -1,3 +1,5 @@
+import { EVENTS } from '#core/events/events.ts';
+import { VIEW_FILES } from '../../../build/layers.mjs';
 import type { TrackedFile } from '../tracked-files.ts';
 
 /** Checks one repository convention in a file and returns a message per violation. */
@@ -43,6 +45,22 @@ export const noUnsafeElectronApis: TextRule = (file) =>
 export const noMathRandomInCore: TextRule = (file) =>
   file.path.startsWith('core/') && !file.path.startsWith('core/platform/')
     ? reportMatches(file, /Math\.random/, 'use the Random interface')
+    : [];
+
+const EVENT_TYPE = `'(${Object.keys(EVENTS).join('|').replaceAll('.', '\\.')})'`;
+/** Message keys can equal event types, so a type is reported only where it is compared or listed. */
+const EVENT_USE = new RegExp(
+  `\\b(AnyEvent|LabEvent)\\b|\\bjournal\\.\\w|\\bbus\\.subscribe\\b|([=!]== |case |\\[)${EVENT_TYPE}`,
+);
+
+/** Forbids view code to import event types, read a journal or match events, so that all views agree with the history. */
+export const viewsUseHistory: TextRule = (file) =>
+  VIEW_FILES.test(file.path) ? reportMatches(file, EVENT_USE, 'use core/history instead of events') : [];
+
+/** Forbids Node's globals in the history, which also runs in a page. dependency-cruiser checks its imports. */
+export const historyIsPortable: TextRule = (file) =>
+  file.path.startsWith('core/history/')
+    ? reportMatches(file, /\b(Buffer|NodeJS)\b|\brequire\(|'node:/, 'Node API in the history')
     : [];
 
 /** Allows colour literals only in tokens.css. */
