@@ -5,6 +5,7 @@ import { partitionName, type TopicPartition } from '#core/base/topic-partition.t
 import type { History, Send } from './history.ts';
 import type { StoredRecord } from './stored-records.ts';
 import { type CheckerName, Violation } from './violation.ts';
+import { UNSAFE_TOPIC } from './workloads.ts';
 
 /** The result of a run. */
 export interface FinalState {
@@ -43,7 +44,7 @@ export function checkFinalState(state: FinalState): Violation[] {
  */
 function* checkDurability(...[{ history }, copies]: Parameters<Checker>): Iterable<string> {
   for (const { ack, ...send } of history.sends) {
-    if (ack === undefined) continue;
+    if (ack === undefined || send.topic === UNSAFE_TOPIC) continue;
     const isStored = copies
       .get(send.value)
       ?.some(

@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Partition } from '#core/broker/replica/partition.ts';
 import { MarkerWriter } from '#core/broker/transactions/marker-writer.ts';
 import { OffsetStore } from '#core/coordinator/group/offsets/offset-store.ts';
+import { Replica } from '#core/history/partition.ts';
 import { PartitionLog } from '#core/log/partition-log.ts';
 import { ProducerStateEntry } from '#core/log/producer-state/producer-state-entry.ts';
 import { formatFailure, simulate } from './simulation.ts';
@@ -83,6 +84,11 @@ const PLANTED_BUGS: readonly [checker: CheckerName, bug: string, plant: () => vo
         leaderEpoch,
         endOffset: log.logEndOffset,
       })),
+  ],
+  [
+    'history',
+    'a history that overlooks truncation',
+    () => patch(Replica.prototype, 'truncate', () => () => undefined),
   ],
   [
     'progress',

@@ -5,10 +5,12 @@ import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { loadXxh3 } from '#core/base/xxh3.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
+import { History as Model } from '#core/history/history.ts';
 import { checkFinalState } from './checkers.ts';
 import { Environment } from './environment.ts';
 import { injectFaults } from './faults.ts';
 import { History } from './history.ts';
+import { checkHistory } from './history-checker.ts';
 import { SimClient } from './sim-client.ts';
 import { type ClusterShape, getBrokerName, SimCluster } from './sim-cluster.ts';
 import { readStoredRecords, type StoredRecord } from './stored-records.ts';
@@ -24,7 +26,9 @@ import {
   processExactlyOnce,
   produceIdempotently,
   produceTransactionally,
+  produceUnsafely,
   TOPICS,
+  UNSAFE_TOPIC,
   type Workload,
 } from './workloads.ts';
 
@@ -79,6 +83,7 @@ class Simulation {
   readonly #environment: Environment;
   readonly #cluster: SimCluster;
   readonly #history = new History();
+  readonly #model = new Model((clientId) => clientId);
   /** The context of the clients that create the topics and read the final offsets. No fault targets them. */
   readonly #observer: ClientContext;
   #isStopping = false;
@@ -88,6 +93,7 @@ class Simulation {
     this.#environment = environment;
     this.#cluster = new SimCluster(environment, shape);
     this.#cluster.bus.subscribe(({ type }) => COUNTED_EVENTS.has(type) && this.#count(`event: ${type}`));
+    this.#cluster.bus.subscribe((event) => this.#model.add(event));
     this.#observer = {
       application: 'observer',
       client: 'observer',
@@ -110,6 +116,7 @@ class Simulation {
     const producers = [
       this.#startClient('idempotent', produceIdempotently),
       this.#startClient('transactional', produceTransactionally),
+      this.#startClient('unsafe', produceUnsafely),
     ];
     const processors = ['processor-a', 'processor-b']
       .slice(environment.random.nextInt(2))
@@ -128,6 +135,12 @@ class Simulation {
     checkFinalState({ history, records, offsets, reloadTimesMs: cluster.reloadTimesMs }).forEach(
       environment.fail,
     );
+    const truth = {
+      sends: history.sends,
+      records: [...records, ...(await this.#readWhenStable([UNSAFE_TOPIC]))],
+    };
+    const [mistake] = checkHistory(this.#model, truth, (name) => this.#count(`verdict: ${name}`));
+    if (mistake !== undefined) environment.fail(new Violation('history', mistake));
     for (const { outcome } of history.transactions) this.#count(`transaction: ${outcome}`);
   }
 
@@ -139,7 +152,7 @@ class Simulation {
     });
     const replicationFactor = this.#cluster.machines.length;
     await admin.createTopics(
-      TOPICS.map((name) => ({ name, partitions: PARTITION_COUNT, replicationFactor })),
+      [...TOPICS, UNSAFE_TOPIC].map((name) => ({ name, partitions: PARTITION_COUNT, replicationFactor })),
     );
     await admin.close();
   }

@@ -6,6 +6,7 @@ export type CheckerName =
   | 'isolation'
   | 'offsets'
   | 'replicas'
+  | 'history'
   | 'progress'
   | 'errors';
 

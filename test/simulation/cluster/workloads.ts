@@ -11,6 +11,8 @@ import { Violation } from './violation.ts';
 
 /** The idempotent producer writes `events` and the transactional one `orders`, which the processors transform to `invoices`. */
 export const TOPICS = ['events', 'orders', 'invoices'] as const;
+/** Written without guarantees, so that the history has losses and duplicates to report. */
+export const UNSAFE_TOPIC = 'metrics';
 export const PARTITION_COUNT = 2;
 export const PROCESSOR_GROUP = 'processors';
 
@@ -57,6 +59,20 @@ export async function produceIdempotently(context: ClientContext): Promise<void>
     }
     await sleep(clock, random.between(0, 1200));
     if (random.chance(0.5)) await producer.flush();
+  }
+  await producer.close();
+}
+
+/** Sends records with retries but without idempotence, mostly with acks=1. */
+export async function produceUnsafely(context: ClientContext): Promise<void> {
+  const { clock, random } = context.platform;
+  const producer = createProducer(context, {
+    'enable.idempotence': 'false',
+    acks: random.pick(['1', '1', 'all']),
+  });
+  while (!context.isStopping()) {
+    send(context, producer, random.pick(listPartitions(UNSAFE_TOPIC)));
+    await sleep(clock, random.between(0, random.pick([5, 400])));
   }
   await producer.close();
 }

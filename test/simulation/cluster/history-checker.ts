@@ -1,0 +1,102 @@
+/** Compares the verdicts of `core/history`, which knows only the brokers' events, with what the clients and the logs show. */
+
+import { groupBy } from '#core/base/group-by.ts';
+import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
+import { type Batch, findDuplicateEvidence, getFate } from '#core/history/batch.ts';
+import type { History } from '#core/history/history.ts';
+import { PRESENT } from '#core/history/timeline.ts';
+import type { Send } from './history.ts';
+import type { StoredRecord } from './stored-records.ts';
+
+/** What really happened in a run. */
+interface GroundTruth {
+  readonly sends: readonly Send[];
+  /** The records of all application topics, in offset order per partition. */
+  readonly records: readonly StoredRecord[];
+}
+
+/**
+ * Yields a description of each wrong verdict.
+ * @param onVerdict Receives the name of each verdict that was checked.
+ */
+export function* checkHistory(
+  history: History,
+  truth: GroundTruth,
+  onVerdict: (name: string) => void,
+): Iterable<string> {
+  const stored = groupBy(truth.records, ({ value }) => value);
+  for (const records of groupBy(truth.records, partitionName).values()) {
+    const partition = history.partitions.find(records[0] as StoredRecord);
+    const copies = partition?.read(PRESENT).filter(({ append }) => append.marker === '') ?? [];
+    const offsets = copies.flatMap(({ append }) =>
+      Array.from({ length: append.recordCount }, (_, i) => append.baseOffset + i),
+    );
+    if (offsets.join() !== records.map(({ offset }) => offset).join()) {
+      yield `${partitionName(records[0] as StoredRecord)} has records at ${records.map(({ offset }) => offset)}, not at ${offsets}`;
+      continue;
+    }
+    for (const copy of copies) {
+      const record = records[offsets.indexOf(copy.append.baseOffset)] as StoredRecord;
+      const expected = describeRecord(
+        record,
+        stored.get(record.value)?.[0] !== record,
+        copy.append.isTransactional,
+      );
+      const actual = describeCopy(copy);
+      onVerdict(actual.slice(actual.indexOf(' ') + 1));
+      if (actual !== expected)
+        yield `${partitionName(record)} offset ${record.offset} is "${expected}", not "${actual}"`;
+    }
+  }
+  yield* checkLosses(history, truth, onVerdict);
+}
+
+function describeRecord(
+  { value, isCommitted }: StoredRecord,
+  isDuplicate: boolean,
+  isTransactional: boolean,
+): string {
+  const status = isCommitted ? 'committed' : 'aborted';
+  return `${value} ${isTransactional ? `${status}, transaction ${status}` : 'plain'}${isDuplicate ? ', duplicate' : ''}`;
+}
+
+function describeCopy(copy: Copy): string {
+  const { attempt, partition, transaction } = copy;
+  return [
+    `${attempt?.sent.records[0]?.value} ${partition.getStatus(copy, PRESENT)}`,
+    ...(transaction?.decision
+      ? [`transaction ${transaction.decision.isCommit ? 'committed' : 'aborted'}`]
+      : []),
+    ...(findDuplicateEvidence(copy, PRESENT) ? ['duplicate'] : []),
+  ].join(', ');
+}
+
+/**
+ * A batch that no log has is lost if its client received an ACK. The history may also call it lost if the ACK was sent but did not
+ * arrive, which a broker cannot observe.
+ */
+function* checkLosses(
+  history: History,
+  { sends, records }: GroundTruth,
+  onVerdict: (name: string) => void,
+): Iterable<string> {
+  const batches = new Set<Batch>(
+    history
+      .listEntries()
+      .flatMap((entry) =>
+        entry.kind === 'requestReceived' ? entry.request.attempts.map(({ batch }) => batch) : [],
+      ),
+  );
+  for (const batch of batches) {
+    const sent = batch.attempts[0]?.sent;
+    const send = sends.find(({ value }) => value === sent?.records[0]?.value);
+    if (send === undefined) yield `a batch for ${sent && partitionName(sent)} was never sent`;
+    if (send === undefined) continue;
+    const { outcome } = getFate(batch, PRESENT);
+    const isStored = records.some((record) => record.value === send.value && isSamePartition(record, send));
+    const allowed = send.ack ? ['lost'] : ['absent', 'lost'];
+    if (isStored ? ['absent', 'lost'].includes(outcome) : !allowed.includes(outcome))
+      yield `${send.value} is ${isStored ? 'stored' : 'not stored'} and ${send.ack ? 'has an' : 'has no'} ACK, but is called ${outcome}`;
+    if (!isStored) onVerdict(outcome === 'lost' && !send.ack ? 'lost, ACK not delivered' : outcome);
+  }
+}
