@@ -30,6 +30,16 @@ export const LAYERS = {
     'core/snapshot',
     'core/lab-api',
   ],
+  'core/course': [
+    'core/base',
+    'core/protocol',
+    'core/config',
+    'core/events',
+    'core/inspect',
+    'core/client',
+    'core/lab-api',
+    'core/lab',
+  ],
   'core/host': [
     'core/base',
     'core/events',
@@ -41,6 +51,7 @@ export const LAYERS = {
     'core/inspect',
     'core/lab',
     'core/lab-api',
+    'core/course',
   ],
   'core/cli': [
     ...protocolAndBelow,
@@ -56,6 +67,7 @@ export const LAYERS = {
     'core/lab',
     'core/lab-api',
     'core/host',
+    'core/course',
   ],
   electron: ['core/host', 'core/lab-api'],
   renderer: ['core/lab-api'],

@@ -1,4 +1,4 @@
-import { CATALOGUE, COURSE_TEXT } from '#core/lab/scenarios/catalogue.ts';
+import { CATALOGUE, COURSE_TEXT } from '#core/course/catalogue.ts';
 import { CHAPTERS, CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
 
 /** The location of the generated page. */
@@ -6,7 +6,7 @@ export const CLAIMS_PAGE = new URL('../../docs/claims.md', import.meta.url);
 
 const INTRODUCTION = `# Course claims
 
-<!-- Generated from core/lab/scenarios by \`npm run docs\`. Do not edit. -->
+<!-- Generated from core/course by \`npm run docs\`. Do not edit. -->
 
 A claim is a statement from a Kafka course; C08 and C24 go beyond the course. Some claims are outdated or wrong, as the notes explain.
 ${CATALOGUE.length} scenarios test ${CLAIM_IDS.length} claims on Fencepost's own brokers and client, which also emulates older Java clients.
@@ -31,7 +31,7 @@ export function renderClaims(): string {
 function renderRow(claim: ClaimId): string {
   const text = COURSE_TEXT.en.claims[claim];
   const links = CATALOGUE.filter(({ claims }) => claims.includes(claim)).map(
-    ({ id, chapter }) => `[${id}](../core/lab/scenarios/${chapter}/${id}/scenario.ts)`,
+    ({ id, chapter }) => `[${id}](../core/course/${chapter}/${id}/scenario.ts)`,
   );
   return `| ${[claim, text?.statement, text?.note, links.join(', ')].join(' | ')} |`;
 }

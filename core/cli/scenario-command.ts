@@ -4,10 +4,10 @@
  */
 
 import { resolve } from 'node:path';
+import { CATALOGUE } from '#core/course/catalogue.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
-import type { Scenario } from '#core/lab/scenarios/runner/scenario.ts';
+import type { Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import {
   type ClaimId,

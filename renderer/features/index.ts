@@ -1,5 +1,6 @@
 import type { FeatureFactory } from '../app/feature.ts';
 import { createNavigationFeature, createShellFeature } from '../app/shell/feature.ts';
+import { createScenariosFeature } from './course/feature.ts';
 import { createDemoFeature } from './demo/feature.ts';
 import { createDiagramsFeature } from './diagrams/feature.ts';
 import { createDoctorFeature } from './doctor/feature.ts';
@@ -10,7 +11,6 @@ import { createLabFeature } from './lab/feature.ts';
 import { createLogsFeature } from './logs/feature.ts';
 import { createRequestsFeature } from './requests/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
-import { createScenariosFeature } from './scenarios/feature.ts';
 import { createSettingsFeature } from './settings/feature.ts';
 import { createSnapshotsFeature } from './snapshots/feature.ts';
 import { createSourcesFeature } from './sources/feature.ts';

@@ -1,6 +1,7 @@
 import { appEn } from '../app/en.ts';
 import { drawingsEn } from '../drawings/en.ts';
 import { hexViewEn } from '../drawings/hex-view/en.ts';
+import { scenariosEn } from '../features/course/en.ts';
 import { demoEn } from '../features/demo/en.ts';
 import { diagramsEn } from '../features/diagrams/en.ts';
 import { producerDiagramEn } from '../features/diagrams/producer/en.ts';
@@ -16,7 +17,6 @@ import { logsEn } from '../features/logs/en.ts';
 import { requestsEn } from '../features/requests/en.ts';
 import { clientsEn } from '../features/sandbox/clients/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
-import { scenariosEn } from '../features/scenarios/en.ts';
 import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
 import { sourcesEn } from '../features/sources/en.ts';

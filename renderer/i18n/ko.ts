@@ -1,6 +1,7 @@
 import { appKo } from '../app/ko.ts';
 import { hexViewKo } from '../drawings/hex-view/ko.ts';
 import { drawingsKo } from '../drawings/ko.ts';
+import { scenariosKo } from '../features/course/ko.ts';
 import { demoKo } from '../features/demo/ko.ts';
 import { diagramsKo } from '../features/diagrams/ko.ts';
 import { producerDiagramKo } from '../features/diagrams/producer/ko.ts';
@@ -16,7 +17,6 @@ import { logsKo } from '../features/logs/ko.ts';
 import { requestsKo } from '../features/requests/ko.ts';
 import { clientsKo } from '../features/sandbox/clients/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
-import { scenariosKo } from '../features/scenarios/ko.ts';
 import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
 import { sourcesKo } from '../features/sources/ko.ts';

@@ -1,5 +1,5 @@
 import { expect, type Locator } from '@playwright/test';
-import { text } from '#core/lab/scenarios/delivery/at-least-once/text.ts';
+import { text } from '#core/course/delivery/at-least-once/text.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';

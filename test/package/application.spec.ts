@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { test as base, expect } from '@playwright/test';
-import { text as codecsText } from '#core/lab/scenarios/batching/codecs/text.ts';
+import { text as codecsText } from '#core/course/batching/codecs/text.ts';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';
 import { SourceMenu } from '../e2e/pages/source-menu.ts';

@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
-import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
+import { CATALOGUE } from '#core/course/catalogue.ts';
 import { test } from '../e2e/lab-fixture.ts';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';

@@ -1,16 +1,12 @@
 /** Checks that the diagrams of the lessons show their claims, and only at the step that teaches them. */
 
 import { expect, test } from 'vitest';
+import { CATALOGUE } from '#core/course/catalogue.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
-import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
-import {
-  getEventRange,
-  listPages,
-  listPanels,
-} from '../../renderer/features/scenarios/lesson/lesson-pages.ts';
+import { getEventRange, listPages, listPanels } from '../../renderer/features/course/lesson/lesson-pages.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 
 /** Runs a lesson and returns a function that builds each panel's sequence diagram on a page. */

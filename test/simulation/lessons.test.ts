@@ -1,9 +1,9 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
+import { atLeastOnce } from '#core/course/delivery/at-least-once/scenario.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
-import { KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
-import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
+import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import { ScenarioRunner } from '#core/lab/runs/scenarios/scenario-runner.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import { isWriteLost } from '../../renderer/features/diagrams/sequence/lost-writes.ts';

@@ -1,16 +1,12 @@
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
+import { createKeyedRecords, createKeylessRecords, createKeys } from '#core/course/producer-helpers.ts';
 import { requireCapability } from '#core/lab/cluster/cluster.ts';
 import { buildProducerDiagram } from '#core/lab/diagrams/producer-diagram.ts';
 import { send, sendLoad } from '#core/lab/runs/producer-actions.ts';
 import { Run } from '#core/lab/runs/runner.ts';
-import {
-  createKeyedRecords,
-  createKeylessRecords,
-  createKeys,
-} from '#core/lab/scenarios/producer-helpers.ts';
-import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { SeededRandom } from '../support/fakes/seeded-random.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';

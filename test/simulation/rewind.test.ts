@@ -4,7 +4,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { KAFKA_4_TV2 } from '#core/lab/scenarios/runner/scenario.ts';
+import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { atLeastOnce } from '#core/course/delivery/at-least-once/scenario.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { atLeastOnce } from '#core/lab/scenarios/delivery/at-least-once/scenario.ts';
-import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/scenarios/runner/scenario.ts';
-import { ScenarioRunner } from '#core/lab/scenarios/runner/scenario-runner.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import { ScenarioRunner } from '#core/lab/runs/scenarios/scenario-runner.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
 import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
 import { expectSuccessfulRun, SCENARIO_RUNS } from '../support/lab/scenario-runs.ts';

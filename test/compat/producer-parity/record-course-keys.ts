@@ -10,7 +10,7 @@ const COUNT = 1_000;
 const COMPARED = 500;
 
 /**
- * Generates core/lab/scenarios/partitioner/recorded-partitions.ts. `PYTHON` must name an interpreter with
+ * Generates core/course/partitioner/recorded-partitions.ts. `PYTHON` must name an interpreter with
  * confluent-kafka, and `KAFKAJS` the KafkaJS directory.
  */
 export function recordCourseKeys(release: string): string {

@@ -1,7 +1,7 @@
 import { IntlMessageFormat } from 'intl-messageformat';
 import { expect } from 'vitest';
-import { CATALOGUE } from '#core/lab/scenarios/catalogue.ts';
-import type { Scenario } from '#core/lab/scenarios/runner/scenario.ts';
+import { CATALOGUE } from '#core/course/catalogue.ts';
+import type { Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ClaimId, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 
 /** Every variant of every scenario, with a test title. */

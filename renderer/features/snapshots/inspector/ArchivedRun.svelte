@@ -12,8 +12,8 @@
     formatClaimResult,
     formatVariant,
     RESULT_GLYPHS,
-  } from '../../scenarios/claim-results.ts';
-  import SourceLabels from '../../scenarios/SourceLabels.svelte';
+  } from '../../course/claim-results.ts';
+  import SourceLabels from '../../course/SourceLabels.svelte';
 
   interface Props {
     readonly scenario: SnapshotScenario;

@@ -6,7 +6,7 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { sendRawRequest } from '#core/lab/scenarios/raw-request.ts';
+import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { errorName } from '#core/protocol/errors.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';

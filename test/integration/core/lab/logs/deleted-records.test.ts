@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Lab } from '#core/lab/lab.ts';
-import { sendRawRequest } from '#core/lab/scenarios/raw-request.ts';
+import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import { DeleteRecords } from '#core/protocol/messages/21-delete-records.ts';
 import { getClusterPartition, getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';

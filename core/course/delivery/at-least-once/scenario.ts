@@ -1,0 +1,78 @@
+import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { formatStoredKeys, listBatchRefs, readStoredRecords } from '../../log-contents.ts';
+import { ORDER_RECORD } from '../../producer-helpers.ts';
+import { endStepAtRequest } from '../../step-positions.ts';
+import { type SentRecord, sendRecord, startComparedProducer } from '../delivery-helpers.ts';
+import { loseNextAck, loseNextRequest } from '../faults.ts';
+import { text } from './text.ts';
+
+/**
+ * Claim C17: a producer retries when it receives no response. A lost ACK causes a duplicate; a lost request does not.
+ */
+export const atLeastOnce: Scenario = {
+  id: 'at-least-once',
+  chapter: 'delivery',
+  claims: ['C17'],
+  variants: [KAFKA_4_TV2],
+  steps: ['start', 'lostAck', 'lostRequest', 'retry'],
+  lesson: {
+    diagram: 'sequence',
+    settings: { 'enable.idempotence': 'false', acks: 'all', retries: '2147483647' },
+  },
+  question: ['one', 'two', 'none'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const { lostAckProducer, lostRequestProducer } = await context.step('start', async () => ({
+    lostAckProducer: await startComparedProducer(context, 'lostAck', { topicName: 'ack' }),
+    lostRequestProducer: await startComparedProducer(context, 'lostRequest', { topicName: 'request' }),
+  }));
+  const mark = context.mark();
+  const lostAck = await context.step('lostAck', () => {
+    loseNextAck(context, lostAckProducer.clientId);
+    return sendRecord(context, lostAckProducer, ORDER_RECORD);
+  });
+  const lostRequest = await context.step('lostRequest', () => {
+    loseNextRequest(context, lostRequestProducer.clientId);
+    return sendRecord(context, lostRequestProducer, ORDER_RECORD);
+  });
+  endStepAtRequest(context, 'lostAck', lostAck.requests[0]);
+  endStepAtRequest(context, 'lostRequest', lostAck.requests[0], 'lostAck');
+  endStepAtRequest(context, 'lostRequest', lostRequest.requests[0], 'lostRequest');
+  context.askQuestion();
+  await context.step('retry', () => {
+    context.setCorrectAnswer('two');
+    Object.assign(context.textParams, {
+      lostAckCopies: readStoredRecords(context, lostAckProducer.settings.topic).length,
+      lostRequestCopies: readStoredRecords(context, lostRequestProducer.settings.topic).length,
+      // With acks=0, send() returns offset −1.
+      hasAcks: String(lostAck.offset !== -1),
+      deduplicated: context.events(mark).filter(({ type }) => type === 'log.duplicate').length,
+    });
+    checkStoredTwice(context, lostAckProducer.settings.topic, lostAck);
+    checkStoredOnce(context, lostRequestProducer.settings.topic, lostRequest);
+  });
+}
+
+function checkStoredTwice(context: ScenarioContext, topic: string, { requests, offset }: SentRecord): void {
+  context.check('sentTwice', { expected: 2, observed: requests.length, requests });
+  context.check('duplicate', {
+    expected: 'order-1 order-1',
+    observed: formatStoredKeys(context, topic),
+    refs: listBatchRefs(context, topic),
+  });
+  context.check('ackedOffset', { expected: 1, observed: offset });
+}
+
+function checkStoredOnce(context: ScenarioContext, topic: string, { requests, offset }: SentRecord): void {
+  context.check('sentTwiceToo', { expected: 2, observed: requests.length, requests });
+  context.check('once', {
+    expected: 'order-1',
+    observed: formatStoredKeys(context, topic),
+    refs: listBatchRefs(context, topic),
+  });
+  context.check('onceOffset', { expected: 0, observed: offset });
+}

@@ -1,0 +1,73 @@
+import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { listBatchRefs } from '../../log-contents.ts';
+import { endStepAtRequest } from '../../step-positions.ts';
+import {
+  formatBatchOrder,
+  listBatchNames,
+  sendThreeBatches,
+  THREE_BATCHES_CONFIG,
+} from '../three-batches.ts';
+import { text } from './text.ts';
+
+/** Claim C22: an idempotent producer preserves ordering with several requests in flight. */
+export const orderKept: Scenario = {
+  id: 'order-kept',
+  chapter: 'delivery',
+  claims: ['C22'],
+  variants: [KAFKA_4_TV2],
+  steps: ['start', 'first', 'fail', 'send', 'disk'],
+  lesson: {
+    diagram: 'sequence',
+    settings: { 'enable.idempotence': 'true', 'max.in.flight.requests.per.connection': '5' },
+  },
+  question: ['stored', 'refused', 'held'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = await context.createTopic('orders');
+  const process = await context.step('start', () =>
+    context.startReadyProducer({
+      name: 'producer',
+      topic,
+      config: { ...THREE_BATCHES_CONFIG, ...context.settings },
+    }),
+  );
+  const requests = await context.step('first', () => sendThreeBatches(context, process));
+  endStepAtRequest(context, 'first', requests[0]);
+  await context.step('fail', () => endStepAtRequest(context, 'fail', requests[1]));
+  context.askQuestion();
+  await context.step('send', () => {
+    endStepAtRequest(
+      context,
+      'send',
+      requests.find(({ batch }) => listBatchNames(batch).includes('B2')),
+    );
+    context.setCorrectAnswer('refused');
+    context.check('sequences', {
+      expected: '0 11 21 11 21',
+      observed: requests.map(({ batch }) => batch.baseSequence),
+      requests,
+    });
+    context.check('answers', {
+      expected: 'NONE, NOT_ENOUGH_REPLICAS, OUT_OF_ORDER_SEQUENCE_NUMBER, NONE, NONE',
+      observed: requests.map(({ error }) => error ?? 'null').join(', '),
+      responses: requests,
+    });
+  });
+  await context.step('disk', () => {
+    const order = formatBatchOrder(context, topic);
+    context.textParams['order'] = order;
+    context.check('order', {
+      expected: 'B0 B1 B2',
+      observed: order,
+      refs: listBatchRefs(context, topic),
+    });
+    context.check('offsets', {
+      expected: '0 11 21',
+      observed: context.batches(topic, 0).map(({ baseOffset }) => baseOffset),
+    });
+  });
+}

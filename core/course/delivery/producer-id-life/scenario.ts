@@ -1,0 +1,91 @@
+import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import { send } from '#core/lab/runs/producer-actions.ts';
+import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { waitForProducerId } from '../delivery-helpers.ts';
+import { text } from './text.ts';
+
+/** Claim C28: a producer without a transactional ID receives a new producer ID each time it starts. */
+export const producerIdLife: Scenario = {
+  id: 'producer-id-life',
+  chapter: 'delivery',
+  claims: ['C28'],
+  variants: [KAFKA_4_TV2, KAFKA_4_TV1],
+  steps: ['start', 'plain', 'transactional'],
+  lesson: {
+    diagram: 'sequence',
+    settings: {},
+    parameters: { restarts: { value: '1', options: ['1', '2', '3'] } },
+  },
+  question: ['newId', 'sameEpoch', 'nextEpoch'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  const topic = await context.createTopic('orders');
+  const transactionalId = context.addPrefix('shop');
+  const mark = context.mark();
+  const [nonTransactional, transactional] = await context.step('start', async () => {
+    const started = await Promise.all([
+      context.startReadyProducer({ name: 'producer', topic }),
+      context.startReadyProducer({ name: 'producer', topic, transactionalId }),
+    ]);
+    await send(started[0], [{ partition: 0, key: 'm1', value: 'm1' }]);
+    return started;
+  });
+  context.addPanel('plain', { clients: [nonTransactional], topics: [topic] });
+  context.addPanel('transactional', {
+    clients: [transactional],
+    settings: { 'transactional.id': transactionalId },
+  });
+  await context.step('plain', async () => {
+    const first = await waitForProducerId(context, mark, nonTransactional);
+    const restartMark = await restart(context, nonTransactional);
+    await send(nonTransactional, [{ partition: 0, key: 'm2', value: 'm2' }]);
+    const second = await waitForProducerId(context, restartMark, nonTransactional);
+    context.textParams['firstId'] = first.producerId;
+    context.textParams['secondId'] = second.producerId;
+    context.check('newId', {
+      expected: `≠ ${first.producerId}`,
+      observed: second.producerId,
+      ok: first.producerId !== second.producerId,
+      responses: [first, second],
+    });
+    const onDisk = context.batches(topic, 0).map(({ producerId }) => producerId);
+    context.check('onDisk', { expected: `${first.producerId} ${second.producerId}`, observed: onDisk });
+  });
+  context.askQuestion();
+  await context.step('transactional', async () => {
+    const first = await waitForProducerId(context, mark, transactional);
+    const restartMark = await restart(context, transactional);
+    const second = await waitForProducerId(context, restartMark, transactional);
+    context.textParams['sameId'] = second.producerId;
+    context.textParams['epoch'] = second.producerEpoch;
+    context.setCorrectAnswer('nextEpoch');
+    context.check('sameId', {
+      expected: first.producerId,
+      observed: second.producerId,
+      responses: [first, second],
+    });
+    context.check('nextEpoch', {
+      expected: first.producerEpoch + 1,
+      observed: second.producerEpoch,
+      transactionalId,
+    });
+  });
+}
+
+/**
+ * Closes and restarts a producer as often as the lesson specifies. Returns the event sequence number just before its last
+ * start.
+ */
+async function restart(context: ScenarioContext, process: LabProcess): Promise<number> {
+  let mark = context.mark();
+  for (let remaining = Number(context.getParameter('restarts')); remaining > 0; remaining--) {
+    await process.command({ kind: 'close' });
+    mark = context.mark();
+    await context.restartProducer(process);
+  }
+  return mark;
+}

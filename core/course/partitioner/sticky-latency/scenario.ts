@@ -1,0 +1,76 @@
+import { measurePartitioners } from '#core/lab/experiments/partitioners.ts';
+import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
+import { addMetricChart, checkBenchmarkRuns, formatMedians, getMedian } from '../../benchmark-helpers.ts';
+import { BATCH_SETTINGS } from '../../producer-helpers.ts';
+import { compareFiveRecords } from '../partitioner-comparison.ts';
+import { text } from './text.ts';
+
+/** A short version of the partitioner experiment. */
+const LOAD = { rounds: 3, burst: 64, bursts: 60 } as const;
+const PARTITIONS = 16;
+const BROKERS = 3;
+
+/** Claim C07: measures latency and CPU time with round-robin and sticky partitioning on this machine. */
+export const stickyLatency: Scenario = {
+  id: 'sticky-latency',
+  chapter: 'partitioner',
+  claims: ['C07'],
+  variants: [KAFKA_4_TV2],
+  brokerCount: BROKERS,
+  resultSources: ['emulated-client'],
+  steps: ['assign', 'requests', 'race', 'compare', 'oneBroker'],
+  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
+  question: ['roundRobin', 'sticky'],
+  text,
+  run,
+};
+
+async function run(context: ScenarioContext): Promise<void> {
+  context.askQuestion();
+  await compareFiveRecords(context);
+  const load = { ...LOAD, partitions: PARTITIONS };
+  const variants = await context.step('race', async () => {
+    const { contenders } = await context.measure(measurePartitioners, load);
+    addMetricChart(context, contenders, 'requests');
+    return contenders;
+  });
+  await context.step('compare', () => {
+    checkBenchmarkRuns(context, variants, LOAD.rounds);
+    compare(context, variants);
+    addMetricChart(context, variants, 'p50Ms');
+    addMetricChart(context, variants, 'cpuMs');
+  });
+  await context.step('oneBroker', async () => {
+    const single = await context.measure(measurePartitioners, { ...load, brokers: 1 });
+    addMetricChart(context, single.contenders, 'p50Ms', 'oneBroker');
+    context.observe('p50OneBroker', { observed: formatMedians(single.contenders, 'p50Ms', 2) });
+  });
+}
+
+/** Checks the request counts, which are the same on any machine, and reports the timings. */
+function compare(context: ScenarioContext, variants: readonly BenchmarkVariantView[]): void {
+  context.check('requests', {
+    expected: `RoundRobin ${LOAD.bursts * BROKERS}, Sticky ${LOAD.bursts}, BuiltIn ${LOAD.bursts}`,
+    observed: formatMedians(variants, 'requests'),
+  });
+  if (getMedian(variants, 'builtIn', 'requests') < getMedian(variants, 'roundRobin', 'requests'))
+    context.setCorrectAnswer('sticky');
+  context.observe('p50', { observed: formatMedians(variants, 'p50Ms', 2) });
+  context.observe('cpu', { observed: formatMedians(variants, 'cpuMs') });
+  context.observe('p99', { observed: formatMedians(variants, 'p99Ms', 2) });
+  const formatChange = (metric: MetricName): string =>
+    formatSigned(
+      Math.round(
+        (getMedian(variants, 'builtIn', metric) / getMedian(variants, 'roundRobin', metric) - 1) * 100,
+      ),
+    );
+  const [latency, cpu] = [formatChange('p50Ms'), formatChange('cpuMs')];
+  Object.assign(context.textParams, { latency, cpu });
+  context.setConclusion('C07', { kind: 'measured', value: `p50 ${latency} %, CPU ${cpu} %` });
+}
+
+function formatSigned(value: number): string {
+  return value > 0 ? `+${value}` : String(value).replace('-', '−');
+}

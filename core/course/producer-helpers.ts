@@ -1,0 +1,104 @@
+/** Helpers that create records and follow them through the accumulator. */
+
+import type { EventPayload, EventType } from '#core/events/events.ts';
+import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { PlannedRecord } from '#core/lab/producers/producer-messages.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+
+/** The default batch.size, in bytes. */
+export const BATCH_SIZE = 16_384;
+/** Lesson settings in which the user can edit batch.size. */
+export const BATCH_SETTINGS = { 'batch.size': String(BATCH_SIZE) };
+/** A value size, in bytes, at which five records fill a default batch and each is wide enough for a label in the diagram. */
+export const VISIBLE_VALUE_SIZE = 3_200;
+/** A linger.ms long enough that any batch sent during a scenario was closed for another reason. */
+export const LONG_LINGER_MS = 60_000;
+
+/** Creates keyless records with the values `record1`, `record2`, …, padded with spaces to `size` bytes. */
+export function createKeylessRecords(count: number, size = 0): readonly PlannedRecord[] {
+  return Array.from({ length: count }, (_, i) => ({
+    partition: null,
+    key: null,
+    value: `record${i + 1}`.padEnd(size),
+  }));
+}
+
+/** Prevents an unhandled rejection if the run ends before `command` is awaited. Returns the same promise. */
+export function markHandled<T>(command: Promise<T>): Promise<T> {
+  command.catch(() => undefined);
+  return command;
+}
+
+/** Returns the payloads of the events of one type and topic after `mark`. */
+export function listTopicEvents<T extends EventType>(
+  context: ScenarioContext,
+  mark: number,
+  type: T,
+  topic: string,
+): readonly EventPayload<T>[] {
+  return context
+    .events(mark)
+    .filter((event) => event.type === type)
+    .map(({ data }) => data as unknown as EventPayload<T>)
+    .filter((data) => (data as { readonly topic?: string }).topic === topic);
+}
+
+/**
+ * Waits until the producer has reported at least `count` closed batches, and returns them. Its reports travel over IPC, so they
+ * can arrive after the broker has appended the batches.
+ */
+export function waitForClosedBatches(
+  context: ScenarioContext,
+  mark: number,
+  topic: string,
+  count: number,
+): Promise<readonly EventPayload<'producer.batchClosed'>[]> {
+  return context.eventually(() => {
+    const closed = listTopicEvents(context, mark, 'producer.batchClosed', topic);
+    return closed.length >= count && closed;
+  }, 'The producer did not report its batches.');
+}
+
+/** Returns the sequence number of the accumulator report that follows a producer's first `type` event after `mark`. */
+export function findAccumulatorReportSeq(
+  context: ScenarioContext,
+  mark: number,
+  { id }: LabProcess,
+  type: EventType = 'producer.recordAppended',
+): number {
+  const processEvents = context.events(mark).filter(({ data }) => 'process' in data && data.process === id);
+  const laterEvents = processEvents.slice(processEvents.findIndex((event) => event.type === type));
+  return laterEvents.find((event) => event.type === 'producer.accumulatorChanged')?.seq ?? context.mark();
+}
+
+/** Holds a client's Produce requests in the broker until `release` is called. `countHeld` returns how many have arrived. */
+export function holdProduceRequests(
+  context: ScenarioContext,
+  clientId: string,
+): { readonly countHeld: () => number; readonly release: () => void } {
+  const { faults } = context;
+  const id = context.addFault({
+    match: { api: 'Produce', clientId },
+    action: { kind: 'hold' },
+    when: { kind: 'always' },
+  });
+  const listHeld = () => faults.held.filter(({ faultId }) => faultId === id);
+  const release = (): void => {
+    faults.remove(id);
+    for (const { exchange } of listHeld()) faults.release(exchange.frame, 'released');
+  };
+  return { countHeld: () => listHeld().length, release };
+}
+
+/** The record that the delivery scenarios duplicate or lose. */
+export const ORDER_RECORD: PlannedRecord = { partition: 0, key: 'order-1', value: 'order-1' };
+
+/** Creates the keys `customer-0`, `customer-1`, …, whose partitions were recorded from real clients. */
+export function createKeys(count: number): readonly string[] {
+  return Array.from({ length: count }, (_, i) => `customer-${i}`);
+}
+
+/** Creates one record per key and leaves its partition to the partitioner. */
+export function createKeyedRecords(keys: readonly string[], value: string): readonly PlannedRecord[] {
+  return keys.map((key) => ({ partition: null, key, value }));
+}

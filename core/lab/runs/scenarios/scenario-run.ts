@@ -1,0 +1,306 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { Mutable } from '#core/base/mutable.ts';
+import type { Task } from '#core/base/task.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
+import type { BrokerCount, LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type {
+  LessonChart,
+  LessonOutline,
+  LessonPanel,
+  LessonSettings,
+  LessonSetup,
+  StepPosition,
+} from '#core/lab-api/views/lesson-views.ts';
+import {
+  type Chapter,
+  type ClaimConclusion,
+  type ClaimId,
+  type ClaimOutcome,
+  type QuestionView,
+  RESULT_SOURCES,
+  type ResultSource,
+  type ScenarioCheckView,
+  type ScenarioRunView,
+  type ScenarioVariant,
+  type StepView,
+} from '#core/lab-api/views/scenario-views.ts';
+import { describeFailure } from '../../describe-failure.ts';
+import type { RunResult } from '../runner.ts';
+
+/** The static description of a scenario: its claims, variants and steps. */
+export interface ScenarioOutline {
+  /** A kebab-case ID that must never change. */
+  readonly id: string;
+  readonly chapter: Chapter;
+  /** The claims for which each run reports an outcome. */
+  readonly claims: readonly ClaimId[];
+  /** The client and transaction versions to run with. A version-dependent claim needs a variant for each behaviour. */
+  readonly variants: readonly ScenarioVariant[];
+  /** The step IDs, in order. Each has a description in the scenario's localised text. */
+  readonly steps: readonly string[];
+  readonly lesson: LessonOutline;
+  /** The number of brokers that the script needs. Defaults to 1. */
+  readonly brokerCount?: BrokerCount;
+  /** Default result sources of the checks in every variant, such as an emulated older client. */
+  readonly resultSources?: readonly ResultSource[];
+  /** The two to four options of the quiz question, which is shown before the step that reveals the answer. */
+  readonly question?: readonly string[];
+}
+
+/** Thrown when an event that a script expects does not occur. Its message is a diagnostic for the command line. */
+export class ScenarioFailure extends Error {
+  override readonly name = 'ScenarioFailure';
+  /** See `ScenarioRunView.unawaitedSetting`. */
+  readonly unawaitedSetting: string | undefined;
+
+  constructor(message: string, unawaitedSetting?: string) {
+    super(message);
+    this.unawaitedSetting = unawaitedSetting;
+  }
+}
+
+interface ScenarioRunOptions {
+  /** Cancelled when the run stops, which ends scenario code that outlives it. */
+  readonly task: Task;
+  readonly clock: Clock;
+  readonly scenario: ScenarioOutline;
+  readonly runId: number;
+  readonly variant: ScenarioVariant;
+  readonly edits: LessonSettings | null;
+  readonly onChange: () => void;
+}
+
+/** The state of one scenario run: its steps, checks, quiz question and claim outcomes. */
+export class ScenarioRun {
+  readonly textParams: { [name: string]: number | string } = {};
+  readonly sources = new Set<ResultSource>();
+  readonly clientIds = new Set<string>();
+  readonly panels: LessonPanel[] = [];
+  /** The last event that each step's diagram shows. A later entry for the same step and panel replaces an earlier one. */
+  readonly positions: StepPosition[] = [];
+  resultStep: string | undefined;
+  /** Set when the script ends. Undefined if the cluster did not start. */
+  recording: Pick<ScenarioRunView, 'endSeq' | 'totals'> | undefined;
+  readonly #charts: LessonChart[] = [];
+  readonly #options: ScenarioRunOptions;
+  readonly #startedAtMs: number;
+  readonly #steps: Mutable<StepView>[];
+  readonly #conclusions = new Map<ClaimId, ClaimConclusion>();
+  readonly #topics: LessonSetup['topics'][number][] = [];
+  readonly #processes = new Map<string, ProducerSettings>();
+  #question: QuestionView | null = null;
+  #state: ScenarioRunView['state'] = 'running';
+  #endedAtMs: number | null = null;
+  #diagnosticMessage: string | null = null;
+  #displayedError: LabFailure | null = null;
+  #unawaitedSetting: string | undefined;
+
+  constructor(options: ScenarioRunOptions) {
+    this.#options = options;
+    this.#startedAtMs = options.clock.nowMs();
+    this.#steps = options.scenario.steps.map((id) => ({
+      id,
+      state: 'waiting',
+      startedAtMs: null,
+      endedAtMs: null,
+      checks: [],
+    }));
+  }
+
+  get hasEnded(): boolean {
+    return this.#endedAtMs !== null;
+  }
+
+  /** The settings that the user changed, or null if the run follows the script. */
+  get edits(): LessonSettings | null {
+    return this.#options.edits;
+  }
+
+  get sourceId(): string {
+    return toRunSourceId(this.#options.runId);
+  }
+
+  get topics(): readonly string[] {
+    return this.#topics.map(({ name }) => name);
+  }
+
+  async step<T>(id: string, action: () => Promise<T> | T): Promise<T> {
+    this.#options.task.throwIfCancelled();
+    const step = this.#steps.find((candidate) => candidate.id === id);
+    if (step === undefined) throw new Error(`Scenario ${this.#options.scenario.id} has no step ${id}.`);
+    const { clock, onChange } = this.#options;
+    step.state = 'running';
+    step.startedAtMs = clock.nowMs();
+    onChange();
+    try {
+      const value = await action();
+      this.#options.task.throwIfCancelled();
+      step.state = summariseChecks(step.checks);
+      return value;
+    } catch (error) {
+      step.state = 'inconclusive';
+      throw error;
+    } finally {
+      // A cancelled run can end before its pending step settles.
+      if (!this.hasEnded) {
+        step.endedAtMs = clock.nowMs();
+        onChange();
+      }
+    }
+  }
+
+  askQuestion(): void {
+    const { question: options = [] } = this.#options.scenario;
+    const stepsBefore = this.#steps.filter(({ endedAtMs }) => endedAtMs !== null).length;
+    this.#question = { options, stepsBefore, correctOption: null };
+  }
+
+  setCorrectAnswer(option: string): void {
+    if (this.#question === null) throw new Error(`Scenario ${this.#options.scenario.id} has no question.`);
+    this.#question = { ...this.#question, correctOption: option };
+    this.#options.onChange();
+  }
+
+  check(check: ScenarioCheckView): void {
+    const step = this.#getRunningStep(`Check ${check.id}`);
+    for (const source of check.sources) this.sources.add(source);
+    step.checks = [
+      ...step.checks,
+      this.edits === null ? check : { ...check, expected: '', result: 'observed' },
+    ];
+    this.#options.onChange();
+  }
+
+  addChart(id: string, bars: LessonChart['bars']): void {
+    this.#charts.push({ id, step: this.#getRunningStep(`Chart ${id}`).id, bars });
+  }
+
+  #getRunningStep(subject: string): Mutable<StepView> {
+    this.#options.task.throwIfCancelled();
+    const step = this.#steps.find(({ state }) => state === 'running');
+    if (step === undefined) throw new Error(`${subject} belongs to no step.`);
+    return step;
+  }
+
+  setConclusion(claim: ClaimId, conclusion: ClaimConclusion): void {
+    this.#conclusions.set(claim, conclusion);
+  }
+
+  addTopic(name: string, partitions: number): void {
+    this.#topics.push({ name, partitions });
+    this.#options.onChange();
+  }
+
+  addProcess(process: string, settings: ProducerSettings): void {
+    if (!(settings.release ?? settings.profile ?? '4').startsWith('4')) this.sources.add('emulated-client');
+    this.#processes.set(process, settings);
+    this.#options.onChange();
+  }
+
+  /** Records how the run ended. */
+  end(result: RunResult): void {
+    this.#endedAtMs = this.#options.clock.nowMs();
+    for (const step of this.#steps) {
+      if (step.state !== 'running') continue;
+      step.state = 'inconclusive';
+      step.endedAtMs = this.#endedAtMs;
+    }
+    this.#state = result.state;
+    if (result.state === 'failed') {
+      const { error } = result;
+      this.#diagnosticMessage = error instanceof ScenarioFailure ? error.message : String(error);
+      this.#displayedError = this.#describeError(error);
+      if (error instanceof ScenarioFailure) this.#unawaitedSetting = error.unawaitedSetting;
+    }
+    this.#options.onChange();
+  }
+
+  #describeError(error: unknown): LabFailure | null {
+    if (!(error instanceof ScenarioFailure)) return describeFailure(error);
+    // With edited settings, a missing event is not an error, because the scenario expects it only with its default settings.
+    if (this.edits !== null) return null;
+    return labError('FAILED', labMessage('lab.scenarioStalled'), 'hint.runAgain').failure;
+  }
+
+  view(): ScenarioRunView {
+    const { scenario, runId, variant, edits } = this.#options;
+    return {
+      ...variant,
+      runId,
+      scenario: scenario.id,
+      state: this.#state,
+      startedAtMs: this.#startedAtMs,
+      endedAtMs: this.#endedAtMs,
+      steps: this.#steps.map((step) => ({ ...step })),
+      question: edits === null ? this.#toQuestionView() : null,
+      outcomes:
+        this.hasEnded && edits === null
+          ? scenario.claims.map((claim) => this.#decideClaimOutcome(claim))
+          : [],
+      textParams: { ...this.textParams },
+      hasData: this.hasEnded && this.#state !== 'cancelled' && this.recording !== undefined,
+      topics: this.topics,
+      processes: [...this.#processes.keys()],
+      sources: RESULT_SOURCES.filter((source) => this.sources.has(source)),
+      clientIds: [...this.clientIds],
+      edits,
+      setup: { topics: [...this.#topics], producers: [...this.#processes.values()] },
+      totals: this.recording?.totals ?? [],
+      panels: [...this.panels],
+      charts: [...this.#charts],
+      resultStep: edits === null ? this.resultStep : undefined,
+      positions: [...this.positions],
+      endSeq: this.recording?.endSeq ?? 0,
+      failure: this.#diagnosticMessage,
+      error: this.#displayedError,
+      unawaitedSetting: this.#unawaitedSetting,
+    };
+  }
+
+  /** Omits the correct option if a check failed, because the UI shows that option as the observed result. */
+  #toQuestionView(): QuestionView | null {
+    const hasFailed = this.#steps.some(({ state }) => state === 'failed');
+    return this.#question !== null && hasFailed ? { ...this.#question, correctOption: null } : this.#question;
+  }
+
+  #decideClaimOutcome(claim: ClaimId): ClaimOutcome {
+    return decideOutcome(claim, {
+      checks: this.#steps.flatMap((step) => step.checks).filter((check) => check.claim === claim),
+      verdict: this.#conclusions.get(claim) ?? { kind: 'holds' },
+      isComplete: this.#state === 'done',
+    });
+  }
+}
+
+function summariseChecks(checks: readonly ScenarioCheckView[]): StepView['state'] {
+  if (checks.some(({ result }) => result === 'failed')) return 'failed';
+  return checks.some(({ result }) => result === 'inconclusive') ? 'inconclusive' : 'done';
+}
+
+/** The part of an ended run that concerns one claim. */
+interface ClaimChecks {
+  readonly checks: readonly ScenarioCheckView[];
+  /** The scenario's conclusion, which applies only if the checks support it. */
+  readonly verdict: ClaimConclusion;
+  /** False if the run crashed, timed out or was cancelled. */
+  readonly isComplete: boolean;
+}
+
+const INCONCLUSIVE = { result: 'inconclusive', verdict: { kind: 'inconclusive' } } as const;
+
+/** Combines a claim's checks into its outcome. Only a failed deterministic check in a complete run refutes a claim. */
+function decideOutcome(claim: ClaimId, { checks, verdict, isComplete }: ClaimChecks): ClaimOutcome {
+  const used = new Set(checks.flatMap((check) => check.sources));
+  // The lab only emulates older clients, so a conclusion that names a version depends on that emulation.
+  if ('version' in verdict) used.add('emulated-client');
+  const common = { claim, sources: RESULT_SOURCES.filter((source) => used.has(source)) };
+  const results = new Set(checks.map(({ result }) => result));
+  if (!isComplete || checks.length === 0) return { ...common, ok: false, ...INCONCLUSIVE };
+  if (results.has('failed'))
+    return { ...common, ok: false, result: 'failed', verdict: { kind: 'doesNotHold' } };
+  if (results.has('inconclusive')) return { ...common, ok: true, ...INCONCLUSIVE };
+  const dependsOnTiming = results.has('observed') && (verdict.kind === 'measured' || !results.has('passed'));
+  return { ...common, ok: true, result: dependsOnTiming ? 'observed' : 'passed', verdict };
+}
