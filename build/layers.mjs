@@ -17,6 +17,7 @@ export const LAYERS = {
   'core/client': protocolAndBelow,
   'core/lab-api': ['core/base', 'core/protocol', 'core/events'],
   'core/platform': ['core/base'],
+  'core/doctor': ['core/base', 'core/protocol', 'core/format', 'core/inspect', 'core/lab-api'],
   'core/lab': [
     ...protocolAndBelow,
     'core/history',
@@ -29,6 +30,7 @@ export const LAYERS = {
     'core/inspect',
     'core/snapshot',
     'core/lab-api',
+    'core/doctor',
   ],
   'core/course': [
     'core/base',
@@ -68,6 +70,7 @@ export const LAYERS = {
     'core/lab-api',
     'core/host',
     'core/course',
+    'core/doctor',
   ],
   electron: ['core/host', 'core/lab-api'],
   renderer: ['core/lab-api'],

@@ -2,13 +2,13 @@
 
 import { Task, type TaskControl } from '#core/base/task.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
+import { explainError } from '#core/doctor/errors/explain-error.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { toRelativePath } from '#core/inspect/read/nested-log-directory.ts';
 import { InlineScanWorker } from '#core/inspect/scan/scan-worker.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
-import type { DiagnosisOptions } from '#core/lab/doctor/collect-evidence.ts';
-import { diagnose } from '#core/lab/doctor/diagnose.ts';
-import { explainError } from '#core/lab/doctor/errors/explain-error.ts';
+import type { DiagnosisOptions } from '#core/lab/diagnosis/collect-evidence.ts';
+import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { LogSourceRegistry } from '#core/lab/opened/log-source-registry.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';

@@ -86,7 +86,7 @@ export function runDescribe(args: CommonArguments & { transactionalId: string })
 async function explainExpiry(
   args: CommonArguments & { transactionalId: string },
 ): Promise<CommandError | undefined> {
-  const { readExpiry } = await import('#core/lab/doctor/read-expiry.ts');
+  const { readExpiry } = await import('#core/lab/diagnosis/read-expiry.ts');
   const expiry = await readExpiry(
     platform,
     await loadClusterSettings(platform.disk, args),

@@ -1,11 +1,11 @@
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { diagnose } from '../doctor/diagnose.ts';
-import { planAbort } from '../doctor/plan-abort.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
 import type { Lab } from '../lab.ts';
 import { withAdmin } from '../lab-clients.ts';
 import { withUserErrors } from '../opened/log-source-registry.ts';
 import { requirePresent } from '../sources/source.ts';
+import { planAbort } from '../transactions/plan-abort.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the `doctor.*` calls. */

@@ -1,5 +1,6 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
@@ -17,7 +18,6 @@ import type { LogFetcher } from '#core/snapshot/fetch/log-fetcher.ts';
 import type { CapturedLogs } from '#core/snapshot/source/captured-logs.ts';
 import type { LogSnapshot, PartitionFilter } from '#core/snapshot/source/log-snapshot.ts';
 import type { ClusterLogs } from '../logs/log-source.ts';
-import type { ClusterTransaction } from './cluster-transaction.ts';
 
 /**
  * The Kafka cluster that the lab runs against. Its members stay valid across broker restarts, so callers may keep references to

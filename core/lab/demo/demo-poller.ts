@@ -1,7 +1,7 @@
 import { sleep } from '#core/base/clock.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
-import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import type { Run } from '../runs/runner.ts';
 import { type DemoScope, findEndTxnVersion } from './demo-history.ts';
 import type { DemoObservation, ObservedTransaction } from './observation.ts';

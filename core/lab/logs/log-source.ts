@@ -9,9 +9,9 @@ import type { RunningScan } from '#core/inspect/scan/scan-worker.ts';
 import type { OffsetSummaryOptions } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import type { OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
-import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
 
 /**
  * A set of partition logs: those of a cluster, or of an opened directory or log snapshot. Methods that take a partition throw

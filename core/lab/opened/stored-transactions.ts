@@ -8,7 +8,7 @@ import {
   readTransactionLog,
 } from '#core/inspect/transactions/transaction-log.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
-import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import { RECORDS_MAX } from '../views/transaction-records.ts';
 
 /**

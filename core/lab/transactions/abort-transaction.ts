@@ -1,8 +1,8 @@
 import type { Message } from '#core/base/message.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
+import { isHanging } from '#core/doctor/is-hanging.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
-import { isHanging } from '../doctor/is-hanging.ts';
 import { abortMessage } from './abort-messages.ts';
 import {
   describeTransactionalId,

@@ -4,10 +4,10 @@ import { settle } from '#core/client/admin/admin-result.ts';
 import type { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { ProducerState } from '#core/client/admin/partition-requests.ts';
 import type { TransactionDescription } from '#core/client/admin/transaction-queries.ts';
+import { isHanging } from '#core/doctor/is-hanging.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
-import { isHanging } from '../doctor/is-hanging.ts';
 import { abortMessage } from './abort-messages.ts';
 
 /** A transaction that is open in one partition, as the leader reports it. */

@@ -2,13 +2,13 @@ import { comparePartitions, partitionName } from '#core/base/topic-partition.ts'
 import type { Process } from '#core/history/handlers/processes.ts';
 import type { History } from '#core/history/history.ts';
 import { type Seq, sliceBy } from '#core/history/timeline.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import type {
   EpochHistoryEntry,
   ProducerStatusView,
   TransactionView,
 } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
 
 /** Returns the coordinator's state for a transactional ID, with its epoch history and the processes that use it. */
 export function toTransactionView(

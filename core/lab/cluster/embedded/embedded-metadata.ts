@@ -2,11 +2,11 @@ import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { Broker } from '#core/broker/broker.ts';
 import { namesCollide } from '#core/broker/topics/topic-names.ts';
 import { GroupError } from '#core/coordinator/group/group-result.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import { CONSUMER_OFFSETS, TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { toGroupView } from '../../groups/group-views.ts';
 import type { ClusterMetadata, ClusterPartition } from '../cluster.ts';
-import type { ClusterTransaction } from '../cluster-transaction.ts';
 import type { BrokerRouter } from './broker-router.ts';
 
 /** The result of reading from a coordinator that is down, has resigned or is still loading. */

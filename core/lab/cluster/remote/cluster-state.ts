@@ -1,8 +1,8 @@
 import type { Node, TopicInfo } from '#core/client/network/cluster.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import type { KafkaError } from '#core/protocol/kafka-error.ts';
-import type { ClusterTransaction } from '../cluster-transaction.ts';
 
 /** The placeholder for a number that the Kafka protocol does not report, such as the position of a batch in its segment. */
 export const UNKNOWN = -1;

@@ -9,10 +9,10 @@ import {
   type TransactionDescription,
 } from '#core/client/admin/transaction-queries.ts';
 import type { Node, TopicInfo } from '#core/client/network/cluster.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { toGroupView } from '../../groups/group-views.ts';
-import type { ClusterTransaction } from '../cluster-transaction.ts';
 import { type CoordinatorListing, type RemoteState, UNKNOWN } from './cluster-state.ts';
 import { pollGroups, readPendingOffsets } from './poll-groups.ts';
 import { pollPartitions } from './poll-partitions.ts';

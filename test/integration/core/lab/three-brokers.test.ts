@@ -9,7 +9,7 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { EmbeddedCluster } from '#core/lab/cluster/embedded/embedded-cluster.ts';
 import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
 import { SEED_ORDERS } from '#core/lab/demo/demo-run.ts';
-import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
 import { writeSeedRecords } from '#core/lab/lab-clients.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
-import { diagnose } from '#core/lab/doctor/diagnose.ts';
+import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
 import { toLogSource } from '#core/lab/logs/cluster-source.ts';
 import { readTransactionRecords } from '#core/lab/views/transaction-records.ts';
 import { FINDING_CODES } from '#core/lab-api/views/diagnosis-views.ts';

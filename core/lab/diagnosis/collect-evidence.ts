@@ -3,6 +3,9 @@ import { groupBy } from '#core/base/group-by.ts';
 import type { Message } from '#core/base/message.ts';
 import { onAbort, type Task, type TaskControl } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { Coverage } from '#core/doctor/coverage.ts';
+import type { CorruptFileEvidence, Evidence, OpenTransactionEvidence } from '#core/doctor/evidence.ts';
+import { SAMPLE_SIZE_MIN } from '#core/doctor/rules/traffic-rules.ts';
 import { findSkipReason, isRebuildable } from '#core/format/corruption-messages.ts';
 import type { History } from '#core/history/history.ts';
 import type { ScanWorker } from '#core/inspect/scan/scan-worker.ts';
@@ -13,10 +16,7 @@ import { FINDING_CODES, type FindingCode } from '#core/lab-api/views/diagnosis-v
 import type { Cluster } from '../cluster/cluster.ts';
 import { countLag } from '../groups/count-lag.ts';
 import type { LoadedDirectory, LogSource } from '../logs/log-source.ts';
-import type { Coverage } from './coverage.ts';
-import type { CorruptFileEvidence, Evidence, OpenTransactionEvidence } from './evidence.ts';
 import { readRequestHistory } from './read-request-history.ts';
-import { SAMPLE_SIZE_MIN } from './rules/traffic-rules.ts';
 import {
   SCAN_BYTES_MAX,
   sampleOpenTransaction,

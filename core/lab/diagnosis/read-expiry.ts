@@ -1,12 +1,12 @@
 import { Task } from '#core/base/task.ts';
 import type { ClientPlatform } from '#core/client/client-platform.ts';
 import type { ConnectionSettings } from '#core/client/security/connection-settings.ts';
+import { Coverage } from '#core/doctor/coverage.ts';
+import { describeExpiry } from '#core/doctor/epoch-endings.ts';
 import type { DiagnosisDetail } from '#core/lab-api/views/diagnosis-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { RemoteCluster } from '../cluster/remote/remote-cluster.ts';
 import { toLogSource } from '../logs/cluster-source.ts';
-import { Coverage } from './coverage.ts';
-import { describeExpiry } from './epoch-endings.ts';
 import { sampleStateLog } from './sample-logs.ts';
 import { groupStateRecords } from './state-records.ts';
 

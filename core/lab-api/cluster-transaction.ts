@@ -1,5 +1,5 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
-import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
+import type { TransactionView } from './views/lab-views.ts';
 
 /** The coordinator's state for one transactional ID. */
 export interface ClusterTransaction

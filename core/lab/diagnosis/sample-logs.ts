@@ -3,6 +3,12 @@
 import { preview } from '#core/base/preview.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
+import type {
+  OpenTransactionEvidence,
+  OpenTransactionRecords,
+  SampledBatch,
+  TopicSample,
+} from '#core/doctor/evidence.ts';
 import { segmentFileName } from '#core/format/file-names.ts';
 import type { PartitionReader, ScannedBatch } from '#core/inspect/pages/partition-reader.ts';
 import { openBoundedRecords } from '#core/inspect/read/bounded-records.ts';
@@ -14,12 +20,6 @@ import { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { decodeStored } from '#core/protocol/schema/codec.ts';
 import { OffsetCommitKey } from '#core/protocol/stored/offset-commit.ts';
 import type { LogSource } from '../logs/log-source.ts';
-import type {
-  OpenTransactionEvidence,
-  OpenTransactionRecords,
-  SampledBatch,
-  TopicSample,
-} from './evidence.ts';
 
 /** A scan ends after the batch that reaches this size. */
 export const SCAN_BYTES_MAX = 1024 * 1024;

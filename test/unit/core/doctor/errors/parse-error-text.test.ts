@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseErrorText } from '#core/lab/doctor/errors/parse-error-text.ts';
+import { parseErrorText } from '#core/doctor/errors/parse-error-text.ts';
 import { ERRORS } from '#core/protocol/errors.ts';
 
 it('recognises every error by its name, its code and its Java exception', () => {

@@ -1,6 +1,6 @@
 import type { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import type { AbortPlanView, OpenTransactionRef } from '#core/lab-api/views/diagnosis-views.ts';
-import { abortTransaction, previewAbort, previewFence } from '../transactions/abort-transaction.ts';
+import { abortTransaction, previewAbort, previewFence } from './abort-transaction.ts';
 
 /**
  * Chooses how to abort an open transaction. Only a hanging one gets a marker directly, because that would break the atomicity

@@ -1,8 +1,8 @@
 import { Task } from '#core/base/task.ts';
+import { applyRules } from '#core/doctor/apply-rules.ts';
+import { Coverage } from '#core/doctor/coverage.ts';
 import type { DiagnosisView } from '#core/lab-api/views/diagnosis-views.ts';
-import { applyRules } from './apply-rules.ts';
 import { collectEvidence, type DiagnosisOptions } from './collect-evidence.ts';
-import { Coverage } from './coverage.ts';
 
 /**
  * Runs all checks on a log source without changing it.

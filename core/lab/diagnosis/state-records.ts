@@ -1,7 +1,7 @@
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import type { Evidence, Expiry, StateRecord } from '#core/doctor/evidence.ts';
 import type { Epochs } from '#core/history/handlers/epochs.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
-import type { Evidence, Expiry, StateRecord } from './evidence.ts';
 
 /** Groups records of `__transaction_state` by transactional ID, in the order of the IDs. A tombstone ends an ID's history. */
 export function groupStateRecords(

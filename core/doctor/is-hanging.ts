@@ -1,5 +1,5 @@
 import { comparePartitions, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { ClusterTransaction } from '../cluster/cluster-transaction.ts';
+import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 
 const UNFINISHED_STATES = new Set(['Ongoing', 'PrepareCommit', 'PrepareAbort', 'PrepareEpochFence']);
 

@@ -1,10 +1,10 @@
+import type { Rejection, RequestHistory } from '#core/doctor/evidence.ts';
 import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { Rejection, RequestHistory } from './evidence.ts';
 
 const TRANSACTION_APIS = [
   'InitProducerId',
