@@ -21,12 +21,12 @@ export default {
     {
       name: 'lab-uses-the-cluster-interface',
       comment:
-        'Use Cluster (core/lab/cluster/cluster.ts). Only its embedded implementation may import the broker.',
+        'Use Cluster (core/lab/sources/cluster.ts). Only its embedded implementation may import the broker.',
       severity: 'error',
       // Groups in log files are replayed with the coordinator's data structures.
       from: {
         path: '^core/lab/',
-        pathNot: '^core/lab/(cluster/embedded/|groups/(group-views|stored-groups)\\.ts$)',
+        pathNot: '^core/lab/(sources/embedded/|views/groups/(group-views|stored-groups)\\.ts$)',
       },
       to: { path: '^core/(broker|log|coordinator)/' },
     },
@@ -34,8 +34,8 @@ export default {
       name: 'embedded-cluster-is-private',
       comment: 'Only the composition root selects the implementation of Cluster.',
       severity: 'error',
-      from: { pathNot: '^core/lab/(cluster/embedded/|lab\\.ts$)' },
-      to: { path: '^core/lab/cluster/embedded/' },
+      from: { pathNot: '^core/lab/(sources/embedded/|lab\\.ts$)' },
+      to: { path: '^core/lab/sources/embedded/' },
     },
     {
       name: 'no-cycles',
@@ -67,7 +67,7 @@ export default {
           // These use Node only for computation.
           '^core/protocol/(compression/|records/native-addon)',
           '^core/client/security/',
-          '^core/lab/producers/latency-histogram',
+          '^core/lab/clients/producers/latency-histogram',
         ],
       },
       to: { dependencyTypes: ['core'] },

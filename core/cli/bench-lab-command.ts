@@ -4,8 +4,8 @@
  */
 
 import { onAbort, TaskCancelledError } from '#core/base/task.ts';
-import { runExperiment } from '#core/lab/experiments/experiment-runner.ts';
 import type { Lab } from '#core/lab/lab.ts';
+import { runExperiment } from '#core/lab/runs/benchmarks/experiment-runner.ts';
 import { Run } from '#core/lab/runs/runner.ts';
 import {
   type BenchmarkVariantView,

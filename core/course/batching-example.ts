@@ -1,7 +1,7 @@
 import { sleep } from '#core/base/clock.ts';
-import { buildProducerDiagram } from '#core/lab/diagrams/producer-diagram.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { buildProducerDiagram } from '#core/lab/views/diagrams/producer-diagram.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
 import { LONG_LINGER_MS, VISIBLE_VALUE_SIZE } from './producer-helpers.ts';

@@ -1,7 +1,7 @@
 /** Reads a topic for checks, both as it is stored and as a consumer receives it. */
 
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
-import type { Isolation } from '#core/lab/consumers/lab-consumer.ts';
+import type { Isolation } from '#core/lab/clients/consumers/lab-consumer.ts';
 import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';

@@ -1,8 +1,8 @@
 /** Decodes a client's captured Produce requests and responses. */
 
 import { requireNonNull } from '#core/base/assert.ts';
-import { decodeRequestFrame, decodeResponseFrame } from '#core/lab/frames/decode-frame.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { decodeRequestFrame, decodeResponseFrame } from '#core/lab/sources/frames/decode-frame.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { errorName } from '#core/protocol/errors.ts';

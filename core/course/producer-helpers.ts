@@ -1,8 +1,8 @@
 /** Helpers that create records and follow them through the accumulator. */
 
 import type { EventPayload, EventType } from '#core/events/events.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
-import type { PlannedRecord } from '#core/lab/producers/producer-messages.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 
 /** The default batch.size, in bytes. */

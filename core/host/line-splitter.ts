@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { LINE_CHARACTERS_MAX } from '#core/lab/producers/launcher.ts';
+import { LINE_CHARACTERS_MAX } from '#core/lab/clients/producers/launcher.ts';
 
 /** Calls `onLine` for each line of `stream`, including an unterminated last line. */
 export function splitLines(stream: Readable | null, onLine: (line: string) => void): void {

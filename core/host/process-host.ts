@@ -8,7 +8,7 @@ import type {
   ProcessExit,
   ProcessLauncher,
   ProcessListener,
-} from '#core/lab/producers/launcher.ts';
+} from '#core/lab/clients/producers/launcher.ts';
 import { readProcessState } from '#core/platform/node/process-info.ts';
 import { type ChildProgram, resolveChildProgram } from './entries.ts';
 import { splitLines } from './line-splitter.ts';

@@ -3,8 +3,8 @@
  * IPC. Exits when the lab does.
  */
 import { readSync } from 'node:fs';
-import type { ProducerCommand, ProducerReport } from '#core/lab/producers/producer-messages.ts';
-import { ProducerWorker } from '#core/lab/producers/producer-worker.ts';
+import type { ProducerCommand, ProducerReport } from '#core/lab/clients/producers/producer-messages.ts';
+import { ProducerWorker } from '#core/lab/clients/producers/producer-worker.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
 import { NodeNetwork } from '#core/platform/node/node-network.ts';

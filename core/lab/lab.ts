@@ -17,47 +17,47 @@ import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import { type Cluster, createTopicResolver } from './cluster/cluster.ts';
-import {
-  claimClusterDirectory,
-  getClusterDirectory,
-  readBrokerCount,
-} from './cluster/embedded/cluster-directories.ts';
-import { EmbeddedCluster } from './cluster/embedded/embedded-cluster.ts';
-import { isLabConsumer, isUserVisibleEvent } from './consumers/consumer-client-id.ts';
-import { ISOLATION_LEVELS, LabConsumer } from './consumers/lab-consumer.ts';
-import { createFaultInjector } from './create-fault-injector.ts';
-import { Demo } from './demo/demo.ts';
-import { ExperimentRunner } from './experiments/experiment-runner.ts';
-import { FrameStore, IDLE_FRAMES_MAX } from './frames/frame-store.ts';
-import type { Installation } from './installation.ts';
+import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
+import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
 import {
   createProcessConnection,
   createTopic,
   type PartitionedRecord,
   writeSeedRecords,
-} from './lab-clients.ts';
-import { type ClusterLogs, withHistory } from './logs/log-source.ts';
-import { LogSourceRegistry } from './opened/log-source-registry.ts';
-import { RecentPaths } from './opened/recent-paths.ts';
-import type { ProcessLauncher } from './producers/launcher.ts';
-import { ProcessManager } from './producers/process-manager.ts';
-import { followPolls } from './remote/follow-polls.ts';
-import { RemoteConnection } from './remote/remote-connection.ts';
+} from './clients/lab-clients.ts';
+import type { ProcessLauncher } from './clients/producers/launcher.ts';
+import { ProcessManager } from './clients/producers/process-manager.ts';
+import type { SnapshotPlatform } from './export/export-source.ts';
+import { SnapshotService } from './export/snapshot-service.ts';
+import type { Installation } from './installation.ts';
+import { ExperimentRunner } from './runs/benchmarks/experiment-runner.ts';
+import { Demo } from './runs/demo/demo.ts';
 import type { LabContext } from './runs/lab-context.ts';
 import type { Scenario } from './runs/scenarios/scenario.ts';
 import { ScenarioRunner } from './runs/scenarios/scenario-runner.ts';
 import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
+import { createFaultInjector } from './sandbox/create-fault-injector.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
-import type { SnapshotPlatform } from './snapshots/export-source.ts';
-import { SnapshotService } from './snapshots/snapshot-service.ts';
+import { Workspaces } from './sandbox/workspaces.ts';
+import { type Cluster, createTopicResolver } from './sources/cluster.ts';
+import {
+  claimClusterDirectory,
+  getClusterDirectory,
+  readBrokerCount,
+} from './sources/embedded/cluster-directories.ts';
+import { EmbeddedCluster } from './sources/embedded/embedded-cluster.ts';
+import { LogSourceRegistry } from './sources/files/log-source-registry.ts';
+import { RecentPaths } from './sources/files/recent-paths.ts';
+import { FrameStore, IDLE_FRAMES_MAX } from './sources/frames/frame-store.ts';
 import { createLabSource } from './sources/lab-source.ts';
+import { type ClusterLogs, withHistory } from './sources/logs/log-source.ts';
 import { createOpenedSource } from './sources/opened-source.ts';
+import { followPolls } from './sources/remote/follow-polls.ts';
+import { RemoteConnection } from './sources/remote/remote-connection.ts';
 import type { Source } from './sources/source.ts';
-import { StateReporter } from './state-reporter.ts';
+import { StateReporter } from './sources/state-reporter.ts';
 import { StateStore } from './state-store.ts';
 import { LaneViews } from './views/lane-views.ts';
-import { Workspaces } from './workspaces.ts';
 
 /** The host services and settings with which a lab starts. */
 export interface LabOptions {

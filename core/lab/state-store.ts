@@ -4,7 +4,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { ignoreDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Json } from '#core/events/events.ts';
 import type { CorruptSettingsView } from '#core/lab-api/views/lab-views.ts';
-import { findFreeName } from './free-name.ts';
+import { findFreeName } from './sandbox/free-name.ts';
 
 /** Read errors that do not indicate a problem with the file. */
 const TRANSIENT_CODES = new Set(['EMFILE', 'ENFILE', 'EIO', 'EBUSY', 'EAGAIN']);

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import { sleep } from '#core/base/clock.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
-import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
+import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import {
   createTemporaryDirectory,

@@ -5,7 +5,7 @@
  */
 import { expect, test } from 'vitest';
 import { partitionForKey } from '#core/client/producer/partitioning/partitioner.ts';
-import { partitionKeys } from '#core/lab/keys/partition-keys.ts';
+import { partitionKeys } from '#core/lab/views/keys/partition-keys.ts';
 import { ReplayHarness } from '../support/broker/replay-harness.ts';
 
 test("maps key TT0124 to partition 10 of 15 with Java's hash and to 9 with librdkafka's", async () => {

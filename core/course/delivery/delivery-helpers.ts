@@ -1,7 +1,7 @@
 /** Steps that several lessons on delivery guarantees share. */
 
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
-import type { PlannedRecord } from '#core/lab/producers/producer-messages.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
 import { awaitOutcome, send } from '#core/lab/runs/producer-actions.ts';
 import type { JournalFrame, ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';

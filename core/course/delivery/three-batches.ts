@@ -3,8 +3,8 @@
  * rejects B1 once.
  */
 
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
-import type { PlannedRecord } from '#core/lab/producers/producer-messages.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';

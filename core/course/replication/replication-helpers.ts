@@ -1,12 +1,12 @@
 /** Helpers for the scenarios that kill one of three brokers. Their topics have one partition. */
 
 import { requireNonNull } from '#core/base/assert.ts';
-import { type ClusterPartition, requireCapability } from '#core/lab/cluster/cluster.ts';
-import { ADMIN_CLIENT_ID } from '#core/lab/lab-clients.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import { ADMIN_CLIENT_ID } from '#core/lab/clients/lab-clients.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { awaitOutcome, send } from '#core/lab/runs/producer-actions.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { type ClusterPartition, requireCapability } from '#core/lab/sources/cluster.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { TRANSACTION_KEY_TYPE } from '#core/protocol/request-resources.ts';

@@ -2,7 +2,7 @@ import { encodeJavaUtf8 } from '#core/base/utf8.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { KeyInput, KeyPartitionsView, PartitionKeysInput } from '#core/lab-api/views/config-views.ts';
-import { estimateMovedFraction, partitionKeys } from '../keys/partition-keys.ts';
+import { estimateMovedFraction, partitionKeys } from '../views/keys/partition-keys.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers of the config doctor and the key tester. Neither depends on the running lab. */

@@ -2,11 +2,11 @@ import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import { findWriteOutcome } from '../diagrams/outcome/write-outcome.ts';
-import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
-import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
-import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
 import type { Lab } from '../lab.ts';
+import { findWriteOutcome } from '../views/diagrams/outcome/write-outcome.ts';
+import { buildProducerDiagram } from '../views/diagrams/producer-diagram.ts';
+import { buildReplicaView } from '../views/diagrams/replica/replica-view.ts';
+import { buildSequenceView } from '../views/diagrams/sequence/sequence-view.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handlers that draw a source's history. */

@@ -1,9 +1,9 @@
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
+import { withAdmin } from '../clients/lab-clients.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import type { Lab } from '../lab.ts';
-import { withAdmin } from '../lab-clients.ts';
-import { withUserErrors } from '../opened/log-source-registry.ts';
+import { withUserErrors } from '../sources/files/log-source-registry.ts';
 import { requirePresent } from '../sources/source.ts';
 import { planAbort } from '../transactions/plan-abort.ts';
 import type { NamespaceHandlers } from './handler-support.ts';

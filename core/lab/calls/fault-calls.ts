@@ -1,8 +1,8 @@
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { FAULT_APIS, FAULT_ERRORS, FAULT_RANGES } from '#core/protocol/fault-rule.ts';
-import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
+import { requireCapability } from '../sources/cluster.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 
 const RULES_MAX = 100;

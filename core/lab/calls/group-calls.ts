@@ -1,9 +1,9 @@
 import type { Task } from '#core/base/task.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { PartitionLagView } from '#core/lab-api/views/group-views.ts';
-import { countLag } from '../groups/count-lag.ts';
 import type { Lab } from '../lab.ts';
-import type { LogSource } from '../logs/log-source.ts';
+import type { LogSource } from '../sources/logs/log-source.ts';
+import { countLag } from '../views/groups/count-lag.ts';
 import { createSourceReader, type NamespaceHandlers } from './handler-support.ts';
 
 /** The scan limits of one `groups.lag` call, divided equally among the partitions that have a lag. */

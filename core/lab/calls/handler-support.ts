@@ -4,8 +4,8 @@ import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import type { CallName, LabHandlers } from '#core/lab-api/contract.ts';
 import type { Sequenced } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
-import type { LogSource } from '../logs/log-source.ts';
-import { withUserErrors } from '../opened/log-source-registry.ts';
+import { withUserErrors } from '../sources/files/log-source-registry.ts';
+import type { LogSource } from '../sources/logs/log-source.ts';
 import type { Recording } from '../sources/recording.ts';
 import type { Source } from '../sources/source.ts';
 

@@ -3,8 +3,8 @@ import { PRESENT } from '#core/history/timeline.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { CAPABILITIES, type LabView, type SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
-import { type BrokerControl, requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
+import { type BrokerControl, requireCapability } from '../sources/cluster.ts';
 import { listConnections } from './connection-calls.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 

@@ -19,10 +19,10 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import { isUserTopic } from '#core/protocol/internal-topics.ts';
 import type { Lab } from '../lab.ts';
-import type { LogFiles, LogSource } from '../logs/log-source.ts';
-import { createSchemaCache } from '../logs/schema-cache.ts';
-import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
-import { withUserErrors } from '../opened/log-source-registry.ts';
+import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
+import { withUserErrors } from '../sources/files/log-source-registry.ts';
+import type { LogFiles, LogSource } from '../sources/logs/log-source.ts';
+import { createSchemaCache } from '../sources/logs/schema-cache.ts';
 import { requirePresent } from '../sources/source.ts';
 import {
   createSourceReader,

@@ -1,5 +1,5 @@
-import { requireCapability, requireRunningBroker } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
+import { requireCapability, requireRunningBroker } from '../sources/cluster.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
 
 /** Returns the handlers that control the demo, the scenarios and the experiments. */

@@ -1,8 +1,8 @@
 import type { InputOf } from '#core/lab-api/contract.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
-import { findFreeName } from '../free-name.ts';
+import { growTopic } from '../clients/lab-clients.ts';
 import type { Lab } from '../lab.ts';
-import { growTopic } from '../lab-clients.ts';
+import { findFreeName } from '../sandbox/free-name.ts';
 import {
   checkSandboxTopic,
   createSandboxTopic,

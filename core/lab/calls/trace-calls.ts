@@ -1,7 +1,7 @@
 import { Task } from '#core/base/task.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { toSnapshotError } from '../export/snapshot-service.ts';
 import type { Lab } from '../lab.ts';
-import { toSnapshotError } from '../snapshots/snapshot-service.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 
 /** Returns the handler that builds transaction traces. */

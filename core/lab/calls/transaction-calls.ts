@@ -1,5 +1,5 @@
-import { requireCapability } from '../cluster/cluster.ts';
 import type { Lab } from '../lab.ts';
+import { requireCapability } from '../sources/cluster.ts';
 import { toTransactionView } from '../views/transaction-views.ts';
 import { createSourceReader, type NamespaceHandlers, readWithSequence } from './handler-support.ts';
 

@@ -13,9 +13,9 @@ import { isTransactionStateLog } from '#core/inspect/transactions/transaction-lo
 import type { PartitionView, SourcePartitionView } from '#core/inspect/views/log-views.ts';
 import { diagnosisMessage } from '#core/lab-api/diagnosis-messages.ts';
 import { FINDING_CODES, type FindingCode } from '#core/lab-api/views/diagnosis-views.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { countLag } from '../groups/count-lag.ts';
-import type { LoadedDirectory, LogSource } from '../logs/log-source.ts';
+import type { Cluster } from '../sources/cluster.ts';
+import type { LoadedDirectory, LogSource } from '../sources/logs/log-source.ts';
+import { countLag } from '../views/groups/count-lag.ts';
 import { readRequestHistory } from './read-request-history.ts';
 import {
   SCAN_BYTES_MAX,

@@ -5,8 +5,8 @@ import { Coverage } from '#core/doctor/coverage.ts';
 import { describeExpiry } from '#core/doctor/epoch-endings.ts';
 import type { DiagnosisDetail } from '#core/lab-api/views/diagnosis-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { RemoteCluster } from '../cluster/remote/remote-cluster.ts';
-import { toLogSource } from '../logs/cluster-source.ts';
+import { toLogSource } from '../sources/logs/cluster-source.ts';
+import { RemoteCluster } from '../sources/remote/remote-cluster.ts';
 import { sampleStateLog } from './sample-logs.ts';
 import { groupStateRecords } from './state-records.ts';
 

@@ -4,7 +4,7 @@ import type { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { ERRORS, errorName } from '#core/protocol/errors.ts';
-import type { Cluster } from '../cluster/cluster.ts';
+import type { Cluster } from '../sources/cluster.ts';
 
 const TRANSACTION_APIS = [
   'InitProducerId',

@@ -2,11 +2,11 @@ import type { Platform } from '#core/base/platform.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { Journal } from '#core/events/journal.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { PartitionedRecord } from '../lab-clients.ts';
-import type { ProcessManager } from '../producers/process-manager.ts';
+import type { PartitionedRecord } from '../clients/lab-clients.ts';
+import type { ProcessManager } from '../clients/producers/process-manager.ts';
 import type { ObservedLab } from '../sources/lab-state.ts';
 import type { Recording } from '../sources/recording.ts';
-import type { StateReporter } from '../state-reporter.ts';
+import type { StateReporter } from '../sources/state-reporter.ts';
 import type { StateStore } from '../state-store.ts';
 import type { LaneViews } from '../views/lane-views.ts';
 

@@ -2,9 +2,9 @@
 
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import type { LabProcess } from '../producers/lab-process.ts';
-import type { LoadPlan, LoadResult } from '../producers/load-plan.ts';
-import type { AcknowledgedRecord, PlannedRecord } from '../producers/producer-messages.ts';
+import type { LabProcess } from '../clients/producers/lab-process.ts';
+import type { LoadPlan, LoadResult } from '../clients/producers/load-plan.ts';
+import type { AcknowledgedRecord, PlannedRecord } from '../clients/producers/producer-messages.ts';
 
 /** Sends the records and resolves when all are acknowledged. */
 export function send(

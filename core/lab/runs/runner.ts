@@ -6,7 +6,7 @@ import { SerialQueue } from '#core/base/serial-queue.ts';
 import { Task } from '#core/base/task.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import type { StartedProcess } from '../producers/process-manager.ts';
+import type { StartedProcess } from '../clients/producers/process-manager.ts';
 import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
 
 const POLL_MS = 5;

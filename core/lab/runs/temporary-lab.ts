@@ -1,4 +1,4 @@
-import type { ProcessLauncher } from '../producers/launcher.ts';
+import type { ProcessLauncher } from '../clients/producers/launcher.ts';
 import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-context.ts';
 
 /**

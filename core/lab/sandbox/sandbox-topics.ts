@@ -4,10 +4,10 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isExternalProcess } from '#core/lab-api/process-id.ts';
 import type { SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import { requireRunningBroker } from '../cluster/cluster.ts';
+import { createTopic } from '../clients/lab-clients.ts';
+import type { LabProcess } from '../clients/producers/lab-process.ts';
 import type { Lab } from '../lab.ts';
-import { createTopic } from '../lab-clients.ts';
-import type { LabProcess } from '../producers/lab-process.ts';
+import { requireRunningBroker } from '../sources/cluster.ts';
 import type { LabState } from '../sources/lab-state.ts';
 import { TOPIC_DISK_LIMITS } from './disk-limits.ts';
 

@@ -4,9 +4,9 @@ import type { EventBus } from '#core/events/event-bus.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import type { OwnershipView } from '#core/lab-api/workspace.ts';
-import type { Cluster, ClusterMetadata, ClusterTopic } from '../cluster/cluster.ts';
-import type { ClusterLogs } from '../logs/log-source.ts';
-import type { Workspaces } from '../workspaces.ts';
+import type { Workspaces } from '../sandbox/workspaces.ts';
+import type { Cluster, ClusterMetadata, ClusterTopic } from './cluster.ts';
+import type { ClusterLogs } from './logs/log-source.ts';
 
 /** The parts of a lab from which its state is read. */
 export interface ObservedLab {

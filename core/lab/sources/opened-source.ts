@@ -2,9 +2,9 @@ import type { Platform } from '#core/base/platform.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { dirName } from '#core/inspect/read/partition-files.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
-import type { DirectoryLogSource } from '../opened/directory-log-source.ts';
-import { createOpenedExport } from '../snapshots/opened-export.ts';
-import { readTrace } from '../trace/read-trace.ts';
+import { createOpenedExport } from '../export/opened-export.ts';
+import { readTrace } from '../views/trace/read-trace.ts';
+import type { DirectoryLogSource } from './files/directory-log-source.ts';
 import type { Source } from './source.ts';
 
 /** Returns the source of an opened directory, file or log snapshot. */

@@ -7,10 +7,10 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import type { ClusterPartition } from '../cluster/cluster.ts';
-import { type ClusterLogs, LOADED, withHistory } from '../logs/log-source.ts';
-import { createPastReader } from '../logs/past-reader.ts';
+import type { ClusterPartition } from './cluster.ts';
 import type { LabState, ObservedLab } from './lab-state.ts';
+import { type ClusterLogs, LOADED, withHistory } from './logs/log-source.ts';
+import { createPastReader } from './logs/past-reader.ts';
 
 /** Returns the state of a lab at a retained position. Only the contents of batches come from the present logs. */
 export function createPastState(lab: ObservedLab, at: Seq): LabState {

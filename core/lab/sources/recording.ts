@@ -1,6 +1,6 @@
 import type { Journal } from '#core/events/journal.ts';
 import type { History } from '#core/history/history.ts';
-import type { FrameStore } from '../frames/frame-store.ts';
+import type { FrameStore } from './frames/frame-store.ts';
 
 /** What the running lab recorded, or a log snapshot contains, besides logs. */
 export interface Recording {

@@ -5,11 +5,11 @@ import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { LogSource } from '../logs/log-source.ts';
+import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
-import type { ExportSource, SnapshotPlatform } from '../snapshots/export-source.ts';
+import type { Cluster } from './cluster.ts';
 import type { LabState } from './lab-state.ts';
+import type { LogSource } from './logs/log-source.ts';
 import type { Recording } from './recording.ts';
 
 /**

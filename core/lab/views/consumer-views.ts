@@ -3,8 +3,8 @@ import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import type { ConsumptionView, LaneMemberView, PartitionProgress } from '#core/lab-api/views/client-views.ts';
 import type { GroupPartitionView, GroupView } from '#core/lab-api/views/group-views.ts';
 import type { ConsumerView } from '#core/lab-api/views/lab-views.ts';
-import type { ClusterPartition } from '../cluster/cluster.ts';
-import { ISOLATION_LEVELS } from '../consumers/lab-consumer.ts';
+import { ISOLATION_LEVELS } from '../clients/consumers/lab-consumer.ts';
+import type { ClusterPartition } from '../sources/cluster.ts';
 import type { LabState } from '../sources/lab-state.ts';
 
 /** Consumer rows per lane. The Groups area lists all of them. */

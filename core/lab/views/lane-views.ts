@@ -3,7 +3,7 @@ import { readBatchRange } from '#core/inspect/pages/read-page.ts';
 import { findStart } from '#core/inspect/pages/transaction-outcome.ts';
 import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
-import type { ClusterPartition } from '../cluster/cluster.ts';
+import type { ClusterPartition } from '../sources/cluster.ts';
 import { createPresentState, type LabState, type ObservedLab } from '../sources/lab-state.ts';
 import { listLaneConsumers } from './consumer-views.ts';
 import { toRejectedWriteView } from './write-views.ts';

@@ -5,8 +5,8 @@ import { type BatchLocation, decodeTransactionBatch } from '#core/inspect/transa
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import type { Cluster, ClusterMetadata } from '../cluster/cluster.ts';
-import type { ClusterLogs } from '../logs/log-source.ts';
+import type { Cluster, ClusterMetadata } from '../sources/cluster.ts';
+import type { ClusterLogs } from '../sources/logs/log-source.ts';
 
 /** Maximum records returned per transactional ID; the latest are kept. */
 export const RECORDS_MAX = 1_000;

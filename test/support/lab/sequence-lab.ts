@@ -2,7 +2,7 @@ import { sleep } from '#core/base/clock.ts';
 import type { LabEvent } from '#core/events/event-bus.ts';
 import type { EventType } from '#core/events/events.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
 import type { BrokerCount, ProducerSettings, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';

@@ -6,9 +6,13 @@
 import type { NetworkSocket } from '#core/base/network.ts';
 import type { Platform } from '#core/base/platform.ts';
 import type { Json } from '#core/events/events.ts';
-import type { LaunchedProcess, ProcessLauncher, ProcessListener } from '#core/lab/producers/launcher.ts';
-import type { ProducerCommand, ProducerReport } from '#core/lab/producers/producer-messages.ts';
-import { ProducerWorker } from '#core/lab/producers/producer-worker.ts';
+import type {
+  LaunchedProcess,
+  ProcessLauncher,
+  ProcessListener,
+} from '#core/lab/clients/producers/launcher.ts';
+import type { ProducerCommand, ProducerReport } from '#core/lab/clients/producers/producer-messages.ts';
+import { ProducerWorker } from '#core/lab/clients/producers/producer-worker.ts';
 import { NodeCpuMeter } from '#core/platform/node/node-cpu-meter.ts';
 
 export class WorkerLauncher implements ProcessLauncher {

@@ -1,4 +1,4 @@
-import { measureBatching } from '#core/lab/experiments/batching.ts';
+import { measureBatching } from '#core/lab/runs/benchmarks/batching.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import type { BatchingCell } from '#core/lab-api/views/experiment-views.ts';

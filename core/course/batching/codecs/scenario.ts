@@ -1,5 +1,5 @@
-import { measureCodecs } from '#core/lab/experiments/codecs.ts';
-import { createJsonValue } from '#core/lab/producers/load-values.ts';
+import { createJsonValue } from '#core/lab/clients/producers/load-values.ts';
+import { measureCodecs } from '#core/lab/runs/benchmarks/codecs.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import type { CodecRow } from '#core/lab-api/views/experiment-views.ts';

@@ -1,5 +1,5 @@
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
-import { createPaddedValue } from '#core/lab/producers/load-values.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import { createPaddedValue } from '#core/lab/clients/producers/load-values.ts';
 import { catchFailure, send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';

@@ -1,5 +1,5 @@
-import { measureAcks } from '#core/lab/experiments/acks.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import { measureAcks } from '#core/lab/runs/benchmarks/acks.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { checkBenchmarkRuns } from '../../benchmark-helpers.ts';

@@ -1,4 +1,4 @@
-import { measureIdempotenceCost } from '#core/lab/experiments/idempotence-cost.ts';
+import { measureIdempotenceCost } from '#core/lab/runs/benchmarks/idempotence-cost.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { createBar } from '../../benchmark-helpers.ts';

@@ -1,4 +1,4 @@
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';

@@ -1,5 +1,5 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import type { PlannedRecord } from '#core/lab/producers/producer-messages.ts';
+import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';

@@ -1,7 +1,7 @@
-import { partitionKeys } from '#core/lab/keys/partition-keys.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { partitionKeys } from '#core/lab/views/keys/partition-keys.ts';
 import type { KeyHashName } from '#core/lab-api/views/config-views.ts';
 import { BatchingExample } from '../../batching-example.ts';
 import { createBar } from '../../benchmark-helpers.ts';

@@ -1,5 +1,5 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import { measureSlowBroker } from '#core/lab/experiments/slow-broker.ts';
+import { measureSlowBroker } from '#core/lab/runs/benchmarks/slow-broker.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { BatchingExample } from '../../batching-example.ts';

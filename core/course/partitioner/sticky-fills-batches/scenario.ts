@@ -1,5 +1,5 @@
 import type { EventPayload } from '#core/events/events.ts';
-import type { AcknowledgedRecord } from '#core/lab/producers/producer-messages.ts';
+import type { AcknowledgedRecord } from '#core/lab/clients/producers/producer-messages.ts';
 import { send, sendLoad } from '#core/lab/runs/producer-actions.ts';
 import type { Run } from '#core/lab/runs/runner.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';

@@ -1,4 +1,4 @@
-import { measurePartitioners } from '#core/lab/experiments/partitioners.ts';
+import { measurePartitioners } from '#core/lab/runs/benchmarks/partitioners.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';

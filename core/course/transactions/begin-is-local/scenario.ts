@@ -1,5 +1,5 @@
 import { sleep } from '#core/base/clock.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario, usesKip890 } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';

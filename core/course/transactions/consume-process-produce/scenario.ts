@@ -1,5 +1,5 @@
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
-import type { PipelineResult } from '#core/lab/producers/pipeline.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
+import type { PipelineResult } from '#core/lab/clients/producers/pipeline.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { ScenarioFailure } from '#core/lab/runs/scenarios/scenario-run.ts';

@@ -1,5 +1,5 @@
 import { javaStringHash } from '#core/base/java-hash.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';

@@ -1,4 +1,4 @@
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import {
   KAFKA_3_CLIENT,
   KAFKA_4_TV1,

@@ -1,5 +1,5 @@
 import { sleep } from '#core/base/clock.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import {
   KAFKA_3_CLIENT,

@@ -19,15 +19,15 @@ import type {
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import type { ApiDefinition, EncodableRequest, ResponseData } from '#core/protocol/schema/api.ts';
+import type { LabProcess } from '../../clients/producers/lab-process.ts';
+import type { StartedProcess } from '../../clients/producers/process-manager.ts';
+import { createFaultInjector } from '../../sandbox/create-fault-injector.ts';
 import {
   type ClusterPartition,
   getClientBootstrap,
   requireCapability,
   type TopicSpec,
-} from '../../cluster/cluster.ts';
-import { createFaultInjector } from '../../create-fault-injector.ts';
-import type { LabProcess } from '../../producers/lab-process.ts';
-import type { StartedProcess } from '../../producers/process-manager.ts';
+} from '../../sources/cluster.ts';
 import type { LabContext } from '../lab-context.ts';
 import type { Probe, Run, RunProducerSettings } from '../runner.ts';
 import { assignReplicas } from '../temporary-lab.ts';

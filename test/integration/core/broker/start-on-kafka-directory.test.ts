@@ -7,7 +7,7 @@ import { Broker } from '#core/broker/broker.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { inspect } from '#core/inspect/inspect.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
-import { readStates } from '#core/lab/trace/transaction-history.ts';
+import { readStates } from '#core/lab/views/trace/transaction-history.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';

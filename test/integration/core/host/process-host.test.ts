@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import type { Json } from '#core/events/events.ts';
 import { ProcessHost } from '#core/host/process-host.ts';
-import type { LaunchedProcess, ProcessExit } from '#core/lab/producers/launcher.ts';
+import type { LaunchedProcess, ProcessExit } from '#core/lab/clients/producers/launcher.ts';
 import { requireFeature } from '../../../support/system/system-features.ts';
 
 const program = {

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import type { LabProcess } from '#core/lab/producers/lab-process.ts';
+import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { createProducerSettings } from '../../../support/lab/running-lab.ts';
 
 // This needs real sockets, because the simulated network discards a timed-out request.

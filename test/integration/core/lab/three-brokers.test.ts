@@ -6,12 +6,12 @@ import { Task } from '#core/base/task.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { EmbeddedCluster } from '#core/lab/cluster/embedded/embedded-cluster.ts';
-import { RemoteCluster } from '#core/lab/cluster/remote/remote-cluster.ts';
-import { SEED_ORDERS } from '#core/lab/demo/demo-run.ts';
+import { writeSeedRecords } from '#core/lab/clients/lab-clients.ts';
 import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
-import { writeSeedRecords } from '#core/lab/lab-clients.ts';
-import { toLogSource } from '#core/lab/logs/cluster-source.ts';
+import { SEED_ORDERS } from '#core/lab/runs/demo/demo-run.ts';
+import { EmbeddedCluster } from '#core/lab/sources/embedded/embedded-cluster.ts';
+import { toLogSource } from '#core/lab/sources/logs/cluster-source.ts';
+import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
 import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };

@@ -3,7 +3,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { getFate } from '#core/history/batch.ts';
 import { getBrokerOutcome, getCallerOutcome } from '#core/history/request.ts';
 import { PRESENT } from '#core/history/timeline.ts';
-import { buildSequenceView } from '#core/lab/diagrams/sequence/sequence-view.ts';
+import { buildSequenceView } from '#core/lab/views/diagrams/sequence/sequence-view.ts';
 import { toTimelineItem } from '#core/lab/views/timeline-items.ts';
 import { listDuplicates } from '#core/lab/views/write-views.ts';
 import { EventScript, ORDERS } from '../../../support/history/events.ts';

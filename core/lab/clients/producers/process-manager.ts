@@ -1,0 +1,201 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { EventBus } from '#core/events/event-bus.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { createProcessId, toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
+import { findFreeName } from '../../sandbox/free-name.ts';
+import { LabProcess, type LabProcessOptions } from './lab-process.ts';
+import type { ProcessLauncher } from './launcher.ts';
+
+const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+/** The maximum number of running processes. Each uses about 50 MB of memory. */
+const LIVE_PROCESSES_MAX = 24;
+
+/** Dependencies of {@link ProcessManager}. */
+export interface ProcessManagerOptions {
+  readonly clock: Clock;
+  readonly bus: EventBus;
+  readonly launcher: ProcessLauncher;
+  readonly connection: LabProcessOptions['connection'];
+  readonly findFrame: LabProcessOptions['findFrame'];
+  /** Called before a process is launched. Throws to prevent the launch. */
+  readonly admit: (workspace: Workspace, settings: ProducerSettings) => void;
+}
+
+interface StartOptions {
+  readonly workspace: Workspace;
+}
+
+/** A launched process whose producer may still be initialising. */
+export interface StartedProcess {
+  readonly process: LabProcess;
+  /** Resolves when the producer is initialised; rejects if initialisation fails or the process exits first. */
+  readonly ready: Promise<unknown>;
+}
+
+/** The registry of the lab's producer processes. Process IDs and client IDs are never reused. */
+export class ProcessManager {
+  /** Stops watching for deleted topics. */
+  readonly close: () => void;
+  readonly #options: ProcessManagerOptions;
+  readonly #processes = new Map<string, LabProcess>();
+  /** Includes removed processes, because their requests and batches remain visible. */
+  readonly #idByClientId = new Map<string, string>();
+  /** Each workspace's current run and the number of labels it has used. */
+  readonly #runs = new Map<Workspace, { readonly number: number; labelCount: number }>([
+    ['sandbox', { number: 0, labelCount: 0 }],
+  ]);
+  #lastRunNumber = 0;
+
+  constructor(options: ProcessManagerOptions) {
+    this.#options = options;
+    this.close = options.bus.subscribe(({ type, data }) => {
+      if (type !== 'topic.deleted') return;
+      for (const process of this.all()) {
+        if (process.settings.consumer?.topic !== data.topic) continue;
+        // The command fails for a dead process, which has no positions.
+        process.command({ kind: 'rewind' }).catch(() => undefined);
+      }
+    });
+  }
+
+  get pauseMethod(): 'signal' | 'pipe' {
+    return this.#options.launcher.pauseMethod;
+  }
+
+  /** Returns the processes of all workspaces in start order, including dead ones that have not been removed. */
+  all(): readonly LabProcess[] {
+    return [...this.#processes.values()];
+  }
+
+  /** @throws {LabError} NO_SUCH_PROCESS */
+  get(id: string): LabProcess {
+    const process = this.#processes.get(id);
+    if (process === undefined) throw createNoProcessError(id);
+    return process;
+  }
+
+  /** Returns the ID of the process that uses a client ID, or null for any other client. */
+  findProcessId(clientId: string | null): string | null {
+    return clientId === null ? null : (this.#idByClientId.get(clientId) ?? null);
+  }
+
+  /**
+   * Starts a process with the workspace's next label.
+   *
+   * @throws {LabError} TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
+   */
+  async start(settings: ProducerSettings, { workspace }: StartOptions): Promise<StartedProcess> {
+    const { clock, bus, connection, findFrame, admit } = this.#options;
+    this.#checkCapacity();
+    admit(workspace, settings);
+    const id = this.#nextId(workspace);
+    const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
+    const process = new LabProcess({ id, workspace, clientId, connection, settings, clock, bus, findFrame });
+    this.#processes.set(id, process);
+    this.#idByClientId.set(clientId, id);
+    try {
+      return await this.#launch(process);
+    } catch (error) {
+      this.#unregister(id);
+      throw error;
+    }
+  }
+
+  /**
+   * Runs a dead producer again in a new OS process. It keeps its ID, label, settings and earlier output.
+   *
+   * @throws {LabError} PROCESS_RUNNING, TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
+   */
+  async restart(process: LabProcess): Promise<StartedProcess> {
+    checkDead(process);
+    this.#checkCapacity();
+    this.#options.admit(process.workspace, process.settings);
+    return await this.#launch(process);
+  }
+
+  /** Removes a dead process. @throws {LabError} NO_SUCH_PROCESS, PROCESS_RUNNING */
+  dismiss(id: string): void {
+    checkDead(this.get(id));
+    this.#unregister(id);
+  }
+
+  /** Removes a process, killing it if necessary. Resolves when it has exited. */
+  async remove(process: LabProcess): Promise<void> {
+    await process.kill();
+    this.#unregister(process.id);
+  }
+
+  /** Removes all processes of a workspace. The workspace's next process is labelled A again. */
+  async clear(workspace: Workspace): Promise<void> {
+    this.#runs.delete(workspace);
+    const owned = this.all().filter((process) => process.workspace === workspace);
+    await Promise.all(owned.map((process) => this.remove(process)));
+  }
+
+  #unregister(id: string): void {
+    if (this.#processes.delete(id)) this.#options.bus.publish('process.removed', { process: id });
+  }
+
+  async #launch(process: LabProcess): Promise<StartedProcess> {
+    try {
+      return { process, ...(await process.launch(this.#options.launcher)) };
+    } catch (error) {
+      throw createStartError(process.label, error);
+    }
+  }
+
+  #checkCapacity(): void {
+    const live = this.all().filter((process) => process.state !== 'dead').length;
+    if (live >= LIVE_PROCESSES_MAX) {
+      throw labError(
+        'TOO_MANY_PROCESSES',
+        labMessage('lab.tooManyProcesses', { count: live }),
+        'hint.stopOneProducer',
+      );
+    }
+  }
+
+  /** Labels run from A to Z, then from A2 to Z2, and so on. */
+  #nextId(workspace: Workspace): string {
+    const run = this.#runs.get(workspace) ?? { number: ++this.#lastRunNumber, labelCount: 0 };
+    this.#runs.set(workspace, run);
+    const index = run.labelCount++;
+    const round = Math.floor(index / LETTERS.length) + 1;
+    return createProcessId(`${LETTERS[index % LETTERS.length]}${round === 1 ? '' : round}`, run.number);
+  }
+
+  #findFreeClientId(wanted: string): string {
+    return findFreeName(wanted, (clientId) => this.#idByClientId.has(clientId));
+  }
+}
+
+/** Creates the error for a process that does not exist. */
+export function createNoProcessError(id: string): Error {
+  return labError(
+    'NO_SUCH_PROCESS',
+    labMessage('lab.noProcess', { process: toProcessLabel(id) }),
+    'hint.selectAnother',
+  );
+}
+
+function checkDead({ state, label }: LabProcess): void {
+  if (state !== 'dead')
+    throw labError(
+      'PROCESS_RUNNING',
+      labMessage('lab.processRunning', { process: label }),
+      'hint.stopProducer',
+    );
+}
+
+function createStartError(label: string, error: unknown): Error {
+  const code = (error as { readonly code?: unknown }).code;
+  const reason = typeof code === 'string' ? code : String(error);
+  return labError(
+    'PROCESS_NOT_STARTED',
+    labMessage('lab.processNotStarted', { process: label, reason }),
+    'hint.closePrograms',
+  );
+}

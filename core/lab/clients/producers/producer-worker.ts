@@ -1,0 +1,444 @@
+import { type Cancel, repeat } from '#core/base/clock.ts';
+import type { CpuMeter } from '#core/base/cpu-meter.ts';
+import { describeError } from '#core/base/message.ts';
+import { pluralize } from '#core/base/pluralize.ts';
+import { SerialQueue } from '#core/base/serial-queue.ts';
+import type { ClientObserver, ProducerStateNotice } from '#core/client/client-observer.ts';
+import type { ClientPlatform } from '#core/client/client-platform.ts';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { RecordMetadata } from '#core/client/producer/producer.ts';
+import type { Json } from '#core/events/events.ts';
+import type { LabFailure, ProducerSettings, RecordTemplate } from '#core/lab-api/views/lab-views.ts';
+import type { ResponseNotice } from '#core/protocol/client-connection.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
+import { IllegalStateError } from '#core/protocol/kafka-error.ts';
+import { describeFailure } from '../../describe-failure.ts';
+import { createMemberConfig, GroupMember } from '../consumers/group-member.ts';
+import { BatchReporter } from './batch-reporter.ts';
+import type { LoadPlan } from './load-plan.ts';
+import { runLoad } from './load-run.ts';
+import { createPipelineConsumerConfig, Pipeline, type PipelinePlan } from './pipeline.ts';
+import type {
+  AcknowledgedRecord,
+  AutoSettings,
+  OutputDetails,
+  PlannedRecord,
+  ProducerCommand,
+  ProducerReport,
+} from './producer-messages.ts';
+import { buildProducerConfig, createSampleOrder, expandTemplate } from './producer-plan.ts';
+import { ResponseReporter } from './response-reporter.ts';
+
+/** The platform of a producer process, and its channel to the lab. */
+export interface ProducerWorkerContext extends ClientPlatform {
+  readonly cpu: CpuMeter;
+  readonly report: (report: ProducerReport) => void;
+  /** Exits the process. */
+  readonly exit: (code: number) => void;
+}
+
+type StartCommand = Extract<ProducerCommand, { kind: 'start' }>;
+
+const CLOSE_TIMEOUT_MS = 5_000;
+/** Auto mode stops sending while this many records are unacknowledged, which bounds memory while the broker is down. */
+const PENDING_RECORDS_MAX = 10_000;
+
+/**
+ * The command-driven application inside a producer process. The lab displays its output unchanged.
+ *
+ * Error handling follows the Kafka documentation. After an abortable error it can only abort. After a fatal error, such
+ * as fencing, it closes the producer but keeps running so that its output can be read.
+ */
+export class ProducerWorker {
+  readonly #context: ProducerWorkerContext;
+  readonly #batchReporter: BatchReporter;
+  #producer: KafkaProducer | undefined;
+  #startCommand: StartCommand | undefined;
+  #pipeline: Pipeline | undefined;
+  #member: GroupMember | undefined;
+  readonly #commandQueue = new SerialQueue();
+  #queuedCommandCount = 0;
+  #transactionNumber = 0;
+  #sentInTransaction = 0;
+  #generatedCount = 0;
+  #pendingRecords = 0;
+  #isCountReportDue = false;
+  #auto: AutoSettings = { transactionsPerSecond: 0, recordsPerTransaction: 1 };
+  #stopAuto: Cancel = () => undefined;
+  #lastStateKey = '';
+  #produceRequests = 0;
+  /** The response errors already printed during the current command. */
+  readonly #printedErrors = new Set<string>();
+
+  constructor(context: ProducerWorkerContext) {
+    this.#context = context;
+    this.#batchReporter = new BatchReporter(context.clock, (notices) =>
+      context.report({ kind: 'batches', notices }),
+    );
+  }
+
+  receive(command: ProducerCommand): void {
+    if (command.kind === 'flush') void this.#handleCommand(command);
+    else this.#enqueue(() => this.#handleCommand(command));
+  }
+
+  async #handleCommand(command: ProducerCommand): Promise<void> {
+    const acknowledged: AcknowledgedRecord[] = [];
+    let result: Json = null;
+    const failure = await this.#attempt(async () => {
+      result = await this.#execute(command, acknowledged);
+    });
+    this.#batchReporter.flush();
+    this.#context.report({ kind: 'done', id: command.id, failure, acknowledged, result });
+    if (command.kind === 'start' && failure !== null) this.#context.exit(1);
+    if (command.kind === 'close') this.#context.exit(failure === null ? 0 : 1);
+  }
+
+  #print(text: string, details: OutputDetails = {}): void {
+    this.#context.report({ kind: 'output', text, ...details });
+  }
+
+  #enqueue(task: () => Promise<void>): void {
+    this.#queuedCommandCount++;
+    void this.#commandQueue.enqueue(task).finally(() => {
+      this.#queuedCommandCount--;
+    });
+  }
+
+  /**
+   * Runs a command or automatic transaction and returns its failure, if any. Closes the producer after a fatal error.
+   */
+  async #attempt(action: () => Promise<void>): Promise<LabFailure | null> {
+    this.#printedErrors.clear();
+    try {
+      await action();
+      return null;
+    } catch (error) {
+      const failure = describeFailure(error);
+      const exception = failure.exception ?? 'Error';
+      if (!this.#printedErrors.has(failure.code))
+        this.#print(`${exception}: ${describeError(error).text}`, { tone: 'rejected' });
+      if (this.#producer?.transactionState === 'FATAL_ERROR') await this.#closeAfterFatalError(exception);
+      return failure;
+    }
+  }
+
+  async #closeAfterFatalError(exception: string): Promise<void> {
+    this.#stopAuto();
+    this.#print(`${exception}, closing`, { tone: 'rejected' });
+    const producer = this.#producer;
+    this.#producer = undefined;
+    this.#context.report({ kind: 'fatal', exception });
+    await producer?.close(0);
+    await this.#member?.close();
+  }
+
+  async #execute(command: ProducerCommand, acknowledged: AcknowledgedRecord[]): Promise<Json> {
+    if (this.#member?.accept(command) || command.kind === 'setCommitMode' || command.kind === 'rewind')
+      return null;
+    if (command.kind === 'load') return this.#load(command.load);
+    if (command.kind === 'pipeline') return this.#runPipeline(command.plan);
+    if (command.kind === 'connectionCount') return this.#requireProducer().connectionCount;
+    await this.#run(command, acknowledged);
+    return null;
+  }
+
+  async #run(
+    command: Exclude<
+      ProducerCommand,
+      { kind: 'load' | 'pipeline' | 'connectionCount' | 'setCommitMode' | 'rewind' }
+    >,
+    acknowledged: AcknowledgedRecord[],
+  ): Promise<void> {
+    switch (command.kind) {
+      case 'start':
+        return this.#start(command);
+      case 'begin':
+        return this.#begin();
+      case 'send':
+        return this.#send(command.records ?? this.#generateRecords(command.count), acknowledged);
+      case 'sendAsync':
+        this.#sendAsync(command.count, command.template);
+        return this.#print(`send(): ${pluralize(command.count, 'record')}`);
+      case 'setAuto':
+        return this.#setAuto(command.auto);
+      case 'haltInTransaction':
+        await this.#sendAutoRecords();
+        await this.#requireProducer().flush();
+        return this.#stopAuto();
+      case 'commit':
+        return this.#endTransaction('commit');
+      case 'abort':
+        return this.#endTransaction('abort');
+      case 'flush':
+        return this.#requireProducer().flush();
+      case 'close':
+        this.#stopAuto();
+        await this.#producer?.close(CLOSE_TIMEOUT_MS);
+        this.#producer = undefined;
+        this.#print('closed');
+        return;
+    }
+  }
+
+  async #start(command: StartCommand): Promise<void> {
+    const { settings } = command;
+    const { transactionalId } = settings;
+    this.#startCommand = command;
+    if (settings.consumer?.role === 'consumer') return this.#startMember(command);
+    this.#generatedCount = command.generatedCount;
+    this.#print(`started as ${transactionalId ?? `${command.clientId}, no transactional.id`}`);
+    const batchObserver = settings.reportsBatches === false ? {} : this.#batchReporter.observer;
+    const observer: ClientObserver = {
+      ...batchObserver,
+      onRequest: ({ api }) => {
+        if (api === 'Produce') this.#produceRequests++;
+      },
+      onResponse: (notice) => {
+        batchObserver.onResponse?.(notice);
+        this.#onResponse(notice);
+      },
+      onStateChange: (notice) => this.#onStateChange(notice),
+    };
+    const { report } = this.#context;
+    this.#producer = new KafkaProducer({
+      platform: this.#platform,
+      config: buildProducerConfig(command),
+      observer: command.reportsResponses
+        ? new ResponseReporter(settings, (event) => report({ kind: 'response', event })).wrap(observer)
+        : observer,
+      clientVersion: settings.release ?? settings.profile,
+    });
+    for (const note of this.#producer.configNotes) report({ kind: 'configNote', note });
+    this.#batchReporter.config = this.#producer.config;
+    if (transactionalId !== null) {
+      await this.#producer.initTransactions();
+      const { producerId, epoch } = this.#producer.producerIdAndEpoch;
+      this.#print(`initTransactions: PID ${producerId}, epoch ${epoch}`, {
+        response: { api: 'InitProducerId', errorCode: 0 },
+      });
+    }
+    this.#setAuto(settings);
+    this.#startMember(command);
+  }
+
+  /** Starts the poll loop if the process is a consumer or a processor. */
+  #startMember(command: StartCommand): void {
+    const settings = command.settings.consumer;
+    if (settings === undefined) return;
+    const { clock, report } = this.#context;
+    const consumer = new KafkaConsumer({
+      platform: this.#platform,
+      config: createMemberConfig(settings, command),
+    });
+    this.#print(`joining group ${settings.groupId}`);
+    this.#member = new GroupMember({
+      clock,
+      settings,
+      consumer,
+      pipeline: settings.role === 'processor' ? this.#createPipeline(command, consumer) : undefined,
+      report,
+      attempt: async (action) => (await this.#attempt(action)) === null,
+    });
+    void this.#member.run();
+  }
+
+  async #begin(): Promise<void> {
+    this.#requireProducer().beginTransaction();
+    this.#transactionNumber++;
+    this.#sentInTransaction = 0;
+    this.#print(`txn ${this.#transactionNumber} begin (local, no request)`);
+  }
+
+  async #send(records: readonly PlannedRecord[], acknowledged: AcknowledgedRecord[]): Promise<void> {
+    const producer = this.#requireProducer();
+    const topic = this.#settings?.topic ?? '';
+    if (this.#transactionNumber > 0 && this.#sentInTransaction > 0) {
+      this.#print(`txn ${this.#transactionNumber}: sending ${pluralize(records.length, 'more record')}`);
+    }
+    this.#sentInTransaction += records.length;
+    // Give all records the same timestamp, so that record sizes and batch boundaries do not depend on the machine's speed.
+    const timestamp = this.#context.clock.nowMs();
+    const sends = records.map((record) =>
+      producer.send({ ...record, topic, timestamp, partition: record.partition ?? undefined }),
+    );
+    this.#addPendingRecords(sends.length);
+    const outcomes = await Promise.allSettled(
+      sends.map((send) => send.finally(() => this.#addPendingRecords(-1))),
+    );
+    const metadata = outcomes.filter((outcome) => outcome.status === 'fulfilled').map(({ value }) => value);
+    for (const { partition, offset } of metadata) acknowledged.push({ partition, offset });
+    if (metadata.some(({ offset }) => offset < 0))
+      this.#print(`sent ${pluralize(metadata.length, 'record')}, offset unknown`);
+    else if (metadata.length > 0)
+      this.#print(`acked ${formatAcknowledgedOffsets(metadata)}`, {
+        response: { api: 'Produce', errorCode: 0 },
+      });
+    const rejected = outcomes.find((outcome) => outcome.status === 'rejected');
+    if (rejected !== undefined) throw rejected.reason;
+  }
+
+  #sendAsync(count: number, template: RecordTemplate | undefined): void {
+    void this.#attempt(() => this.#send(this.#generateRecords(count, template), []));
+  }
+
+  /** Reports the counts in a microtask, so that a completed batch causes one report instead of one per record. */
+  #addPendingRecords(change: number): void {
+    this.#pendingRecords += change;
+    if (this.#isCountReportDue) return;
+    this.#isCountReportDue = true;
+    queueMicrotask(() => {
+      this.#isCountReportDue = false;
+      this.#context.report({
+        kind: 'recordCounts',
+        generated: this.#generatedCount,
+        pending: this.#pendingRecords,
+      });
+    });
+  }
+
+  async #load(plan: LoadPlan): Promise<Json> {
+    const { clock, random, cpu } = this.#context;
+    const topic = this.#settings?.topic ?? '';
+    const requests = () => this.#produceRequests;
+    this.#print(`load to ${topic}`);
+    const result = await runLoad(
+      { clock, random, cpu, producer: this.#requireProducer(), requests },
+      topic,
+      plan,
+    );
+    const { acknowledged, failed, elapsedMs } = result;
+    this.#print(`load: ${acknowledged} acked, ${failed} failed in ${Math.round(elapsedMs)} ms`);
+    return result;
+  }
+
+  async #runPipeline(plan: PipelinePlan): Promise<Json> {
+    const start = this.#startCommand;
+    if (start === undefined) throw new IllegalStateError('The process was not started.');
+    this.#pipeline ??= this.#createPipeline(
+      start,
+      new KafkaConsumer({ platform: this.#platform, config: createPipelineConsumerConfig(plan, start) }),
+    );
+    return this.#pipeline.runRound(plan);
+  }
+
+  #createPipeline({ settings }: StartCommand, consumer: KafkaConsumer): Pipeline {
+    return new Pipeline({
+      producer: this.#requireProducer(),
+      consumer,
+      output: settings.topic,
+      isTransactional: settings.transactionalId !== null,
+      print: (text) => this.#print(text),
+    });
+  }
+
+  async #endTransaction(action: 'commit' | 'abort'): Promise<void> {
+    const producer = this.#requireProducer();
+    const epochBefore = producer.producerIdAndEpoch.epoch;
+    if (action === 'commit') await producer.commitTransaction();
+    else await producer.abortTransaction();
+    const { epoch } = producer.producerIdAndEpoch;
+    const epochSuffix = epoch === epochBefore ? '' : `, epoch is now ${epoch}`;
+    this.#print(
+      `txn ${this.#transactionNumber} ${action === 'commit' ? 'committed' : 'aborted'}${epochSuffix}`,
+      { tone: action === 'commit' ? 'good' : 'normal', response: { api: 'EndTxn', errorCode: 0 } },
+    );
+    this.#sentInTransaction = 0;
+  }
+
+  get #platform(): ClientPlatform {
+    return { ...this.#context, security: this.#startCommand?.security };
+  }
+
+  get #settings(): ProducerSettings | undefined {
+    return this.#startCommand?.settings;
+  }
+
+  /**
+   * Returns the producer.
+   * @throws {IllegalStateError} If it is closed.
+   */
+  #requireProducer(): KafkaProducer {
+    if (this.#producer === undefined) {
+      throw new IllegalStateError('This producer is closed. Start a new instance to continue.');
+    }
+    return this.#producer;
+  }
+
+  #generateRecords(count: number, template?: RecordTemplate): PlannedRecord[] {
+    return Array.from({ length: count }, () => {
+      const number = ++this.#generatedCount;
+      return template === undefined ? createSampleOrder(number) : expandTemplate(template, number);
+    });
+  }
+
+  #setAuto(auto: AutoSettings): void {
+    this.#stopAuto();
+    this.#auto = auto;
+    if (auto.transactionsPerSecond <= 0) return;
+    this.#stopAuto = repeat(this.#context.clock, 1000 / auto.transactionsPerSecond, () => {
+      // Skip the tick while busy, so that transactions do not queue up when the broker is slower than the rate.
+      if (this.#queuedCommandCount > 0 || this.#pendingRecords >= PENDING_RECORDS_MAX) return;
+      this.#enqueue(() => this.#runAutoTransaction());
+    });
+  }
+
+  /** Begins a transaction if necessary, so that one left open by the user is continued. */
+  async #sendAutoRecords(): Promise<void> {
+    if (this.#settings?.transactionalId !== null && this.#producer?.transactionState === 'READY')
+      await this.#begin();
+    this.#sendAsync(this.#auto.recordsPerTransaction, this.#auto.template);
+  }
+
+  /**
+   * Runs one auto-mode transaction, or only sends its records if the producer is not transactional. Aborts on an
+   * abortable error.
+   */
+  async #runAutoTransaction(): Promise<void> {
+    const settings = this.#settings;
+    if (settings === undefined || this.#producer === undefined) return;
+    const isTransactional = settings.transactionalId !== null;
+    const failure = await this.#attempt(async () => {
+      await this.#sendAutoRecords();
+      if (isTransactional) await this.#endTransaction('commit');
+    });
+    if (failure !== null && this.#producer?.transactionState === 'ABORTABLE_ERROR') {
+      await this.#attempt(() => this.#endTransaction('abort'));
+    }
+  }
+
+  #onResponse({ api, errors }: ResponseNotice): void {
+    // Print each error once, even if several partitions returned it.
+    for (const error of new Set(errors.map((entry) => entry.error))) {
+      const { code, retriable } = ERRORS[error];
+      this.#print(retriable ? `${code} ${error}, retry` : `${api}: ${code} ${error}`, {
+        tone: retriable ? 'normal' : 'rejected',
+        response: { api, errorCode: code },
+      });
+      if (!retriable) this.#printedErrors.add(error);
+    }
+  }
+
+  #onStateChange({ producerId, producerEpoch, state }: ProducerStateNotice): void {
+    const stateKey = `${producerId} ${producerEpoch} ${state}`;
+    if (stateKey === this.#lastStateKey) return;
+    this.#lastStateKey = stateKey;
+    this.#context.report({ kind: 'producerState', producerId, producerEpoch, state });
+  }
+}
+
+/** Formats the offset range of acknowledged records per partition, such as `orders-0 @5..6, orders-1 @3`. */
+function formatAcknowledgedOffsets(metadata: readonly RecordMetadata[]): string {
+  const spans = new Map<string, { first: number; last: number }>();
+  for (const { topic, partition, offset } of metadata) {
+    const span = spans.get(`${topic}-${partition}`) ?? { first: offset, last: offset };
+    span.first = Math.min(span.first, offset);
+    span.last = Math.max(span.last, offset);
+    spans.set(`${topic}-${partition}`, span);
+  }
+  return [...spans]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, { first, last }]) => `${name} @${first === last ? first : `${first}..${last}`}`)
+    .join(', ');
+}

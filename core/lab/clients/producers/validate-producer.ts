@@ -1,0 +1,35 @@
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import { ConfigException } from '#core/config/definition/config-exception.ts';
+import type { ProducerValidationView } from '#core/lab-api/views/config-views.ts';
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import type { Cluster } from '../../sources/cluster.ts';
+import type { LabClientOptions } from '../lab-clients.ts';
+import { buildProducerConfig } from './producer-plan.ts';
+
+/** Validates settings with the constructor that the producer process calls. The producer is closed before it can connect. */
+export async function validateProducer(
+  { cluster }: LabClientOptions,
+  settings: ProducerSettings,
+): Promise<Omit<ProducerValidationView, 'warnings'>> {
+  const topicError = await findTopicError(cluster, settings.topic);
+  const errors = topicError === undefined ? [] : [topicError];
+  try {
+    const config = buildProducerConfig({ bootstrap: cluster.bootstrap, clientId: settings.name, settings });
+    const producer = new KafkaProducer({
+      platform: cluster.clientPlatform,
+      config,
+      clientVersion: settings.release ?? settings.profile,
+    });
+    await producer.close(0);
+    return { errors, notes: producer.configNotes };
+  } catch (error) {
+    if (!(error instanceof ConfigException)) throw error;
+    return { errors: [...errors, error.message], notes: [] };
+  }
+}
+
+async function findTopicError({ metadata, admin }: Cluster, topic: string): Promise<string | undefined> {
+  if (isInternalTopic(topic)) return `Cannot append to internal topic ${topic}`;
+  return metadata.topic(topic) === undefined ? admin.validateTopic(topic) : undefined;
+}

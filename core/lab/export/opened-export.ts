@@ -1,0 +1,61 @@
+import type { ArchiveCodecs } from '#core/base/archive-codecs.ts';
+import type { Platform } from '#core/base/platform.ts';
+import { Task } from '#core/base/task.ts';
+import { isFromRunningCluster, type SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
+import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
+import { isMetadataTopic, snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
+import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
+import type { ExportSource } from './export-source.ts';
+
+/**
+ * The broker port written to a re-exported packet capture. It is Kafka's default, because a snapshot's timeline does not
+ * store the port.
+ */
+const BROKER_PORT = 9092;
+
+/** Prepares the export of an opened directory, or of a part of an opened log snapshot. */
+export async function createOpenedExport(
+  { clock }: Platform,
+  codecs: ArchiveCodecs,
+  source: DirectoryLogSource,
+): Promise<ExportSource> {
+  const { partitionFiles, path: directory, signal } = source;
+  const { disk } = source.files;
+  const history = await source.readRecording();
+  const { archive } = source.view();
+  const origin = archive && isFromRunningCluster(archive) ? archive : undefined;
+  const note: SnapshotCheck = {
+    check: history ? 'timelineForgotten' : 'onlyLogs',
+    outcome: 'note',
+    params: {},
+  };
+  return {
+    topics: new Set(partitionFiles.map(({ topic }) => topic)),
+    exportedSelection: archive?.selection,
+    findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
+    getHistory: () =>
+      history && {
+        events: history.journal.since(0),
+        findFrame: (frame) => history.frames.get(frame),
+        findProcessId: (clientId) => history.findProcessId(clientId),
+        brokerPort: BROKER_PORT,
+      },
+    checks: history?.journal.hasAllSince(0) ? [] : [note],
+    async estimate(partitionFilter) {
+      const partitions = (await source.listPartitions()).filter(
+        (view) =>
+          partitionFilter(view) && !isMetadataTopic(view.topic) && (!view.isInternal || view.sizeBytes > 0),
+      );
+      const countFiles = ({ segments }: (typeof partitions)[number]) =>
+        new Set(segments.flatMap(({ files }) => files.map(({ name }) => name))).size;
+      return {
+        partitions,
+        fileCount: partitions.reduce((sum, view) => sum + countFiles(view), 0),
+        logBytes: partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
+        checks: [],
+      };
+    },
+    snapshot: (partitionFilter, task) =>
+      snapshotDirectory({ disk, codecs, directory, partitionFilter, nowMs: clock.nowMs(), task, origin }),
+  };
+}

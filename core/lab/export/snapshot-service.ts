@@ -1,0 +1,278 @@
+import type { Clock } from '#core/base/clock.ts';
+import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
+import { type Message, verbatim } from '#core/base/message.ts';
+import { normalizeSeparators } from '#core/base/normalize-separators.ts';
+import type { Task, TaskControl } from '#core/base/task.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
+import { segmentFileName } from '#core/format/file-names.ts';
+import { baseName, NotALogError } from '#core/inspect/read/partition-files.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type {
+  ExportedFileView,
+  SnapshotArchiveView,
+  SnapshotCheck,
+  SnapshotPlanView,
+  SnapshotScenario,
+  SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
+import { extractLogs } from '#core/snapshot/archive/extract-logs.ts';
+import { openArchive } from '#core/snapshot/archive/read-archive.ts';
+import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
+import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
+import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
+import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import type { DirectoryLogSource, ExtractedFile } from '../sources/files/directory-log-source.ts';
+import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
+import { OpenedArchive } from '../sources/files/opened-archive.ts';
+import { exportLogPart, type LogExportContext, type LogPartSelection } from './export-log-part.ts';
+import type { ExportSource, SnapshotPlatform } from './export-source.ts';
+import { FileTransfers } from './file-transfers.ts';
+import { JobRegistry } from './job-registry.ts';
+
+/** The parts of `Lab` that `SnapshotService` uses. */
+interface SnapshotServiceContext extends LogExportContext {
+  readonly clock: Clock;
+  readonly opened: LogSourceRegistry;
+  /** The data directory. */
+  readonly directory: string;
+}
+
+/** The file to open: either a path or an upload. */
+interface OpenOptions {
+  readonly control?: TaskControl | undefined;
+  readonly path: string | null;
+  readonly upload: string | null;
+}
+
+const OPEN_ARCHIVES_MAX = 16;
+
+/**
+ * Exports snapshot archives and parts of logs, and opens existing archives. Its temporary files are deleted when the
+ * lab stops.
+ */
+export class SnapshotService {
+  readonly jobs: JobRegistry;
+  readonly transfers: FileTransfers;
+  readonly #lab: SnapshotServiceContext;
+  readonly #host: SnapshotPlatform;
+
+  constructor(lab: SnapshotServiceContext, host: SnapshotPlatform) {
+    this.#lab = lab;
+    this.#host = host;
+    this.jobs = new JobRegistry(lab.platform.clock);
+    this.transfers = new FileTransfers(lab.platform.disk, host.createTempDirectory);
+  }
+
+  /** Cancels all jobs, which delete their partial output, and removes the pending transfers. */
+  async close(): Promise<void> {
+    await this.jobs.close();
+    this.transfers.close();
+  }
+
+  /** Returns the contents and size of an export without writing it. */
+  plan(selection: SnapshotSelection, sourceId?: string): Promise<SnapshotPlanView> {
+    return this.#createPlan(selection, sourceId).catch((error: unknown) => {
+      throw toSnapshotError(error, (reason) => reason);
+    });
+  }
+
+  async #createPlan(selection: SnapshotSelection, sourceId: string | undefined): Promise<SnapshotPlanView> {
+    const source = await this.#getSource(sourceId);
+    const selected = await resolveSelection(selection, source);
+    const logs = await source.estimate(selected.partitionFilter);
+    const { events, frames, checks } = selectHistory(source.getHistory(), selected.selection);
+    const frameBytes = frames.reduce(
+      (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
+      0,
+    );
+    return {
+      selection: selected.selection,
+      atMs: this.#lab.clock.nowMs(),
+      ...logs,
+      timelineEvents: events.length,
+      frameCount: frames.length,
+      frameBytes,
+      checks: [...selected.checks, ...logs.checks, ...source.checks, ...checks],
+    };
+  }
+
+  export(
+    selection: SnapshotSelection,
+    options: {
+      readonly path: string | null;
+      readonly control?: TaskControl | undefined;
+      readonly source?: string | undefined;
+      readonly scenario: SnapshotScenario | null;
+    },
+  ): Promise<ExportedFileView> {
+    return this.#runExport(options, 'snapshot.fence', async (path, task) => {
+      if (selection.parts?.length === 0)
+        throw labError('EMPTY_SELECTION', labMessage('lab.emptySelection'), 'hint.selectPart');
+      const source = await this.#getSource(options.source);
+      const selected = await resolveSelection(selection, source);
+      const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
+      if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
+      const snapshot = await source.snapshot(selected.partitionFilter, task);
+      try {
+        const { disk, clock } = this.#lab.platform;
+        const { codecs, writtenBy } = this.#host;
+        const written = await writeArchive(
+          { disk, clock, codecs, path, task },
+          {
+            snapshot,
+            selection: selected.selection,
+            history: source.getHistory(),
+            scenario: options.scenario,
+            checks: source.checks,
+            writtenBy,
+          },
+        );
+        return [
+          ...written.manifest.checks,
+          { check: 'checksumsAgree', outcome: 'good', params: { files: written.files } },
+        ];
+      } finally {
+        snapshot.release();
+      }
+    });
+  }
+
+  /** Exports a partition, a segment or a record range to a file. */
+  save(
+    part: LogPartSelection,
+    options: { readonly path: string | null; readonly control?: TaskControl | undefined },
+  ): Promise<ExportedFileView> {
+    return this.#runExport(options, getExportFileName(part), async (path, task) => {
+      return exportLogPart(this.#lab, this.#host, { ...part, path, task });
+    });
+  }
+
+  /** Verifies and opens a log snapshot. */
+  open(options: OpenOptions): Promise<SnapshotArchiveView> {
+    return this.#extract(options, async ({ path, name, folder }, task) => {
+      const { disk } = this.#lab.platform;
+      const contents = await openArchive({ disk, codecs: this.#host.codecs, path, task }, folder);
+      const archiveId = this.#lab.opened.reserveId();
+      const sizeBytes = disk.stat(path)?.size ?? 0;
+      const opened = new OpenedArchive(disk, folder, { archiveId, name, sizeBytes, path }, contents);
+      await this.#lab.opened.addArchive(opened);
+      return opened.view;
+    });
+  }
+
+  /** Opens a ZIP or tar archive of log directories. */
+  openLogs(options: OpenOptions): Promise<DirectoryLogSource> {
+    return this.#extract(options, async (extracted, task) => {
+      const { disk } = this.#lab.platform;
+      const archive = { disk, codecs: this.#host.codecs, path: extracted.path, task };
+      const { path } = await extractLogs(archive, extracted.folder);
+      return this.#lab.opened.addExtracted(path, extracted);
+    });
+  }
+
+  /** Runs `open` as a job with a new temporary folder, which is removed if it fails. */
+  #extract<T>(options: OpenOptions, open: (extracted: ExtractedFile, task: Task) => Promise<T>): Promise<T> {
+    const { control, upload } = options;
+    const received = upload === null ? null : this.transfers.getCompletedUpload(upload);
+    const path = received?.path ?? (options.path === null ? null : normalizeSeparators(options.path));
+    if (path === null) throw labError('BAD_INPUT', verbatim('snapshots.open requires a path or an upload.'));
+    if (this.#lab.opened.list().filter(({ isExtracted }) => isExtracted).length >= OPEN_ARCHIVES_MAX) {
+      throw labError(
+        'TOO_MANY_SNAPSHOTS',
+        labMessage('lab.tooManySnapshots', { count: OPEN_ARCHIVES_MAX }),
+        'hint.closeSnapshot',
+      );
+    }
+    const name = received?.name ?? baseName(path);
+    return this.jobs.run(control, async (task) => {
+      const { disk } = this.#lab.platform;
+      const folder = this.#host.createTempDirectory();
+      try {
+        return await open({ path, name, folder }, task);
+      } catch (error) {
+        await disk.removeAsync(folder);
+        throw toSnapshotError(error, (reason) => labMessage('lab.openFailed', { name, reason }));
+      } finally {
+        if (upload !== null) this.transfers.drop(upload);
+      }
+    });
+  }
+
+  /** Runs `write` as a job. If `path` is null, it writes to a temporary file that the window can download. */
+  async #runExport(
+    { path, control }: { readonly path: string | null; readonly control?: TaskControl | undefined },
+    name: string,
+    write: (path: string, task: Task) => Promise<readonly SnapshotCheck[]>,
+  ): Promise<ExportedFileView> {
+    const { disk } = this.#lab.platform;
+    const destination =
+      path === null
+        ? this.transfers.createDownload(name)
+        : { download: null, path: normalizeSeparators(path) };
+    const fileName = baseName(destination.path);
+    try {
+      if (path !== null) this.#assertOutsideSources(destination.path);
+      const checks = await this.jobs.run(control, (task) => write(destination.path, task));
+      return {
+        path: destination.download === null ? destination.path : null,
+        download: destination.download,
+        name: fileName,
+        sizeBytes: disk.stat(destination.path)?.size ?? 0,
+        checks,
+      };
+    } catch (error) {
+      if (destination.download !== null) this.transfers.drop(destination.download);
+      throw toSnapshotError(error, (reason) => labMessage('lab.exportFailed', { name: fileName, reason }));
+    }
+  }
+
+  async #getSource(id: string | undefined): Promise<ExportSource> {
+    return (await this.#lab.getSource({ source: id })).prepareExport(this.#host);
+  }
+
+  #assertOutsideSources(path: string): void {
+    const { opened, platform } = this.#lab;
+    for (const { id, path: directory } of opened.list()) {
+      assertNotSource(platform.disk, path, opened.get(id).filePath);
+      if (platform.disk.exists(directory) && isWithin(platform.disk, path, directory))
+        throw new UnsafeOutputPathError(labMessage('lab.outputInSource', { directory }));
+    }
+  }
+}
+
+/** Returns the error message for a selected topic or transactional ID that does not exist. */
+function describeUnknownSelection({ check, params }: SnapshotCheck): Message {
+  return check === 'unknownTopic'
+    ? labMessage('lab.noTopic', { topic: String(params['topic']) })
+    : labMessage('lab.noTransactionalId', { transactionalId: String(params['transactionalId']) });
+}
+
+/** Returns the default file name for an exported partition, segment or record range. */
+function getExportFileName({ topic, partition, part }: LogPartSelection): string {
+  switch (part.kind) {
+    case 'partition':
+      return `${topic}-${partition}.zip`;
+    case 'segment':
+      return segmentFileName(part.baseOffset, 'log');
+    case 'records':
+      return `${topic}-${partition}.${part.format}`;
+  }
+}
+
+/**
+ * Converts a known export or open failure to a `LabError`. Returns other errors unchanged.
+ *
+ * @param wrap Wraps the reason in a message that names the failed operation.
+ */
+export function toSnapshotError(error: unknown, wrap: (reason: Message) => Message): unknown {
+  if (error instanceof TaskCancelledError) return labError('CANCELLED', labMessage('lab.cancelled'));
+  if (error instanceof InvalidSnapshotError)
+    return labError('INVALID_SNAPSHOT', wrap(error.description), 'hint.invalidSnapshot');
+  if (error instanceof UnsafeOutputPathError)
+    return labError('UNSAFE_OUTPUT_PATH', wrap(error.description), 'hint.otherLocation');
+  if (error instanceof SnapshotChangedError) return labError('SOURCE_CHANGED', wrap(error.description));
+  if (error instanceof NotALogError) return labError('NOT_A_LOG', wrap(error.description));
+  return isDiskError(error) ? labError('DISK_FAILED', wrap(describeDiskError(error))) : error;
+}

@@ -1,0 +1,60 @@
+/**
+ * Claim C15: measures each combination of batch.size and linger.ms, both unthrottled and at a fixed rate. Each
+ * combination uses its own process, which exits before the next one starts.
+ */
+
+import { requireNonNull } from '#core/base/assert.ts';
+import type { BatchingCell, BatchingResult, RunMetrics } from '#core/lab-api/views/experiment-views.ts';
+import type { Run } from '../runner.ts';
+import { type RunListener, withVariants } from './run-benchmark.ts';
+import { toVariantView } from './summary-stats.ts';
+
+const DEFAULTS = {
+  batchSizes: [1_024, 16_384, 131_072],
+  lingersMs: [0, 5, 50],
+  rounds: 3,
+  partitions: 3,
+  /** Records per throughput run. */
+  count: 100_000,
+  /** Records per second in a latency run, which lasts `durationMs`. */
+  ratePerSecond: 2_000,
+  durationMs: 1_500,
+};
+
+/** The number of measured runs with the default options. */
+export const BATCHING_RUN_COUNT = DEFAULTS.batchSizes.length * DEFAULTS.lingersMs.length * DEFAULTS.rounds;
+
+/**
+ * Measures throughput and latency for each cell of the batch.size × linger.ms grid.
+ * @throws {TaskCancelledError}
+ */
+export async function measureBatching(
+  run: Run,
+  options: Partial<typeof DEFAULTS> = {},
+  onRun?: RunListener,
+): Promise<BatchingResult> {
+  const { batchSizes, lingersMs, rounds, partitions, count, ...fixedRate } = { ...DEFAULTS, ...options };
+  const grid = batchSizes.flatMap((batchSize) => lingersMs.map((lingerMs) => ({ batchSize, lingerMs })));
+  const cells: BatchingCell[] = [];
+  for (const { batchSize, lingerMs } of grid) {
+    const config = { 'batch.size': String(batchSize), 'linger.ms': String(lingerMs) };
+    const plan = { id: `${batchSize}-${lingerMs}`, config };
+    const throughput: RunMetrics[] = [];
+    const latency: RunMetrics[] = [];
+    await withVariants(run, { experiment: 'batching', contenders: [plan], partitions }, async ([variant]) => {
+      const { measure } = requireNonNull(variant, 'the started variant');
+      for (let round = 0; round < rounds; round++) {
+        onRun?.(plan.id);
+        throughput.push(await measure({ count, warmupCount: round === 0 ? Math.round(count / 2) : 0 }));
+        latency.push(await measure(fixedRate));
+      }
+    });
+    cells.push({
+      batchSize,
+      lingerMs,
+      throughput: toVariantView(plan, throughput),
+      latency: toVariantView(plan, latency),
+    });
+  }
+  return { cells };
+}

@@ -1,0 +1,119 @@
+/**
+ * Claim C16: compares the compression codecs on the same data. Ratio and speed are measured in the lab
+ * process by repeatedly compressing one block. Record latency is measured end to end, with one producer
+ * process per codec.
+ */
+
+import type { Clock } from '#core/base/clock.ts';
+import type { Random } from '#core/base/random.ts';
+import type { CodecRow, CodecsResult } from '#core/lab-api/views/experiment-views.ts';
+import {
+  CODEC,
+  CODECS,
+  type CodecName,
+  compress,
+  compressAsync,
+  decompress,
+  decompressAsync,
+  hasSyncSupport,
+} from '#core/protocol/compression/compression.ts';
+import { LoadValues } from '../../clients/producers/load-values.ts';
+import type { Run } from '../runner.ts';
+import { type RunListener, runBenchmark } from './run-benchmark.ts';
+import { computeSummaryStats } from './summary-stats.ts';
+
+const DEFAULTS = {
+  /** Size of the uncompressed block; also used as batch.size. */
+  blockBytes: 16_384,
+  /** Number of times the block is compressed and decompressed. */
+  repeats: 200,
+  rounds: 3,
+  valueSize: 200,
+  ratePerSecond: 5_000,
+  durationMs: 2_000,
+};
+
+type BlockMetrics = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicros'>;
+
+/** The number of measured runs with the default options. */
+export const CODECS_RUN_COUNT = CODECS.length * DEFAULTS.rounds;
+
+/**
+ * Measures compression ratio, speed and producer latency for each codec.
+ * @throws {TaskCancelledError}
+ */
+export async function measureCodecs(
+  run: Run,
+  options: Partial<typeof DEFAULTS> = {},
+  onRun?: RunListener,
+): Promise<CodecsResult> {
+  const { blockBytes, repeats, rounds, valueSize, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
+  const block = createBlock(run.lab.platform.random, valueSize, blockBytes);
+  const metricsByCodec = new Map<CodecName, BlockMetrics>();
+  for (const codec of CODECS) {
+    metricsByCodec.set(codec, await measureBlock(run, CODEC[codec], block, repeats));
+  }
+  const variants = await runBenchmark(
+    run,
+    {
+      experiment: 'codecs',
+      contenders: CODECS.map((codec) => ({
+        id: codec,
+        config: { 'compression.type': codec, 'batch.size': String(blockBytes), 'linger.ms': '5' },
+      })),
+      partitions: 1,
+      rounds,
+      load: { durationMs, warmupCount: ratePerSecond, valueSize, ratePerSecond, inFlightMax: 20_000 },
+    },
+    onRun,
+  );
+  const codecs = variants.map((producer) => ({
+    codec: producer.id,
+    ...(metricsByCodec.get(producer.id as CodecName) as BlockMetrics),
+    producer,
+  }));
+  return { blockBytes, codecs };
+}
+
+/** Concatenates generated record values into a block of `blockBytes` bytes. */
+function createBlock(random: Random, valueSize: number, blockBytes: number): Buffer {
+  const values = new LoadValues(random, 'json', valueSize);
+  const parts = Array.from({ length: Math.ceil(blockBytes / valueSize) }, () => values.next());
+  return Buffer.concat(parts).subarray(0, blockBytes);
+}
+
+async function measureBlock(
+  { lab: { clock }, task }: Run,
+  codec: number,
+  block: Buffer,
+  /** Number of times the block is compressed and decompressed. */
+  repeats: number,
+): Promise<BlockMetrics> {
+  const isSync = hasSyncSupport(codec);
+  const compressBlock = (): Buffer | Promise<Buffer> => (isSync ? compress : compressAsync)(codec, block);
+  const compressed = await compressBlock();
+  const decompressBlock = (): Buffer | Promise<Buffer> =>
+    (isSync ? decompress : decompressAsync)(codec, compressed);
+  const compressMicros: number[] = [];
+  const decompressMicros: number[] = [];
+  for (let i = 0; i < repeats; i++) {
+    compressMicros.push(await measureMicros(clock, compressBlock));
+    decompressMicros.push(await measureMicros(clock, decompressBlock));
+    await task.yieldIfDue();
+  }
+  return {
+    ratio: block.length / compressed.length,
+    compressMicros: computeSummaryStats(compressMicros),
+    decompressMicros: computeSummaryStats(decompressMicros),
+  };
+}
+
+/**
+ * Times an operation. A synchronous result is not awaited, to keep scheduling delay out of the measurement.
+ */
+async function measureMicros(clock: Clock, operation: () => Buffer | Promise<Buffer>): Promise<number> {
+  const startedMs = clock.monotonicMs();
+  const result = operation();
+  if (result instanceof Promise) await result;
+  return (clock.monotonicMs() - startedMs) * 1000;
+}

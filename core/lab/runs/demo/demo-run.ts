@@ -1,0 +1,212 @@
+import { assert, unreachable } from '#core/base/assert.ts';
+import type { ProcessInstance } from '#core/history/entry.ts';
+import { PRESENT } from '#core/history/timeline.ts';
+import { LabError } from '#core/lab-api/lab-error.ts';
+import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
+import type { PartitionedRecord } from '../../clients/lab-clients.ts';
+import type { LabProcess } from '../../clients/producers/lab-process.ts';
+import { requireCapability } from '../../sources/cluster.ts';
+import { runTransaction, sendOrAbort } from '../producer-actions.ts';
+import type { Run } from '../runner.ts';
+import { type DemoScope, observeResponses, observeRun } from './demo-history.ts';
+import { DemoPoller } from './demo-poller.ts';
+import type { DemoObservation, ObservedProducer } from './observation.ts';
+
+const SERVICE = 'order-service';
+/** The highest timeout that brokers accept by default (transaction.max.timeout.ms), so that a presenter can pause to talk. */
+const TRANSACTION_TIMEOUT_MS = 900_000;
+
+/** Non-transactional records, present from the start. */
+export const SEED_ORDERS: readonly PartitionedRecord[] = [
+  { partition: 0, key: 'o-15', value: '{"eur":12}' },
+  { partition: 0, key: 'o-16', value: '{"eur":7}' },
+  { partition: 1, key: 'o-14', value: '{"eur":31}' },
+];
+
+/** The first transaction, which A commits. */
+const FIRST_ORDERS: readonly PartitionedRecord[] = [
+  { partition: 0, key: 'o-17', value: '{"eur":40}' },
+  { partition: 0, key: 'o-18', value: '{"eur":9}' },
+  { partition: 1, key: 'o-19', value: '{"eur":5}' },
+];
+
+/** The transaction that A leaves open. Its successor writes the same records again. */
+const OPEN_ORDERS: readonly PartitionedRecord[] = [
+  { partition: 0, key: 'o-20', value: '{"eur":88}' },
+  { partition: 0, key: 'o-21', value: '{"eur":3}' },
+  { partition: 1, key: 'o-22', value: '{"eur":64}' },
+];
+
+/** The batch that is sent with an old epoch. */
+export const ZOMBIE_ORDERS: readonly PartitionedRecord[] = [
+  { partition: 0, key: 'o-23', value: '{"eur":17}' },
+  { partition: 0, key: 'o-24', value: '{"eur":2}' },
+];
+
+/** Every record that the demo can write. */
+export const ALL_ORDERS = [...SEED_ORDERS, ...FIRST_ORDERS, ...OPEN_ORDERS, ...ZOMBIE_ORDERS];
+
+interface DemoProducer {
+  readonly role: DemoRole;
+  readonly process: LabProcess;
+  isBusy: boolean;
+  /** The exception that ended its last step, and the OS process that it concerns. */
+  failure?: { readonly exception: string; readonly instance: ProcessInstance | undefined };
+}
+
+/** One run of the demo: its topic, transactional ID and producers. Performs actions and reports the observed state. */
+export class DemoRun {
+  readonly run: Run;
+  /** The run's start time. It is taken after the previous run's data was deleted, because both runs use the same names. */
+  readonly startedAtMs: number;
+  readonly topic: string;
+  readonly transactionalId: string;
+  readonly #roles = new Map<string, DemoRole>();
+  readonly #scope: DemoScope;
+  readonly #poller: DemoPoller | undefined;
+  readonly #producers: DemoProducer[] = [];
+  /** Distinguishes the run's topic from a later one of the same name. */
+  #topicId: string | undefined;
+
+  /** Reserves a transactional ID. `topic` must be empty. */
+  constructor(run: Run, startedAtMs: number, topic: string) {
+    this.run = run;
+    this.startedAtMs = startedAtMs;
+    this.topic = topic;
+    this.transactionalId = run.lab.workspaces.reserveDemoTransactionalId(`demo-${SERVICE}`);
+    this.#scope = {
+      startSeq: run.lab.history.last,
+      topic,
+      transactionalId: this.transactionalId,
+      roles: this.#roles,
+    };
+    if (run.lab.cluster.brokerEvents === undefined) this.#poller = new DemoPoller(run, this.#scope);
+  }
+
+  /** Returns the process in a role, or undefined if it has not been started. */
+  findProcess(role: DemoRole): LabProcess | undefined {
+    return this.#findProducer(role)?.process;
+  }
+
+  /** Returns the current state of the run. */
+  observe(): DemoObservation {
+    const { topic, transactionalId } = this;
+    const log = this.run.lab.cluster.metadata.partitions(topic)[0];
+    this.#topicId ??= log?.topicId;
+    return {
+      topic,
+      transactionalId,
+      consumerPosition: this.run.lab.history.deliveries.find({ topic, partition: 0 }, 'read_committed')
+        ?.position,
+      log: log?.topicId === this.#topicId ? log : undefined,
+      coordinator: this.run.lab.cluster.metadata.transaction(transactionalId),
+      producers: this.#producers.map((producer) => this.#observeProducer(producer)),
+      ...observeRun(this.run.lab.history, this.#scope, PRESENT),
+      mustAwaitTimeout: this.run.lab.cluster.control === undefined,
+      ...this.#poller?.observe(),
+    };
+  }
+
+  /**
+   * Starts an action. Does not wait for the producer's requests, because the process can be paused at any time.
+   *
+   * @throws {LabError} If a process cannot be spawned or has just exited.
+   */
+  async perform({ kind, producer: role }: DemoAction): Promise<void> {
+    if (kind === 'start') return this.#start(role);
+    const producer = this.#findProducer(role);
+    assert(producer !== undefined, 'actions are offered only for started producers');
+    const { process } = producer;
+    switch (kind) {
+      case 'kill':
+        return process.kill();
+      case 'pause':
+        await process.pause();
+        return;
+      case 'resume':
+        return process.resume();
+      case 'restart':
+        await this.run.lab.processes.restart(process);
+        return;
+      case 'skipToTimeout':
+        return requireCapability(this.run.lab.cluster, 'control').skipToTimeout(this.transactionalId);
+      case 'open':
+        return this.#track(producer, this.#leaveOpen(process));
+      case 'commit':
+        return this.#track(producer, this.#commitNext(process));
+      case 'send':
+        return this.#track(producer, sendOrAbort(process, ZOMBIE_ORDERS));
+      default:
+        return unreachable(kind);
+    }
+  }
+
+  async #start(role: DemoRole): Promise<void> {
+    const settings = {
+      name: SERVICE,
+      transactionalId: this.transactionalId,
+      topic: this.topic,
+      recordsPerTransaction: OPEN_ORDERS.length,
+      transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
+      // Keeps records that are sent together in one batch.
+      config: { 'linger.ms': '20' },
+    };
+    const { process, ready } = await this.run.startProducer(settings, 'demo');
+    const producer = { role, process, isBusy: false };
+    this.#roles.set(process.id, role);
+    this.#producers.push(producer);
+    this.#track(producer, role === 'A' ? ready.then(() => this.#leaveOpen(process)) : ready);
+  }
+
+  async #leaveOpen(process: LabProcess): Promise<void> {
+    if (!this.#hasCommitted()) await this.#commitNext(process);
+    await runTransaction(process, OPEN_ORDERS, 'open');
+  }
+
+  /** Commits the first orders that are not committed yet, as an application that resumes from its input would. */
+  async #commitNext(process: LabProcess): Promise<void> {
+    await runTransaction(process, this.#hasCommitted() ? OPEN_ORDERS : FIRST_ORDERS, 'commit');
+  }
+
+  #hasCommitted(): boolean {
+    return this.observe().transactions.some(({ status }) => status === 'committed');
+  }
+
+  /** Marks a producer as busy until `step` settles. A failure becomes part of the observed state. */
+  #track(producer: DemoProducer, step: Promise<unknown>): void {
+    producer.isBusy = true;
+    void step
+      .catch((error: unknown) => {
+        const exception =
+          error instanceof LabError ? (error.failure.exception ?? error.failure.code) : String(error);
+        producer.failure = {
+          exception,
+          instance: this.run.lab.history.clients.findInstance(producer.process.id),
+        };
+      })
+      .then(() => {
+        producer.isBusy = false;
+        this.run.lab.bus.publish('demo.changed', {});
+      });
+  }
+
+  #findProducer(role: DemoRole): DemoProducer | undefined {
+    return this.#producers.find((producer) => producer.role === role);
+  }
+
+  #observeProducer({ role, process, isBusy, failure }: DemoProducer): ObservedProducer {
+    const { history } = this.run.lab;
+    const { id, state, reportedState } = process;
+    const epoch = reportedState?.producerEpoch ?? -1;
+    return {
+      role,
+      state,
+      isBusy,
+      exception: failure?.instance === history.clients.findInstance(id) ? failure?.exception : undefined,
+      osPid: process.osPid ?? undefined,
+      unexpectedExit: process.unexpectedExit ?? undefined,
+      epoch: state === 'starting' || epoch < 0 ? undefined : epoch,
+      ...observeResponses(history, this.#scope, id, PRESENT),
+    };
+  }
+}

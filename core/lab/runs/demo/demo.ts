@@ -1,0 +1,132 @@
+import type { Seq } from '#core/history/timeline.ts';
+import { LabError, labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import {
+  type DemoAction,
+  type DemoStep,
+  type DemoView,
+  isInProgress,
+} from '#core/lab-api/views/demo-views.ts';
+import type { LabContext } from '../lab-context.ts';
+import { Runner } from '../runner.ts';
+import { DemoRun, SEED_ORDERS, ZOMBIE_ORDERS } from './demo-run.ts';
+import { narrate } from './narrate.ts';
+
+/** The fencing demo. Owns the current run and the narration of its steps, so that all windows share them and a reload loses nothing. */
+export class Demo {
+  readonly #lab: LabContext;
+  #demoRun: DemoRun | undefined;
+  /** The last view of each step. */
+  #stepViews: readonly DemoView[] = [];
+  readonly #runner: Runner;
+
+  constructor(lab: LabContext) {
+    this.#lab = lab;
+    this.#runner = new Runner(lab);
+  }
+
+  /** Returns the current state. The first call creates the demo topic. @throws {LabError} READ_ONLY */
+  describe(): Promise<DemoView> {
+    return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));
+  }
+
+  /** Returns the view of the step that was in progress at a position. @throws {LabError} NO_HISTORY if there is no run. */
+  getEarlierView(at: Seq): DemoView {
+    const views = this.#stepViews;
+    const view = views.find(({ steps }) => steps.some(({ seq }) => seq >= at)) ?? views.at(-1);
+    if (view === undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
+    return view;
+  }
+
+  /** Removes the current run, even in the middle of a step, and starts a new one. */
+  reset(): Promise<DemoView> {
+    return this.#runner.enqueue(async () => this.#capture(await this.#startRun()));
+  }
+
+  /** Ends the current run without starting another. Its data remains until the workspace is cleared. */
+  async stop(): Promise<void> {
+    await this.#runner.cancel();
+    this.#demoRun = undefined;
+  }
+
+  /**
+   * Performs an action and returns the resulting state once it has settled. An action that is no longer offered is ignored, because
+   * the state can change between drawing a button and clicking it.
+   *
+   * @throws {LabError} If a process cannot be spawned.
+   */
+  async act(action: DemoAction): Promise<DemoView> {
+    await this.#runner.enqueue(async () => {
+      const demoRun = this.#demoRun ?? (await this.#startRun());
+      this.#capture(demoRun);
+      const { actions } = narrate(demoRun.observe());
+      if (!actions.some(({ kind, producer }) => kind === action.kind && producer === action.producer)) return;
+      try {
+        await demoRun.perform(action);
+      } catch (error) {
+        if (!(error instanceof LabError && error.failure.code === 'PROCESS_ENDED')) throw error;
+      }
+    });
+    const demoRun = this.#demoRun;
+    await demoRun?.run.waitFor(() => isSettled(demoRun));
+    return this.describe();
+  }
+
+  async #startRun(): Promise<DemoRun> {
+    const lab = this.#lab;
+    lab.requireWritable();
+    const run = this.#runner.begin();
+    this.#demoRun = undefined;
+    this.#stepViews = [];
+    await lab.workspaces.clear('demo');
+    run.task.throwIfCancelled();
+    const startedAtMs = lab.clock.nowMs();
+    const topic = await lab.workspaces.createDemoTopic({ name: 'demo-orders', partitions: 2, overrides: {} });
+    run.task.throwIfCancelled();
+    const demoRun = new DemoRun(run, startedAtMs, topic);
+    this.#demoRun = demoRun;
+    await lab.writeSeedRecords(demoRun.topic, SEED_ORDERS);
+    lab.bus.publish('demo.changed', {});
+    return demoRun;
+  }
+
+  /** Returns the current view and stores it as that of the latest step. Returning to an earlier step drops the steps after it. */
+  #capture(demoRun: DemoRun): DemoView {
+    this.#lab.stateReporter.flush();
+    this.#lab.watch(demoRun.topic);
+    const narration = narrate(demoRun.observe());
+    const { situation, values, actions } = narration;
+    const steps = this.#stepViews.at(-1)?.steps ?? [];
+    const current = {
+      ...narration,
+      startedAtMs: demoRun.startedAtMs,
+      processes: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
+      pendingKeys: actions.some(({ kind }) => kind === 'send') ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
+      steps,
+    };
+    if (isInProgress(situation)) return current;
+    const view = {
+      ...current,
+      steps: moveToStep(steps, { situation, producer: values.producer, seq: this.#lab.bus.seq }),
+    };
+    this.#stepViews = [...this.#stepViews.slice(0, view.steps.length - 1), view];
+    return view;
+  }
+}
+
+function moveToStep(steps: readonly DemoStep[], step: DemoStep): readonly DemoStep[] {
+  const index = steps.findIndex(
+    ({ situation, producer }) => situation === step.situation && producer === step.producer,
+  );
+  return [...(index < 0 ? steps : steps.slice(0, index)), step];
+}
+
+/** Returns true when no step is in progress and the consumer has read as much of the demo's records as it can. */
+function isSettled(demoRun: DemoRun): boolean {
+  const observed = demoRun.observe();
+  const { log, consumerPosition } = observed;
+  if (isInProgress(narrate(observed).situation)) return false;
+  const marker = observed.transactions.findLast((transaction) => transaction.marker !== undefined)?.marker;
+  if (log === undefined || consumerPosition === undefined || marker === undefined) return true;
+  return consumerPosition >= Math.min(log.lastStableOffset, marker.offset + 1);
+}

@@ -1,0 +1,61 @@
+import type { Disk } from '#core/base/disk.ts';
+import type { YieldingTask } from '#core/base/task.ts';
+import { partitionName } from '#core/base/topic-partition.ts';
+import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
+import { ARCHIVE_FILES } from '#core/snapshot/archive/entries.ts';
+import type { VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
+import { readTimeline } from '#core/snapshot/archive/timeline.ts';
+import { extractFrames } from '#core/snapshot/capture/packet-capture.ts';
+import type { Recording } from '../recording.ts';
+import { restoreRecording } from './restore-recording.ts';
+
+/** A snapshot archive that has been extracted to a temporary directory. */
+export class OpenedArchive {
+  readonly folder: string;
+  /** The real path of the `.fence` file. */
+  readonly path: string;
+  readonly view: SnapshotArchiveView;
+  readonly #disk: Disk;
+
+  constructor(
+    disk: Disk,
+    folder: string,
+    {
+      path,
+      ...file
+    }: Pick<SnapshotArchiveView, 'archiveId' | 'name' | 'sizeBytes'> & { readonly path: string },
+    { manifest, statusCounts, checks, corruptions, scenario }: VerifiedArchive,
+  ) {
+    this.#disk = disk;
+    this.folder = folder;
+    this.path = disk.realPath(path);
+    this.view = {
+      ...file,
+      directory: `${folder}/${ARCHIVE_FILES.logs}`,
+      writtenBy: manifest.writtenBy,
+      createdAtMs: manifest.createdAtMs,
+      clusterId: manifest.clusterId,
+      point: manifest.point,
+      selection: manifest.selection,
+      partitions: manifest.partitions.map((entry) => ({
+        ...entry,
+        verdicts: statusCounts.get(partitionName(entry)) ?? {},
+      })),
+      timeline: manifest.timeline,
+      frames: { count: manifest.frames.count, byApi: manifest.frames.byApi },
+      scenario,
+      checks: [...checks, ...corruptions],
+      decided: manifest.decided,
+    };
+  }
+
+  /** Returns the recorded events and requests, or null if the archive contains no timeline. */
+  async readRecording(task: YieldingTask): Promise<Recording | null> {
+    const lines = [];
+    for await (const line of readTimeline(this.#disk, this.folder, task)) if (line !== null) lines.push(line);
+    if (lines.length === 0) return null;
+    const captured = await extractFrames(this.#disk, `${this.folder}/${ARCHIVE_FILES.frames}`, task);
+    const isComplete = this.view.checks.every(({ check }) => check !== 'timelineForgotten');
+    return restoreRecording({ lines, captured, isComplete }, task);
+  }
+}

@@ -1,0 +1,96 @@
+import type { YieldingTask } from '#core/base/task.ts';
+import { History } from '#core/history/history.ts';
+import { findApiByKey } from '#core/protocol/api-registry.ts';
+import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
+import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
+import { FrameStore } from '../frames/frame-store.ts';
+import type { Recording } from '../recording.ts';
+
+const REQUESTED_CAUSES = ['initProducerId', 'fence', 'addPartitions', 'endTxn'];
+
+/** A recording as a log snapshot stores it. */
+interface StoredRecording {
+  readonly lines: readonly TimelineLine[];
+  /** The request and response frames of the packet capture, by the number of each frame's last packet. Consumed by the replay. */
+  readonly captured: Map<number, Buffer>;
+  readonly isComplete: boolean;
+}
+
+/** Replays a stored recording into the stores that the running lab uses. Requests that cannot be decoded are left out. */
+export async function restoreRecording(
+  { lines, captured, isComplete }: StoredRecording,
+  task: YieldingTask,
+): Promise<Recording> {
+  const frames = new FrameStore();
+  const processes = new Map<string | null, string | null | undefined>();
+  const topics = new Map<string, string>();
+  for (const line of lines) {
+    if (line.type === 'topic.created') topics.set(line.data.topicId, line.data.topic);
+    if (line.type !== 'frame.exchanged') continue;
+    if (!processes.has(line.data.clientId)) processes.set(line.data.clientId, line.process);
+    const exchange = tryDecodeExchange(line, captured);
+    if (exchange !== undefined) frames.add(exchange, { findName: (id) => topics.get(id) });
+    await task.yieldIfDue();
+  }
+  const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
+  const history = new History(findProcessId);
+  const upgraded = lines.some(({ type }) => type === 'frame.received') ? lines : addRequestNumbers(lines);
+  if (!isComplete) history.trim((lines[0]?.seq ?? 1) - 1);
+  for (const line of upgraded) {
+    // Successive processes can use one client.id.
+    if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
+    else if (line.type === 'frame.exchanged') processes.set(line.data.clientId, line.process);
+    frames.record(line);
+    history.add(line, frames.isIdleEvent(line));
+    await task.yieldIfDue();
+  }
+  const journal = {
+    since: (seq: number) => lines.filter((line) => line.seq > seq),
+    hasAllSince: () => isComplete,
+  };
+  return { history, journal, frames, findProcessId };
+}
+
+/**
+ * Upgrades a recording from before arrivals were exported, whose coordinator events lack the number of their request. That request
+ * is the next one of the transactional ID to complete, because the requests for one ID are handled in order.
+ */
+function addRequestNumbers(lines: readonly TimelineLine[]): readonly TimelineLine[] {
+  const nextFrames = new Map<string | null, number>();
+  const upgrade = (line: TimelineLine): TimelineLine => {
+    if (line.type === 'frame.exchanged' && line.data.api !== 'FindCoordinator')
+      nextFrames.set(line.data.transactionalId, line.data.frame);
+    const isRequested =
+      line.type === 'txn.refused' ||
+      (line.type === 'txn.stateChanged' && REQUESTED_CAUSES.includes(line.data.cause));
+    if (!isRequested) return line;
+    const frame = line.data.frame ?? nextFrames.get(line.data.transactionalId);
+    return { ...line, data: { ...line.data, frame } } as TimelineLine;
+  };
+  return [...lines].reverse().map(upgrade).reverse();
+}
+
+function tryDecodeExchange(
+  { data, packets }: TimelineLine & { type: 'frame.exchanged' },
+  captured: StoredRecording['captured'],
+) {
+  const api = findApiByKey(data.apiKey);
+  const requestFrame = captured.get(packets?.request ?? 0);
+  const response = captured.get(packets?.response ?? 0) ?? null;
+  // Otherwise every event could refer to the same large frame.
+  for (const packet of [packets?.request, packets?.response]) captured.delete(packet ?? 0);
+  if (api === undefined || requestFrame === undefined) return undefined;
+  try {
+    return {
+      ...data,
+      api,
+      requestFrame,
+      responseFrame: response && [response],
+      request: decodeRequestFrame(api, data.version, requestFrame),
+      response: response && decodeResponseFrame(api, data.version, response),
+    };
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}

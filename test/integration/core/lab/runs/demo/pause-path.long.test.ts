@@ -1,0 +1,212 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describeInstallation } from '#core/host/installation.ts';
+import { ProcessHost } from '#core/host/process-host.ts';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import { describeMachine } from '#core/host/start-lab.ts';
+import type { BatchView } from '#core/inspect/views/log-views.ts';
+import { Lab } from '#core/lab/lab.ts';
+import type { LabClient } from '#core/lab-api/client.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { DemoView } from '#core/lab-api/views/demo-views.ts';
+import type { LaneView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { playDemo } from '../../../../../support/lab/demo-driver.ts';
+import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
+
+describe.each<TransactionVersion>([1, 2])(
+  'the pause path under transaction.version %i',
+  (transactionVersion) => {
+    let running: RunningLab;
+    let client: LabClient;
+    let view: DemoView;
+
+    beforeAll(async () => {
+      ({ running, client } = await startLabWithClient(transactionVersion));
+      view = await playDemo(running.lab, 'pause');
+    });
+    afterAll(() => running.stop());
+
+    it('ends with a rejected write', () => {
+      const epochBump = transactionVersion === 2 ? 1 : 0;
+      expect(view.steps.map(({ situation }) => situation)).toEqual([
+        'ready',
+        'open',
+        'paused',
+        'takenOver',
+        'committed',
+        'zombie',
+        'rejected',
+      ]);
+      expect(view.values).toMatchObject({
+        rejectedEpoch: epochBump,
+        abortEpoch: epochBump + 1,
+        requiredEpoch: 2 + 2 * epochBump,
+        rejectedCode: 47,
+        endTxnCode: 90,
+      });
+    });
+
+    it('returns the view of each step at its position', async () => {
+      for (const { situation, seq } of view.steps)
+        expect((await client.call('demo.describe', { at: seq })).value.situation).toBe(situation);
+    });
+
+    it('shows transaction statuses, the rejected write and both consumers', async () => {
+      const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 100 });
+      const [first] = lanes as readonly [LaneView, LaneView];
+      const row = ({ baseOffset, verdict, process }: BatchView): string =>
+        `${baseOffset} ${verdict} ${toProcessLabel(process) ?? '-'}`;
+      expect(first.batches.map(row)).toEqual([
+        '0 plain -',
+        '2 committed A',
+        expect.stringMatching(/^4 marker-commit A$/),
+        '5 aborted A',
+        '7 marker-abort -',
+        '8 committed B',
+        expect.stringMatching(/^10 marker-commit B$/),
+      ]);
+      expect(first.rejectedWrites).toMatchObject([
+        {
+          errorCode: 47,
+          process: view.processes.A,
+          keys: ['o-23', 'o-24'],
+          recordCount: 2,
+          producerEpoch: view.values.rejectedEpoch,
+        },
+      ]);
+      expect(first.consumers.map(({ isolation, delivered }) => [isolation, delivered])).toEqual([
+        ['read_committed', [0, 1, 2, 3, 8, 9]],
+        ['read_uncommitted', [0, 1, 2, 3, 5, 6, 8, 9]],
+      ]);
+      expect(first).toMatchObject({ lastStableOffset: 11, highWatermark: 11, logEndOffset: 11 });
+    });
+
+    it('explains the rejected write with the checks that the broker recorded', async () => {
+      const { value: lanes } = await client.call('lanes.list', { topics: ['demo-orders'], recordsMax: 1 });
+      const write = await client.call('rejectedWrites.find', { id: lanes[0]?.rejectedWrites[0]?.id ?? 0 });
+      expect(write).toMatchObject({ recordCount: 2, process: view.processes.A, returnedErrorCode: 47 });
+      expect(write?.checks.at(-1)).toMatchObject({ check: 'epochBeforeVerification', outcome: 'failed' });
+      const bytes = await client.call('requests.frameBytes', { frame: write?.frame ?? 0, side: 'request' });
+      expect(bytes.fields.length).toBeGreaterThan(4);
+      expect(bytes.error).toBeNull();
+    });
+
+    it('shows A fenced with the old epoch and B running', async () => {
+      const { value: processes } = await client.call('producers.list', {});
+      const [a, b] = processes;
+      expect(a).toMatchObject({
+        id: view.processes.A,
+        state: 'fenced',
+        clientState: { epoch: view.values.rejectedEpoch },
+      });
+      expect(a?.coordinatorState?.epoch).toBe(view.values.requiredEpoch);
+      expect(a?.output.map((line) => line.text)).toEqual(
+        expect.arrayContaining([
+          'SIGSTOP: stopped, transaction open',
+          'Produce: 47 INVALID_PRODUCER_EPOCH',
+          'EndTxn: 90 PRODUCER_FENCED',
+          'ProducerFencedException, closing',
+        ]),
+      );
+      const rejectionLine = a?.output.find((line) => line.text.startsWith('Produce: 47'));
+      expect(rejectionLine).toMatchObject({ tone: 'rejected', frame: expect.any(Number) });
+      expect(b).toMatchObject({ id: view.processes.B, state: 'running' });
+      const first = { topic: 'demo-orders', partition: 0 };
+      expect(a?.coordinatorState?.lastMarker).toEqual({ type: 'ABORT', cause: 'fence', ...first, offset: 7 });
+      expect(b?.coordinatorState?.lastMarker).toEqual({
+        type: 'COMMIT',
+        cause: 'commit',
+        ...first,
+        offset: 10,
+      });
+    });
+
+    it('records the cause of each epoch', async () => {
+      const transactions = (await client.call('transactions.list', {})).value ?? [];
+      const epochEntries = transactions[0]?.epochHistory.map(
+        ({ epoch, cause, process }) => `${epoch} ${cause} ${toProcessLabel(process)}`,
+      );
+      expect(epochEntries).toEqual(
+        transactionVersion === 2
+          ? [
+              '0 initTransactions A',
+              '1 endTxnCommit A',
+              '2 fence B',
+              '3 initTransactions B',
+              '4 endTxnCommit B',
+            ]
+          : ['0 initTransactions A', '1 fence B', '2 initTransactions B'],
+      );
+      const { value: records } = await client.call('transactions.records', {
+        transactionalId: 'demo-order-service',
+      });
+      expect(records.at(-1)?.value).toMatchObject({ state: 'CompleteCommit' });
+      expect(records[0]?.value).toMatchObject({ state: 'Empty', producerEpoch: 0 });
+    });
+
+    it('gives the same result in a second run', async () => {
+      await client.call('demo.reset', null);
+      const { osPid: _osPid, producerId: _producerId, ...values } = view.values;
+      expect((await playDemo(running.lab, 'pause')).values).toMatchObject(values);
+    });
+
+    it('shows no data from the first run during the second', async () => {
+      const { value: lanes } = await client.call('lanes.list', { topics: [], recordsMax: 100 });
+      expect(lanes.map(({ topic, partition, logEndOffset }) => [topic, partition, logEndOffset])).toEqual([
+        ['demo-orders', 0, 11],
+        ['demo-orders', 1, 7],
+      ]);
+      expect(lanes[0]?.rejectedWrites).toHaveLength(1);
+      expect(lanes[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
+      const transactions = (await client.call('transactions.list', {})).value ?? [];
+      const epochHistory = transactions.find(
+        (transaction) => transaction.transactionalId === 'demo-order-service',
+      )?.epochHistory;
+      expect(new Set(epochHistory?.map(({ process }) => process))).toEqual(
+        new Set(Object.values((await running.lab.demo.describe()).processes)),
+      );
+      const { startedAtMs } = (await client.call('demo.describe', {})).value;
+      const { value: items } = await client.call('timeline.read', { sinceSeq: 0 });
+      const shown = items.filter((item) => item.atMs >= startedAtMs);
+      const plain = shown.filter(
+        (item) => item.kind === 'append' && item.mark === 'plain' && item.topic === 'demo-orders',
+      );
+      expect(plain).toHaveLength(2);
+      const ids = shown.flatMap((item) => (item.kind === 'state' ? [item.transactionalId] : []));
+      expect(new Set(ids)).toEqual(new Set(['demo-order-service']));
+    });
+  },
+);
+
+describe('a system without SIGSTOP', () => {
+  it('runs the demo with processes that wait on a pipe', async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'fencepost-pipe-'));
+    const launcher = new ProcessHost({ pauseMethod: 'pipe' });
+    const lab = await Lab.start({
+      platform: createNodePlatform(),
+      launcher,
+      createClusterDirectory: () => expect.unreachable(),
+      directory,
+      port: 0,
+      machine: describeMachine(),
+      installation: describeInstallation(),
+    });
+    try {
+      const view = await playDemo(lab, 'pause');
+      expect(view).toMatchObject({ situation: 'rejected', values: { rejectedCode: 47 } });
+      const lines = lab.history.processes.find(view.processes.A ?? '')?.lines.map((line) => line.text);
+      expect(lines).toEqual(
+        expect.arrayContaining([
+          'pause: stopped, transaction open',
+          expect.stringMatching(/^resume: paused for/),
+        ]),
+      );
+    } finally {
+      await lab.stop();
+      rmSync(directory, { recursive: true, force: true });
+    }
+  });
+});

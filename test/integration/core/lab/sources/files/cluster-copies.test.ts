@@ -1,0 +1,128 @@
+/** Opens the log directories of several brokers as one source. */
+import fs from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import type { RunningLab } from '#core/host/running-lab.ts';
+import { findSourcePartitions } from '#core/inspect/cluster-copies.ts';
+import type { LabClient } from '#core/lab-api/client.ts';
+import { buildBatch } from '#core/protocol/records/batch-builder.ts';
+import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { startLabWithClient } from '../../../../../support/lab/running-lab.ts';
+import { fixturePath } from '../../../../../support/log-harness.ts';
+import { ArchiveHarness } from '../../../../../support/snapshot/archive-harness.ts';
+import { buildTar } from '../../../../../support/snapshot/build-tar.ts';
+import { buildZip } from '../../../../../support/snapshot/build-zip.ts';
+import { runCli } from '../../../../../support/system/cli.ts';
+
+const BLOCKED = { code: 'lso-blocked', topic: 'orders', partition: 2, transactionalId: 'tx-open' };
+
+let running: RunningLab;
+let client: LabClient;
+let harness: ArchiveHarness;
+
+beforeAll(async () => {
+  ({ running, client } = await startLabWithClient());
+});
+afterAll(() => running.stop());
+beforeEach(() => {
+  harness = new ArchiveHarness();
+});
+afterEach(() => harness.close());
+
+/** Writes `copies` and its archives. One broker has an open transaction, and the other has its coordinator. */
+async function writeCopies(): Promise<void> {
+  for (const [node, topic] of [
+    ['node-1', 'orders-2'],
+    ['node-2', '__transaction_state'],
+  ] as const) {
+    const filter = (from: string): boolean => !/-\d+$/.test(from) || from.includes(topic);
+    fs.cpSync(fixturePath('log-dirs/txn-basic/data'), harness.path(`copies/${node}/data`), {
+      recursive: true,
+      filter,
+    });
+  }
+  const entries = [...harness.readFiles('copies')].map(([name, data]) => ({ name: `copies/${name}`, data }));
+  fs.writeFileSync(harness.path('copies.zip'), buildZip(entries));
+  fs.writeFileSync(harness.path('copies.tar.gz'), gzipSync(await buildTar(entries)));
+}
+
+/** Writes a broker's copy of `t-0` with one record per leader epoch. */
+function writeReplica(node: string, epochs: readonly number[], clusterId = 'one'): void {
+  fs.mkdirSync(harness.path(`${node}/t-0`), { recursive: true });
+  fs.writeFileSync(harness.path(`${node}/meta.properties`), `cluster.id=${clusterId}\n`);
+  const batches = epochs.map((epoch, offset) => {
+    const batch = new RecordBatch(buildBatch({ records: [{ timestamp: 1, key: null, value: null }] }));
+    batch.baseOffset = offset;
+    batch.partitionLeaderEpoch = epoch;
+    return batch.batchBytes;
+  });
+  fs.writeFileSync(harness.path(`${node}/t-0/00000000000000000000.log`), Buffer.concat(batches));
+}
+
+const findCopies = async () =>
+  (await findSourcePartitions(harness.disk, harness.path(''), harness.createTask())).map(({ copy }) => copy);
+
+it('reads the copy with the highest leader epoch, then the highest log end offset', async () => {
+  writeReplica('a', [0, 0]);
+  writeReplica('b', [0, 0]);
+  expect(await findCopies()).toEqual([{ directory: 'a', count: 2 }]);
+  writeReplica('b', [0, 0, 0]);
+  expect(await findCopies()).toEqual([{ directory: 'b', count: 2 }]);
+  writeReplica('c', [0, 1]);
+  expect(await findCopies()).toEqual([{ directory: 'c', count: 3 }]);
+  // A new leader that has not appended yet.
+  writeReplica('d', [0]);
+  fs.writeFileSync(harness.path('d/t-0/leader-epoch-checkpoint'), '0\n2\n0 0\n2 1\n');
+  expect(await findCopies()).toEqual([{ directory: 'd', count: 4 }]);
+});
+
+it('rejects directories of different clusters', async () => {
+  writeReplica('a', [0]);
+  writeReplica('b', [0], 'two');
+  await expect(client.call('opened.open', { path: harness.path('') })).rejects.toThrow(
+    'a (cluster one) and b (cluster two) belong to different clusters',
+  );
+});
+
+it.each(['copies', 'copies.zip', 'copies.tar.gz'])(
+  'diagnoses, traces and exports %s as one cluster',
+  async (name) => {
+    await writeCopies();
+    const opened = await client.call('opened.open', { path: harness.path(name) });
+    const source = opened.id;
+    expect(opened.name).toBe(name);
+    const { value: partitions } = await client.call('logs.partitions', { source });
+    expect(partitions.find(({ topic }) => topic === 'orders')?.copy?.directory).toMatch(/node-1\/data$/);
+    const file = opened.files.at(-1)?.name ?? '';
+    await client.call('logs.fileBytes', { source, topic: null, partition: 0, file, position: 0 });
+    const diagnosis = await client.call('doctor.diagnose', { source, verifiesFiles: true });
+    expect(diagnosis.findings[0]).toMatchObject(BLOCKED);
+    const target = { kind: 'record', topic: 'orders', partition: 2, offset: 0 } as const;
+    await client.call('trace.read', { source, target });
+
+    const path = harness.path('export.fence');
+    const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+    await client.call('snapshots.export', { ...selection, source, path, scenario: null });
+    const { archiveId } = await client.call('snapshots.open', { path, upload: null });
+    const { findings } = await client.call('doctor.diagnose', { source: archiveId, verifiesFiles: true });
+    expect(findings[0]).toMatchObject(BLOCKED);
+
+    await client.call('opened.close', { id: source });
+    expect(fs.existsSync(opened.path)).toBe(name === 'copies');
+  },
+);
+
+it('reads an archive in doctor, inspect and export', async () => {
+  await writeCopies();
+  const archive = harness.path('copies.tar.gz');
+  const [doctor, inspect, exported] = await Promise.all([
+    runCli('doctor', archive, '--json'),
+    runCli('inspect', archive, '--summary', '--topic', 'orders'),
+    runCli('export', archive, '--out', harness.path('export.fence')),
+  ]);
+  expect(JSON.parse(doctor.out).findings[0]).toMatchObject(BLOCKED);
+  expect(inspect.out).toContain(
+    'read from copies/node-1/data: the only copy\n  the LSO is blocked by tx-open',
+  );
+  expect(exported).toMatchObject({ status: 0, out: expect.stringContaining('archive verified') });
+});
