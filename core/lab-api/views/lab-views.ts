@@ -20,7 +20,7 @@ import type {
   FencingView,
   LaneMemberView,
 } from './client-views.ts';
-import type { ResendConfidence } from './sequence-views.ts';
+import type { GapView, ResendConfidence } from './sequence-views.ts';
 
 /** A query result with the sequence number of the latest event that it reflects. */
 export type Sequenced<T> = { readonly seq: number; readonly value: T };
@@ -377,16 +377,6 @@ export type FrameView = {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly partitions: readonly string[];
-};
-
-/** A period in which a client exceeded the recording rate, so that its Produce and Fetch requests were only counted. */
-export type GapView = {
-  readonly id: number;
-  readonly clientId: string | null;
-  /** Epoch ms. */
-  readonly fromMs: number;
-  readonly toMs: number;
-  readonly requestCount: number;
 };
 
 /** A timeline item for a change of a broker's state, of a partition's leader or ISR, for a follower's truncation or for a gap. */

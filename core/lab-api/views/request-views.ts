@@ -1,5 +1,6 @@
 import type { EventPayload } from '#core/events/events.ts';
-import type { FrameView, GapView } from './lab-views.ts';
+import type { FrameView } from './lab-views.ts';
+import type { GapView } from './sequence-views.ts';
 
 /** A captured request, paired with its response. */
 export type RequestView = FrameView & {

@@ -4,7 +4,6 @@ import type { EventPayload } from '#core/events/events.ts';
 import type { ProduceCheck } from '#core/events/produce-checks.ts';
 import type { RecordPreview, SentBatch } from '#core/events/sent-batch.ts';
 import type { FencingView } from './client-views.ts';
-import type { GapView } from './lab-views.ts';
 
 /** A role of a broker. Each has its own lifeline, even if one broker performs them all. */
 export type BrokerRole = 'leader' | 'transactionCoordinator' | 'groupCoordinator';
@@ -33,6 +32,16 @@ export type Truncation = {
  * records. `likely`: only its keys and values match an unacknowledged batch, as when a client encodes the records again.
  */
 export type ResendConfidence = 'certain' | 'likely';
+
+/** A period in which a client exceeded the recording rate, so that its Produce and Fetch requests were only counted. */
+export type GapView = {
+  readonly id: number;
+  readonly clientId: string | null;
+  /** Epoch ms. */
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly requestCount: number;
+};
 
 /** A row of a partition leader's producer state. `lastSequence` is −1 if nothing was written in this epoch. */
 export type ProducerStateRow = {

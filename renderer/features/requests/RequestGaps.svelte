@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists the latest periods in which requests were only counted, so that the list is not mistaken for complete. */
-  import type { GapView } from '#core/lab-api/views/lab-views.ts';
+  import type { GapView } from '#core/lab-api/views/sequence-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import { formatRelativeTime } from '../../i18n/format-units.ts';

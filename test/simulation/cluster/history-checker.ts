@@ -2,7 +2,8 @@
 
 import { groupBy } from '#core/base/group-by.ts';
 import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
-import { type Batch, findDuplicateEvidence, getFate } from '#core/history/batch.ts';
+import { findDuplicateEvidence, getFate } from '#core/history/batch.ts';
+import type { Batch, Copy } from '#core/history/entities.ts';
 import type { History } from '#core/history/history.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { Send } from './history.ts';
