@@ -36,4 +36,5 @@ export interface ArchiveCodecs {
   /** Yields the entries of a tar archive. Throws the error of `input`, or a plain `Error` if the archive is malformed. */
   readTar(input: AsyncIterable<Buffer>, isGzip: boolean): AsyncIterable<ArchiveEntry>;
   sha256(): Digest;
+  hmacSha256(key: Buffer): Digest;
 }

@@ -14,7 +14,7 @@ export class TaskCancelledError extends Error {
 
 /** Progress within one phase of a task. */
 export type TaskProgress = {
-  readonly phase: 'fetch' | 'logs' | 'timeline' | 'frames' | 'verify' | 'read' | 'records';
+  readonly phase: 'fetch' | 'logs' | 'timeline' | 'frames' | 'verify' | 'read' | 'records' | 'redact';
   readonly doneBytes: number;
   /** At least `doneBytes`, or −1 if unknown. */
   readonly totalBytes: number;
@@ -84,6 +84,11 @@ export class Task {
   get progress(): TaskProgress {
     const totalBytes = this.#totalBytes < 0 ? -1 : Math.max(this.#totalBytes, this.#doneBytes);
     return { phase: this.#phase, doneBytes: this.#doneBytes, totalBytes };
+  }
+
+  /** Returns a task that is cancelled with this one, but does not report progress. */
+  withoutProgress(): Task {
+    return new Task({ ...this.#options, onProgress: undefined });
   }
 
   /** Starts a phase and resets the progress. */

@@ -17,7 +17,9 @@ import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { type WrittenArchive, writeArchive } from '#core/snapshot/archive/write-archive.ts';
+import { writeRedactedArchive } from '#core/snapshot/redact/redact-archive.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import {
   assertNotSource,
@@ -71,6 +73,8 @@ export interface ExportArguments extends SourceArguments {
   readonly to?: number | undefined;
   readonly format: 'fence' | 'csv' | 'json';
   readonly segment?: string | undefined;
+  /** Replace keys, values and header values with tokens. */
+  readonly redact: boolean;
   /** Replace an existing output file. */
   readonly force: boolean;
   readonly json: boolean;
@@ -146,6 +150,7 @@ function findUsageError({
   part,
   from,
   to,
+  redact,
 }: ExportArguments): string | undefined {
   if (data === '' || out === '') return `${data === '' ? '--data' : '--out'} is empty; specify a path`;
   if (from !== undefined && to !== undefined && from > to) return '--from must not be later than --to';
@@ -166,6 +171,7 @@ function findUsageError({
   if (segment !== undefined && !/^[0-9]{1,20}$/.test(segment))
     return `--segment ${segment}: expected the base offset of a segment`;
   if (segment !== undefined && format !== 'fence') return '--segment and --format cannot be combined';
+  if (redact) return '--redact cannot be combined with --partition; export a log snapshot with --topic';
   if (part.length > 0) return '--part and --partition cannot be combined';
   if (topic.length + transactionalId.length > 0)
     return '--partition cannot be combined with --topic or --transactional-id';
@@ -197,8 +203,9 @@ async function exportSnapshot(args: ExportArguments, context: ExportContext): Pr
     await restrictToTimeRange(input, selected.partitionFilter, args),
     task,
   );
-  const written = await writeArchive(
-    { disk, clock, codecs: new NodeArchiveCodecs(), path: out, task },
+  const createTempDirectory = () => resolvePath(createTemporaryDirectory('pack'));
+  const written = await (args.redact ? writeRedactedArchive : writeArchive)(
+    { ...platform, codecs: new NodeArchiveCodecs(), createTempDirectory, path: out, task },
     {
       snapshot,
       selection: selected.selection,

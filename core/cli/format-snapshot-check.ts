@@ -10,9 +10,8 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   oneTurn: ({ partitions }) =>
     `the end offsets of ${pluralize(partitions, 'partition')} were captured atomically`,
   fetched: () =>
-    'batches are copied unchanged and indexes are rebuilt; a transaction that ended during the export may be open in some partitions',
-  fetchedAtomically: () =>
-    'batches are copied unchanged and indexes are rebuilt; no transaction ended while the end offsets were read',
+    'indexes are rebuilt; a transaction that ended during the export may be open in some partitions',
+  fetchedAtomically: () => 'indexes are rebuilt; no transaction ended while the end offsets were read',
   fetchIncomplete: ({ partition, offset, highWatermark }) =>
     `${partition} ends at offset ${offset}, below its high watermark ${highWatermark}: the rest is compacted, corrupt or unavailable`,
   partitionsOffline: ({ count, first }) =>
@@ -50,6 +49,11 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   itemsSkipped: ({ file, count }) => `${file}: ${pluralize(count, 'item')} skipped as invalid or unsupported`,
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
+  redacted: () =>
+    'keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings, record sizes in the timeline, and the title, description and notes',
+  notRedactable: ({ file, bytes }) =>
+    `${file}: ${pluralize(bytes, 'byte')} omitted, because corrupt or unreadable data cannot be redacted`,
+  filesOmitted: ({ count }) => `${pluralize(count, 'file')} that Kafka would not load omitted`,
   checksumsAgree: ({ files }) => `${pluralize(files, 'file checksum')} verified`,
 };
 

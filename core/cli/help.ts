@@ -12,7 +12,7 @@ const EXAMPLES = [
   'fencepost doctor --data ./kafka-logs --error ProducerFencedException',
   'fencepost doctor --config application.yml',
   'fencepost doctor --bootstrap kafka:9093 --command-config client.properties --json',
-  'fencepost export ./kafka-logs --out incident.fence',
+  'fencepost export ./kafka-logs --redact --out incident.fence',
   'fencepost export --bootstrap localhost:9092 --topic orders --out orders.fence',
   'fencepost export ./kafka-logs --partition orders-0 --format csv --out orders.csv',
   'fencepost open incident.fence --extract ./incident',

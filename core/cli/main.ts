@@ -311,6 +311,11 @@ function addExport(fencepost: Command): void {
     .option('--data <dir>', 'alternative to the dir argument')
     .requiredOption('--out <file>', 'file to write')
     .option('--force', 'replace the output file if it exists', false)
+    .option(
+      '--redact',
+      'replace keys, values and header values with tokens; topics, client IDs, transactional IDs, groups, header keys and notes remain',
+      false,
+    )
     .option('--topic <topic>', 'include only this topic; can be repeated', collectValues, [])
     .option(
       '--transactional-id <id>',

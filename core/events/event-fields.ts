@@ -4,6 +4,7 @@
  * `name` or as one of the types that can hold record contents: `preview` and `freeText`.
  */
 import * as v from 'valibot';
+import { ERRORS } from '#core/protocol/errors.ts';
 
 /** The limit of a string in the Kafka protocol. */
 const STRING_LENGTH_MAX = 32_767;
@@ -11,10 +12,21 @@ const LIST_ITEMS_MAX = 10_000;
 const NAMED_VALUES_MAX = 32;
 const DATE_MS_MAX = 8_640_000_000_000_000;
 
+/** The replacement of a text that may quote a record. */
+const REDACTED_TEXT = '[redacted]';
+
+/** Replaces record contents so that equal ones stay equal. */
+export interface EventRedactor {
+  redactPreview(preview: string): string;
+  redactChecksum(checksum: number): number;
+}
+
 /** The context in which a field is exported. */
 export interface ExportScope {
   /** Returns true if the export may contain a topic's record contents. Undefined stands for any topic. */
   readonly allowsContents: (topic: string | undefined) => boolean;
+  /** Set if the record contents that are allowed must be replaced. */
+  readonly redactor?: EventRedactor | undefined;
   /** The `topic` field of the nearest enclosing object that has one. */
   readonly topic?: string | undefined;
 }
@@ -49,13 +61,25 @@ export const name = metadata(boundedString);
 /** The start of a record's key, value or header. Exported as null without record contents. */
 export const preview: Field<string | null> = {
   ...v.nullable(boundedString),
-  toExported: (value, scope) => (scope.allowsContents(scope.topic) ? value : null),
+  toExported(value, scope) {
+    if (value === null || !scope.allowsContents(scope.topic)) return null;
+    return scope.redactor?.redactPreview(value) ?? value;
+  },
 };
 
 /** A message or process output, which may quote a record. Exported as an empty string without record contents. */
 export const freeText: Field<string> = {
   ...boundedString,
-  toExported: (value, scope) => (scope.allowsContents(scope.topic) ? value.slice(0, STRING_LENGTH_MAX) : ''),
+  toExported(value, scope) {
+    if (value === '' || !scope.allowsContents(scope.topic)) return '';
+    return scope.redactor === undefined ? value.slice(0, STRING_LENGTH_MAX) : REDACTED_TEXT;
+  },
+};
+
+/** A checksum of records. Redaction replaces it, because short contents could be found from it by trying candidates. */
+export const checksum: Field<number> = {
+  ...integer,
+  toExported: (value, scope) => scope.redactor?.redactChecksum(value) ?? value,
 };
 
 /** Declares a field with a fixed set of values. */
@@ -102,10 +126,11 @@ export function struct<const F extends Fields>(fields: F): Field<Struct<F>> {
   };
 }
 
-/** Declares a dictionary of numbers and strings. Strings are treated like a `preview`, except under the keys in `nameKeys`. */
-export function namedValues(
-  nameKeys: readonly string[],
-): Field<{ readonly [name: string]: string | number | null | undefined }> {
+/** Declares a dictionary of numbers and strings. A string is treated like a `preview` unless it is the name of a Kafka error or its key is among `names`. */
+export function namedValues(declared: {
+  readonly names: readonly string[];
+  readonly checksums: readonly string[];
+}): Field<{ readonly [name: string]: string | number | null | undefined }> {
   return {
     ...v.pipe(
       v.record(boundedString, v.nullish(v.union([boundedString, decimal]))),
@@ -113,10 +138,12 @@ export function namedValues(
     ),
     toExported: (values, scope) =>
       Object.fromEntries(
-        Object.entries(values).map(([key, value]) => [
-          key,
-          typeof value === 'string' && !nameKeys.includes(key) ? preview.toExported(value, scope) : value,
-        ]),
+        Object.entries(values).map(([key, value]) => {
+          if (typeof value === 'string' && !declared.names.includes(key) && !Object.hasOwn(ERRORS, value))
+            return [key, preview.toExported(value, scope)];
+          const isChecksum = typeof value === 'number' && declared.checksums.includes(key);
+          return [key, isChecksum ? checksum.toExported(value, scope) : value];
+        }),
       ),
   };
 }

@@ -36,6 +36,6 @@ export type ProduceCheck = InferOutput<typeof PRODUCE_CHECK>;
 export const PRODUCE_CHECK = struct({
   check: CHECK_NAME,
   /** Keyed by Kafka's field and configuration names. An undefined value was not available to the check. */
-  inputs: namedValues(['topic', 'transactionalId']),
+  inputs: namedValues({ names: ['topic', 'transactionalId'], checksums: ['crc', 'computedCrc'] }),
   outcome: oneOf('passed', 'failed'),
 });

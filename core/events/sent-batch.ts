@@ -1,5 +1,5 @@
 import type { InferOutput } from 'valibot';
-import { integer, list, name, preview, struct } from './event-fields.ts';
+import { checksum, integer, list, name, preview, struct } from './event-fields.ts';
 
 /** The start of a record's key and value, for display. */
 export type RecordPreview = InferOutput<typeof RECORD_PREVIEW>;
@@ -18,7 +18,7 @@ export const SENT_BATCH = struct({
    * The batch's CRC. It covers the records, timestamps, producer ID, epoch and sequence, so it identifies a resent
    * batch.
    */
-  crc: integer,
+  crc: checksum,
   /** Previews of the batch's first records. Empty if they cannot be decoded or are too expensive to decompress. */
   records: list(RECORD_PREVIEW),
 });

@@ -1,6 +1,7 @@
 /** The part of the RPC contract that covers log snapshots and transaction traces. */
 import {
   array,
+  boolean,
   type GenericSchema,
   literal,
   maxLength,
@@ -64,6 +65,8 @@ export const snapshotContract = {
     object({
       ...selection,
       ...target,
+      /** Replaces record contents with tokens, and omits the parts that are not in `REDACTABLE_PARTS`. */
+      redact: optional(boolean()),
       scenario: nullable(
         object({
           id: pipe(string(), maxLength(200)),

@@ -26,6 +26,9 @@ export type SnapshotSelection = {
 export const SNAPSHOT_ARCHIVE_PARTS = ['logs', 'timeline', 'frames', 'scenario'] as const;
 export type SnapshotArchivePart = (typeof SNAPSHOT_ARCHIVE_PARTS)[number];
 
+/** The parts that a redacted snapshot can have. */
+export const REDACTABLE_PARTS: readonly SnapshotArchivePart[] = ['logs', 'timeline'];
+
 /**
  * A check on a planned or open snapshot, translated under `snapshots.check.…`. Archives store most of these names, so they are
  * fixed. Each comment starts with the check's parameters.
@@ -90,6 +93,12 @@ export type SnapshotCheckName =
   | 'timelineForgotten'
   /** There are no frames and no timeline: the source has only logs. */
   | 'onlyLogs'
+  /** Keys, values and header values are replaced with tokens. */
+  | 'redacted'
+  /** `file`, `bytes`: data that cannot be decoded is omitted from a redacted snapshot. */
+  | 'notRedactable'
+  /** `count`: files that a broker would not read are omitted from a redacted snapshot, which does not name them. */
+  | 'filesOmitted'
   /** `files`: all checksums in the archive were verified. */
   | 'checksumsAgree';
 

@@ -40,7 +40,10 @@ export async function createOpenedExport(
         findProcessId: (clientId) => history.findProcessId(clientId),
         brokerPort: BROKER_PORT,
       },
-    checks: history?.journal.hasAllSince(0) ? [] : [note],
+    checks: [
+      ...(archive?.checks.filter(({ check }) => check === 'redacted') ?? []),
+      ...(history?.journal.hasAllSince(0) ? [] : [note]),
+    ],
     async estimate(partitionFilter) {
       const partitions = (await source.listPartitions()).filter(
         (view) =>

@@ -20,6 +20,7 @@ import { extractLogs } from '#core/snapshot/archive/extract-logs.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
+import { writeRedactedArchive } from '#core/snapshot/redact/redact-archive.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
@@ -104,6 +105,7 @@ export class SnapshotService {
       readonly path: string | null;
       readonly control?: TaskControl | undefined;
       readonly source?: string | undefined;
+      readonly redact?: boolean | undefined;
       readonly scenario: SnapshotScenario | null;
     },
   ): Promise<ExportedFileView> {
@@ -116,10 +118,10 @@ export class SnapshotService {
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
       const snapshot = await source.snapshot(selected.partitionFilter, task);
       try {
-        const { disk, clock } = this.#lab.platform;
-        const { codecs, writtenBy } = this.#host;
-        const written = await writeArchive(
-          { disk, clock, codecs, path, task },
+        const { disk, clock, random } = this.#lab.platform;
+        const { codecs, writtenBy, createTempDirectory } = this.#host;
+        const written = await (options.redact ? writeRedactedArchive : writeArchive)(
+          { disk, clock, random, codecs, createTempDirectory, path, task },
           {
             snapshot,
             selection: selected.selection,

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, createHmac, type Hash, type Hmac } from 'node:crypto';
 import zlib from 'node:zlib';
 import type { ArchiveCodecs, Digest, Inflater } from '#core/base/archive-codecs.ts';
 import { readTar } from './read-tar.ts';
@@ -103,7 +103,14 @@ export class NodeArchiveCodecs implements ArchiveCodecs {
   }
 
   sha256(): Digest {
-    const hash = createHash('sha256');
-    return { update: (bytes) => hash.update(bytes), hex: () => hash.digest('hex') };
+    return toDigest(createHash('sha256'));
   }
+
+  hmacSha256(key: Buffer): Digest {
+    return toDigest(createHmac('sha256', key));
+  }
+}
+
+function toDigest(hash: Hash | Hmac): Digest {
+  return { update: (bytes) => hash.update(bytes), hex: () => hash.digest('hex') };
 }

@@ -29,8 +29,9 @@ export type ControlType = (typeof CONTROL_TYPES)[number] | 'UNKNOWN';
 /** How a transaction ended. */
 export type MarkerType = 'COMMIT' | 'ABORT';
 
-const KEY_SIZE_MIN = 4;
-const VALUE_SIZE = 6;
+/** The sizes of the known fields of a marker, in bytes. Readers ignore what follows them. */
+export const MARKER_KEY_SIZE = 4;
+export const MARKER_VALUE_SIZE = 6;
 
 /** The fields of a transaction marker to write. */
 export interface MarkerInit {
@@ -44,9 +45,9 @@ export interface MarkerInit {
 
 /** Builds the control batch that ends a producer's transaction on one partition. */
 export function buildMarkerBatch(marker: MarkerInit): Buffer {
-  const key = Buffer.alloc(KEY_SIZE_MIN);
+  const key = Buffer.alloc(MARKER_KEY_SIZE);
   key.writeInt16BE(CONTROL_TYPES.indexOf(marker.type), 2);
-  const value = Buffer.alloc(VALUE_SIZE);
+  const value = Buffer.alloc(MARKER_VALUE_SIZE);
   value.writeInt32BE(marker.coordinatorEpoch, 2);
   return buildBatch({
     records: [{ timestamp: marker.timestamp, key, value }],
@@ -73,9 +74,9 @@ export interface ControlKey {
  * @throws {DecodeError} If it is null, is too short or has a negative version.
  */
 export function readControlKey(key: Buffer | null): ControlKey {
-  if (key === null || key.length < KEY_SIZE_MIN) {
+  if (key === null || key.length < MARKER_KEY_SIZE) {
     throw new DecodeError(
-      decodeMessage('lab.decode.controlKey', { size: key?.length ?? 0, least: KEY_SIZE_MIN }),
+      decodeMessage('lab.decode.controlKey', { size: key?.length ?? 0, least: MARKER_KEY_SIZE }),
       0,
     );
   }

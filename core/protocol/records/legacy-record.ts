@@ -12,6 +12,7 @@
 
 import { readInt64 } from '#core/base/int64.ts';
 import { ByteReader, DecodeError } from '../byte-reader.ts';
+import { ByteWriter } from '../byte-writer.ts';
 import { CODEC, DECOMPRESSED_SIZE_MAX, decompress } from '../compression/compression.ts';
 import { decompressLz4 } from '../compression/lz4.ts';
 import { decodeMessage } from '../decode-messages.ts';
@@ -95,6 +96,20 @@ export class LegacyMessage {
     const position = this.start + KEY_SIZE_OFFSET[this.magic === 0 ? 0 : 1];
     const reader = new ByteReader(this.bytes, position, this.start + this.size);
     return { key: readSizeDelimited(reader), value: readSizeDelimited(reader) };
+  }
+
+  /** Returns a copy of the message with another key and value. */
+  withContent({ key, value }: ReturnType<LegacyMessage['content']>): Buffer {
+    const writer = new ByteWriter();
+    writer.bytes(this.bytes.subarray(this.start, this.start + KEY_SIZE_OFFSET[this.magic === 0 ? 0 : 1]));
+    for (const field of [key, value]) {
+      writer.int32(field?.length ?? -1);
+      if (field !== null) writer.bytes(field);
+    }
+    const bytes = writer.toBuffer();
+    bytes.writeInt32BE(bytes.length - BATCH_LOG_OVERHEAD, SIZE_OFFSET);
+    bytes.writeUInt32BE(new LegacyMessage(bytes).computeCrc(), CRC_OFFSET);
+    return bytes;
   }
 }
 

@@ -18,6 +18,9 @@ const CONSISTENCY_DESCRIPTIONS: { readonly [point in SnapshotManifest['point']]:
     'The logs come from a broker that did not shut down cleanly. Each is copied up to its last valid batch. Indexes are included only for flushed segments. There is no `.kafka_cleanshutdown`, so a broker that starts on these logs runs log recovery and rebuilds the other indexes.',
 };
 
+const REDACTED_DESCRIPTION =
+  'The logs are redacted. Each key, value and header value is replaced with a token such as `#3fa2c1d09b7e4a55`, and equal contents have equal tokens. Offsets, timestamps, PIDs, epochs, sequence numbers and markers are unchanged, and indexes are rebuilt. Corrupt data and unknown files are omitted; see `checks` in `pack.json`.';
+
 const PREPARED_ROWS_MAX = 100;
 
 /**
@@ -29,6 +32,7 @@ export function renderReadme(
   { createdAt, hasHistory }: { readonly createdAt: string; readonly hasHistory: boolean },
 ): string {
   const { frames, partitions, timeline, scenario, selection } = manifest;
+  const isRedacted = manifest.checks.some(({ check }) => check === 'redacted');
   const hasLogs = hasPart(selection, 'logs');
   const [hasTimeline, hasFrames] = (['timeline', 'frames'] as const).map(
     (part) => hasHistory && hasPart(selection, part),
@@ -39,7 +43,7 @@ export function renderReadme(
 
 Written by ${manifest.writtenBy} at ${createdAt}. Cluster ${manifest.clusterId === '' ? 'unknown' : `\`${manifest.clusterId}\``}.
 
-${CONSISTENCY_DESCRIPTIONS[manifest.point]}
+${isRedacted ? REDACTED_DESCRIPTION : CONSISTENCY_DESCRIPTIONS[manifest.point]}
 
 | topic | partition | log start | last stable | high watermark | log end |
 |---|---|---|---|---|---|

@@ -52,7 +52,8 @@ export interface ArchiveContents {
   readonly writtenBy: string;
 }
 
-interface ArchiveTarget extends ArchiveFile {
+/** The archive to write. */
+export interface ArchiveTarget extends ArchiveFile {
   readonly clock: Clock;
 }
 

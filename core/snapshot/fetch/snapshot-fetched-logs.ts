@@ -1,17 +1,12 @@
 import type { Platform } from '#core/base/platform.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
-import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
-import { parseConfig } from '#core/config/definition/config-def.ts';
-import { EventBus } from '#core/events/event-bus.ts';
 import type { SnapshotCheck } from '#core/lab-api/views/snapshot-views.ts';
-import { FileHolds } from '#core/log/directory/file-holds.ts';
 import { DEFAULT_META_PROPERTIES } from '#core/log/directory/meta-properties.ts';
-import { captureLog, type LogCapture } from '#core/log/log-capture.ts';
-import { loadLog } from '#core/log/recovery/log-loader.ts';
-import { OpenFileCache } from '#core/log/segment/open-file-cache.ts';
+import type { LogCapture } from '#core/log/log-capture.ts';
 import { type CapturedPartition, toCapturedPartition } from '../source/captured-logs.ts';
 import { isCoordinatorTopic, type LogSnapshot, type SnapshotFile } from '../source/log-snapshot.ts';
 import { checkIncompleteTransactions, findPreparedTransactions } from '../source/prepared-transactions.ts';
+import { recoverLog } from '../source/recover-log.ts';
 import { collectCapturedFiles } from '../source/snapshot-live-logs.ts';
 import { downloadLogs } from './download-logs.ts';
 import { type DownloadContext, PartitionDownload, type RemotePartition } from './partition-download.ts';
@@ -54,7 +49,7 @@ export async function snapshotFetchedLogs(options: FetchedSnapshotOptions): Prom
       const highWatermark = endOffsets.get(download) ?? download.endOffset;
       if (isCoordinatorTopic(download.topicPartition.topic) && highWatermark === 0 && downloads.length > 1)
         continue;
-      const capture = await recoverLog(options, download);
+      const capture = await recoverLog(options, { ...download, highWatermark: download.endOffset });
       const partition = partitionName(download.topicPartition);
       captures.set(partition, capture);
       if (capture.logEndOffset < highWatermark)
@@ -130,41 +125,4 @@ function prepareLargeSegments(
       },
     };
   });
-}
-
-async function recoverLog(
-  { disk, clock, random, task }: FetchedSnapshotOptions,
-  { topicPartition, topicId, directory, logStartOffset, endOffset }: PartitionDownload,
-): Promise<LogCapture> {
-  const openFiles = new OpenFileCache(1);
-  disk.makeDirectory(directory);
-  try {
-    const state = await loadLog({
-      environment: {
-        disk,
-        clock,
-        random,
-        openFiles,
-        bus: new EventBus(clock),
-        holds: new FileHolds(),
-        settings: { producerIdExpirationMs: Infinity, isVerificationEnabled: false, cleanerBackoffMs: 0 },
-        removeLater: () => undefined,
-      },
-      topicPartition,
-      topicId,
-      directory,
-      config: parseConfig(TOPIC_CONFIG),
-      // The downloaded segments have no indexes, so they are recovered even after a clean shutdown. An unclean shutdown
-      // would recover them twice.
-      hadCleanShutdown: true,
-      logStartOffset,
-      recoveryPoint: 0,
-      highWatermark: endOffset,
-      task,
-    });
-    for (const segment of state.segments.all()) segment.indexes.store();
-    return captureLog(state);
-  } finally {
-    openFiles.releaseAll();
-  }
 }

@@ -310,7 +310,7 @@ function collectFilesAfterCrash(
  * Validates a leader epoch checkpoint. A malformed one always fails Kafka's startup, whereas recovery rebuilds a
  * missing one.
  */
-function isValidEpochCheckpoint(disk: Disk, path: string): boolean {
+export function isValidEpochCheckpoint(disk: Disk, path: string): boolean {
   const { entries, problem } = parseEpochCheckpoint(disk.readFile(path).toString('utf8'));
   return problem === null && entries.every(({ epoch, startOffset }) => epoch >= 0 && startOffset >= 0n);
 }

@@ -37,9 +37,9 @@ export const snapshotsEn = {
   'snapshots.check.timelineForgotten':
     'The oldest timeline events are no longer retained and are omitted from the snapshot.',
   'snapshots.check.fetched':
-    'Batches are copied unchanged and indexes are rebuilt. A transaction that ends during the export may appear open in some partitions.',
+    'Indexes are rebuilt. A transaction that ends during the export may appear open in some partitions.',
   'snapshots.check.fetchedAtomically':
-    'Batches are copied unchanged and indexes are rebuilt. Transaction status is consistent across partitions, because no transaction ended while the end offsets were read.',
+    'Indexes are rebuilt. Transaction status is consistent across partitions, because no transaction ended while the end offsets were read.',
   'snapshots.check.fetchIncomplete':
     '{partition} could be fetched only up to offset {offset}, below its high watermark {highWatermark}. The remaining records are compacted, corrupt or unavailable.',
   'snapshots.check.partitionsOffline':
@@ -49,6 +49,12 @@ export const snapshotsEn = {
   'snapshots.check.topicTooLarge':
     '{topic} is omitted because of its size. Export it separately with “fencepost export --topic”.',
   'snapshots.check.onlyLogs': 'The source has only logs, so the snapshot has no timeline or requests.',
+  'snapshots.check.redacted':
+    'Keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings, record sizes in the timeline, and the title, description and notes.',
+  'snapshots.check.notRedactable':
+    '{file}: omitted {bytes, plural, one {# byte} other {# bytes}}, because corrupt or unreadable data cannot be redacted.',
+  'snapshots.check.filesOmitted':
+    '{count, plural, one {# file that Kafka would not load is} other {# files that Kafka would not load are}} omitted.',
   'snapshots.check.checksumsAgree':
     'Archive verified: the checksums of {files, plural, one {# file} other {# files}} match.',
   'snapshots.subtitle': 'Export logs as one file for Kafka’s tools or a Kafka broker',
@@ -97,6 +103,7 @@ export const snapshotsEn = {
   'snapshots.phase.verify': 'Verifying checksums',
   'snapshots.phase.read': 'Reading the logs',
   'snapshots.phase.records': 'Saving the records',
+  'snapshots.phase.redact': 'Redacting the records',
   'snapshots.phase.fetch': 'Downloading',
   'snapshots.phase.receive': 'Uploading',
   'snapshots.progress': '{done} of {total}',

@@ -36,9 +36,9 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
     '요청 {count, number}개는 원본 데이터가 남아 있지 않아 스냅샷에 포함되지 않습니다.',
   'snapshots.check.timelineForgotten': '오래된 타임라인 이벤트는 보관 한도를 넘어 삭제되었습니다.',
   'snapshots.check.fetched':
-    '배치는 그대로 복사하고 인덱스는 다시 만듭니다. 내보내는 도중에 끝난 트랜잭션은 일부 파티션에서 진행 중으로 남을 수 있습니다.',
+    '인덱스는 다시 만듭니다. 내보내는 도중에 끝난 트랜잭션은 일부 파티션에서 진행 중으로 남을 수 있습니다.',
   'snapshots.check.fetchedAtomically':
-    '배치는 그대로 복사하고 인덱스는 다시 만들었습니다. 끝 오프셋을 조회하는 동안 끝난 트랜잭션이 없으므로 트랜잭션 상태는 모든 파티션에서 일치합니다.',
+    '인덱스는 다시 만들었습니다. 끝 오프셋을 조회하는 동안 끝난 트랜잭션이 없으므로 트랜잭션 상태는 모든 파티션에서 일치합니다.',
   'snapshots.check.fetchIncomplete':
     '{partition} 로그를 하이 워터마크({highWatermark})까지 가져오지 못하고 오프셋 {offset}에서 멈췄습니다. 나머지 레코드는 컴팩션되었거나 손상되었거나 읽을 수 없는 상태입니다.',
   'snapshots.check.partitionsOffline':
@@ -47,6 +47,11 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.check.topicTooLarge':
     '{topic} 토픽은 너무 커서 제외합니다. “fencepost export --topic”으로 따로 내보내세요.',
   'snapshots.check.onlyLogs': '원본에 로그만 있어 스냅샷에는 타임라인과 요청이 없습니다.',
+  'snapshots.check.redacted':
+    '키, 값, 헤더 값은 마스킹되고 요청, 프로세스 출력, 레슨 결과는 제외됩니다. 토픽, 클라이언트 ID, 트랜잭션 ID, 그룹, 헤더 키, 호스트 주소, 설정, 타임라인의 레코드 크기와 제목, 설명, 메모는 그대로 남습니다.',
+  'snapshots.check.notRedactable':
+    '{file}: 손상되었거나 읽을 수 없는 {bytes, number}바이트는 마스킹할 수 없어 제외됩니다.',
+  'snapshots.check.filesOmitted': 'Kafka가 읽지 않는 파일 {count, number}개는 제외됩니다.',
   'snapshots.check.checksumsAgree': '아카이브 검증 완료: 파일 {files, number}개의 체크섬이 일치합니다.',
   'snapshots.subtitle': 'Kafka 도구와 Apache Kafka 브로커에서 읽을 수 있도록 로그를 파일 하나로 내보냅니다',
   'snapshots.openSnapshot': '스냅샷 열기',
@@ -94,6 +99,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.phase.verify': '체크섬 검증 중',
   'snapshots.phase.read': '로그를 읽는 중',
   'snapshots.phase.records': '레코드를 파일에 저장 중',
+  'snapshots.phase.redact': '레코드를 마스킹하는 중',
   'snapshots.phase.fetch': '다운로드 중',
   'snapshots.phase.receive': '업로드 중',
   'snapshots.progress': '{total} 중 {done}',

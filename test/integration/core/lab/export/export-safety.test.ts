@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
+import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import { SNAPSHOT_ARCHIVE_PARTS, type SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -16,7 +17,7 @@ import {
   startLabWithClient,
   waitForProcess,
 } from '../../../../support/lab/running-lab.ts';
-import { readEntries } from '../../../../support/snapshot/edit-archive.ts';
+import { type Entries, getLines, readEntries } from '../../../../support/snapshot/edit-archive.ts';
 
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
 const TOPICS = ['orders', 'other'];
@@ -78,7 +79,10 @@ async function writeToDeletedTopic(): Promise<void> {
   external.close();
 }
 
-function exportTo(path: string, selection: Partial<SnapshotSelection> & { readonly source?: string }) {
+function exportTo(
+  path: string,
+  selection: Partial<SnapshotSelection> & { readonly source?: string; readonly redact?: boolean },
+) {
   return client.call('snapshots.export', { ...EVERYTHING, ...selection, path, scenario: SCENARIO });
 }
 
@@ -123,6 +127,54 @@ describe.each([
       ).toEqual(expected);
     },
   );
+});
+
+describe('a redacted export', () => {
+  const path = join(folder, 'redacted.fence');
+
+  async function expectOnlyHeaderKeys(source: string | undefined): Promise<Entries> {
+    await exportTo(path, { redact: true, ...(source && { source }) });
+    const entries = await readEntries(path);
+    const text = Buffer.concat([...entries.values()]).toString('latin1');
+    expect(new Set(text.match(/MARK-[a-z]+(-(key|value|name|header))?/g))).toEqual(
+      new Set(TOPICS.map((topic) => `MARK-${topic}-name`)),
+    );
+    return entries;
+  }
+
+  it('of the lab has the same tokens in its logs and its timeline, and no checksum of the originals', async () => {
+    const entries = await expectOnlyHeaderKeys(undefined);
+    const listBatches = (from: Entries) =>
+      getLines(from, 'timeline.ndjson')
+        .map((line): AnyEvent => JSON.parse(line))
+        .flatMap(({ type, data }) => (type === 'frame.received' ? data.batches : []));
+    const [before, after] = [listBatches(await readEntries(original)), listBatches(entries)];
+    expect(after).toHaveLength(before.length);
+    expect(after.filter(({ crc }, i) => crc === before[i]?.crc)).toEqual([]);
+    const [record] = after.find(({ topic }) => topic === 'orders')?.records ?? [];
+    expect(record).toEqual({
+      key: expect.stringMatching(/^#\w{16}$/),
+      value: expect.stringMatching(/^#\w{16}$/),
+    });
+    expect(String(entries.get('logs/orders-0/00000000000000000000.log'))).toContain(record?.key);
+  });
+
+  it('of a snapshot keeps its timeline', async () => {
+    const entries = await expectOnlyHeaderKeys(archiveId);
+    expect(getLines(entries, 'timeline.ndjson')).toHaveLength(
+      getLines(await readEntries(original), 'timeline.ndjson').length,
+    );
+  });
+
+  it('of a remote cluster has no contents', async () => {
+    const local = await startLabWithClient();
+    onTestFinished(() => local.running.stop());
+    const remote = await local.running.lab.remote.connect({ bootstrap: running.lab.cluster.bootstrap });
+    await requireSnapshots(remote).export(EVERYTHING, { path, scenario: null, redact: true });
+    const text = Buffer.concat([...(await readEntries(path)).values()]).toString('latin1');
+    expect(text).toContain('MARK-orders-name');
+    expect(text).not.toMatch(/MARK-\w+-(key|value|header)/);
+  });
 });
 
 describe('an export onto an open snapshot', () => {
