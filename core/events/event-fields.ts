@@ -102,12 +102,11 @@ export function optional<T>(field: Field<T>): v.OptionalSchema<Field<T>, undefin
   };
 }
 
-/** Declares an array. An export keeps its first 10,000 items. */
-export function list<T>(item: Field<T>): Field<readonly T[]> {
+/** Declares an array. An export keeps its first `itemsMax` items. */
+export function list<T>(item: Field<T>, itemsMax = LIST_ITEMS_MAX): Field<readonly T[]> {
   return {
-    ...v.pipe(v.array(item), v.maxLength(LIST_ITEMS_MAX)),
-    toExported: (values, scope) =>
-      values.slice(0, LIST_ITEMS_MAX).map((value) => item.toExported(value, scope)),
+    ...v.pipe(v.array(item), v.maxLength(itemsMax)),
+    toExported: (values, scope) => values.slice(0, itemsMax).map((value) => item.toExported(value, scope)),
   };
 }
 

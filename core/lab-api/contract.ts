@@ -52,6 +52,7 @@ import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
+import { FIGURE } from './story-schema.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoView } from './views/demo-views.ts';
@@ -81,6 +82,7 @@ import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SequenceView } from './views/sequence-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from './views/snapshot-views.ts';
+import { type Scene, STORY_SUBJECTS, type Story } from './views/story-views.ts';
 import type { WriteOutcome } from './views/write-outcome.ts';
 import { WINDOW_SETTINGS } from './window-settings.ts';
 import type { OwnershipView } from './workspace.ts';
@@ -498,6 +500,16 @@ export const labContract = {
       ),
     }),
   ).returns<SequenceView>(),
+
+  /**
+   * Returns a source's story, or null if it has no history. `subject` chooses between the demo and the sandbox of the lab's cluster;
+   * the default is the demo once it has been started. Cancellable.
+   */
+  'story.read': query(
+    object({ ...presentSourceRef, subject: optional(picklist(STORY_SUBJECTS)) }),
+  ).returns<Story | null>(),
+  /** Returns everything that a figure draws at a position. */
+  'story.scene': query(object({ ...sourceRef, figure: FIGURE })).returns<Scene>(),
 
   /** Returns up to 5,000 timeline items after event `sinceSeq`, oldest first. */
   'timeline.read': query(object({ ...presentSourceRef, sinceSeq: integerBetween(0, OFFSET_MAX) })).returns<

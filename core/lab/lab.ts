@@ -382,9 +382,15 @@ export class Lab implements LabContext {
    * @throws {LabError} NOT_OPENED, or NO_HISTORY or EVICTED if the position is not recorded.
    */
   async getSource({ source: id, at }: SourceRef): Promise<Source> {
-    if (id === undefined) return createLabSource(this, at);
+    if (id === undefined)
+      return createLabSource(
+        this,
+        { isLesson: false, findStory: (subject) => this.demo.findStory(subject) },
+        at,
+      );
     const lesson = this.scenarios.findTemporaryLab(id);
-    if (lesson) return createLabSource(lesson, at);
+    if (lesson)
+      return createLabSource(lesson, { isLesson: true, findStory: () => this.scenarios.findStory(id) }, at);
     const opened = this.opened.get(id);
     if (at !== undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
     return createOpenedSource(opened, this.platform);

@@ -20,6 +20,7 @@ import { sandboxEn } from '../features/sandbox/en.ts';
 import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
 import { sourcesEn } from '../features/sources/en.ts';
+import { storyEn } from '../features/story/en.ts';
 import { timelineEn } from '../features/timeline/en.ts';
 import { traceEn } from '../features/trace/en.ts';
 import { transactionsEn } from '../features/transactions/en.ts';
@@ -52,6 +53,7 @@ export const en = {
   ...scenariosEn,
   ...snapshotsEn,
   ...sourcesEn,
+  ...storyEn,
   ...timelineEn,
   ...traceEn,
   ...transactionsEn,

@@ -1,5 +1,6 @@
 /** Number and time formatting. Counts have thousands separators; offsets and IDs do not. */
-import { formatCount, formatId } from './format.ts';
+import { formatId } from '#core/lab-api/format-message.ts';
+import { formatCount } from './format.ts';
 
 function selectByteUnit(bytes: number): { readonly name: string; readonly size: number } {
   if (bytes < 10_000) return { name: 'B', size: 1 };

@@ -1,59 +1,6 @@
-import { IntlMessageFormat } from 'intl-messageformat';
-import { selectParticle } from './particle.ts';
-import type { MessageParams } from './use-text.svelte.ts';
-
 const countFormat = new Intl.NumberFormat('en-US');
-const compiledMessages = new Map<string, IntlMessageFormat>();
 
 /** Formats a count with thousands separators: 1,234. */
 export function formatCount(count: number): string {
   return countFormat.format(count);
-}
-
-/**
- * Formats an offset, ID or timestamp without separators. Values beyond 2^53 have lost precision and are prefixed with
- * `≈`.
- */
-export function formatId(value: number): string {
-  return Number.isSafeInteger(value) || !Number.isInteger(value) ? String(value) : `≈${BigInt(value)}`;
-}
-
-/** Parses and caches a message. `{name:이/가}` is not valid ICU, so it becomes the argument `{name__이__가}`. */
-function compile(message: string): IntlMessageFormat {
-  let format = compiledMessages.get(message);
-  if (format === undefined) {
-    const icu = message.replaceAll("'", "''").replaceAll(/\{(\w+):(\p{L}+)\/(\p{L}+)\}/gu, '{$1__$2__$3}');
-    // One locale serves both languages: Korean groups digits in the same way and has no plural forms.
-    format = new IntlMessageFormat(icu, 'en-US', undefined, { ignoreTag: true });
-    compiledMessages.set(message, format);
-  }
-  return format;
-}
-
-function resolveArgument(params: MessageParams, argument: string, fallback?: string): unknown {
-  const [name = '', ...particles] = argument.split('__');
-  const value = params[name] ?? fallback ?? `{${name}}`;
-  const text = typeof value === 'number' ? formatId(value) : value;
-  if (particles.length > 0) return text + selectParticle(text, particles.join('/'));
-  // An approximate number is displayed with its prefix but must stay numeric for `number` and `plural`.
-  return text === String(value) ? value : { valueOf: () => value, toString: () => text };
-}
-
-/**
- * Formats an ICU message. Use `{count, number}` for counts and plain `{offset}` for offsets and IDs.
- *
- * Unlike in standard ICU, apostrophes are literal, `{name:이/가}` appends the matching Korean particle, and a missing
- * parameter is displayed as `fallback` or `{name}` so that it cannot break the screen.
- *
- * @throws {SyntaxError} If the message is malformed.
- */
-export function formatMessage(message: string, params: MessageParams = {}, fallback?: string): string {
-  const values = new Proxy(
-    {},
-    { has: () => true, get: (_, name) => resolveArgument(params, String(name), fallback) },
-  );
-  return compile(message)
-    .formatToParts(values)
-    .map((part) => String(part.value))
-    .join('');
 }

@@ -20,6 +20,7 @@ import { sandboxKo } from '../features/sandbox/ko.ts';
 import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
 import { sourcesKo } from '../features/sources/ko.ts';
+import { storyKo } from '../features/story/ko.ts';
 import { timelineKo } from '../features/timeline/ko.ts';
 import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
@@ -53,6 +54,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...scenariosKo,
   ...snapshotsKo,
   ...sourcesKo,
+  ...storyKo,
   ...timelineKo,
   ...traceKo,
   ...transactionsKo,

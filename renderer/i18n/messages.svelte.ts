@@ -1,7 +1,7 @@
 import { type Message, translateMessage } from '#core/base/message.ts';
+import { formatMessage } from '#core/lab-api/format-message.ts';
 import { en, type MessageKey } from './en.ts';
 import { errorsKo } from './errors/ko.ts';
-import { formatMessage } from './format.ts';
 import { ko } from './ko.ts';
 import type { MessageParams, Translator } from './use-text.svelte.ts';
 

@@ -17,6 +17,7 @@ import { createRequestCalls } from './request-calls.ts';
 import { createRunCalls } from './run-calls.ts';
 import { createSandboxCalls } from './sandbox-calls.ts';
 import { createSnapshotCalls } from './snapshot-calls.ts';
+import { createStoryCalls } from './story-calls.ts';
 import { createTraceCalls } from './trace-calls.ts';
 import { createTransactionCalls } from './transaction-calls.ts';
 
@@ -39,6 +40,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createRequestCalls(lab),
     ...createSnapshotCalls(lab),
     ...createDiagramCalls(lab),
+    ...createStoryCalls(lab),
     ...createDoctorCalls(lab),
     ...createTraceCalls(lab),
     ...createConnectionCalls(lab.state),

@@ -1,11 +1,13 @@
 import type { Seq } from '#core/history/timeline.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
 import type { ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
 import type { LabContext } from '../runs/lab-context.ts';
+import { projectStory } from '../views/story/project-story.ts';
 import { readTrace } from '../views/trace/read-trace.ts';
 import { readRemoteTrace } from '../views/trace/remote-trace.ts';
 import { readTransactionRecords } from '../views/transaction-records.ts';
@@ -15,11 +17,18 @@ import { toLogSource } from './logs/cluster-source.ts';
 import { createPastState } from './past-state.ts';
 import { requirePresent, type Source } from './source.ts';
 
+/** The run that narrates a lab's cluster: the demo or a lesson. */
+interface Narrator {
+  readonly isLesson: boolean;
+  /** Returns undefined if the run has no story about the subject, which is then projected from the history. */
+  findStory(subject: StorySubject | undefined): Story | undefined;
+}
+
 /**
  * Returns the source of a lab's cluster, whether embedded, remote or a lesson's, at a position or by default in the present.
  * @throws {LabError} EVICTED if the position is before the horizon.
  */
-export function createLabSource(lab: LabContext, at?: Seq): Source {
+export function createLabSource(lab: LabContext, { isLesson, findStory }: Narrator, at?: Seq): Source {
   if (at !== undefined && at < lab.history.first)
     throw labError('EVICTED', labMessage('lab.positionEvicted'), 'hint.showPresent');
   const state =
@@ -36,6 +45,14 @@ export function createLabSource(lab: LabContext, at?: Seq): Source {
     cluster,
     stoppedAtMs: lab.isStopped ? lab.history.timeAt(lab.history.last) : undefined,
     lab,
+    lanes: lab.lanes,
+    isLesson,
+    async readStory(subject, task) {
+      lab.stateReporter.flush();
+      const { history } = lab;
+      const story = findStory(subject) ?? (await projectStory(history, { includesDemo: false }, task));
+      return selectSteps(story, (step) => isStepWithin(step, history.first, history.last));
+    },
     readRecording: async () => lab,
     readTransactionRecords: (id, task) => readTransactionRecords({ ...state, fetcher }, id, task),
     async readTrace(target, task) {

@@ -3,6 +3,7 @@ import { PRESENT } from '#core/history/timeline.ts';
 import { dirName } from '#core/inspect/read/partition-files.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { createOpenedExport } from '../export/opened-export.ts';
+import { projectStory } from '../views/story/project-story.ts';
 import { readTrace } from '../views/trace/read-trace.ts';
 import type { DirectoryLogSource } from './files/directory-log-source.ts';
 import type { Source } from './source.ts';
@@ -12,6 +13,10 @@ export function createOpenedSource(opened: DirectoryLogSource, platform: Platfor
   return {
     at: PRESENT,
     logs: opened,
+    async readStory(_, task) {
+      const recording = await opened.readRecording();
+      return recording && projectStory(recording.history, { includesDemo: true }, task);
+    },
     readRecording: opened.readRecording,
     readTransactionRecords: (id, task) => opened.readTransactionRecords(id, task),
     async readTrace(target, task) {

@@ -4,9 +4,11 @@ import type { TransactionRecordView } from '#core/inspect/views/record-views.ts'
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { Story, StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { TraceTarget, TransactionTraceView } from '#core/lab-api/views/trace-views.ts';
 import type { ExportSource, SnapshotPlatform } from '../export/export-source.ts';
 import type { LabContext } from '../runs/lab-context.ts';
+import type { LaneViews } from '../views/lane-views.ts';
 import type { Cluster } from './cluster.ts';
 import type { LabState } from './lab-state.ts';
 import type { LogSource } from './logs/log-source.ts';
@@ -28,6 +30,12 @@ export interface Source {
   readonly lab?: LabContext;
   /** The state of `lab` at the position. */
   readonly state?: LabState;
+  /** Draws the partitions of `state`. */
+  readonly lanes?: LaneViews;
+  /** True for a lesson's run, live or reopened. */
+  readonly isLesson?: boolean;
+  /** Returns the story of a subject, or by default of the most relevant one. Null if there are only logs. */
+  readStory(subject: StorySubject | undefined, task: Task): Promise<Story | null>;
   /** Returns the recorded events and requests, or null if there are only logs. A log snapshot loads them on first use. */
   readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */

@@ -3,8 +3,8 @@
 
   import FolderOpen from '@lucide/svelte/icons/folder-open';
   import TextSearch from '@lucide/svelte/icons/text-search';
+  import { formatId } from '#core/lab-api/format-message.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { formatId } from '../../i18n/format.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';

@@ -7,6 +7,13 @@ import {
   type DemoView,
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
+import {
+  createStory,
+  type Story,
+  type StorySubject,
+  toDemoFigure,
+  toDemoNarration,
+} from '#core/lab-api/views/story-views.ts';
 import type { LabContext } from '../lab-context.ts';
 import { Runner } from '../runner.ts';
 import { DemoRun, SEED_ORDERS, ZOMBIE_ORDERS } from './demo-run.ts';
@@ -36,6 +43,17 @@ export class Demo {
     const view = views.find(({ steps }) => steps.some(({ seq }) => seq >= at)) ?? views.at(-1);
     if (view === undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
     return view;
+  }
+
+  /** Returns the steps of the current run. Undefined for another subject and, unless the demo is requested, before its first action. */
+  findStory(subject: StorySubject | undefined): Story | undefined {
+    if (subject === undefined ? this.#stepViews.length < 2 : subject !== 'demo') return undefined;
+    const steps = this.#stepViews.map((view) => ({
+      seq: Math.min(view.steps.at(-1)?.seq ?? 0, this.#lab.history.last),
+      narration: toDemoNarration(view),
+      figure: toDemoFigure(view),
+    }));
+    return createStory('demo', steps);
   }
 
   /** Removes the current run, even in the middle of a step, and starts a new one. */

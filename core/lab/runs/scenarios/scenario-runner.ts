@@ -14,9 +14,11 @@ import type {
   ScenarioView,
 } from '#core/lab-api/views/scenario-views.ts';
 import type { SnapshotScenario, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
+import type { Story } from '#core/lab-api/views/story-views.ts';
 import type { LabContext, TemporaryLab } from '../lab-context.ts';
 import { type Run, Runner } from '../runner.ts';
 import { countWrites, EditedRunComplete, rejectOnStall, resolveEdits } from './edited-run.ts';
+import { toLessonStory } from './lesson-story.ts';
 import { collectCourseText, type Scenario } from './scenario.ts';
 import { ScenarioContext } from './scenario-context.ts';
 import { type ScenarioOutline, ScenarioRun } from './scenario-run.ts';
@@ -132,6 +134,12 @@ export class ScenarioRunner {
   /** Returns the stopped temporary lab of the latest run, if `sourceId` is its ID. */
   findTemporaryLab(sourceId: string): LabContext | undefined {
     return this.#latest?.scenarioRun.sourceId === sourceId ? this.#latest.temporary.lab : undefined;
+  }
+
+  /** Returns the story of the latest run, if `sourceId` is its ID. */
+  findStory(sourceId: string): Story | undefined {
+    const run = this.#latest?.scenarioRun.sourceId === sourceId ? this.#latest.scenarioRun.view() : undefined;
+    return run && toLessonStory(this.#getScenario(run.scenario), run);
   }
 
   /** Cancels the current run and all queued runs. Resolves when the current run has ended. */

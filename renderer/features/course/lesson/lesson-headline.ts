@@ -1,8 +1,9 @@
 /** The headline above a lesson's diagram. A scenario's prewritten text is shown only if the run's checks confirm it. */
+
+import { formatMessage } from '#core/lab-api/format-message.ts';
 import { AWAITED_DELAY_MAX_MS, type TopicTotals } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
 import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
-import { formatMessage } from '../../../i18n/format.ts';
 import type { Translator } from '../../../i18n/use-text.svelte.ts';
 import { type LessonPage, listPanels } from './lesson-pages.ts';
 

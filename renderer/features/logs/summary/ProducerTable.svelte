@@ -4,8 +4,8 @@
    */
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { ProducerSummaryView } from '#core/inspect/views/summary-views.ts';
+  import { formatId } from '#core/lab-api/format-message.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatId } from '../../../i18n/format.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import Table from '../../../ui/table/Table.svelte';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { formatMessage } from '#core/lab-api/format-message.ts';
 import { en, type MessageKey } from '../../../../renderer/i18n/en.ts';
 import { errorsKo } from '../../../../renderer/i18n/errors/ko.ts';
-import { formatMessage } from '../../../../renderer/i18n/format.ts';
 import { ko } from '../../../../renderer/i18n/ko.ts';
 
 const KEYS = Object.keys(en) as MessageKey[];

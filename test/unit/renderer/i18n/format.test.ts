@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatId, formatMessage } from '../../../../renderer/i18n/format.ts';
+import { formatId, formatMessage } from '#core/lab-api/format-message.ts';
 
 describe('formatMessage', () => {
   it('substitutes named parameters', () => {

@@ -1,0 +1,175 @@
+/** View types for stories. One story serves the presenter view, a reopened log snapshot and an exported page. */
+import {
+  type DemoNarration,
+  type DemoSentence,
+  type DemoSituation,
+  type DemoView,
+  toTextParams,
+} from './demo-views.ts';
+import type { LaneView, ProcessView, TransactionView } from './lab-views.ts';
+import type { ProducerDiagramView } from './producer-diagram-views.ts';
+import type { ReplicaDiagramView } from './replica-views.ts';
+import type { SequenceView } from './sequence-views.ts';
+
+/** The limits of a story, in items and characters. */
+export const STORY_LIMITS = { steps: 100, notes: 200, title: 200, text: 4_000 } as const;
+
+/** The parts of a lab that a story can be about. */
+export const STORY_SUBJECTS = ['demo', 'sandbox', 'lesson'] as const;
+export type StorySubject = (typeof STORY_SUBJECTS)[number];
+
+/** The results of a write that a story narrates. Each is the name of a `WriteOutcome`. */
+export const OUTCOME_MOMENTS = [
+  ...['stored', 'storedLate', 'retried', 'duplicated', 'deduplicated', 'ackLost', 'requestLost'],
+  ...['recordsLost', 'lostInFailover', 'rejected', 'sendFailed', 'committed', 'aborted'],
+  ...['processed', 'reprocessing', 'outputDuplicated'],
+  ...['overtaken', 'lateApplied', 'lateIgnored', 'lateRejected'],
+] as const;
+
+/** The changes of a process, an epoch, a request or a broker that a story narrates. */
+export const CHANGE_MOMENTS = ['process', 'zombie', 'fenced', 'fault', 'broker', 'leader'] as const;
+
+/** A value in each of the application's languages. */
+export type Bilingual<T> = { readonly en: T; readonly ko: T };
+
+/** The recorded values that fill the placeholders of a message. */
+export type NarrationValues = { readonly [name: string]: string | number };
+
+/** The text of a step as data, never markup. `formatNarration` turns it into sentences. */
+export type Narration =
+  | {
+      readonly kind: 'demo';
+      readonly situation: DemoSituation;
+      readonly sentences: readonly DemoSentence[];
+      /** The observed fields of `DemoValues`. */
+      readonly values: NarrationValues;
+    }
+  /** A change that was projected from a history. */
+  | {
+      readonly kind: 'moment';
+      readonly name: (typeof OUTCOME_MOMENTS)[number] | (typeof CHANGE_MOMENTS)[number];
+      readonly values: NarrationValues;
+    }
+  /** A lesson's text. It is stored filled in, so that a file outlives changes to the course. */
+  | ({ readonly kind: 'text' } & Bilingual<{ readonly headline: string; readonly body: string }>);
+
+/** The diagrams that a step can show. `fencing` is the demo's: the producers of one ID, their coordinator and the lanes. */
+export const FIGURE_DIAGRAMS = ['fencing', 'lanes', 'sequence', 'producer', 'replicas'] as const;
+
+/** The part of a history that one panel of a figure draws. */
+export type FigurePanel = {
+  readonly title?: Bilingual<string> | undefined;
+  /** Empty selects every client. */
+  readonly clientIds: readonly string[];
+  /** Empty selects every topic. `replicas` draws the first. */
+  readonly topics: readonly string[];
+  /** The only partition to draw. By default `replicas` draws partition 0, and lanes are drawn for all. */
+  readonly partition?: number | undefined;
+  /** Replaces the step's position, because the compared panels of a lesson ran in turn. */
+  readonly at?: number | undefined;
+};
+
+/** A batch that a producer is about to send. */
+export type PendingBatch = {
+  /** The process label. */
+  readonly writer: string;
+  readonly epoch: number;
+  readonly keys: readonly (string | null)[];
+};
+
+/** A description of a step's figure, from which `story.scene` builds a `Scene`. */
+export type FigureSpec = {
+  readonly diagram: (typeof FIGURE_DIAGRAMS)[number];
+  readonly panels: readonly FigurePanel[];
+  /** For `fencing`: the ID whose producers and coordinator are drawn. */
+  readonly transactionalId?: string | undefined;
+  readonly incoming?: PendingBatch | undefined;
+};
+
+/** One narrated position of a history. */
+export type StoryStep = { readonly seq: number; readonly narration: Narration; readonly figure: FigureSpec };
+
+/** An author's remark, pinned to a position or to a record. */
+export type Note =
+  | { readonly text: string; readonly seq: number }
+  | { readonly text: string; readonly topic: string; readonly partition: number; readonly offset: number };
+
+/** The parts of a story that its author writes. Each may be empty. */
+export type StoryText = {
+  readonly title: string;
+  readonly description: string;
+  readonly notes: readonly Note[];
+};
+
+/** A narrated walk through a source's history. */
+export type Story = StoryText & {
+  readonly subject: StorySubject;
+  /** In order of narration. */
+  readonly steps: readonly StoryStep[];
+  /** True if steps were left out: there were too many, their events are no longer recorded, or an export excluded them. */
+  readonly isPartial: boolean;
+};
+
+type ScenePanels<View> = {
+  readonly panels: readonly { readonly title?: Bilingual<string> | undefined; readonly view: View }[];
+};
+
+/** Everything that a figure draws at one position, as plain JSON. */
+export type Scene = {
+  /** The time of the position (epoch ms), for countdowns. */
+  readonly atMs: number;
+} & (
+  | {
+      readonly diagram: 'fencing';
+      readonly transactionalId: string;
+      /** The processes with that ID, in start order. */
+      readonly producers: readonly ProcessView[];
+      /** The coordinator's state; null before the ID is initialized. */
+      readonly transaction: TransactionView | null;
+      readonly transactionVersion: number;
+      readonly lanes: readonly LaneView[];
+      readonly incoming: PendingBatch | null;
+    }
+  | ({ readonly diagram: 'lanes' } & ScenePanels<readonly LaneView[]>)
+  | ({ readonly diagram: 'sequence' } & ScenePanels<SequenceView>)
+  | ({ readonly diagram: 'producer' } & ScenePanels<ProducerDiagramView | null>)
+  | ({ readonly diagram: 'replicas' } & ScenePanels<ReplicaDiagramView | null>)
+);
+
+/** Returns the narration of a state of the demo. */
+export function toDemoNarration({ situation, sentences, values }: DemoNarration): Narration {
+  return { kind: 'demo', situation, sentences, values: toTextParams(values) };
+}
+
+/** Returns the figure of a state of the demo. */
+export function toDemoFigure({ values, pendingKeys: keys }: DemoView): FigureSpec {
+  const { topic, transactionalId, producer: writer, epoch } = values;
+  return {
+    diagram: 'fencing',
+    panels: [{ clientIds: [], topics: [topic] }],
+    transactionalId,
+    ...(keys.length > 0 && epoch !== undefined && { incoming: { writer, epoch, keys } }),
+  };
+}
+
+/** Returns the index of the step that is in progress at a position: the first that ends at or after it, or else the last. */
+export function findStepIndex({ steps }: Pick<Story, 'steps'>, at: number): number {
+  const index = steps.findIndex(({ seq }) => seq >= at);
+  return index < 0 ? steps.length - 1 : index;
+}
+
+/** Returns true if everything that a step shows is between two positions, inclusive. */
+export function isStepWithin({ seq, figure }: StoryStep, first: number, last: number): boolean {
+  return [seq, ...figure.panels.map(({ at }) => at ?? seq)].every((at) => first <= at && at <= last);
+}
+
+/** Returns a story with only the matching steps, marked as partial if that leaves any out. */
+export function selectSteps(story: Story, matches: (step: StoryStep) => boolean): Story {
+  const steps = story.steps.filter(matches);
+  return { ...story, steps, isPartial: story.isPartial || steps.length < story.steps.length };
+}
+
+/** Returns a story to which no author has added anything. */
+export function createStory(subject: StorySubject, steps: readonly StoryStep[], isPartial = false): Story {
+  return { title: '', description: '', notes: [], subject, steps, isPartial };
+}

@@ -1,0 +1,41 @@
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import type { ClusterPartition } from '../sources/cluster.ts';
+import type { Source } from '../sources/source.ts';
+import { listLaneMembers } from './consumer-views.ts';
+import { listDuplicates, listRepeatedContents } from './write-views.ts';
+
+/** The lanes to read. */
+interface LaneQuery {
+  /** Empty selects all non-internal topics. */
+  readonly topics: readonly string[];
+  /** Selects one partition of each topic. */
+  readonly partition?: number | undefined;
+  readonly recordsMax: number;
+}
+
+/** Returns the lanes of a source at its position; none if it has only logs. */
+export async function listLanes(
+  { state, lanes, isLesson }: Source,
+  { topics, partition, recordsMax }: LaneQuery,
+): Promise<LaneView[]> {
+  if (state === undefined || lanes === undefined) return [];
+  const { history, metadata, at } = state;
+  const workspaces = new Map(state.listTopics().map(({ name, workspace }) => [name, workspace]));
+  const groups = metadata.groups();
+  const read = async (log: ClusterPartition): Promise<LaneView> => {
+    const lane = await lanes.read(log, recordsMax, state);
+    if (isLesson) return { ...lane, duplicates: listRepeatedContents(lane.batches) };
+    if (workspaces.get(lane.topic) === 'demo') return lane;
+    return {
+      ...lane,
+      members: listLaneMembers(log, lane.fromOffset, groups, state),
+      duplicates: listDuplicates(history.partitions.find(lane, at), lane.fromOffset, at),
+    };
+  };
+  return Promise.all(
+    (topics.length === 0 ? [...workspaces.keys()].sort() : topics)
+      .flatMap((topic) => metadata.partitions(topic))
+      .filter(({ topicPartition }) => partition === undefined || topicPartition.partition === partition)
+      .map(read),
+  );
+}

@@ -1,0 +1,143 @@
+/** Divides a history into the moments that a story can narrate. */
+import type { TopicPartition } from '#core/base/topic-partition.ts';
+import type { Request } from '#core/history/entities.ts';
+import type { Entry } from '#core/history/entry.ts';
+import type { History } from '#core/history/history.ts';
+import type { Seq } from '#core/history/timeline.ts';
+import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+
+/** The requests with which a client begins something new, so that the previous moment ends before them. */
+const OPENING_APIS = ['Produce', 'EndTxn', 'InitProducerId', 'AddPartitionsToTxn', 'AddOffsetsToTxn'];
+
+/** The cause of a moment, and the client and partition that it concerns. */
+interface Cause {
+  readonly entry: Entry;
+  /** The process ID of a lab process or external client. */
+  readonly process?: string | null | undefined;
+  readonly partition?: TopicPartition | undefined;
+  /** Consecutive causes with the same key, such as the markers of one transaction, are one moment. */
+  readonly key?: unknown;
+  /** True for a write or a commit that went as usual. These are the first to be left out. */
+  readonly isRoutine?: boolean;
+}
+
+/** A change that a user would recognise, with its immediate consequences. */
+export interface Moment extends Cause {
+  /** The last position before anything else began. */
+  readonly seq: Seq;
+}
+
+/** Returns the moments of a history, oldest first, in time linear in its length. */
+export function listMoments(history: History): readonly Moment[] {
+  const moments: { cause: Cause; seq?: Seq }[] = [];
+  for (const entry of history.listEntries()) {
+    const cause = findCause(history, entry);
+    const last = moments.at(-1);
+    if (cause !== undefined && last !== undefined && cause.key !== undefined && cause.key === last.cause.key)
+      moments[moments.length - 1] = { cause };
+    else if (cause !== undefined || isOpening(entry)) {
+      if (last !== undefined) last.seq ??= Math.max(last.cause.entry.seq, entry.seq - 1);
+      if (cause !== undefined) moments.push({ cause });
+    }
+  }
+  return moments.map(({ cause, seq = history.last }) => ({ ...cause, seq }));
+}
+
+/** Returns the client.id of a lab process or external client. */
+export function findClientId(history: History, process: string): string | undefined {
+  return isExternalProcess(process)
+    ? toProcessLabel(process)
+    : history.clients.findInstance(process)?.clientId;
+}
+
+function isOpening(entry: Entry): boolean {
+  return (
+    entry.kind === 'requestReceived' &&
+    entry.request.process !== null &&
+    OPENING_APIS.includes(entry.request.api)
+  );
+}
+
+function findCause(history: History, entry: Entry): Cause | undefined {
+  const ofRequest = (request: Request | undefined, rest?: Partial<Cause>): Cause | undefined =>
+    request?.process
+      ? { entry, process: request.process, partition: request.attempts[0]?.sent, key: request, ...rest }
+      : undefined;
+  switch (entry.kind) {
+    case 'appended': {
+      const { append, attempt, transaction, markerCause } = entry.copy;
+      if (isInternalTopic(append.topic)) return undefined;
+      if (append.marker !== '')
+        return (
+          transaction && {
+            entry,
+            process: transaction.process,
+            partition: append,
+            key: transaction,
+            isRoutine: markerCause === 'commit',
+          }
+        );
+      const isRoutine = attempt?.evidence === null && attempt.request.faults.length === 0;
+      return ofRequest(
+        attempt?.request,
+        isRoutine ? { isRoutine, key: `stored ${attempt.request.process}` } : {},
+      );
+    }
+    case 'deduplicated':
+      return ofRequest(entry.attempt?.request);
+    case 'rejected':
+      return ofRequest(entry.attempt?.request, {
+        key: `rejected ${entry.write.process} ${entry.write.errorCode}`,
+      });
+    case 'coordinatorRejected':
+      // InitProducerId is retried until the coordinator has aborted the previous instance's transaction.
+      return entry.rejection.state.startsWith('Prepare')
+        ? undefined
+        : ofRequest(entry.request, {
+            key: `rejected ${entry.request?.process} ${entry.rejection.errorCode}`,
+          });
+    case 'faultApplied':
+    case 'faultReleased':
+      return ofRequest(entry.request, entry.kind === 'faultReleased' ? { key: undefined } : {});
+    case 'sendFailed':
+      return {
+        entry,
+        process: history.clients.findProcessId(entry.clientId),
+        key: `failed ${entry.clientId}`,
+      };
+    case 'processChanged':
+      return entry.change === undefined || entry.change === 'failed'
+        ? undefined
+        : { entry, process: entry.process };
+    case 'transactionChanged': {
+      const { producerId, producerEpoch, cause, to } = entry.change;
+      const isNewInstance = cause === 'fence' ? to.startsWith('Prepare') : cause === 'initProducerId';
+      const fencing = isNewInstance ? history.epochs.findFencing(producerId, producerEpoch - 1) : undefined;
+      return fencing && fencing.by !== fencing.fenced ? { entry, process: fencing.fenced } : undefined;
+    }
+    case 'brokerChanged':
+      // The brokers start before the first position at which the cluster's state is recorded.
+      return entry.change === undefined || history.cluster.listTopics(entry.seq).length === 0
+        ? undefined
+        : { entry };
+    case 'leadershipChanged': {
+      const { leadership, previous, partition } = entry;
+      const isElection = previous !== undefined && previous.leader !== leadership.leader;
+      return isElection && !isInternalTopic(partition.topic)
+        ? { entry, partition, key: 'leader' }
+        : undefined;
+    }
+    case 'copiesRemoved': {
+      const { partition, missingFromOffset } = entry;
+      const lost = partition.copies.findLast(
+        ({ seq, append }) => seq < entry.seq && append.lastOffset >= missingFromOffset,
+      );
+      return isInternalTopic(partition.topic)
+        ? undefined
+        : ofRequest(lost?.attempt?.request, { partition, key: undefined });
+    }
+    default:
+      return undefined;
+  }
+}

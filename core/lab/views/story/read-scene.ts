@@ -1,0 +1,95 @@
+import type { History } from '#core/history/history.ts';
+import { PRESENT, type Seq } from '#core/history/timeline.ts';
+import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { FigurePanel, FigureSpec, Scene } from '#core/lab-api/views/story-views.ts';
+import type { Source } from '../../sources/source.ts';
+import { buildProducerDiagram } from '../diagrams/producer-diagram.ts';
+import { buildReplicaView } from '../diagrams/replica/replica-view.ts';
+import { buildSequenceView } from '../diagrams/sequence/sequence-view.ts';
+import { toProcessView } from '../process-views.ts';
+import { listLanes } from '../source-lanes.ts';
+import { toTransactionView } from '../transaction-views.ts';
+
+/** The offsets that a lane shows, counted from the end of its log. */
+const LANE_RECORDS = 200;
+/** Diagrams keep their lifelines in place from step to step for any named source, which a story needs of the lab's cluster too. */
+const RECORDED_SOURCE = 'story';
+
+/**
+ * Returns everything that a figure draws.
+ * @param getSource Returns the source at a panel's own position, or by default at the figure's.
+ * @throws {LabError} If the source has no history, or a position is not recorded.
+ */
+export async function readScene(
+  getSource: (at?: Seq) => Promise<Source>,
+  figure: FigureSpec,
+): Promise<Scene> {
+  const source = await getSource();
+  const history = (await source.readRecording())?.history;
+  if (history === undefined) throw labError('BAD_INPUT', labMessage('lab.noDiagram'));
+  const atMs = history.timeAt(source.at) ?? 0;
+  const toScope = ({ clientIds, topics, at = source.at }: FigurePanel): DiagramScope => ({
+    source: RECORDED_SOURCE,
+    clientIds,
+    topics,
+    at: at === PRESENT ? undefined : at,
+  });
+  const drawPanels = async <View>(draw: (panel: FigurePanel) => View | Promise<View>) => ({
+    atMs,
+    panels: await Promise.all(
+      figure.panels.map(async (panel) => ({ title: panel.title, view: await draw(panel) })),
+    ),
+  });
+  const { diagram } = figure;
+  switch (diagram) {
+    case 'fencing':
+      return { atMs, ...(await readFencing(source, history, figure)) };
+    case 'lanes':
+      return {
+        diagram,
+        ...(await drawPanels(async (panel) =>
+          listLanes(await getSource(panel.at), { ...panel, recordsMax: LANE_RECORDS }),
+        )),
+      };
+    case 'sequence':
+      return {
+        diagram,
+        ...(await drawPanels((panel) => buildSequenceView(history, toScope(panel), { startedAtMs: atMs }))),
+      };
+    case 'producer':
+      return { diagram, ...(await drawPanels((panel) => buildProducerDiagram(history, toScope(panel)))) };
+    case 'replicas':
+      return {
+        diagram,
+        ...(await drawPanels((panel) =>
+          buildReplicaView(history, { ...toScope(panel), partition: panel.partition ?? 0 }),
+        )),
+      };
+  }
+}
+
+async function readFencing(
+  source: Source,
+  history: History,
+  { panels, transactionalId = '', incoming }: FigureSpec,
+) {
+  const { state, at } = source;
+  const transaction = state?.metadata.transaction(transactionalId);
+  const processes = history.processes
+    .list(at)
+    .filter(({ settings }) => settings.transactionalId === transactionalId);
+  return {
+    diagram: 'fencing' as const,
+    transactionalId,
+    producers: state === undefined ? [] : processes.map((process) => toProcessView(process, state)),
+    transaction: transaction === undefined ? null : toTransactionView(transaction, history, at),
+    transactionVersion: state?.metadata.transactionVersion() ?? 0,
+    incoming: incoming ?? null,
+    lanes: await listLanes(source, {
+      topics: panels.flatMap(({ topics }) => topics),
+      recordsMax: LANE_RECORDS,
+    }),
+  };
+}
