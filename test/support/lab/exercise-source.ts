@@ -182,6 +182,11 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
   'lanes.list': ({ source }) => [{ source, topics: [], recordsMax: 100 }],
   'rejectedWrites.withoutLane': forSource,
   'rejectedWrites.find': ({ source }) => [0, 1].map((id) => ({ source, id })),
+  'story.read': forSource,
+  'story.scene': ({ source, exercise }) =>
+    sample(exercise.listResults('story.read').flatMap((story) => story?.steps ?? [])).map(
+      ({ seq, figure }) => ({ source, at: seq, figure }),
+    ),
   'timeline.read': ({ source }) => [{ source, sinceSeq: 0 }],
   'requests.list': ({ source }) =>
     ['', 'a'].map((text) => ({

@@ -10,7 +10,7 @@ import type { DiagnosisOptions } from '#core/lab/diagnosis/collect-evidence.ts';
 import { diagnose } from '#core/lab/diagnosis/diagnose.ts';
 import { readExpiry } from '#core/lab/diagnosis/read-expiry.ts';
 import type { Lab } from '#core/lab/lab.ts';
-import { createLabSource } from '#core/lab/sources/lab-source.ts';
+import { createPresentState } from '#core/lab/sources/lab-state.ts';
 import { toLogSource } from '#core/lab/sources/logs/cluster-source.ts';
 import { RemoteCluster } from '#core/lab/sources/remote/remote-cluster.ts';
 import { planAbort } from '#core/lab/transactions/plan-abort.ts';
@@ -25,7 +25,7 @@ const TARGET = { ...PARTITION, startOffset: 0 };
 const GROUP = { groupId: 'billing', generationId: -1, memberId: '', groupInstanceId: null };
 
 function createDriver(lab: Lab) {
-  const { logs: source } = createLabSource(lab);
+  const source = toLogSource(createPresentState(lab));
   const run = (options?: Partial<DiagnosisOptions>) => diagnose({ source, clock: lab.clock, ...options });
   const createProducer = (config = {}) =>
     new KafkaProducer({
