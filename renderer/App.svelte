@@ -1,6 +1,8 @@
 <script lang="ts">
   /** The application shell: title bar, navigation rail, main area, inspector, timeline and overlays. */
   import { untrack } from 'svelte';
+  import { isInspectTab } from './app/areas.ts';
+  import ConnectingScreen from './app/connection/ConnectingScreen.svelte';
   import { desktop } from './app/connection/desktop.ts';
   import StatusBanners from './app/connection/StatusBanners.svelte';
   import type { DiagnosticsStore } from './app/errors/diagnostics-store.svelte.ts';
@@ -9,16 +11,17 @@
   import { runShortcut } from './app/keyboard-shortcuts.ts';
   import { LabWindow, setLabWindow } from './app/lab-window.svelte.ts';
   import CommandPalette from './app/palette/CommandPalette.svelte';
+  import InspectTabs from './app/shell/InspectTabs.svelte';
   import LiveRegions from './app/shell/LiveRegions.svelte';
   import NavigationRail from './app/shell/NavigationRail.svelte';
   import PointerRing from './app/shell/PointerRing.svelte';
   import ResizeHandle from './app/shell/ResizeHandle.svelte';
   import ShortcutsDialog from './app/shell/ShortcutsDialog.svelte';
-  import StartScreen from './app/shell/StartScreen.svelte';
   import TitleBar from './app/shell/TitleBar.svelte';
   import FaultBanner from './features/faults/FaultBanner.svelte';
   import { FEATURES } from './features/index.ts';
   import AboutDialog from './features/settings/AboutDialog.svelte';
+  import BrokerCountDialog from './features/settings/BrokerCountDialog.svelte';
   import ResetDialog from './features/settings/ResetDialog.svelte';
   import ConnectDialog from './features/sources/remote/ConnectDialog.svelte';
   import UnavailableArea from './features/sources/UnavailableArea.svelte';
@@ -47,18 +50,16 @@
   );
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
   const timelineHeight = $derived(layout.getTimelineHeight(labWindow.area));
-  const isInspectorOverlaid = $derived(layout.isNarrow && selection.current !== null);
-  const isInspectorShown = $derived(
-    inspectorWidth > 0 &&
-      (selection.current !== null ||
-        !(layout.isNarrow || layout.isPresenting || labWindow.isScreenWide || whyUnavailable)),
-  );
 
   let main: HTMLElement;
 
   // The cleanup screen removes the control that started it, which had the focus.
   $effect(() => {
     if (source.isCleaningUp) main.focus();
+  });
+  $effect(() => {
+    const { area } = labWindow;
+    document.title = area === 'start' ? 'Fencepost' : `${text.t(`area.${area}`)} – Fencepost`;
   });
   $effect(() => labWindow.ticker.start());
   $effect(() => labWindow.saveView());
@@ -95,18 +96,21 @@
 />
 
 <div
-  class={['app', { over: isInspectorOverlaid, narrow: layout.isNarrow }]}
+  class={['app', { narrow: layout.isNarrow }]}
   style:zoom={layout.zoom}
   style:width="{layout.width / layout.zoom}px"
   style:height="{layout.height / layout.zoom}px"
   style:--w-rail="{layout.railWidth}px"
-  style:--w-inspector="{isInspectorShown && !layout.isNarrow ? inspectorWidth : 0}px"
+  style:--w-inspector="{selection.current && !layout.isNarrow ? inspectorWidth : 0}px"
   style:--h-timeline="{timelineHeight}px"
 >
   <header class="title" data-region><TitleBar /></header>
   <NavigationRail {features} />
   <main bind:this={main} data-region tabindex="-1">
     <div class="workspace">
+      {#if isInspectTab(labWindow.area)}
+        <InspectTabs {features} />
+      {/if}
       {#if source.isLive}
         <FaultBanner />
       {/if}
@@ -114,15 +118,15 @@
         <StatusBanners />
       {/if}
       {#if session.lab === null}
-        <StartScreen />
+        <ConnectingScreen />
       {:else if screen}
         <!-- A lesson stays mounted when its temporary cluster becomes the source. -->
-        {#key labWindow.area === 'scenarios' || source.id}
+        {#key labWindow.area === 'course' || source.id}
           <PanelBoundary subject={screen.component}><screen.component {...screen.props} /></PanelBoundary>
         {/key}
       {/if}
     </div>
-    {#if !layout.isTimelineFolded}
+    {#if !layout.isTimelineFolded && timelineHeight > 0}
       <ResizeHandle
         label={text.t('panel.resizeTimeline')}
         side="bottom"
@@ -136,7 +140,7 @@
       <Overlay />
     {/each}
   </main>
-  {#if isInspectorShown}
+  {#if selection.current}
     <aside
       class="inspector"
       aria-label={text.t('inspector.title')}
@@ -144,7 +148,7 @@
       tabindex="-1"
       style:width="{inspectorWidth}px"
     >
-      <PanelBoundary subject={selection.current ?? labWindow.area}><Inspector {features} /></PanelBoundary>
+      <PanelBoundary subject={selection.current}><Inspector {features} /></PanelBoundary>
       <ResizeHandle
         label={text.t('panel.resizeInspector')}
         side="left"
@@ -171,6 +175,9 @@
 {/if}
 {#if panels.isResetOpen}
   <ResetDialog />
+{/if}
+{#if panels.isBrokerCountOpen}
+  <BrokerCountDialog />
 {/if}
 {#if panels.isAboutOpen && session.lab !== null}
   <AboutDialog lab={session.lab} />
@@ -231,7 +238,7 @@
     background: var(--bg-2);
     outline-offset: -3px;
   }
-  .over .inspector {
+  .narrow .inspector {
     position: absolute;
     top: var(--h-titlebar);
     right: 0;

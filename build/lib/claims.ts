@@ -10,7 +10,7 @@ const INTRODUCTION = `# Course claims
 
 A claim is a statement from a Kafka course; C08 and C24 go beyond the course. Some claims are outdated or wrong, as the notes explain.
 ${CATALOGUE.length} scenarios test ${CLAIM_IDS.length} claims on Fencepost's own brokers and client, which also emulates older Java clients.
-Run one in the Scenarios area, or with \`fencepost scenario run C17\`.
+Run one in the Course area, or with \`fencepost scenario run C17\`.
 `;
 
 /** Returns the contents of docs/claims.md. */

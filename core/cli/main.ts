@@ -120,7 +120,7 @@ function addLab(fencepost: Command): void {
     .addOption(
       new Option(
         '--brokers <count>',
-        'number of brokers, on consecutive ports (default: the choice in Settings)',
+        'number of brokers, on consecutive ports (default: the choice in the window)',
       ).choices(['1', '3']),
     )
     .option(

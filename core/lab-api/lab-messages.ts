@@ -132,7 +132,7 @@ export const labMessage = defineMessages({
   'hint.closeSnapshot': 'Close one first.',
   'hint.inspectCorruption': 'Inspect the batch in the hex view, or trace another record of the transaction.',
   'hint.compacted': 'Retention or compaction may have removed them.',
-  'hint.enableWriting': 'Enable writing in the Lab area, or select the built-in broker.',
+  'hint.enableWriting': 'Enable writing in the title bar, or select the built-in broker.',
   'hint.differentName': 'Enter a different name.',
   'hint.invalidSnapshot':
     'Nothing was imported. If the file is corrupt, export or copy it again from its source.',

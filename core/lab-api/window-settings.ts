@@ -1,11 +1,14 @@
-import { boolean, exactOptional, type InferOutput, object, picklist } from 'valibot';
+import { boolean, exactOptional, type InferOutput, maxLength, object, picklist, pipe, string } from 'valibot';
+
+const AREA_LENGTH_MAX = 64;
 
 /** Validates window settings, both as call input and when they are read from disk. */
 export const WINDOW_SETTINGS = object({
   theme: exactOptional(picklist(['system', 'dark', 'light'])),
   language: exactOptional(picklist(['en', 'ko'])),
   isTimelineFolded: exactOptional(boolean()),
-  isInspectorHidden: exactOptional(boolean()),
+  /** The area that a new window opens. Any ID is valid, because other versions have other areas. */
+  area: exactOptional(pipe(string(), maxLength(AREA_LENGTH_MAX))),
 });
 
 /** The window settings stored in the data directory. A setting that the user never changed is absent. */

@@ -413,7 +413,7 @@ export class Lab implements LabContext {
     return isExternal ? createExternalProcessId(clientId) : this.processes.findProcessId(clientId);
   }
 
-  /** Returns the sorted names of the topics that the Lab area shows. */
+  /** Returns the sorted names of the topics that the demo and the sandbox show. */
   topicNames(): readonly string[] {
     return this.workspaces
       .listTopics()

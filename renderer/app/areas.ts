@@ -1,36 +1,41 @@
-/** The application's areas, in the order of the navigation rail and the number shortcuts. */
-export const AREAS = [
-  'lab',
-  'logs',
-  'transactions',
-  'groups',
-  'requests',
-  'scenarios',
-  'experiments',
-  'doctor',
-  'snapshots',
+/** The areas that read the selected source. They are the tabs of the navigation rail's Inspect entry. */
+export const INSPECT_TABS = ['logs', 'transactions', 'groups', 'requests', 'doctor'] as const;
+
+/** The entries of the navigation rail, in the order of their number shortcuts. */
+export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect', 'experiments', 'snapshots'] as const;
+
+/** One of `INSPECT_TABS`. */
+export type InspectTab = (typeof INSPECT_TABS)[number];
+/** One of `RAIL_ENTRIES`. */
+export type RailEntry = (typeof RAIL_ENTRIES)[number];
+/** A screen of the window. The first launch shows `start`, and the title bar opens `settings`. */
+export type Area = Exclude<RailEntry, 'inspect'> | InspectTab | 'settings' | 'start';
+
+/** All areas, in the order of the command palette. */
+export const AREAS: readonly Area[] = [
+  ...RAIL_ENTRIES.flatMap<Area>((entry) => (entry === 'inspect' ? INSPECT_TABS : entry)),
   'settings',
-] as const;
-
-export type Area = (typeof AREAS)[number];
-
-/** The areas that show the inspector only while something is selected. */
-export const WIDE_AREAS: readonly Area[] = ['groups', 'requests', 'doctor', 'settings'];
-
-/** The areas that keep reading a lesson's temporary cluster after the user leaves the lesson. */
-export const RUN_SOURCE_AREAS: readonly Area[] = [
-  'logs',
-  'transactions',
-  'groups',
-  'requests',
-  'snapshots',
-  'doctor',
+  'start',
 ];
 
-/** The areas that show only the present. */
-export const PRESENT_AREAS: readonly Area[] = ['experiments', 'doctor', 'snapshots', 'settings'];
+/** The areas that keep reading a lesson's temporary cluster after the user leaves the lesson. */
+export const RUN_SOURCE_AREAS: readonly Area[] = [...INSPECT_TABS, 'snapshots'];
 
-/** Returns the digit key that opens an area. The tenth area has 0, as on the keyboard. */
-export function getAreaKey(area: Area): string {
-  return String((AREAS.indexOf(area) + 1) % 10);
+/** The areas that show only the present. */
+export const PRESENT_AREAS: readonly Area[] = ['experiments', 'doctor', 'snapshots', 'settings', 'start'];
+
+/** Returns whether an area is one of `INSPECT_TABS`. */
+export function isInspectTab(area: Area): area is InspectTab {
+  return INSPECT_TABS.some((tab) => tab === area);
+}
+
+/** Returns the area with a stored ID, or undefined if this version has none. */
+export function parseArea(id: string | undefined): Area | undefined {
+  return AREAS.find((area) => area === id);
+}
+
+/** Returns the digit key that opens an entry of the navigation rail, or undefined for any other area. */
+export function getAreaKey(id: RailEntry | Area): string | undefined {
+  const index = RAIL_ENTRIES.indexOf(id as RailEntry);
+  return index < 0 ? undefined : String(index + 1);
 }

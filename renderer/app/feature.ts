@@ -33,7 +33,7 @@ type InspectorPanels = {
 
 /** A feature's contributions to the window. Functions that return content or entries are evaluated reactively. */
 export interface Feature {
-  /** An entry in the navigation rail, labelled with the message `area.<id>`. */
+  /** A screen of the window, labelled with the message `area.<id>`. */
   readonly area?: {
     readonly id: Area;
     readonly icon: Icon;
@@ -50,8 +50,6 @@ export interface Feature {
   readonly overlays?: readonly Component[];
   /** The inspector panel for each kind of selected item. */
   readonly inspector?: InspectorPanels;
-  /** Returns the inspector panel to show while nothing is selected. */
-  readonly defaultInspector?: () => Content | undefined;
   /** Views that are loaded after every connection and invalidated by events. A `SourceView` also follows the cursor. */
   readonly views?: readonly {
     readonly view: LiveView<unknown>;
@@ -137,6 +135,7 @@ export function connectFeatures(labWindow: LabWindow, features: readonly Feature
   session.start({
     async load() {
       settings.restore(session.lab?.windowSettings ?? {});
+      labWindow.resume();
       // Load the timeline first. The event subscription resumes from its sequence number, so a view loaded earlier
       // could miss events.
       const seq = await timeline.reload();

@@ -17,7 +17,14 @@ import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TraceStore } from '../features/trace/trace-store.svelte.ts';
 import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
-import { type Area, RUN_SOURCE_AREAS, WIDE_AREAS } from './areas.ts';
+import {
+  type Area,
+  type InspectTab,
+  isInspectTab,
+  parseArea,
+  type RailEntry,
+  RUN_SOURCE_AREAS,
+} from './areas.ts';
 import { Cursor } from './connection/cursor.svelte.ts';
 import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
 import { Ticker } from './connection/ticker.svelte.ts';
@@ -68,7 +75,10 @@ export class LabWindow {
   readonly slider: SliderStore = new SliderStore(this);
   readonly inspected: SelectedBatchStore = new SelectedBatchStore(this);
   readonly diagnostics: DiagnosticsStore;
-  #area: Area = $state(this.savedView?.area ?? 'lab');
+  /** Undefined in a new window until `resume` or the user chooses one. */
+  #area: Area | undefined = $state(this.savedView?.area);
+  /** The tab that was shown when the user left Inspect. */
+  #inspectTab: InspectTab = 'logs';
   /** The selection to restore when the transaction trace closes. */
   #selectionBeforeTrace: SelectedItem | null = null;
 
@@ -77,21 +87,28 @@ export class LabWindow {
     diagnostics.session = this.session;
     this.session.getPastState = () => (this.source.isLive ? this.source.pastState : null);
     this.session.isRewound = () => this.source.isLive && this.cursor.isPast;
-    if (this.savedView?.isSandbox) this.labStore.mode = 'sandbox';
   }
 
   get area(): Area {
-    return this.#area;
+    return this.#area ?? 'start';
   }
 
-  /** Switches to an area and closes the transaction trace. */
-  goTo(area: Area): void {
-    this.#area = area;
+  /** Opens a new window in the area that the user left last, or in Logs if a path was given. Call it once connected. */
+  resume(): void {
+    const { lab } = this.session;
+    this.#area ??= lab?.launchSourceId ? 'logs' : (parseArea(lab?.windowSettings.area) ?? 'start');
+  }
+
+  /** Switches to an area and closes the transaction trace. `inspect` stands for the tab that was shown last. */
+  goTo(target: Area | RailEntry): void {
+    const previous = this.area;
+    if (isInspectTab(previous)) this.#inspectTab = previous;
+    this.#area = target === 'inspect' ? this.#inspectTab : target;
     if (this.selection.current?.kind === 'traceNode') this.closeTrace();
     else this.trace.close();
     // Logs and Transactions select an item by default. Clear it in other areas, where the inspector would show an
     // unrelated item.
-    if (area !== 'logs' && area !== 'transactions') this.selection.clearDefault();
+    if (this.#area !== previous) this.selection.clearDefault();
   }
 
   /**
@@ -101,7 +118,7 @@ export class LabWindow {
   followLessonSource(): void {
     const { kind, isBuiltIn } = this.source;
     if (!isBuiltIn) return;
-    const readsRun = this.area === 'scenarios' || (kind === 'run' && RUN_SOURCE_AREAS.includes(this.area));
+    const readsRun = this.area === 'course' || (kind === 'run' && RUN_SOURCE_AREAS.includes(this.area));
     const run = readsRun ? this.scenarios.shown : null;
     untrack(() => this.source.selectRun(run));
   }
@@ -109,8 +126,8 @@ export class LabWindow {
   /** The workspace that the current area shows; null in areas that show the whole broker. */
   get workspace(): Workspace | null {
     if (this.source.openedId !== undefined) return null;
-    if (this.area === 'lab') return this.labStore.mode;
-    return this.area === 'scenarios' ? 'scenario' : null;
+    if (this.area === 'demo' || this.area === 'sandbox') return this.area;
+    return this.area === 'course' ? 'scenario' : null;
   }
 
   /** The origin for displayed times: the start of the demo or scenario on screen, otherwise the start of the lab. */
@@ -119,10 +136,10 @@ export class LabWindow {
     if (this.source.openedId !== undefined) return this.timeline.items[0]?.atMs ?? Number.POSITIVE_INFINITY;
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
     const view = this.demo.live.value;
-    if ((this.area === 'scenarios' || this.source.kind === 'run') && this.scenarios.shown !== null) {
+    if ((this.area === 'course' || this.source.kind === 'run') && this.scenarios.shown !== null) {
       return this.scenarios.shown.startedAtMs - RUN_LEAD_MS;
     }
-    if (this.area !== 'lab' || this.labStore.mode !== 'demo' || view === null) return labStartMs;
+    if (this.area !== 'demo' || view === null) return labStartMs;
     return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
   });
 
@@ -194,21 +211,15 @@ export class LabWindow {
     return this.workspace === 'scenario' && this.scenarios.shown !== null && !this.trace.isOpen;
   }
 
-  /** Whether the current screen also takes the inspector's width while nothing is selected. */
-  get isScreenWide(): boolean {
-    return this.isLessonShown || this.workspace === 'sandbox' || WIDE_AREAS.includes(this.area);
-  }
-
   /** True while a lesson on screen waits for the user's prediction. */
   get isQuestionShown(): boolean {
     return this.isLessonShown && this.scenarios.lesson.isAwaitingPrediction;
   }
 
-  /** Shows the demo or the sandbox. */
-  openLab(mode: LabStore['mode']): void {
+  /** Leaves any opened files and shows the demo or the sandbox. */
+  openLab(area: 'demo' | 'sandbox'): void {
     this.source.select(undefined);
-    this.goTo('lab');
-    this.labStore.mode = mode;
+    this.goTo(area);
   }
 
   /** Selects a request by its number. */
@@ -307,7 +318,7 @@ export class LabWindow {
   /** Starts and shows a scenario. A null `variant` selects the scenario's first variant. */
   async runScenario(scenario: string, variant: ScenarioVariant | null): Promise<void> {
     if (this.source.openedId !== undefined) this.source.select(undefined);
-    this.goTo('scenarios');
+    this.goTo('course');
     if (this.source.kind === 'remote') return;
     await this.attempt(() => this.scenarios.run(scenario, variant));
   }
@@ -327,9 +338,14 @@ export class LabWindow {
     await this.attempt(() => this.logs.openPartition(ref));
   }
 
-  /** Saves the current area, mode and source for the next page load. */
+  /** Saves the current area and source for a reload, and the area for the next launch. Call it in an effect. */
   saveView(): void {
-    saveView({ area: this.area, isSandbox: this.labStore.mode === 'sandbox', source: this.source.openedId });
+    const area = this.#area;
+    if (area === undefined) return;
+    saveView({ area, source: this.source.openedId });
+    if (area === 'start' || area === 'settings') return;
+    // If this fails, the next launch only opens an earlier area, which is not worth an error message.
+    untrack(() => this.session.call('lab.updateWindowSettings', { area }).catch(() => undefined));
   }
 }
 

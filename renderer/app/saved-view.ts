@@ -1,23 +1,33 @@
-/** Keeps the current area, source and Lab mode across a page reload, in the history entry. A new window starts with the defaults. */
+/** Keeps the current area and source across a page reload, in the history entry. A new window has none. */
 import * as v from 'valibot';
-import { AREAS } from './areas.ts';
+import { type Area, parseArea } from './areas.ts';
 
-const SAVED_VIEW = v.object({
-  area: v.picklist(AREAS),
-  isSandbox: v.boolean(),
+const STORED_VIEW = v.object({
+  area: v.string(),
   source: v.optional(v.string()),
+  /** Written by versions in which the demo and the sandbox shared the area `lab`. */
+  isSandbox: v.optional(v.boolean()),
 });
 
-type SavedView = v.InferOutput<typeof SAVED_VIEW>;
+interface SavedView {
+  readonly area: Area;
+  readonly source?: string | undefined;
+}
 
 let isReloading = false;
 
 /** Returns the view saved by this window, or null if there is none. */
 export function loadView(): SavedView | null {
-  return v.is(SAVED_VIEW, history.state) ? history.state : null;
+  const stored: unknown = history.state;
+  if (!v.is(STORED_VIEW, stored)) return null;
+  const renamed = new Map([
+    ['lab', stored.isSandbox ? 'sandbox' : 'demo'],
+    ['scenarios', 'course'],
+  ]);
+  return { area: parseArea(renamed.get(stored.area) ?? stored.area) ?? 'start', source: stored.source };
 }
 
-/** Saves the view to restore after a reload; null restores the defaults. */
+/** Saves the view to restore after a reload; after null, the page loads like a new window. */
 export function saveView(view: SavedView | null): void {
   if (!isReloading) history.replaceState(view, '');
 }

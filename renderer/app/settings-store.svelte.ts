@@ -27,7 +27,6 @@ interface SavedSettings {
   language: Language;
   /** Null if the window height determines whether the timeline is folded. */
   isTimelineFolded: boolean | null;
-  isInspectorHidden: boolean;
   /** The inspector's width in pixels, by area. For an area without an entry, it is derived from the window size. */
   inspectorWidth: { [area in Area]?: number };
   timelineHeight: { [area in Area]?: number };
@@ -38,7 +37,6 @@ function createDefaults(): SavedSettings {
     theme: 'system',
     language: navigator.language.startsWith('ko') ? 'ko' : 'en',
     isTimelineFolded: null,
-    isInspectorHidden: false,
     inspectorWidth: {},
     timelineHeight: {},
   };
@@ -104,10 +102,6 @@ export class SettingsStore {
     return this.#saved.isTimelineFolded;
   }
 
-  get isInspectorHidden(): boolean {
-    return this.#saved.isInspectorHidden;
-  }
-
   /** Switches between the dark and the light theme. */
   toggleTheme(): void {
     this.setTheme(this.shownTheme === 'dark' ? 'light' : 'dark');
@@ -123,10 +117,6 @@ export class SettingsStore {
 
   foldTimeline(isFolded: boolean): void {
     this.#change({ isTimelineFolded: isFolded });
-  }
-
-  hideInspector(isHidden: boolean): void {
-    this.#change({ isInspectorHidden: isHidden });
   }
 
   /** Returns the size in pixels that the user has set, if any. */

@@ -6,12 +6,14 @@
  *
  * The targets are 100 ms at the 95th percentile, and a lab process that levels off below 300 MB.
  */
+
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
+import { LabPage } from '../e2e/pages/lab-page.ts';
 import { SeededRandom } from '../support/fakes/seeded-random.ts';
 import { callLab, withBenchLab } from './window/bench-lab.ts';
 import { measureMemory } from './window/memory-watch.ts';
@@ -82,7 +84,7 @@ try {
         await reportMoves(page, `Sandbox, ${name}`);
       }
       for (const name of ['Logs', 'Transactions', 'Groups', 'Requests']) {
-        await page.getByRole('navigation').getByRole('button', { name }).click();
+        await new LabPage(page).goTo(name);
         await reportMoves(page, name);
       }
       print(`lab after the moves: ${measureMemory(osPid).ownMb.toFixed(0)} MB`);

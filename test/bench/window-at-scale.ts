@@ -40,7 +40,7 @@ function report(
 }
 
 async function measureOpen(page: Page, folder: string, { nextOffset }: LargeSegment): Promise<number> {
-  await page.keyboard.press('2');
+  await page.keyboard.press('4');
   await page.getByRole('button', { name: 'Open a directory or file' }).click();
   const field = page.getByRole('textbox', { name: 'path on this machine' });
   await field.fill(folder);

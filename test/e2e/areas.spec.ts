@@ -16,7 +16,7 @@ test('Groups shows members and the composition of the lag, and links to the log'
   page,
 }) => {
   const ui = new LabPage(page);
-  await ui.area('Groups').click();
+  await ui.goTo('Groups');
   await expect(page.getByText('No consumer groups yet')).toBeVisible();
   const consumer = (await runClient(page)).consumer({ groupId: 'billing', maxWaitTimeInMs: 100 });
   try {
@@ -37,7 +37,7 @@ test('Groups shows members and the composition of the lag, and links to the log'
 test('Requests filters, follows and decodes requests', { tag: '@long' }, async ({ page }) => {
   const ui = new LabPage(page);
   const rows = (hasText: string) => page.getByRole('main').getByRole('row').filter({ hasText });
-  await ui.area('Requests').click();
+  await ui.goTo('Requests');
   const kafka = await runClient(page);
   await expect(rows('TxnOffsetCommit').first()).toBeVisible();
   await page.getByRole('searchbox').fill('declined');
@@ -79,7 +79,7 @@ test('Requests marks a lost ACK and shows the response that the client missed', 
   await ui.openSandbox();
   await page.getByRole('button', { name: 'Cause a duplicate' }).click();
   for (const name of ['Start the producer', 'Lose next ACK', 'Send']) await ui.button(name).click();
-  await ui.area('Requests').click();
+  await ui.goTo('Requests');
   await page.getByRole('row', { name: 'No response Fault: response lost' }).click();
   await ui.inspector.getByRole('radio', { name: 'Response' }).click();
   await expect(ui.inspector).toContainText(/the client never received it.*baseOffset: 0/s);
@@ -88,7 +88,7 @@ test('Requests marks a lost ACK and shows the response that the client missed', 
 test('Escape closes a dialog or a definition and keeps the selection', { tag: '@long' }, async ({ page }) => {
   const ui = new LabPage(page);
   await runClient(page);
-  await ui.area('Transactions').click();
+  await ui.goTo('Transactions');
   await expect(ui.inspector).toContainText('pay-tx');
   for (const [role, open] of [
     ['dialog', () => page.keyboard.press('?')],
@@ -102,14 +102,14 @@ test('Escape closes a dialog or a definition and keeps the selection', { tag: '@
     await expect(ui.inspector).toContainText('pay-tx');
   }
   await page.keyboard.press('Escape');
-  await expect(ui.inspector).toContainText('Nothing selected');
+  await expect(ui.inspector).toBeHidden();
 });
 
 test('Settings applies changes at once, and the navigation rail always fits', { tag: '@long' }, async ({
   page,
 }) => {
   const main = page.getByRole('main');
-  await page.keyboard.press('0');
+  await page.keyboard.press('ControlOrMeta+,');
   await main.getByRole('radio', { name: 'Dark' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   for (const name of ['EN', '한국어']) {

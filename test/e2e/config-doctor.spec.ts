@@ -9,7 +9,7 @@ test('the config doctor reports disabled idempotence, misspelled keys and an inv
 }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Doctor').click();
+  await ui.goTo('Doctor');
   await page.getByRole('tab', { name: 'Configuration' }).click();
 
   const properties = page.getByRole('textbox', { name: 'producer.properties' });
@@ -42,7 +42,7 @@ test('the config doctor checks a consumer config and keeps both inputs when swit
 }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Doctor').click();
+  await ui.goTo('Doctor');
   await page.getByRole('tab', { name: 'Configuration' }).click();
 
   await page.getByRole('radio', { name: 'Consumer' }).click();
@@ -66,7 +66,7 @@ test('the config doctor hides the previous result if the input cannot be analyse
 }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Doctor').click();
+  await ui.goTo('Doctor');
   await page.getByRole('tab', { name: 'Configuration' }).click();
   const result = page.getByText('starts with these settings');
   await expect(result).toBeVisible();

@@ -25,10 +25,10 @@ test('opens the sample from an empty state without modifying it', async ({ page,
   const before = listFiles();
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Transactions').click();
+  await ui.goTo('Transactions');
   await ui.button('Open the sample logs').click();
   await expect(page.getByText('6 transactional IDs')).toBeVisible();
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   await expect(page.getByRole('grid', { name: 'Records of orders-0' })).toBeVisible();
   await page.getByRole('main').getByText('orders-2', { exact: true }).click();
   await expect(page.getByRole('grid', { name: 'Records of orders-2' })).toContainText(/committed.+open/s);
@@ -70,7 +70,7 @@ test(
 test('Settings shows About and saves diagnostics', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Settings').click();
+  await ui.goTo('Settings');
   expect(await saveDiagnostics(page)).toContain(`Fencepost ${packageJson.version}\nNode `);
   await ui.button('About Fencepost').click();
   for (const fact of [
@@ -132,11 +132,11 @@ test('reports errors in the page and recovers from a failure to render', { tag: 
 
   // An error in a screen leaves the rest of the window usable.
   const panelError = page.getByRole('alert').filter({ hasText: 'This panel could not be displayed' });
-  for (const recovery of [panelError.getByRole('button', { name: 'Retry' }), ui.area('Logs')]) {
+  for (const recovery of [panelError.getByRole('button', { name: 'Retry' }), ui.area('Inspect')]) {
     await ui.area('Snapshots').click();
     await expect(ui.button('Export snapshot')).toBeVisible();
     await failRenderAfter('click');
-    await ui.area('Settings').click();
+    await ui.goTo('Settings');
     await expect(panelError).toBeVisible();
     await recovery.click();
     await expect(panelError).toHaveCount(0);
@@ -146,8 +146,9 @@ test('reports errors in the page and recovers from a failure to render', { tag: 
   await failRenderAfter('keydown');
   await page.keyboard.press('?');
   await expect(alert).toBeVisible();
-  await expect(ui.area('Settings')).toHaveCount(0);
+  await expect(ui.area('Inspect')).toHaveCount(0);
   expect(await saveDiagnostics(page)).toMatch(/^Fencepost .+Error: cannot render\n {2}at /s);
   await ui.button('Reload window').click();
+  await ui.passStartScreen();
   await expect(ui.step('Start producer A')).toBeEnabled();
 });

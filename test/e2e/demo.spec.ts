@@ -86,9 +86,9 @@ test('can be presented at 1280x720 with a remote, in both languages, under a pro
 }, async ({ page, lab }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const { ui, narration } = await openDemo(page, lab.url);
-  await ui.button('Sandbox').click();
+  await ui.goTo('Sandbox');
   await ui.chooseTransactionVersion(1);
-  await ui.button('Demo').click();
+  await ui.goTo('Demo');
   await pressThrough(ui, 'ArrowRight', DEMO_BUTTONS.slice(0, 4));
   await expect(narration).toContainText('EndTxn v4 left the epoch at 2.');
   await expect(ui.lane('demo-orders-1')).toBeInViewport({ ratio: 0.99 });

@@ -13,7 +13,7 @@ test.describe('an opened directory', () => {
     const ui = new LabPage(page);
     await page.goto(lab.url);
     await expect(ui.button('orders-2')).toBeVisible();
-    await ui.area('Doctor').click();
+    await ui.goTo('Doctor');
     await expect(page.getByText('Kafka does not store rejected requests')).toBeVisible();
     await page.getByRole('tab', { name: 'Error' }).click();
     const input = page.getByRole('textbox', { name: /^Exception/ });
@@ -69,7 +69,7 @@ test('aborts an open transaction after a preview and confirmation', { tag: '@lon
 }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Doctor').click();
+  await ui.goTo('Doctor');
   await expect(page.getByText('No problems found')).toBeVisible();
   await ui.button('Verify all files').click();
   await expect(ui.button('Verify all files')).toBeHidden();
@@ -107,7 +107,7 @@ test.describe('a single partition', () => {
     });
     await page.goto(lab.url);
     await expect(new SourceMenu(page).selected('orders-0')).toBeVisible();
-    await ui.area('Doctor').click();
+    await ui.goTo('Doctor');
     const partial = page.getByText('some checks are incomplete');
     await expect(partial).toBeVisible();
 

@@ -108,7 +108,7 @@ export function defineExternalClientTests(software: string, connect: Connect): v
     await expect(page.getByRole('figure', { name: 'Sequence diagram' })).toContainText(
       'pay-new fenced pay-old',
     );
-    await ui.area('Transactions').click();
+    await ui.goTo('Transactions');
     await page.getByRole('row', { name: 'pay-old, pay-new' }).click();
     await expect(page.getByRole('list', { name: 'Epoch history' })).toContainText('pay-new fenced pay-old');
   });

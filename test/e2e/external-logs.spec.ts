@@ -37,7 +37,7 @@ async function dropFile(page: Page, name: string): Promise<void> {
 async function openPath(page: Page, file: string): Promise<void> {
   const field = page.getByRole('textbox', { name: 'path on this machine' });
   if (!(await field.isVisible())) {
-    await page.keyboard.press('2');
+    await new LabPage(page).goTo('Logs');
     await page.getByRole('button', { name: 'Open a directory or file' }).click();
   }
   await field.fill(file);

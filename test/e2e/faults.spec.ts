@@ -32,7 +32,7 @@ test('adds, applies, releases and clears faults', { tag: '@long' }, async ({ pag
 
   await ui.button('Lose next ACK').click();
   await expect(banner).toContainText('1 active fault');
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   await ui.button('Release').click();
   await ui.button('Clear fault').click();
   await expect(banner).toBeHidden();
@@ -51,8 +51,8 @@ test('keeps every area usable after a crash, and commits after the restart', { t
   await ui.button('Crash broker').click();
   await expect(page.getByRole('banner')).toContainText('Broker crashed');
   await page.reload();
-  for (const area of ['Logs', 'Transactions', 'Groups', 'Requests', 'Scenarios', 'Snapshots', 'Lab']) {
-    await ui.area(area).click();
+  for (const area of ['Logs', 'Transactions', 'Groups', 'Requests', 'Course', 'Snapshots', 'Sandbox']) {
+    await ui.goTo(area);
     await expect(ui.button('Start broker')).toBeVisible();
     await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveText([/Broker crashed/]);
   }

@@ -68,7 +68,7 @@ test('loads the records of a 50,000-record batch on demand while scrolling', { t
     }),
   );
   await ui.open(lab.url);
-  await page.keyboard.press('2');
+  await ui.goTo('Logs');
   await page.getByRole('button', { name: 'Open a directory or file' }).click();
   const field = page.getByRole('textbox', { name: 'path on this machine' });
   await field.fill(folder);

@@ -58,7 +58,7 @@ test.describe('kafkajs', { tag: '@long' }, () => {
     const gap = /\d+ requests from load were not recorded/;
     await page.getByRole('tab', { name: 'Sequence' }).click();
     await expect(page.getByRole('main')).toContainText(gap);
-    await ui.area('Requests').click();
+    await ui.goTo('Requests');
     await expect(page.getByRole('note')).toContainText(gap);
   });
 

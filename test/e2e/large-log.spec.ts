@@ -33,7 +33,7 @@ test('scrolls and jumps through a log of 100,000 records', {
   const ui = new LabPage(page);
   const calls = await CallGate.install(page);
   await ui.open(lab.url);
-  await page.keyboard.press('2');
+  await ui.goTo('Logs');
   await page.getByRole('button', { name: 'Open a directory or file' }).click();
   const field = page.getByRole('textbox', { name: 'path on this machine' });
   await field.fill(folder);

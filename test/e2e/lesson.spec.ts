@@ -63,7 +63,7 @@ test('finds a lesson by its Korean term and shows its panels as tabs in a narrow
 }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Scenarios').click();
+  await ui.goTo('Course');
   await page.getByRole('searchbox', { name: 'Search scenarios' }).fill('적어도 한 번');
   await expect(page.getByRole('option', { name: /C01/ })).toBeHidden();
   await expectNoViolations(page, 'search');
@@ -170,14 +170,14 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await ui.inspector.getByRole('button', { name: 'Open in hex view' }).click();
   await expect(page.getByRole('main')).toContainText('partitionLeaderEpoch');
   await expect(source).toContainText('Temporary cluster');
-  await ui.area('Requests').click();
+  await ui.goTo('Requests');
   // Requests stays at the lesson's step, which precedes the second topic.
   await expect(page.getByRole('main')).toContainText('c44-leader');
   await expect(page.getByRole('main')).not.toContainText('c44-all');
   await ui.button('Go to the end').click();
   await expect(page.getByRole('main')).toContainText('c44-all');
 
-  await ui.area('Doctor').click();
+  await ui.goTo('Doctor');
   await expect(page.getByRole('main')).toContainText('Problems ruled out');
   await expect(source).toContainText('Temporary cluster');
   await ui.area('Snapshots').click();
@@ -185,9 +185,9 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await ui.button('Export snapshot').click();
   await expect(page.getByRole('status').filter({ hasText: 'snapshot.fence' })).toBeVisible();
   await expect(source).toContainText('Temporary cluster');
-  await ui.area('Settings').click();
+  await ui.goTo('Settings');
   await expect(source).toContainText('This lab');
-  await ui.area('Scenarios').click();
+  await ui.goTo('Course');
   await expect(diagram).toBeVisible();
   await expect(source).toContainText('Temporary cluster');
   await lesson.start('failover-retry');

@@ -9,7 +9,7 @@ const FIXTURES = fileURLToPath(new URL('../fixtures', import.meta.url));
 const LOG_DIRS = path.join(FIXTURES, 'log-dirs');
 
 async function openPath(page: Page, file: string): Promise<void> {
-  await page.keyboard.press('2');
+  await new LabPage(page).goTo('Logs');
   await page.getByRole('button', { name: 'Open a directory or file' }).click();
   const field = page.getByRole('textbox', { name: 'path on this machine' });
   await field.fill(file);

@@ -8,7 +8,7 @@ test('the Logs area shows the records, markers and index entries written by the 
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   await page.getByRole('button', { name: 'demo-orders-0', exact: true }).click();
   const records = page.getByRole('grid', { name: 'Records of demo-orders-0' });
   const rows = records.getByRole('row');
@@ -72,7 +72,7 @@ test('a record in a lane links to the record table and the hex view', {
   await record.click();
   await page.keyboard.press('l');
   await expect(page.getByRole('grid', { name: 'Records of demo-orders-1' })).toContainText('o-14');
-  await ui.area('Lab').click();
+  await ui.goTo('Demo');
   await record.dblclick();
   await expect(page.getByRole('listbox', { name: /^Fields of / })).toContainText('baseOffset');
 });

@@ -16,7 +16,7 @@ test('runs the demo and the sandbox on a remote cluster once writing is enabled'
   await expect(ui.step('Pause A')).toBeEnabled();
   await new SourceMenu(page).connectToLabBroker();
   await expect(page.getByRole('switch', { name: 'Enable writing' })).toBeVisible();
-  await ui.area('Lab').click();
+  await ui.goTo('Demo');
   await ui.button('Enable writing…').click();
   await expectNoViolations(page, 'confirmation');
   await ui.button('Enable writing').click();

@@ -11,7 +11,7 @@ test('browses, traces and exports the logs of a remote cluster', { tag: '@long' 
   await ui.playDemo();
   await new SourceMenu(page).connectToLabBroker();
 
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   const aborted = page.getByRole('row', { name: /aborted/ }).first();
   await aborted.click();
   await expect(page.locator('[data-log-bytes]')).toContainText('orders-0');
@@ -50,13 +50,13 @@ test('follows what another application does on a remote cluster', { tag: '@long'
   });
 
   await test.step('times are dates, not durations since the window connected', async () => {
-    await ui.area('Transactions').click();
+    await ui.goTo('Transactions');
     await expect.soft(ui.inspector).toContainText(/start time\s*\d{4}-/);
     await expect.soft(page.getByRole('row', { name: /\d{4}-\d\d-.* checkout Ongoing/ })).toBeVisible();
   });
 
   await test.step('the records of a deleted topic leave the screen', async () => {
-    await ui.area('Logs').click();
+    await ui.goTo('Logs');
     await page.getByRole('button', { name: `${topic}-0`, exact: true }).click();
     await expect(ui.inspector).toContainText('stuck');
     await admin.deleteTopics({ topics: [topic] });
@@ -111,7 +111,7 @@ test('filters many topics by keyboard in the partition tree and the export picke
   const filter = page.getByRole('searchbox', { name: 'Find by name' });
   const tree = page.getByRole('toolbar', { name: 'Partitions' });
 
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   await filter.fill('events.27');
   await expect(tree.getByRole('button')).toHaveCount(1);
   await page.keyboard.press('Tab');

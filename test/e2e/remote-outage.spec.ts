@@ -68,7 +68,7 @@ test('names the partitions that a search skipped, and shows their records once t
   const offline = page.getByText('This partition has no reachable leader');
   await ui.open(lab.url);
   await new SourceMenu(page).connect(cluster.bootstrap);
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   await expect(ui.inspector).toContainText('order-0');
 
   await test.step('search while one broker is down', async () => {
@@ -111,7 +111,7 @@ test('discards the diagnosis when an outage begins or ends', { tag: '@long' }, a
   const banner = page.getByRole('status').filter({ hasText: 'Some values may be out of date' });
   await ui.open(lab.url);
   await new SourceMenu(page).connect(cluster.bootstrap);
-  await ui.area('Doctor').click();
+  await ui.goTo('Doctor');
   await expect(ruledOut).toBeVisible();
 
   await cluster.control('kill 1', 'kill 2', 'kill 3');
@@ -133,17 +133,17 @@ for (const ending of ['the user skips it', 'the cluster goes down'])
     const sources = new SourceMenu(page);
     await ui.open(lab.url);
     await sources.connect(cluster.bootstrap);
-    await ui.area('Lab').click();
+    await ui.goTo('Demo');
     await ui.button('Enable writing…').click();
     await ui.button('Enable writing').click();
     await ui.step('Start producer A').click();
     await expect(ui.step('Pause A')).toBeEnabled();
     await cluster.control('pause 1', 'pause 2', 'pause 3');
-    await ui.area('Doctor').click();
+    await ui.goTo('Doctor');
     // Opening Doctor shows no progress if Logs has already loaded a diagnosis.
     await ui.button('Check again').click();
     await expect(page.getByRole('status').filter({ hasText: 'State diagnosis' })).toBeVisible();
-    await ui.area('Lab').click();
+    await ui.goTo('Demo');
 
     await sources.choose(/^Disconnect/);
 

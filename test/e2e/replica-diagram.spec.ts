@@ -46,7 +46,7 @@ test('loses an acknowledged record with acks=1 and keeps it with acks=all', { ta
   await ui.open(lab.url);
   await ui.openSandbox();
   await replicasTab.click();
-  await page.getByRole('tabpanel').getByRole('radio', { name: '3 brokers' }).click();
+  await ui.button('Switch to three brokers').click();
   await Promise.all([page.waitForEvent('load'), dialog.getByRole('button', { name: 'Restart' }).click()]);
   await ui.openSandbox();
   await replicasTab.click();

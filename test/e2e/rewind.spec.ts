@@ -49,12 +49,12 @@ test('shows one earlier instant in every area, and disables commands there', asy
   await expect(page.getByRole('dialog')).toBeHidden();
   await expectNoViolations(page, 'sandbox in the past');
 
-  await ui.area('Transactions').click();
+  await ui.goTo('Transactions');
   await expect(page.getByRole('row', { name: /payment-service.*Ongoing/ })).toHaveCount(2);
-  await ui.area('Requests').click();
+  await ui.goTo('Requests');
   await expect(page.getByRole('row', { name: /payment-service-A.*Produce v/ })).toBeVisible();
   await expect(page.getByRole('row', { name: /EndTxn/ })).toHaveCount(0);
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   await ui.button('payments-0').click();
   const rows = page.getByRole('grid', { name: /^Records of/ }).getByRole('row', { name: /^\d/ });
   await expect(rows).toHaveText([/open/]);
@@ -62,7 +62,7 @@ test('shows one earlier instant in every area, and disables commands there', asy
   await ui.button('Replay the history').click();
   await expect(rows).toHaveText([/COMMIT/, /committed/]);
   await expect(ui.slider).toHaveAttribute('aria-valuetext', 'Live');
-  await ui.area('Lab').click();
+  await ui.goTo('Sandbox');
   await expect(ui.button('Resume')).toBeEnabled();
 });
 

@@ -94,13 +94,13 @@ test.describe('the sandbox', () => {
     await marker.click();
     await expect(ui.inspector).toContainText('transaction timeout');
 
-    await ui.area('Settings').click();
+    await ui.goTo('Settings');
     await ui.button('Reset lab').click();
     await expect(page.getByRole('dialog')).toContainText('payments');
     await ui.button('Cancel').click();
-    await ui.area('Lab').click();
+    await ui.goTo('Sandbox');
     await expect(marker).toBeVisible();
-    await ui.area('Settings').click();
+    await ui.goTo('Settings');
     await ui.button('Reset lab').click();
     await ui.button('Delete and reset').click();
     await ui.openSandbox();

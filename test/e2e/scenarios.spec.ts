@@ -12,7 +12,7 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
 }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Scenarios').click();
+  await ui.goTo('Course');
 
   const claim = page.getByRole('option', { name: /C32/ });
   await claim.click();
@@ -55,7 +55,7 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   // Open the request that the check refers to, then return to the list, which shows the claim's result.
   await checks.getByRole('button', { name: /^Open: Requests for the first record/ }).click();
   await expect(ui.inspector).toContainText('AddPartitionsToTxn');
-  await ui.area('Scenarios').click();
+  await ui.goTo('Course');
   await page.getByRole('button', { name: 'Back to all scenarios' }).click();
   await expect(claim).toContainText('confirmed');
 
@@ -80,7 +80,7 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
 test('cancels a scenario that is running', { tag: '@long' }, async ({ page, lab }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Scenarios').click();
+  await ui.goTo('Course');
   await page.getByRole('option', { name: /C15/ }).dblclick();
   await expect(page.getByRole('progressbar')).toBeVisible();
   await page.getByRole('button', { name: 'Cancel' }).click();
@@ -94,7 +94,7 @@ test("search runs a claim's second scenario, and Next continues the course", { t
 }) => {
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await ui.area('Scenarios').click();
+  await ui.goTo('Course');
   await expect(ui.inspector.getByRole('button', { name: 'Start with claim C01' })).toBeEnabled();
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').fill('killed');

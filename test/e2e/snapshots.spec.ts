@@ -30,7 +30,7 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   });
 
   await test.step('continue the demo after the export', async () => {
-    await ui.area('Lab').click();
+    await ui.goTo('Demo');
     await ui.step('Pause A').click();
     await ui.step('Start producer B').click();
     await expect(ui.step('Let B write and commit')).toBeEnabled();
@@ -53,9 +53,9 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   });
 
   await test.step('show the recorded transaction, requests and events, not the current ones', async () => {
-    await ui.area('Transactions').click();
+    await ui.goTo('Transactions');
     await expect(ui.inspector).toContainText('The transaction was still open at');
-    await ui.area('Requests').click();
+    await ui.goTo('Requests');
     await page
       .getByRole('row', { name: /InitProducerId/ })
       .first()
@@ -72,7 +72,7 @@ test('the transaction trace leads from an aborted record to the bytes of its ABO
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   await page
     .getByRole('grid', { name: 'Records of demo-orders-0' })
     .getByRole('row', { name: /aborted/ })

@@ -17,9 +17,9 @@ test('every area follows the selected source, also after a reload', { tag: '@lon
   const [ui, sources] = [new LabPage(page), new SourceMenu(page)];
   await page.goto(lab.url);
   await expect(sources.selected('data')).toBeVisible();
-  await ui.area('Groups').click();
+  await ui.goTo('Groups');
   await expect(page.getByRole('grid', { name: 'Consumer groups' })).toContainText('orders');
-  await ui.area('Transactions').click();
+  await ui.goTo('Transactions');
   await expect(ui.inspector).toContainText('The transaction was still open at');
   await page.reload();
   await expect(page.getByText('6 transactional IDs')).toBeVisible();
@@ -32,7 +32,7 @@ test('every area follows the selected source, also after a reload', { tag: '@lon
   await expect(page.getByText('No transaction yet')).toBeVisible();
 
   await sources.choose(/^data /);
-  await ui.area('Lab').click();
+  await ui.goTo('Demo');
   await page.getByRole('button', { name: 'Switch to this lab' }).click();
   await expect(ui.step('Start producer A')).toBeEnabled();
 });

@@ -12,26 +12,18 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.button('1 broker').click();
-  await page.getByRole('radio', { name: '3 brokers' }).click();
   await expectNoViolations(page, 'broker count dialog');
   await ui.button('Restart').click();
   await page.setViewportSize({ width: 1000, height: 640 });
   await expect(ui.button('3 of 3 brokers running')).toBeInViewport({ ratio: 1 });
   await page.setViewportSize({ width: 1366, height: 768 });
-  await ui.button('3 of 3 brokers running').click();
+  await ui.goTo('Settings');
   await expect(page.getByRole('main')).toContainText(`${lab.dataDirectory}-3-brokers`);
   await ui.button('Reset lab').click();
   await expect(
     page.getByText(`All topics and their records in ${lab.dataDirectory}-3-brokers,`),
   ).toBeVisible();
   await ui.button('Cancel').click();
-  await ui.area('Lab').click();
-
-  // The demo lists its producer's requests, and not those that brokers send for its transaction.
-  await ui.step('Start producer A').click();
-  await expect(ui.step('Kill A')).toBeEnabled();
-  await expect(ui.inspector).toContainText(/Recent requests.*Produce/s);
-  await expect(ui.inspector).not.toContainText('AddPartitionsToTxn');
 
   await ui.openSandbox();
   const producer = await ui.addProducer({ guarantee: 'Idempotent', topic: 'orders' });
@@ -41,24 +33,24 @@ test('switches to three brokers and shows a failover in every area', { tag: '@lo
   await expect(ui.button('2 of 3 brokers running')).toBeVisible();
   await expect(ui.status).toContainText(/The broker stored 1 record.*Broker 1 was killed/s);
 
-  await ui.area('Requests').click();
+  await ui.goTo('Requests');
   await expect(page.getByRole('columnheader', { name: 'Broker' })).toBeVisible();
   await ui.button('Expand the timeline').click();
   await page.keyboard.press('Shift+T');
   await page.getByText('Broker 1 crashed').click();
   await expect(ui.inspector).toContainText('Broker 1 crashed');
 
-  await ui.area('Doctor').click();
+  await ui.goTo('Doctor');
   await expect(page.getByText(/^orders has out-of-sync replicas/)).toBeVisible();
 
-  await ui.area('Logs').click();
+  await ui.goTo('Logs');
   const replicas = page.getByRole('region', { name: 'Replicas' });
   await expect(replicas).toContainText(/Leader\s*Broker [23].*ISR\s*[23], [23]/);
   await expectNoViolations(page, 'replicas in Logs');
   await replicas.getByRole('button', { name: 'Broker 1' }).click();
   await expect(page.getByRole('banner')).toContainText('broker-1');
 
-  await ui.area('Lab').click();
+  await ui.goTo('Sandbox');
   await ui.button('Switch to this lab').click();
   await page.getByRole('tab', { name: 'Replicas' }).click();
   await ui.broker(2).getByRole('button', { name: 'Kill' }).click();

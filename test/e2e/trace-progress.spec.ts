@@ -54,7 +54,7 @@ test('the trace of a long transaction shows progress and can be cancelled', {
     listIds('"kind":"cancel"').filter((id) => listIds('"trace.read"').includes(id)).length;
   const ui = new LabPage(page);
   await ui.open(lab.url);
-  await page.keyboard.press('2');
+  await ui.goTo('Logs');
   await page.getByRole('button', { name: 'Open a directory or file' }).click();
   const field = page.getByRole('textbox', { name: 'path on this machine' });
   await field.fill(folder);
@@ -84,7 +84,7 @@ test('the trace of a long transaction shows progress and can be cancelled', {
     await locateRow(end - 2).click();
     await page.keyboard.press('x');
     await expect(cancel).toBeVisible();
-    await page.keyboard.press('2');
+    await ui.goTo('Logs');
     await expect.poll(countCancels).toBe(3);
     await locateRow(end - 1).click();
     await page.keyboard.press('x');

@@ -8,7 +8,7 @@ test('the Transactions area shows the state of a transactional ID and its __tran
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.playDemo();
-  await ui.area('Transactions').click();
+  await ui.goTo('Transactions');
 
   const id = page
     .getByRole('grid', { name: 'Transactional IDs' })

@@ -1,7 +1,7 @@
 import net from 'node:net';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { AREAS, getAreaKey } from '../../renderer/app/areas.ts';
+import { AREAS, type Area } from '../../renderer/app/areas.ts';
 import { en } from '../../renderer/i18n/en.ts';
 import { ko } from '../../renderer/i18n/ko.ts';
 import { expectNoViolations } from './accessibility.ts';
@@ -34,12 +34,35 @@ function collectTexts(page: Page): Promise<string[]> {
   });
 }
 
-test('Space starts the demo from the first screen', async ({ page, lab }) => {
+test('the first launch offers three entries, and Space starts the demo', async ({ page, lab }) => {
   const ui = new LabPage(page);
-  await ui.open(lab.url);
+  await page.goto(lab.url);
+  const entries = page.getByRole('main').getByRole('button');
+  await expect(entries).toHaveText([/Study the course/, /Watch the fencing demo/, /Open the sandbox/]);
+  expect(
+    await page.locator('button, a, input, [tabindex="0"]:not([role="radiogroup"])').count(),
+  ).toBeLessThanOrEqual(15);
+  await entries.nth(1).click();
   await expect(ui.step(DEMO_BUTTONS[0])).toBeEnabled();
   await page.keyboard.press('Space');
   await expect(ui.step(DEMO_BUTTONS[1])).toBeEnabled();
+  await expect(ui.inspector).toBeHidden();
+
+  await test.step('Inspect returns to its last tab', async () => {
+    await page.keyboard.press('4');
+    await page.getByRole('tab', { name: 'Logs' }).press('ArrowRight');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('1');
+    await expect(ui.area('Course')).toHaveAttribute('aria-current', 'page');
+    await page.keyboard.press('4');
+    await expect(page).toHaveTitle('Transactions – Fencepost');
+  });
+
+  await test.step('a view saved by an earlier version is restored', async () => {
+    await page.evaluate(() => history.replaceState({ area: 'lab', isSandbox: true }, ''));
+    await page.reload();
+    await expect(page).toHaveTitle('Sandbox – Fencepost');
+  });
 });
 
 test('the top bar shows a broker address that accepts connections', async ({ page, lab }) => {
@@ -113,15 +136,15 @@ const COUNT = matchEitherLanguage('offsetSummary.start');
 const COUNT_AGAIN = matchEitherLanguage('offsetSummary.again');
 const RECORDS = matchEitherLanguage('logs.records');
 
-/** Panels to check, each with the shortcut of its area and a function that opens it. */
+/** Panels to check, each with its area and a function that opens it. */
 const PANELS: readonly {
   readonly name: string;
-  readonly area: string;
+  readonly area: Area;
   readonly go: (page: Page) => Promise<void>;
 }[] = [
   {
     name: 'Open',
-    area: '2',
+    area: 'logs',
     go: async (page) => {
       await page.getByRole('button', { name: OPEN }).first().click();
       await expect(page.getByRole('dialog')).toBeVisible();
@@ -129,7 +152,7 @@ const PANELS: readonly {
   },
   {
     name: 'Offset summary',
-    area: '2',
+    area: 'logs',
     go: async (page) => {
       await page.getByRole('radio', { name: OFFSET_SUMMARY }).click();
       await page.getByRole('button', { name: COUNT }).click();
@@ -138,7 +161,7 @@ const PANELS: readonly {
   },
   {
     name: 'Transaction trace',
-    area: '2',
+    area: 'logs',
     go: async (page) => {
       const records = page.getByRole('radio', { name: RECORDS, exact: true });
       await records.click();
@@ -156,9 +179,15 @@ function matchEitherLanguage(key: keyof typeof en): RegExp {
   return new RegExp(`^(${en[key]}|${ko[key]})$`);
 }
 
-async function goTo(page: Page, area: string): Promise<void> {
+/** Opens an area from the palette, in either language. */
+async function goTo(page: Page, area: Area): Promise<void> {
+  const name = ((await page.locator('html').getAttribute('lang')) === 'ko' ? ko : en)[`area.${area}`];
   await page.keyboard.press('Escape');
-  await page.keyboard.press(area);
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(name);
+  await page.getByRole('dialog').getByRole('option', { name }).first().click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(page).toHaveTitle(area === 'start' ? 'Fencepost' : `${name} – Fencepost`);
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
 }
 
@@ -202,8 +231,7 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
   for (const theme of ['dark', 'light'] as const) {
     await look(page, theme, 'en');
     for (const area of AREAS) {
-      await goTo(page, getAreaKey(area));
-      await expect(ui.area(en[`area.${area}`])).toHaveAttribute('aria-current', /page|true/);
+      await goTo(page, area);
       await expectNoViolations(page, `${area}, ${theme}`);
     }
     for (const { name, area, go } of PANELS) {
@@ -215,7 +243,7 @@ test('every area passes the axe WCAG checks in both themes and is fully translat
   }
   await look(page, 'dark', 'ko');
   for (const area of AREAS) {
-    await goTo(page, getAreaKey(area));
+    await goTo(page, area);
     const english = (await collectTexts(page)).filter((text) => ENGLISH.has(text));
     expect(english, area).toEqual([]);
   }
@@ -232,7 +260,7 @@ test('nothing is clipped at 1280x800 in either language, and focus is always vis
   for (const language of ['en', 'ko'] as const) {
     await look(page, 'dark', language);
     for (const area of AREAS) {
-      await goTo(page, getAreaKey(area));
+      await goTo(page, area);
       expect(await findClippedElements(page), `${area}, ${language}`).toEqual([]);
       await page.keyboard.press('Tab');
       for (let step = 0; step < 12; step++) {

@@ -191,8 +191,9 @@ export class Desktop {
     });
     this.#apps.push(app);
     const page = await app.firstWindow();
-    await page.waitForSelector('nav');
-    return new DesktopWindow(app, page);
+    const window = new DesktopWindow(app, page);
+    await window.labPage.passStartScreen();
+    return window;
   }
 
   /** Runs the application without Playwright and resolves when it exits. */

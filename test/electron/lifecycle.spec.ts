@@ -34,10 +34,10 @@ test('closing the window shuts the broker down cleanly and kills all producers, 
 test('Reset lab reloads the window and returns to the demo', { tag: '@long' }, async ({ desktop }) => {
   const { labPage } = await desktop.start();
   await labPage.openSandbox();
-  await labPage.area('Settings').click();
+  await labPage.goTo('Settings');
   await labPage.button('Reset lab').click();
   await labPage.button('Delete and reset').click();
-  await expect(labPage.step('Start producer A')).toBeEnabled();
+  await expect(labPage.status).toContainText('Add a producer');
 });
 
 test("a second instance shows the first instance's window and exits", { tag: '@long' }, async ({

@@ -112,7 +112,7 @@ test('opens paths from the command line and from a second instance', {
 
   await test.step('keeps open sources and accepts new paths after a reload', async () => {
     await window.page.reload();
-    await expect(window.labPage.area('Logs')).toBeVisible();
+    await expect(window.labPage.area('Inspect')).toBeVisible();
     await window.app.evaluate(({ app }, file) => {
       app.emit('open-file', { preventDefault: () => undefined }, file);
     }, PARTITION);

@@ -87,7 +87,7 @@ test('saves records, a segment and a partition to the chosen paths', { tag: '@lo
   claimDirectory(data);
   const window = await desktop.start({ data });
   const { page, labPage } = window;
-  await labPage.area('Logs').click();
+  await labPage.goTo('Logs');
   await page
     .getByRole('region', { name: 'Partitions' })
     .getByRole('button', { name: 'orders-0', exact: true })

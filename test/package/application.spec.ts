@@ -37,7 +37,9 @@ const test = base.extend<Fixtures>({
   start: ({ launch }, use) =>
     use(async (...args) => {
       const app = launch(...args);
-      return { app, ui: new LabPage(await app.connect()) };
+      const ui = new LabPage(await app.connect());
+      await ui.passStartScreen();
+      return { app, ui };
     }),
 });
 

@@ -69,6 +69,12 @@ export class GuidePage {
     return this.find('button', english, this.#page.getByRole('navigation').first());
   }
 
+  /** Opens an area, and then one of its tabs if given. */
+  async goTo(area: string, tab?: string): Promise<void> {
+    await this.area(area).click();
+    if (tab !== undefined) await this.find('tab', tab).click();
+  }
+
   /** Returns the part's code block in a programming language. */
   readCode(language: 'js' | 'sh'): string {
     return this.#text.split(`\`\`\`${language}\n`)[1]?.split('\n```')[0] ?? '';

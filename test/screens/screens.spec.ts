@@ -18,7 +18,7 @@ interface Part {
 
 async function study({ page, guide, choose, draw }: Part): Promise<void> {
   const lesson = new LessonPage(page);
-  await guide.area('Scenarios').click();
+  await guide.goTo('Course');
   await page.getByRole('option', { name: /^C17/ }).dblclick();
   await lesson.waitForRun();
   const answer = page.getByRole('button', { name: choose('Twice', '두 번') });
@@ -43,9 +43,8 @@ async function study({ page, guide, choose, draw }: Part): Promise<void> {
 
 async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   const headline = page.getByRole('heading', { level: 1 });
-  await guide.area('Lab').click();
-  await page.getByRole('button', { name: choose('Sandbox', '자유 실습'), exact: true }).click();
-  await guide.press('Demo', 'Present', 'Start producer A', 'Kill A', 'Restart A', 'Let A write and commit');
+  await guide.goTo('Demo');
+  await guide.press('Present', 'Start producer A', 'Kill A', 'Restart A', 'Let A write and commit');
   await expect(headline).toContainText(choose('committed exactly once', '한 번만 커밋'));
 
   await guide.press('Try pausing A', 'Pause A', 'Start producer B', 'Let B write and commit');
@@ -71,11 +70,10 @@ async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
 async function killLeader({ page, guide, choose, draw }: Part): Promise<void> {
   const dialog = page.getByRole('dialog');
   const diagram = page.getByRole('figure');
-  await guide.press('Settings');
-  await guide.find('radio', '3 brokers').click();
+  await guide.goTo('Sandbox');
+  await guide.press('1 broker');
   await Promise.all([page.waitForEvent('load'), guide.find('button', 'Restart', dialog).click()]);
-  await guide.area('Lab').click();
-  await guide.press('Sandbox', 'Add topic');
+  await guide.press('Add topic');
   await dialog.getByLabel(choose('name', '이름'), { exact: true }).fill('payments');
   await dialog.getByLabel(choose('partitions', '파티션')).fill('1');
   await guide.press('Create topic', 'Add producer');
@@ -126,8 +124,7 @@ async function testApplication({ page, guide, choose, draw }: Part): Promise<voi
     await expect(guide.find('button', 'Lose next ACK')).toHaveAttribute('aria-pressed', 'true');
   }
 
-  await guide.area('Lab').click();
-  await guide.press('Sandbox');
+  await guide.goTo('Sandbox');
   await runClient(code, async (send) => {
     await send('order-1');
     await guide.find('region', 'Clients').getByText('payments', { exact: true }).click();
@@ -147,7 +144,7 @@ async function testApplication({ page, guide, choose, draw }: Part): Promise<voi
 
   for (const label of ['More faults', 'Crash broker'])
     await expect(guide.find('button', label)).toBeEnabled();
-  await guide.area('Requests').click();
+  await guide.goTo('Inspect', 'Requests');
   await expect(page.getByRole('row', { name: /Produce/ }).first()).toBeVisible();
 }
 
@@ -157,7 +154,7 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
     await expect(guide.find('menuitem', label)).toBeVisible();
   await guide.find('menuitem', 'Open the sample logs').click();
   await expect(page.getByRole('button', { name: 'orders-2', exact: true })).toBeVisible();
-  await guide.area('Doctor').click();
+  await guide.goTo('Inspect', 'Doctor');
   const finding = guide.find('article', 'Blocked LSO');
   await expect(finding).toContainText(/orders-2.*tx-open|tx-open.*orders-2/);
   await draw('doctor');
@@ -206,6 +203,7 @@ for (const language of Object.keys(SUFFIXES) as GuideLanguage[]) {
       const guide = new GuidePage(page, language, 'Give the demo');
       const labels = ['Start producer A', 'Kill A', 'Restart A', 'Let A write and commit', 'Try pausing A'];
       await page.emulateMedia({ colorScheme: 'dark' });
+      await guide.goTo('Demo');
       await guide.press('Present');
       const buttons = labels.map((label) => guide.find('button', label));
       await saveRecording(page, `kill-demo${SUFFIXES[language]}`, buttons);

@@ -17,7 +17,7 @@
 
   function reload(): void {
     // After a rendering failure, discard the saved view, because restoring it would fail again.
-    if (!isBar) saveView(null);
+    if (!isBar) saveView({ area: 'start' });
     reloadPage();
   }
 </script>

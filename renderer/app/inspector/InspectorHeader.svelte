@@ -49,15 +49,13 @@
       onclick={() => selection.forward()}
     />
   {/if}
-  {#if selection.current !== null}
-    <IconButton
-      size="small"
-      icon={X}
-      label={text.t('keys.clear')}
-      keyHint="Esc"
-      onclick={() => selection.clear()}
-    />
-  {/if}
+  <IconButton
+    size="small"
+    icon={X}
+    label={text.t('keys.clear')}
+    keyHint="Esc"
+    onclick={() => selection.clear()}
+  />
 </header>
 
 <style>

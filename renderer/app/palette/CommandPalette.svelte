@@ -3,7 +3,7 @@
   import Search from '@lucide/svelte/icons/search';
   import { Command, Dialog } from 'bits-ui';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import { getAreaKey } from '../areas.ts';
+  import { getAreaKey, isInspectTab } from '../areas.ts';
   import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
   import { findMatches, type PaletteEntry, type PaletteGroup, searchPalette } from './palette-search.ts';
@@ -25,7 +25,7 @@
   function listGroups(): readonly PaletteGroup[] {
     const areas = listAreas(features).map(({ id, icon }) => ({
       title: text.t(`area.${id}`),
-      hint: getAreaKey(id),
+      hint: getAreaKey(id) ?? (isInspectTab(id) ? text.t('area.inspect') : ''),
       icon,
       run: () => labWindow.goTo(id),
     }));

@@ -1,26 +1,30 @@
 <script lang="ts">
   /** Navigation buttons for the areas, in the order of their number shortcuts. */
+  import ScanSearch from '@lucide/svelte/icons/scan-search';
   import { useText } from '../../i18n/use-text.svelte.ts';
-  import { getAreaKey } from '../areas.ts';
+  import { getAreaKey, isInspectTab, RAIL_ENTRIES } from '../areas.ts';
   import { type Feature, listAreas } from '../feature.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
   const { features }: { readonly features: readonly Feature[] } = $props();
   const labWindow = useLabWindow();
   const text = useText();
+  const current = $derived(isInspectTab(labWindow.area) ? 'inspect' : labWindow.area);
 </script>
 
 <nav class="rail" aria-label={text.t('areas.label')} data-region>
-  {#each listAreas(features) as { id: area, icon: AreaIcon, whyUnavailable } (area)}
+  {#each RAIL_ENTRIES as entry (entry)}
+    {@const area = listAreas(features).find(({ id }) => id === entry)}
+    {@const EntryIcon = area?.icon ?? ScanSearch}
     <button
       type="button"
-      aria-current={labWindow.area === area ? 'page' : undefined}
-      title={whyUnavailable?.()}
-      aria-keyshortcuts={getAreaKey(area)}
-      onclick={() => labWindow.goTo(area)}
+      aria-current={current === entry ? 'page' : undefined}
+      title={area?.whyUnavailable?.()}
+      aria-keyshortcuts={getAreaKey(entry)}
+      onclick={() => labWindow.goTo(entry)}
     >
-      <AreaIcon size={18} strokeWidth={1.5} aria-hidden="true" />
-      <span class={{ 'sr-only': labWindow.layout.isNarrow }}>{text.t(`area.${area}`)}</span>
+      <EntryIcon size={18} strokeWidth={1.5} aria-hidden="true" />
+      <span class={{ 'sr-only': labWindow.layout.isNarrow }}>{text.t(`area.${entry}`)}</span>
     </button>
   {/each}
 </nav>
@@ -48,11 +52,8 @@
     padding: 0;
     border-radius: var(--r-2);
     color: var(--text-3);
-    font-size: 0.6563rem;
+    font-size: 0.6875rem;
     line-height: 1;
-  }
-  button:last-child {
-    margin-top: auto;
   }
   [title] :global(svg) {
     opacity: 0.35;

@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** The title bar: the source and its state, command palette, transaction version, presenter mode and language. */
+  /** The title bar: the source and its state, command palette, transaction version, presenter mode, language and settings. */
 
   import Presentation from '@lucide/svelte/icons/presentation';
   import Search from '@lucide/svelte/icons/search';
+  import Settings from '@lucide/svelte/icons/settings';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
   import LanguageControl from '../../features/settings/LanguageControl.svelte';
   import TransactionVersionControl from '../../features/settings/TransactionVersionControl.svelte';
@@ -10,12 +11,17 @@
   import SourceSelector from '../../features/sources/SourceSelector.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
+  import IconButton from '../../ui/controls/IconButton.svelte';
   import { formatShortcut } from '../../ui/shortcuts.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
-  const { session, source, panels, layout } = useLabWindow();
+  const labWindow = useLabWindow();
+  const { session, source, panels, layout } = labWindow;
   const text = useText();
   const lab = $derived(session.lab);
+  const isStart = $derived(labWindow.area === 'start');
+  /** Lessons run on clusters of their own, so the course does not show the settings of the lab's cluster. */
+  const hasClusterControls = $derived(!isStart && labWindow.area !== 'course');
 </script>
 
 <div class="bar">
@@ -24,7 +30,7 @@
   >
   {#if lab}
     <SourceSelector />
-    <SourceFacts {lab} />
+    <SourceFacts {lab} {hasClusterControls} />
   {/if}
   <span class="space"></span>
   <button type="button" class="search" onclick={() => panels.togglePalette()}>
@@ -32,18 +38,27 @@
     <span>{text.t('bar.search')}</span>
     <kbd>{formatShortcut('Ctrl K')}</kbd>
   </button>
-  {#if lab && source.kind === 'lab'}
+  {#if lab && source.kind === 'lab' && hasClusterControls}
     <TransactionVersionControl />
   {/if}
-  <Button
-    size="small"
-    icon={Presentation}
-    isPressed={layout.isPresenting}
-    onclick={() => layout.togglePresenting()}
-  >
-    {text.t('demo.present')}
-  </Button>
+  {#if !isStart}
+    <Button
+      size="small"
+      icon={Presentation}
+      isPressed={layout.isPresenting}
+      onclick={() => layout.togglePresenting()}
+    >
+      {text.t('demo.present')}
+    </Button>
+  {/if}
   <LanguageControl />
+  <IconButton
+    icon={Settings}
+    label={text.t('area.settings')}
+    keyHint={formatShortcut('Ctrl ,')}
+    aria-current={labWindow.area === 'settings' ? 'page' : undefined}
+    onclick={() => labWindow.goTo('settings')}
+  />
 </div>
 
 <style>
@@ -71,9 +86,9 @@
     display: flex;
     align-items: center;
     gap: 8px;
-    flex: 100 0 180px;
+    flex: 100 1 180px;
     max-width: 344px;
-    min-width: 180px;
+    min-width: 120px;
     height: 26px;
     padding: 0 8px;
     border: 1px solid var(--line);

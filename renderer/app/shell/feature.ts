@@ -1,13 +1,15 @@
+import House from '@lucide/svelte/icons/house';
 import Keyboard from '@lucide/svelte/icons/keyboard';
 import Languages from '@lucide/svelte/icons/languages';
 import Presentation from '@lucide/svelte/icons/presentation';
 import SunMoon from '@lucide/svelte/icons/sun-moon';
-import { AREAS, getAreaKey } from '../areas.ts';
+import { getAreaKey, RAIL_ENTRIES } from '../areas.ts';
 import type { FeatureFactory } from '../feature.ts';
+import StartScreen from './StartScreen.svelte';
 
 const FOCUSABLE = 'button:not(:disabled):not([tabindex="-1"]), a[href], input:not(:disabled), [tabindex="0"]';
 
-/** Registers the shortcuts that search and switch areas. */
+/** Registers the start screen and the shortcuts that search and switch areas. */
 export const createNavigationFeature: FeatureFactory = (labWindow) => {
   const { panels } = labWindow;
 
@@ -19,14 +21,18 @@ export const createNavigationFeature: FeatureFactory = (labWindow) => {
   }
 
   return {
+    area: { id: 'start', icon: House, screen: { component: StartScreen } },
     shortcuts: [
       { description: 'keys.palette', keys: { 'Ctrl K': () => panels.togglePalette() }, isGlobal: true },
       { description: 'keys.filter', keys: { '/': focusFilter } },
       {
         description: 'keys.areas',
-        keys: Object.fromEntries(AREAS.map((area) => [getAreaKey(area), () => labWindow.goTo(area)])),
-        labels: ['0–9'],
+        keys: Object.fromEntries(
+          RAIL_ENTRIES.map((entry) => [getAreaKey(entry), () => labWindow.goTo(entry)]),
+        ),
+        labels: [`1–${RAIL_ENTRIES.length}`],
       },
+      { description: 'keys.settings', keys: { 'Ctrl ,': () => labWindow.goTo('settings') } },
     ],
   };
 };
@@ -57,10 +63,6 @@ export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
         keys: { 'Alt ←': () => selection.back(), 'Alt →': () => selection.forward() },
       },
       { description: 'keys.clear', keys: { Esc: () => selection.clear() } },
-      {
-        description: 'keys.inspector',
-        keys: { I: () => settings.hideInspector(!settings.isInspectorHidden) },
-      },
       {
         description: 'keys.regions',
         keys: { F6: ({ shiftKey }) => cycleRegions(shiftKey ? -1 : 1) },

@@ -51,15 +51,14 @@ export class LayoutStore {
   readonly laneSize = $derived(this.density === 'roomy' ? 'large' : this.density);
   readonly railWidth = $derived(this.isNarrow ? 56 : this.width / this.zoom <= 1360 ? 72 : 76);
 
-  /** Returns the inspector's width in pixels, or 0 if it is hidden. */
+  /** Returns the inspector's width in pixels. */
   getInspectorWidth(area: Area): number {
-    if (this.#settings.isInspectorHidden && !this.isPresenting) return 0;
     return this.#settings.getSize('inspectorWidth', area) ?? this.#getDefaultInspectorWidth(area);
   }
 
   /** Returns the timeline's height in pixels, including its header. */
   getTimelineHeight(area: Area): number {
-    if (this.isPresenting && !this.#needsSlider()) return 0;
+    if (area === 'start' || (this.isPresenting && !this.#needsSlider())) return 0;
     if (this.isTimelineFolded) return TIMELINE_FOLDED_HEIGHT;
     return this.#settings.getSize('timelineHeight', area) ?? TIMELINE_HEIGHTS[this.density];
   }

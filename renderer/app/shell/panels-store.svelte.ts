@@ -8,6 +8,7 @@ export class PanelsStore {
   isShortcutsOpen = $state(false);
   isAboutOpen = $state(false);
   isResetOpen = $state(false);
+  isBrokerCountOpen = $state(false);
   /** Whether the confirmation for writing to a remote cluster is open. */
   isEnablingWrites = $state(false);
   /** The protocol switch that awaits confirmation because it restarts the demo. */

@@ -6,45 +6,32 @@
 
   interface Props {
     readonly items?: readonly GlyphName[];
-    readonly layout?: 'row' | 'list';
   }
 
   const {
     items = ['plain', 'open', 'committed', 'aborted', 'marker-commit', 'marker-abort', 'rejected'],
-    layout = 'row',
   }: Props = $props();
   const text = useText();
 </script>
 
-<ul class={layout}>
+<ul>
   {#each items as item (item)}
-    <li><Glyph name={item} size={layout === 'list' ? 14 : 12} />{text.t(`glyph.${item}`)}</li>
+    <li><Glyph name={item} size={12} />{text.t(`glyph.${item}`)}</li>
   {/each}
 </ul>
 
 <style>
   ul {
+    display: flex;
+    gap: 12px;
+    overflow: hidden;
     color: var(--text-2);
+    font-size: var(--fs-micro);
   }
   li {
     display: flex;
     align-items: center;
-    white-space: nowrap;
-  }
-  .row {
-    display: flex;
-    gap: 12px;
-    font-size: var(--fs-micro);
-    overflow: hidden;
-  }
-  .row li {
     gap: 5px;
-  }
-  .list {
-    display: grid;
-    gap: 7px;
-  }
-  .list li {
-    gap: 10px;
+    white-space: nowrap;
   }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The Scenarios area: all claims with their results, or the selected run. */
+  /** The Course area: all claims with their results, or the selected run. */
   import Play from '@lucide/svelte/icons/play';
   import Search from '@lucide/svelte/icons/search';
   import Square from '@lucide/svelte/icons/square';
@@ -53,7 +53,7 @@
   {/key}
 {:else}
   <ScreenHeader
-    title={text.t('area.scenarios')}
+    title={text.t('area.course')}
     subtitle={text.t('scenarios.subtitle', { count: CLAIM_IDS.length })}
   >
     <TextField
@@ -80,6 +80,10 @@
     {:else}
       <Button icon={Play} onclick={() => void labWindow.attempt(() => scenarios.runAll())}>
         {text.t('scenarios.runAll')}
+      </Button>
+      {@const claim = CLAIM_IDS.find((id) => scenarios.getClaimStatus(id) === 'notRun') ?? CLAIM_IDS[0]}
+      <Button kind="primary" icon={Play} onclick={() => void labWindow.runClaim(claim)}>
+        {text.t('scenarios.start', { claim })}
       </Button>
     {/if}
   </ScreenHeader>

@@ -49,8 +49,6 @@ export const scenariosEn = {
   'scenarios.sourceHint.emulated-client':
     'Fencepost emulates an older Java client; the Java client itself is not run.',
   'scenarios.hiddenClaim': 'The claim and its explanation appear after you answer or skip the question.',
-  'scenarios.welcome':
-    'Select a claim about Kafka to see the scenarios that test it, or take the lessons in order.',
   'scenarios.start': 'Start with claim {claim}',
   'scenarios.resume': 'Back to the running scenario',
   'scenarios.noData':

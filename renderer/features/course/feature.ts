@@ -1,3 +1,4 @@
+import GraduationCap from '@lucide/svelte/icons/graduation-cap';
 import ListChecks from '@lucide/svelte/icons/list-checks';
 import Play from '@lucide/svelte/icons/play';
 import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
@@ -5,10 +6,9 @@ import { type FeatureFactory, withProps } from '../../app/feature.ts';
 import { findMatches } from '../../app/palette/palette-search.ts';
 import { createStepKeys } from '../../app/step-keys.ts';
 import ClaimDetails from './inspector/ClaimDetails.svelte';
-import CoursePanel from './inspector/CoursePanel.svelte';
 import ScenariosScreen from './ScenariosScreen.svelte';
 
-/** Registers the Scenarios area. */
+/** Registers the Course area. */
 export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
   const { scenarios, selection, source } = labWindow;
   const listClaims = () =>
@@ -17,10 +17,10 @@ export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
       if (statement === undefined) return [];
       return {
         title: `${claim}  ${statement}`,
-        hint: text.t('area.scenarios'),
+        hint: text.t('area.course'),
         icon: ListChecks,
         run() {
-          labWindow.goTo('scenarios');
+          labWindow.goTo('course');
           scenarios.showList();
           selection.select({ kind: 'claim', claim });
         },
@@ -51,14 +51,13 @@ export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
 
   return {
     area: {
-      id: 'scenarios',
-      icon: ListChecks,
+      id: 'course',
+      icon: GraduationCap,
       screen: { component: ScenariosScreen },
       whyUnavailable: () => (source.isBuiltIn ? undefined : text.t('source.needsLab')),
     },
     views: [{ view: scenarios.text }, { view: scenarios.list, invalidatedBy: ['scenario'] }],
     inspector: { claim: ({ claim }) => withProps(ClaimDetails, { claim }) },
-    defaultInspector: () => (labWindow.area === 'scenarios' ? { component: CoursePanel } : undefined),
     shortcuts: [
       stepKeys.shortcut,
       {
@@ -73,7 +72,7 @@ export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
     },
     paletteGroups: () => [
       {
-        title: text.t('area.scenarios'),
+        title: text.t('area.course'),
         search: (query) =>
           query === '' ? [] : [...listScenarios(query), ...findMatches(query, listClaims())],
       },

@@ -50,7 +50,6 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'scenarios.sourceHint.emulated-client':
     'Fencepost 클라이언트가 구버전 Java 클라이언트의 규칙을 따릅니다. 해당 버전을 실제로 실행하지는 않습니다.',
   'scenarios.hiddenClaim': '질문에 답하거나 건너뛰면 학습 항목과 해설이 나타납니다.',
-  'scenarios.welcome': '학습 항목을 선택해 시나리오를 보거나, 레슨을 순서대로 진행하세요.',
   'scenarios.start': '{claim} 항목부터 시작',
   'scenarios.resume': '실행 중인 시나리오로 돌아가기',
   'scenarios.noData':
@@ -64,7 +63,7 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.nextLesson': '다음 레슨',
   'lesson.finish': '학습 마치기',
   'lesson.details': '자세히',
-  'lesson.sandbox': '자유 실습에서 열기',
+  'lesson.sandbox': '샌드박스에서 열기',
   'lesson.running': '브로커에서 실행 중…',
   'lesson.setup.title': '이번 레슨에서 할 일',
   'lesson.setup.note': '시나리오를 별도의 임시 클러스터에서 실행한 뒤, 그 기록을 한 단계씩 살펴봅니다.',
@@ -102,7 +101,7 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'lesson.customRun.stopped':
     '이 설정으로는 시나리오를 계속할 수 없어 중간에 끝냈습니다. 다이어그램은 그때까지의 기록입니다.',
   'lesson.customRun.delayTooLong':
-    '{name} 값이 레슨의 최대 대기 시간({maxMs, number} ms)보다 커서 중간에 끝냈습니다. 값을 줄이거나 자유 실습에서 실행하세요.',
+    '{name} 값이 레슨의 최대 대기 시간({maxMs, number} ms)보다 커서 중간에 끝냈습니다. 값을 줄이거나 샌드박스에서 실행하세요.',
   'lesson.customRun.result':
     '{records, plural, =0 {브로커에 저장된 레코드가 없습니다} other {레코드 총 #개가 배치 {batches, number}개로 저장되었습니다}}.{openRecords, plural, =0 {} other { 레코드 #개는 트랜잭션이 아직 열려 있습니다.}}{truncatedRecords, plural, =0 {} other { 그 밖의 레코드 #개는 로그에서 잘려 나갔습니다.}}{deduplicated, plural, =0 {} other { 재전송 #건은 중복으로 걸러졌습니다.}}{abortMarkers, plural, =0 {} other { ABORT 마커 #개가 기록되었습니다.}}{failed, plural, =0 {} other { 배치 #개는 오류로 끝났습니다.}}',
   'lesson.customRun.panel':

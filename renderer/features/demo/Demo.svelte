@@ -12,11 +12,12 @@
   import DemoNavigation from './DemoNavigation.svelte';
   import DemoScene from './DemoScene.svelte';
   import { formatNarration, formatSteps } from './demo-text.ts';
+  import PredictQuestion from './PredictQuestion.svelte';
   import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
 
   /** The fencing demo: narration, actions and progress above the producers and partitions. */
 
-  const { demo, panels } = useLabWindow();
+  const { demo, panels, layout, selection } = useLabWindow();
   const text = useText();
   const view = $derived(demo.view);
 
@@ -48,7 +49,12 @@
   {#if demo.failure}
     <div role="alert"><ErrorBlock isBar {...formatFailure(demo.failure, text)} /></div>
   {/if}
-  <DemoScene {view} />
+  <div class="stage">
+    <DemoScene {view} />
+    {#if ['zombie', 'rejected'].includes(view.situation) && !layout.isPresenting && !selection.current}
+      <div class="question"><PredictQuestion values={view.values} /></div>
+    {/if}
+  </div>
 {:else if demo.past.known?.is === 'unknown'}
   <h1 class="sr-only">{text.t('demo.title')}</h1>
   <KnownContent known={demo.past.known} />
@@ -102,6 +108,18 @@
   }
   :global([data-density="compact"]) .first p {
     font-size: var(--fs-read);
+  }
+  .stage {
+    display: flex;
+    flex: 1 1 0;
+    gap: var(--gutter);
+    min-height: 0;
+  }
+  .question {
+    display: grid;
+    flex: 0 0 260px;
+    align-content: start;
+    gap: 8px;
   }
   .loading {
     display: grid;

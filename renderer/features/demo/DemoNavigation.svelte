@@ -1,7 +1,6 @@
 <script lang="ts">
-  /** The demo's secondary controls: automatic play, the sandbox, Back and Start over. */
+  /** The demo's secondary controls: automatic play, Back and Start over. */
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
-  import FlaskConical from '@lucide/svelte/icons/flask-conical';
   import Play from '@lucide/svelte/icons/play';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
   import Square from '@lucide/svelte/icons/square';
@@ -10,7 +9,7 @@
   import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
 
-  const { demo, labStore, slider } = useLabWindow();
+  const { demo, slider } = useLabWindow();
   const text = useText();
   const next = $derived(demo.next);
 </script>
@@ -27,9 +26,6 @@
       {text.t(demo.isPlaying ? 'demo.stop' : demo.hasStarted ? 'demo.continuePlaying' : 'demo.play')}
     </Button>
   {/if}
-  <Button kind="quiet" size="small" icon={FlaskConical} onclick={() => (labStore.mode = 'sandbox')}>
-    {text.t('demo.sandbox')}
-  </Button>
   {#if demo.hasStarted}
     <Button
       kind="quiet"

@@ -122,6 +122,7 @@
     flex: 1 1 0;
     flex-direction: column;
     gap: var(--gutter);
+    min-width: 0;
     min-height: 0;
   }
   .cards {

@@ -1,13 +1,14 @@
+import Fence from '@lucide/svelte/icons/fence';
 import Play from '@lucide/svelte/icons/play';
 import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
-import { type FeatureFactory, withProps } from '../../app/feature.ts';
+import type { FeatureFactory } from '../../app/feature.ts';
 import { isTargetWithin } from '../../app/keyboard-shortcuts.ts';
 import { createStepKeys } from '../../app/step-keys.ts';
-import DemoPanel from './inspector/DemoPanel.svelte';
+import LabScreen from '../lab/LabScreen.svelte';
 
-/** Registers the fencing demo, which the Lab area shows. */
+/** Registers the Demo area. */
 export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
-  const { demo } = labWindow;
+  const { demo, source } = labWindow;
   const stepKeys = createStepKeys({
     description: 'keys.demo',
     isActive: () => labWindow.isDemoShown,
@@ -16,18 +17,20 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
   });
 
   return {
+    area: {
+      id: 'demo',
+      icon: Fence,
+      screen: { component: LabScreen },
+      whyUnavailable: () => (source.openedId === undefined ? undefined : t('source.needsCluster')),
+    },
     views: [
       { view: demo.live, invalidatedBy: ['demo', 'process', 'txn', 'log', 'topic'] },
       { view: demo.past },
     ],
-    defaultInspector: () =>
-      labWindow.workspace === 'demo' && demo.view !== null
-        ? withProps(DemoPanel, { view: demo.view })
-        : undefined,
     commands: () => [
       {
         title: t('demo.play'),
-        hint: t('area.lab'),
+        hint: t('area.demo'),
         icon: Play,
         run() {
           labWindow.openLab('demo');
@@ -36,7 +39,7 @@ export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {
       },
       ...(labWindow.session.lacks('control') ? [] : ([1, 2] as const)).map((version) => ({
         title: t('palette.resetDemo', { version }),
-        hint: t('area.lab'),
+        hint: t('area.demo'),
         icon: RotateCcw,
         run() {
           labWindow.openLab('demo');

@@ -1,4 +1,4 @@
-import FlaskConical from '@lucide/svelte/icons/flask-conical';
+import Gauge from '@lucide/svelte/icons/gauge';
 import type { FeatureFactory } from '../../app/feature.ts';
 import ExperimentsScreen from './ExperimentsScreen.svelte';
 import { ExperimentsStore, setExperiments } from './experiments-store.svelte.ts';
@@ -11,7 +11,7 @@ export const createExperimentsFeature: FeatureFactory = ({ session, source }, { 
   return {
     area: {
       id: 'experiments',
-      icon: FlaskConical,
+      icon: Gauge,
       screen: { component: ExperimentsScreen },
       whyUnavailable: () => (source.isBuiltIn ? undefined : t('source.needsLab')),
     },

@@ -6,7 +6,7 @@ export const groupsKo: Record<keyof typeof groupsEn, string> = {
   'groups.list': '컨슈머 그룹',
   'groups.empty': '아직 컨슈머 그룹이 없습니다',
   'groups.empty.body':
-    '자유 실습에서 컨슈머를 추가하거나, group.id를 지정한 컨슈머를 {bootstrap}에 연결하세요.',
+    '샌드박스에서 컨슈머를 추가하거나, group.id를 지정한 컨슈머를 {bootstrap}에 연결하세요.',
   'groups.state': '상태',
   'groups.protocol': '리밸런스 프로토콜',
   'groups.assignor': '할당 전략',

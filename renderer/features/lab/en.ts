@@ -146,7 +146,6 @@ export const labEn = {
   'remoteLab.foreignTopic': 'On a remote cluster, only topics created by this lab can be changed.',
   'remoteLab.noFaults': 'Fault injection needs the built-in broker.',
   'remoteLab.noSkip': 'The lab cannot advance the timers of a remote cluster.',
-  'remoteLab.noSwitch': 'On a remote cluster, change transaction.version with kafka-features.sh.',
   'remoteLab.noSequence': 'No sequence diagram on a remote cluster',
   'remoteLab.noEvents': 'Only the built-in broker records its requests and the checks that it runs.',
   'remoteLab.status.empty':

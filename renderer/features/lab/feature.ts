@@ -1,4 +1,3 @@
-import Fence from '@lucide/svelte/icons/fence';
 import User from '@lucide/svelte/icons/user';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { type FeatureFactory, withProps } from '../../app/feature.ts';
@@ -6,21 +5,20 @@ import { findMatches } from '../../app/palette/palette-search.ts';
 import RecordedProcess from '../timeline/inspector/RecordedProcess.svelte';
 import ProcessDetails from './inspector/ProcessDetails.svelte';
 import RejectedWritePanel from './inspector/RejectedWritePanel.svelte';
-import LabScreen from './LabScreen.svelte';
 import { describeProcessState } from './process/producer-state-labels.ts';
 import EnableWritesDialog from './remote/EnableWritesDialog.svelte';
 
 /** K must be pressed twice within this time to kill a process. */
 const DOUBLE_PRESS_MS = 1000;
 
-/** Registers the Lab area, with its producer processes and partition lanes. */
+/** Registers the producer processes and partition lanes of the demo and the sandbox. */
 export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
   const { labStore, selection, source, cursor } = labWindow;
   let killPressedAtMs = 0;
 
   function findSelected(): string | undefined {
     if (selection.current?.kind === 'process') return selection.current.process;
-    if (labStore.mode !== 'sandbox') return undefined;
+    if (labWindow.area !== 'sandbox') return undefined;
     return labStore.sandboxProcesses.find(({ clientId }) => clientId === labStore.selectedClientId)?.id;
   }
 
@@ -45,12 +43,6 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
     }));
 
   return {
-    area: {
-      id: 'lab',
-      icon: Fence,
-      screen: { component: LabScreen },
-      whyUnavailable: () => (source.openedId === undefined ? undefined : t('source.needsCluster')),
-    },
     overlays: [EnableWritesDialog],
     views: [
       // Reload on log events too, because the demo's topic moves to the sandbox when an external client writes to it.
@@ -81,7 +73,10 @@ export const createLabFeature: FeatureFactory = (labWindow, { t }) => {
         keys: { F: () => runOnSelected('pause'), T: () => runOnSelected('resume'), K: killOnDoublePress },
         labels: ['F', 'T', 'K K'],
         when: () =>
-          labWindow.area === 'lab' && source.isLive && !cursor.isPast && findSelected() !== undefined,
+          ['demo', 'sandbox'].includes(labWindow.area) &&
+          source.isLive &&
+          !cursor.isPast &&
+          findSelected() !== undefined,
       },
     ],
   };

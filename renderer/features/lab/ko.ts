@@ -90,7 +90,7 @@ export const labKo: Record<keyof typeof labEn, string> = {
 
   'workspace.demo': '데모',
   'workspace.scenario': '시나리오',
-  'workspace.sandbox': '자유 실습',
+  'workspace.sandbox': '샌드박스',
 
   'processStatus.starting': '{process}의 프로듀서 초기화가 아직 끝나지 않았습니다.',
   'processStatus.dead':
@@ -118,13 +118,13 @@ export const labKo: Record<keyof typeof labEn, string> = {
 
   'writes.readOnly': '읽기 전용 연결입니다',
   'writes.readOnly.body':
-    '데모와 자유 실습은 클러스터에 토픽을 만들고 프로듀서를 실행합니다. 로그, 트랜잭션, 그룹 조회와 진단은 쓰기를 허용하지 않아도 됩니다.',
+    '데모와 샌드박스는 클러스터에 토픽을 만들고 프로듀서를 실행합니다. 로그, 트랜잭션, 그룹 조회와 진단은 쓰기를 허용하지 않아도 됩니다.',
   'writes.enable': '쓰기 허용…',
   'writes.title': '이 클러스터에 쓰기를 허용할까요?',
   'writes.creates':
-    '데모와 자유 실습은 토픽, 그룹, transactional.id를 만들며, 이름에는 기본적으로 “{prefix}” 접두사가 붙습니다. 토픽에는 클러스터의 기본 복제 팩터를 적용합니다.',
+    '데모와 샌드박스는 토픽, 그룹, transactional.id를 만들며, 이름에는 기본적으로 “{prefix}” 접두사가 붙습니다. 토픽에는 클러스터의 기본 복제 팩터를 적용합니다.',
   'writes.deletes':
-    'Fencepost는 자신이 만든 토픽만 삭제합니다. 데모 토픽은 쓰기 허용을 끄거나 연결을 끊을 때 삭제하고, 자유 실습 토픽은 사용자가 삭제하거나 실습을 초기화할 때까지 남습니다. 다른 클라이언트가 레코드를 쓴 데모 토픽은 삭제하지 않습니다. 자유 실습 토픽은 누가 썼든 모든 레코드와 함께 삭제됩니다.',
+    'Fencepost는 자신이 만든 토픽만 삭제합니다. 데모 토픽은 쓰기 허용을 끄거나 연결을 끊을 때 삭제하고, 샌드박스 토픽은 사용자가 삭제하거나 실습을 초기화할 때까지 남습니다. 다른 클라이언트가 레코드를 쓴 데모 토픽은 삭제하지 않습니다. 샌드박스 토픽은 누가 썼든 모든 레코드와 함께 삭제됩니다.',
   'writes.warns':
     '다른 애플리케이션의 토픽에 쓰거나, 프로듀서를 펜싱하거나, 트랜잭션을 중단할 때는 먼저 사용자에게 확인을 요청합니다.',
   'writes.confirm': '쓰기 허용',
@@ -142,7 +142,6 @@ export const labKo: Record<keyof typeof labEn, string> = {
   'remoteLab.foreignTopic': '이 실습에서 만든 토픽만 변경할 수 있습니다.',
   'remoteLab.noFaults': '장애 주입은 내장 브로커에서만 쓸 수 있습니다.',
   'remoteLab.noSkip': '원격 클러스터의 타이머는 앞당길 수 없습니다.',
-  'remoteLab.noSwitch': '원격 클러스터의 transaction.version은 kafka-features.sh로 변경하세요.',
   'remoteLab.noSequence': '원격 클러스터에서는 시퀀스 다이어그램을 그릴 수 없습니다',
   'remoteLab.noEvents': '요청 내역과 브로커의 검증 과정은 내장 브로커를 사용할 때만 볼 수 있습니다.',
   'remoteLab.status.empty':

@@ -21,7 +21,7 @@ const LANE_RECORDS = 200;
 /** While a producer auto-sends, lanes reload continuously, so they load only enough to fill a wide window. */
 const AUTO_LANE_RECORDS = 64;
 
-/** State of the Lab area: producer processes and partition lanes, for both the demo and the sandbox. */
+/** The producer processes and partition lanes of the demo and the sandbox. */
 export class LabStore {
   /** The processes of the selected source. Empty for files. */
   readonly processes: SourceView<readonly ProcessView[]>;
@@ -31,7 +31,6 @@ export class LabStore {
   readonly rejectedWithoutLane: SourceView<readonly RejectedWriteView[]>;
   readonly sandboxTopics: SourceView<readonly SandboxTopicView[]>;
   readonly ownership: SourceView<OwnershipView>;
-  mode: 'demo' | 'sandbox' = $state('demo');
   /** The client.id that the user chose in the sandbox. */
   selectedClientId: string | null = $state(null);
 

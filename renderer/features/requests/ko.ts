@@ -15,7 +15,7 @@ export const requestsKo: Record<keyof typeof requestsEn, string> = {
   'requests.gap.reason':
     '부하가 높을 때는 Produce와 Fetch 요청의 건수만 셉니다. 로그에는 빠짐없이 저장되며 트랜잭션, 거부된 쓰기, 장애 주입은 계속 기록됩니다.',
   'requests.empty': '아직 요청이 없습니다',
-  'requests.empty.body': '자유 실습에서 프로듀서를 추가하거나 Kafka 클라이언트를 {bootstrap}에 연결하세요.',
+  'requests.empty.body': '샌드박스에서 프로듀서를 추가하거나 Kafka 클라이언트를 {bootstrap}에 연결하세요.',
   'requests.noMatch': '일치하는 요청이 없습니다',
   'requests.noMatch.body':
     '최근 요청만 검색할 수 있습니다. 키와 값은 대소문자를 구분해 검색하며, 압축된 배치는 제외됩니다.',

@@ -1,6 +1,5 @@
 <script lang="ts">
   /** The sandbox screen: the user’s clients and topics, and their current status. */
-  import BookOpen from '@lucide/svelte/icons/book-open';
   import CircleStop from '@lucide/svelte/icons/circle-stop';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -29,10 +28,7 @@
 </script>
 
 <div class="toolbar">
-  <h1>{text.t('lab.title')}</h1>
-  <Button kind="quiet" size="small" icon={BookOpen} onclick={() => (labStore.mode = 'demo')}
-    >{text.t('lab.demo')}</Button
-  >
+  <h1>{text.t('area.sandbox')}</h1>
   <Button kind="quiet" size="small" disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
     >{text.t('sandbox.suggestions')}</Button
   >

@@ -10,7 +10,6 @@
   import ProducerDiagram from '../diagrams/producer/ProducerDiagram.svelte';
   import SequenceDiagram from '../diagrams/sequence/SequenceDiagram.svelte';
   import ProcessOutput from '../lab/process/ProcessOutput.svelte';
-  import BrokerCountControl from '../settings/BrokerCountControl.svelte';
   import ReplicasTab from './ReplicasTab.svelte';
   import Suggestions from './Suggestions.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
@@ -44,9 +43,14 @@
     {:else if tab === 'replicas' && session.lacks('brokerEvents')}
       <EmptyState title={text.t('replicas.remote')} text={text.t('remoteLab.noEvents')} />
     {:else if tab === 'replicas' && !hasReplicas}
-      <EmptyState title={text.t('replicas.oneBroker')} text={text.t('replicas.oneBroker.body')}>
-        <BrokerCountControl />
-      </EmptyState>
+      <EmptyState
+        title={text.t('replicas.oneBroker')}
+        text={text.t('replicas.oneBroker.body')}
+        action={{
+          label: text.t('replicas.switch'),
+          onSelect: () => (labWindow.panels.isBrokerCountOpen = true),
+        }}
+      />
     {:else if tab === 'replicas' && topic}
       <ReplicasTab {topic} />
     {:else if tab === 'partitions' || tab === 'replicas' || clientId === undefined}

@@ -1,7 +1,5 @@
 /** English text for the sandbox. */
 export const sandboxEn = {
-  'lab.title': 'Sandbox',
-  'lab.demo': 'Demo',
   'lab.addProducer': 'Add producer',
   'lab.addTopic': 'Add topic',
 
@@ -120,6 +118,7 @@ export const sandboxEn = {
   'replicas.underReplicated': '{name} (under-replicated)',
   'replicas.start': 'Start',
   'replicas.remote': 'No replica diagram on a remote cluster',
+  'replicas.switch': 'Switch to three brokers',
   'replicas.oneBroker': 'Replication needs three brokers',
   'replicas.oneBroker.body':
     'With one broker, each partition has one copy and acks=all behaves like acks=1. With three, you can kill a leader and see which records survive.',

@@ -1,9 +1,10 @@
-import Fence from '@lucide/svelte/icons/fence';
+import FlaskConical from '@lucide/svelte/icons/flask-conical';
 import Plus from '@lucide/svelte/icons/plus';
 import type { FeatureFactory } from '../../app/feature.ts';
+import LabScreen from '../lab/LabScreen.svelte';
 import { SandboxStore, setSandbox } from './sandbox-store.svelte.ts';
 
-/** Registers the sandbox, which the Lab area shows. */
+/** Registers the Sandbox area. */
 export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   const sandbox = setSandbox(new SandboxStore(labWindow));
 
@@ -14,6 +15,12 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   }
 
   return {
+    area: {
+      id: 'sandbox',
+      icon: FlaskConical,
+      screen: { component: LabScreen },
+      whyUnavailable: () => (labWindow.source.openedId === undefined ? undefined : t('source.needsCluster')),
+    },
     views: [
       { view: sandbox.externalClients, invalidatedBy: ['connection', 'frame', 'fault', 'topic', 'txn'] },
       {
@@ -21,10 +28,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
         invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'partition'],
       },
     ],
-    commands: () => [
-      { title: t('demo.sandbox'), hint: t('area.lab'), icon: Fence, run: () => labWindow.openLab('sandbox') },
-      { title: t('lab.addProducer'), hint: t('area.lab'), icon: Plus, run: addProducer },
-    ],
+    commands: () => [{ title: t('lab.addProducer'), hint: t('area.sandbox'), icon: Plus, run: addProducer }],
     shortcuts: [
       {
         description: 'keys.newProducer',

@@ -2,8 +2,6 @@ import type { sandboxEn } from './en.ts';
 
 /** Korean text for the sandbox. */
 export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
-  'lab.title': '자유 실습',
-  'lab.demo': '데모',
   'lab.addProducer': '프로듀서 추가하기',
   'lab.addTopic': '토픽 추가하기',
 
@@ -95,7 +93,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'topic.delete.about': '모든 레코드가 삭제되며 되돌릴 수 없습니다.',
   'topic.delete.clients':
     '이 토픽에 쓰는 실습 클라이언트({clients})도 제거되며, 열려 있는 트랜잭션은 중단됩니다.',
-  'topic.problem.partitions': '파티션을 {min}개 이상 입력하세요. 자유 실습에서는 {max}개까지 가능합니다.',
+  'topic.problem.partitions': '파티션을 {min}개 이상 입력하세요. 샌드박스에서는 {max}개까지 가능합니다.',
   'topic.retention': 'retention.bytes: 파티션당 {size}',
   'topic.offsets': 'LSO: 마지막 안정 오프셋 · HW: 하이 워터마크 · LEO: 로그 끝 오프셋',
   'topic.noRetention': 'retention.bytes 설정 없음',
@@ -121,6 +119,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'replicas.underReplicated': '{name} (복제 부족)',
   'replicas.start': '시작',
   'replicas.remote': '원격 클러스터에서는 레플리카 다이어그램을 볼 수 없습니다',
+  'replicas.switch': '브로커 3대로 바꾸기',
   'replicas.oneBroker': '복제를 보려면 브로커 3대가 필요합니다',
   'replicas.oneBroker.body':
     '브로커가 1대이면 파티션의 사본도 하나뿐이라 acks=all과 acks=1이 똑같이 동작합니다. 3대로 바꾸면 리더를 강제 종료하고 어떤 레코드가 남는지 확인할 수 있습니다.',
@@ -152,7 +151,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'sandbox.connected': '연결됨',
   'sandbox.disconnected': '연결 끊김',
   'sandbox.hasFault': '장애 적용 중',
-  'sandbox.status': '자유 실습 상태',
+  'sandbox.status': '샌드박스 상태',
 
   'status.empty': '프로듀서를 추가하고 레코드를 보내 보세요.',
   'status.empty.detail':
@@ -204,7 +203,7 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'status.open.detail':
     '트랜잭션이 끝날 때까지 read_committed 컨슈머는 {partition}의 오프셋 {offset}에서 기다립니다.',
   'status.openEmpty': '{client}의 트랜잭션이 열려 있습니다.',
-  'status.openEmpty.detail': '자유 실습 토픽에는 이 트랜잭션의 레코드가 없습니다.',
+  'status.openEmpty.detail': '샌드박스 토픽에는 이 트랜잭션의 레코드가 없습니다.',
   'status.killedOpen':
     '{subject:은/는} {end, select, exit {종료} other {강제 종료}}되었지만 트랜잭션은 아직 열려 있습니다.',
   'status.killedOpen.detail':

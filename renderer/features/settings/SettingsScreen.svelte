@@ -9,10 +9,8 @@
   import Switch from '../../ui/controls/Switch.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
-  import BrokerCountControl from './BrokerCountControl.svelte';
   import LanguageControl from './LanguageControl.svelte';
   import SettingRow from './SettingRow.svelte';
-  import TransactionVersionControl from './TransactionVersionControl.svelte';
 
   const THEMES = ['system', 'light', 'dark'] as const;
   const { session, settings, layout, panels, diagnostics } = useLabWindow();
@@ -41,14 +39,6 @@
   </Panel>
   {#if session.lab}
     <Panel title={t('inspector.broker')}>
-      {#if !session.isRemote}
-        <SettingRow name={t('brokerCount.name')} help={t('brokerCount.help')}
-          ><BrokerCountControl /></SettingRow
-        >
-      {/if}
-      <SettingRow name="transaction.version" help={t('settings.transactionVersion.help')}>
-        <TransactionVersionControl />
-      </SettingRow>
       <SettingRow name="bootstrap.servers" help={t('settings.bootstrap.help')}>
         <CommandBlock command={session.lab.bootstrap} />
       </SettingRow>

@@ -6,15 +6,14 @@
 
   const labWindow = useLabWindow();
   const text = useText();
-  const disabled = $derived(labWindow.session.lacks('control'));
 </script>
 
 <SegmentedControl
   label={text.t('bar.transactionVersions')}
-  disabled={disabled || labWindow.cursor.isPast}
+  disabled={labWindow.cursor.isPast}
   options={[
-    { value: '1', label: 'TV1', title: text.t(disabled ? 'remoteLab.noSwitch' : 'bar.oldProtocol') },
-    { value: '2', label: 'TV2', title: text.t(disabled ? 'remoteLab.noSwitch' : 'bar.newProtocol') },
+    { value: '1', label: 'TV1', title: text.t('bar.oldProtocol') },
+    { value: '2', label: 'TV2', title: text.t('bar.newProtocol') },
   ]}
   value={String(labWindow.session.lab?.transactionVersion)}
   onChange={(version) => void labWindow.setTransactionVersion(version === '1' ? 1 : 2)}

@@ -13,8 +13,6 @@ export const settingsEn = {
     'Enlarges the content, hides the timeline and highlights the pointer. Press P to turn it on or off.',
   'settings.shortcuts.help': 'Press ? on any screen to list the keyboard shortcuts.',
   'settings.shortcuts.show': 'Show shortcuts',
-  'settings.transactionVersion.help':
-    'transaction.version 2 (TV2), the default since Kafka 4.0, bumps the producer epoch after every transaction. After changing this setting, restart any running producers.',
   'settings.bootstrap.help': 'Connect your own Kafka client to this address.',
   'settings.data': 'Data',
   'settings.logFolder': 'Log folder',
@@ -44,10 +42,8 @@ export const settingsEn = {
   'about.notices': 'Third-party notices',
   'about.noNotices': 'This build does not include the third-party notices.',
 
-  'brokerCount.name': 'Number of brokers',
   'brokerCount.help':
-    'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each broker count has its own topics. The count that you switch to uses a folder next to the data folder.',
-  'brokerCount.option': '{count, plural, one {# broker} other {# brokers}}',
+    'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each broker count has its own topics.',
   'brokerCount.title': 'Restart the lab with {count, plural, one {# broker} other {# brokers}}?',
   'brokerCount.warning':
     'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline, the demo run and experiment results.',

@@ -15,8 +15,6 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
     '내용을 확대하고 타임라인을 숨기며 포인터를 강조합니다. P 키로 켜고 끌 수 있습니다.',
   'settings.shortcuts.help': '어느 화면에서든 ? 키를 누르면 단축키 목록이 열립니다.',
   'settings.shortcuts.show': '단축키 보기',
-  'settings.transactionVersion.help':
-    'Kafka 4.0부터 기본값인 transaction.version 2(TV2)는 트랜잭션이 끝날 때마다 프로듀서 에포크를 올립니다. 변경한 뒤에는 실행 중인 프로듀서를 재시작하세요.',
   'settings.bootstrap.help': '직접 만든 Kafka 클라이언트를 이 주소로 연결할 수 있습니다.',
   'settings.data': '데이터',
   'settings.logFolder': '로그 폴더',
@@ -46,10 +44,8 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'about.notices': '오픈 소스 고지',
   'about.noNotices': '이 빌드에는 오픈 소스 고지가 포함되어 있지 않습니다.',
 
-  'brokerCount.name': '브로커 수',
   'brokerCount.help':
-    '브로커 3대는 모든 파티션을 복제하므로 리더를 강제 종료하고 ISR 변화를 관찰할 수 있습니다. 토픽은 브로커 수마다 따로 보관하며, 나중에 선택한 쪽은 데이터 폴더 옆의 폴더를 씁니다.',
-  'brokerCount.option': '브로커 {count}대',
+    '브로커 3대는 모든 파티션을 복제하므로 리더를 강제 종료하고 ISR 변화를 관찰할 수 있습니다. 토픽은 브로커 수마다 따로 보관합니다.',
   'brokerCount.title': '브로커 {count}대로 실습을 다시 시작할까요?',
   'brokerCount.warning':
     '실습의 프로듀서와 컨슈머가 종료되고 외부 클라이언트의 연결이 끊어집니다. 열어 둔 로그와 원격 클러스터는 닫히고, 타임라인과 데모 진행 상태, 실험 결과는 지워집니다.',

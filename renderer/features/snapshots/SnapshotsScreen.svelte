@@ -20,7 +20,11 @@
   const text = useText();
   const { whyUnavailable } = $derived(snapshots);
 
-  onMount(() => void snapshots.plan.reload());
+  onMount(() => {
+    const { kind, openedId: archiveId } = labWindow.source;
+    if (kind === 'snapshot' && archiveId) labWindow.selection.selectDefault({ kind: 'archive', archiveId });
+    void snapshots.plan.reload();
+  });
 </script>
 
 <ScreenHeader

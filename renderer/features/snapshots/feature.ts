@@ -11,10 +11,6 @@ export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => ({
   ],
   onSourceChanged: () => labWindow.snapshots.clear(),
   inspector: { archive: () => ({ component: ArchiveDetails }) },
-  defaultInspector: () =>
-    labWindow.area === 'snapshots' && labWindow.source.kind === 'snapshot'
-      ? { component: ArchiveDetails }
-      : undefined,
   commands: () => [
     {
       title: t('source.export'),

@@ -12,7 +12,13 @@
   /** Smaller sources are checked too quickly for progress to be useful. */
   const PROGRESS_MIN_BYTES = 16 * 1024 ** 2;
 
-  const { lab }: { readonly lab: LabView } = $props();
+  interface Props {
+    readonly lab: LabView;
+    /** Whether to show the number of brokers, which is also the button that changes it. */
+    readonly hasClusterControls: boolean;
+  }
+
+  const { lab, hasClusterControls }: Props = $props();
   const labWindow = useLabWindow();
   const { session, source, panels } = labWindow;
   const text = useText();
@@ -77,17 +83,20 @@
       <span class="mono" title={lab.bootstrap}>{lab.bootstrap.split(',')[0]}</span>
       {#if session.connectionState === 'lost'}
         <span>{text.t('bar.disconnected')}</span>
-      {:else}
-        <button type="button" title={text.t('bar.brokers.hint')} onclick={() => labWindow.goTo('settings')}>
+      {:else if hasClusterControls}
+        <button
+          type="button"
+          title={text.t('bar.brokers.hint')}
+          onclick={() => (panels.isBrokerCountOpen = true)}
+        >
           {lab.brokers.length === 1 && !isUp
             ? text.t('broker.state', { state: lab.broker.state })
             : text.t('bar.brokers', { running, count: lab.brokers.length })}
         </button>
       {/if}
     </li>
-    <li>{text.t('bar.rules', { version: lab.kafkaVersion })}</li>
   {/if}
-  {#if source.isLive}
+  {#if source.kind === 'remote'}
     <li>
       <Term id="transactionVersion"
         >{text.t('bar.transactionVersion', { version: lab.transactionVersion })}</Term

@@ -57,7 +57,7 @@ export const sourcesEn = {
   'source.lacksRequests':
     '{kind, select, remote {Kafka does not expose other clients’ requests.} snapshot {This snapshot was exported without its requests or timeline.} other {Log files do not store requests.}} To capture requests, point your client at the built-in broker.',
   'source.lacksTimeline':
-    '{kind, select, remote {A remote cluster reports no events. The timeline shows only producers that you start in Lab.} snapshot {This snapshot has no recorded events. The Logs and Transactions views show the stored history.} other {Log files store no events. The Logs and Transactions views show the stored history.}}',
+    '{kind, select, remote {A remote cluster reports no events. The timeline shows only producers that you start in the demo or the sandbox.} snapshot {This snapshot has no recorded events. The Logs and Transactions views show the stored history.} other {Log files store no events. The Logs and Transactions views show the stored history.}}',
   'source.noPartitions':
     '{kind, select, remote {The cluster has no topic that you have permission to describe.} other {This source contains no partition logs.}}',
   'source.noGroups':

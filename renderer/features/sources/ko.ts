@@ -50,7 +50,7 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.openAt': '로그의 마지막 시점({time})까지 트랜잭션이 열려 있었습니다.',
   'source.unavailable': '선택한 소스에서는 이 화면을 사용할 수 없습니다',
   'source.useLab': '내 실습 환경으로 전환',
-  'source.needsCluster': '데모와 자유 실습은 프로듀서를 실행하므로 내장 브로커나 원격 클러스터가 필요합니다.',
+  'source.needsCluster': '데모와 샌드박스는 프로듀서를 실행하므로 내장 브로커나 원격 클러스터가 필요합니다.',
   'source.needsLab':
     '시나리오와 실험은 장애를 주입하고 브로커 내부를 관찰하므로 내장 브로커에서만 실행됩니다.',
   'source.lacksTopic':

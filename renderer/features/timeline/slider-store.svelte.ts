@@ -125,7 +125,7 @@ export class SliderStore {
   get isPresentOnly(): boolean {
     const { area, isLessonShown, source, trace } = this.#window;
     if (trace.isOpen) return !source.isLive;
-    return PRESENT_AREAS.includes(area) || (area === 'scenarios' && !isLessonShown);
+    return PRESENT_AREAS.includes(area) || (area === 'course' && !isLessonShown);
   }
 
   get canMove(): boolean {

@@ -132,7 +132,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'hint.closeSnapshot': '먼저 하나를 닫으세요.',
   'hint.inspectCorruption': '헥스 뷰에서 배치를 확인하거나 같은 트랜잭션의 다른 레코드를 추적하세요.',
   'hint.compacted': '보존 정책이나 컴팩션으로 삭제되었을 수 있습니다.',
-  'hint.enableWriting': '실습 화면에서 쓰기를 허용하거나 내장 브로커를 선택하세요.',
+  'hint.enableWriting': '제목 표시줄에서 쓰기를 허용하거나 내장 브로커를 선택하세요.',
   'hint.differentName': '다른 이름을 입력하세요.',
   'hint.invalidSnapshot': '가져온 데이터는 없습니다. 파일이 손상되었다면 원본에서 다시 내보내세요.',
   'hint.otherLocation': '다른 위치를 선택하세요.',

@@ -45,6 +45,7 @@ export async function withBenchLab(
     // tsx wraps named functions in `__name`, so code evaluated in the page needs it.
     await page.addInitScript('globalThis.__name = (fn) => fn');
     await page.goto(url);
+    await page.getByRole('button', { name: 'Demo', exact: true }).click();
     await page.getByRole('button', { name: 'Start producer A' }).waitFor();
     await run({ page, osPid: lab.pid ?? 0, socketUrl, collectLatencies: () => collectLatencies(pinger) });
   } finally {

@@ -10,16 +10,7 @@ import { canStartProducer, listProcessActions, startBroker } from './process-act
 
 /** Longer than a test, so that no client timeout expires on a slow machine. */
 const CLIENT_TIMEOUT_MS = 900_000;
-const AREAS = [
-  'Logs',
-  'Transactions',
-  'Groups',
-  'Requests',
-  'Scenarios',
-  'Experiments',
-  'Doctor',
-  'Settings',
-];
+const AREAS = ['Logs', 'Transactions', 'Groups', 'Requests', 'Course', 'Experiments', 'Doctor', 'Settings'];
 const GUARANTEES = ['Transactional', 'Idempotent', 'At least once', 'At most once'] as const;
 const CLAIMS = ['C04', 'C17', 'C20', 'C32', 'C35', 'C39'];
 
@@ -175,13 +166,13 @@ async function switchProtocol({ ui, ledger }: ModelContext): Promise<void> {
 }
 
 async function visitArea({ ui, random }: ModelContext): Promise<void> {
-  await ui.area(pick(random, AREAS)).click();
+  await ui.goTo(pick(random, AREAS));
   await expect(ui.page.getByRole('heading', { level: 1 })).not.toHaveText('Sandbox');
-  await ui.area('Lab').click();
+  await ui.goTo('Sandbox');
 }
 
 async function runScenario({ ui, random }: ModelContext): Promise<void> {
-  await ui.area('Scenarios').click();
+  await ui.goTo('Course');
   await ui.page.getByRole('option', { name: pick(random, CLAIMS) }).dblclick();
   await new LessonPage(ui.page).skipToResult();
   await ui.button('Details').click();
@@ -189,7 +180,7 @@ async function runScenario({ ui, random }: ModelContext): Promise<void> {
   await expect(result).toBeVisible();
   await expect(result).not.toContainText(/failed|inconclusive/);
   await ui.button('Back to all scenarios').click();
-  await ui.area('Lab').click();
+  await ui.goTo('Sandbox');
 }
 
 async function runExternalTransaction(

@@ -12,6 +12,8 @@ export const DEMO_BUTTONS = [
   'Inspect the rejection',
 ] as const;
 
+const INSPECT_TABS = ['Logs', 'Transactions', 'Groups', 'Requests', 'Doctor'];
+
 /** Values for the "Add producer" form. Omitted fields keep their defaults. */
 export interface ProducerFormValues {
   /** Defaults to `Transactional`. */
@@ -58,7 +60,7 @@ export class ProcessCard {
   }
 }
 
-/** Page object for the Lab area. Locates elements by ARIA role and accessible name. */
+/** Page object for the window's frame, the demo and the sandbox. Locates elements by ARIA role and accessible name. */
 export class LabPage {
   readonly page: Page;
 
@@ -66,16 +68,32 @@ export class LabPage {
     this.page = page;
   }
 
+  /** Loads the window. On a first launch, continues from the start screen to the demo. */
   async open(url: string): Promise<void> {
     await this.page.goto(url);
-    await expect(this.area('Lab')).toBeVisible();
+    await this.passStartScreen();
   }
 
+  /** Waits for the first screen, in either language, and opens the demo if it is the start screen. */
+  async passStartScreen(): Promise<void> {
+    const main = this.page.getByRole('main');
+    const entry = main.getByRole('button', { name: /^(Watch the fencing demo|펜싱 데모 보기)/ });
+    await expect(main.getByRole('heading', { level: 1 })).toBeAttached();
+    if (await entry.isVisible()) await entry.click();
+  }
+
+  /** Locates an entry of the navigation rail. */
   area(name: string): Locator {
-    return this.page
-      .getByRole('navigation', { name: 'Application areas' })
-      .getByRole('button', { name })
-      .or(this.page.getByRole('navigation', { name: 'Application areas' }).getByRole('link', { name }));
+    return this.page.getByRole('navigation', { name: 'Application areas' }).getByRole('button', { name });
+  }
+
+  /** Opens an entry of the navigation rail, a tab of Inspect, or Settings. */
+  async goTo(name: string): Promise<void> {
+    if (name === 'Settings') return this.page.getByRole('banner').getByRole('button', { name }).click();
+    if (!INSPECT_TABS.includes(name)) return this.area(name).click();
+    const tab = this.page.getByRole('tablist', { name: 'Inspect' }).getByRole('tab', { name });
+    if (!(await tab.isVisible())) await this.area('Inspect').click();
+    await tab.click();
   }
 
   button(name: string): Locator {
@@ -107,7 +125,7 @@ export class LabPage {
   }
 
   async openSandbox(): Promise<void> {
-    await this.button('Sandbox').click();
+    await this.goTo('Sandbox');
     await expect(this.button('Add producer')).toBeVisible();
   }
 

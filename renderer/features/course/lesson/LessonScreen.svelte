@@ -74,7 +74,7 @@
         aria-label={text.t('scenarios.back')}
         onclick={() => scenarios.showList()}
       >
-        {text.t('area.scenarios')}
+        {text.t('area.course')}
       </button>
       / {text.t(`scenarios.chapter.${scenario.chapter}`)} /
       {scenario.claims.join(', ')}

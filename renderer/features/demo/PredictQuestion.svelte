@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The quiz before the zombie's write. The correct option is the error code that the broker returned. */
   import { type DemoValues, toTextParams } from '#core/lab-api/views/demo-views.ts';
-  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { useText } from '../../../i18n/use-text.svelte.ts';
-  import QuestionOptions from '../../../ui/controls/QuestionOptions.svelte';
-  import type { Prediction } from '../demo-store.svelte.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import QuestionOptions from '../../ui/controls/QuestionOptions.svelte';
+  import type { Prediction } from './demo-store.svelte.ts';
 
   interface Props {
     readonly values: DemoValues;
@@ -20,7 +20,7 @@
 </script>
 
 <fieldset>
-  <legend class="sr-only">{text.t('demo.question', params)}</legend>
+  <legend>{text.t('demo.question', params)}</legend>
   <QuestionOptions
     options={OPTIONS.map((id) => ({ id, label: text.t(`demo.question.${id}`) }))}
     selectedOption={demo.prediction}
@@ -41,6 +41,10 @@
     margin: 0;
     padding: 0;
     border: 0;
+  }
+  legend {
+    margin-bottom: 8px;
+    font-weight: var(--fw-strong);
   }
   p {
     color: var(--text-2);

@@ -1,0 +1,63 @@
+<script lang="ts">
+  /** The tabs above the Inspect areas. A tab that the selected source cannot fill is dimmed and gives the reason. */
+  import { Tabs } from 'bits-ui';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import { isInspectTab, parseArea } from '../areas.ts';
+  import { type Feature, listAreas } from '../feature.ts';
+  import { useLabWindow } from '../lab-window.svelte.ts';
+
+  const { features }: { readonly features: readonly Feature[] } = $props();
+  const labWindow = useLabWindow();
+  const { t } = useText();
+  const tabs = $derived(listAreas(features).filter(({ id }) => isInspectTab(id)));
+  const open = (id: string) => labWindow.goTo(parseArea(id) ?? 'inspect');
+</script>
+
+<div class="tabs">
+  <!-- Manual activation, because passing over Doctor with the arrow keys would start a diagnosis. -->
+  <Tabs.Root bind:value={() => labWindow.area, open} activationMode="manual">
+    <Tabs.List aria-label={t('area.inspect')}>
+      {#each tabs as { id, icon: TabIcon, whyUnavailable } (id)}
+        <Tabs.Trigger value={id} title={whyUnavailable?.()} onclick={() => labWindow.goTo(id)}>
+          <TabIcon size={14} strokeWidth={1.5} aria-hidden="true" />
+          {t(`area.${id}`)}
+        </Tabs.Trigger>
+      {/each}
+    </Tabs.List>
+  </Tabs.Root>
+</div>
+
+<style>
+  .tabs {
+    flex: none;
+    margin: calc(-1 * var(--gutter)) calc(-1 * var(--gutter)) -4px;
+    padding: 0 var(--gutter);
+    border-bottom: 1px solid var(--line);
+  }
+  .tabs :global {
+    [role="tablist"] {
+      display: flex;
+    }
+    button {
+      display: flex;
+      align-items: center;
+      gap: 6px;
+      height: 30px;
+      padding: 0 12px;
+      color: var(--text-2);
+      white-space: nowrap;
+      outline-offset: -2px;
+    }
+    button:hover,
+    [aria-selected="true"] {
+      color: var(--text-1);
+    }
+    [aria-selected="true"] {
+      box-shadow: inset 0 -2px var(--accent);
+      font-weight: var(--fw-medium);
+    }
+    [title] svg {
+      opacity: 0.35;
+    }
+  }
+</style>

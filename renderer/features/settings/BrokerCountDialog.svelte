@@ -1,0 +1,36 @@
+<script lang="ts">
+  /** Confirms a restart of the lab with the other number of brokers. */
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Dialog from '../../ui/overlays/Dialog.svelte';
+
+  const labWindow = useLabWindow();
+  const { session, panels, cursor } = labWindow;
+  const { t } = useText();
+  const brokerCount = session.brokerCount === 1 ? 3 : 1;
+  let isSwitching = $state(false);
+
+  async function restart(): Promise<void> {
+    isSwitching = true;
+    // On success the lab notifies every window, and each reloads.
+    isSwitching = await labWindow.attempt(() => session.call('lab.setBrokerCount', { brokerCount }));
+  }
+</script>
+
+<Dialog
+  bind:isOpen={panels.isBrokerCountOpen}
+  title={t('brokerCount.title', { count: brokerCount })}
+  description={t('brokerCount.help')}
+>
+  <p>{t('brokerCount.warning')}</p>
+  <p>{t('brokerCount.kept', { count: session.brokerCount })}</p>
+  {#snippet actions()}
+    <Button disabled={isSwitching} onclick={() => (panels.isBrokerCountOpen = false)}
+      >{t('action.cancel')}</Button
+    >
+    <Button kind="primary" isBusy={isSwitching} disabled={cursor.isPast} onclick={() => void restart()}
+      >{t('brokerCount.confirm')}</Button
+    >
+  {/snippet}
+</Dialog>
