@@ -1,6 +1,7 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ClusterEventItem, FaultItem, FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
+import type { RecordTarget } from '../../drawings/record-target.ts';
 
 /** A timeline item for a transaction state change. */
 export type StateChangeItem = Extract<TimelineItem, { kind: 'state' }>;
@@ -12,23 +13,10 @@ export type SelectedItem =
   | { readonly kind: 'state'; readonly state: StateChangeItem }
   | { readonly kind: 'clusterEvent'; readonly item: ClusterEventItem | FaultItem }
   | { readonly kind: 'transaction'; readonly transactionalId: string }
-  | {
-      readonly kind: 'batch';
-      readonly topic: string;
-      readonly partition: number;
-      readonly baseOffset: number;
-      /** Offset of the selected record, or the base offset of a marker. */
-      readonly offset: number;
-    }
+  | RecordTarget
   | { readonly kind: 'archive'; readonly archiveId: string }
   /** A node of the open transaction trace. */
   | { readonly kind: 'traceNode'; readonly node: string }
-  | {
-      readonly kind: 'rejectedWrite';
-      readonly topic: string;
-      readonly partition: number;
-      readonly id: number;
-    }
   | {
       readonly kind: 'epochEntry';
       readonly transactionalId: string;

@@ -7,7 +7,13 @@ import { createCirclePath } from '../glyphs/glyph-shapes.ts';
 import { createCellPath, drawRect, drawText, type Mark } from '../marks/mark.ts';
 import { findFittingLabel, fitText, measureText } from '../marks/text-width.ts';
 import type { LaneColumn } from './lane-columns.ts';
-import { BATCH_GAP, CELL_WIDTH_BAR, CELL_WIDTH_MIN, CELL_WIDTH_NARROW } from './lane-geometry.ts';
+import {
+  BATCH_GAP,
+  CELL_WIDTH_BAR,
+  CELL_WIDTH_MIN,
+  CELL_WIDTH_NARROW,
+  STAGE_TEXT_SIZE,
+} from './lane-geometry.ts';
 import { createLazyGroup, type LaneBlock, type LaneContext } from './lane-scene.ts';
 
 const CELL_RADIUS = 3;
@@ -86,7 +92,8 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   const glyphX = cell.x + cell.width - glyphSize - 4;
   const availableWidth = glyphX - start - 2;
   if (cell.value !== undefined) {
-    const value = fitText(cell.value, cell.width - 9, { size: 10 });
+    const valueSize = context.isStage ? STAGE_TEXT_SIZE : 10;
+    const value = fitText(cell.value, cell.width - 9, { size: valueSize });
     return [
       ...drawKey(cell, {
         x: start,
@@ -94,7 +101,7 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
         text: fitText(text, availableWidth, { size: 12 }),
         size: 12,
       }),
-      ...drawKey(cell, { x: start, y: middle + 12, text: value, size: 10 }),
+      ...drawKey(cell, { x: start, y: middle + 12, text: value, size: valueSize }),
       ...drawGlyph(glyph, {
         x: glyphX,
         y: middle - 7 - glyphSize / 2,
@@ -102,6 +109,7 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
       }),
     ];
   }
+  if (context.isStage) return drawCentredContent(context, cell, text);
   const sizes = isNarrow ? [11] : [geometry.keySize, 12, 11];
   // Fit the key to the narrowest cell, which is at the end of a batch, so that keys of equal length get the same
   // layout.
@@ -115,6 +123,23 @@ function drawCellContent(context: LaneContext, cell: CellBox): Mark[] {
   return [
     ...drawKey(cell, { x: start, y: baseline, text: fitText(text, textWidth, { size }), size }),
     ...drawGlyph(glyph, { x: glyphX, y: glyphY, size: glyphSize }),
+  ];
+}
+
+/** Draws the key as large as the cell allows, above the glyph. */
+function drawCentredContent({ geometry, cellWidth }: LaneContext, cell: CellBox, key: string): Mark[] {
+  const { blockY, keySize, glyphSize } = geometry;
+  const width = cellWidth - BATCH_GAP - 6;
+  const size = [keySize, 12].find((each) => measureText(key, { size: each }) <= width) ?? STAGE_TEXT_SIZE;
+  const text = fitText(key, width, { size });
+  const centre = cell.x + cell.width / 2;
+  return [
+    ...drawKey(cell, { x: centre - measureText(text, { size }) / 2, y: blockY + 16, text, size }),
+    ...drawGlyph(cell.isDuplicate ? 'duplicate' : cell.status, {
+      x: centre - glyphSize / 2,
+      y: blockY + 23,
+      size: glyphSize,
+    }),
   ];
 }
 
@@ -287,10 +312,14 @@ function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']):
     ? drawCommitMarker(left, top, end, geometry.railY)
     : drawAbortMarker(left, top, end, geometry.railY);
   const availableWidth = cellWidth - (left - x) - 18.5;
-  const size = [10.5, 9.5, 8.5].find(
+  const size = (context.isStage ? [] : [10.5, 9.5, 8.5]).find(
     (fontSize) =>
       measureText('COMMIT', { size: fontSize, weight: 600 }) <= availableWidth - (fontSize > 9 ? 2 : 1),
   );
+  if (context.isStage) {
+    const style = { size: STAGE_TEXT_SIZE, weight: 600, fill: colour, anchor: 'middle' } as const;
+    marks.push(drawText(batch.marker?.type ?? '', [left + 7.5, top - 4], style));
+  }
   const middle = geometry.blockY + geometry.blockHeight / 2;
   if (size !== undefined) {
     marks.push(
@@ -298,7 +327,7 @@ function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']):
     );
   }
   const labels = [context.t('lane.epoch', { epoch: batch.producerEpoch }), `e${batch.producerEpoch}`];
-  const style = { size: Math.min(10, size ?? 10), fill: 'text-2' };
+  const style = { size: context.isStage ? STAGE_TEXT_SIZE : Math.min(10, size ?? 10), fill: 'text-2' };
   const epoch = findFittingLabel(labels, availableWidth - 3, style);
   if (epoch !== undefined) {
     const y = size === undefined ? middle + 4 : middle + 10;

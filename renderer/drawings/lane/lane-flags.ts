@@ -14,7 +14,7 @@ interface FlagPlan {
   readonly isLso: boolean;
 }
 
-/** Equal offsets share one flag: `LSO = HW = LEO 11`. */
+/** Equal offsets share one flag: `LSO = HW = LEO 11`. A stage omits that flag, because no consumer is held back. */
 function planFlags(context: LaneContext): FlagPlan[] {
   const { lastStableOffset: lso, highWatermark: hw, logEndOffset: leo } = context.lane;
   const ends: FlagPlan[] =
@@ -25,7 +25,7 @@ function planFlags(context: LaneContext): FlagPlan[] {
           { key: 'leo', terms: ['leo'], offset: leo, isLso: false },
         ];
   if (lso === leo && hw === leo) {
-    return [{ key: 'leo', terms: ['lso', 'hw', 'leo'], offset: leo, isLso: false }];
+    return context.isStage ? [] : [{ key: 'leo', terms: ['lso', 'hw', 'leo'], offset: leo, isLso: false }];
   }
   return [{ key: 'lso', terms: ['lso'], offset: lso, isLso: true }, ...ends];
 }

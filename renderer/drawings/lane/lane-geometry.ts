@@ -26,8 +26,14 @@ export interface LaneGeometry {
   readonly glyphSize: number;
 }
 
-/** Heights of a lane: 113, 129 or 163 px. */
-export type LaneSize = 'compact' | 'normal' | 'large';
+/**
+ * Heights of a lane: 113, 129 or 163 px. `stage` is for a lane that is enlarged for an audience: it omits sizes and counts,
+ * and has no text below `STAGE_TEXT_SIZE`.
+ */
+export type LaneSize = 'compact' | 'normal' | 'large' | 'stage';
+
+/** The smallest text size in a lane of size `stage`. */
+export const STAGE_TEXT_SIZE = 10.5;
 
 export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
   compact: {
@@ -65,6 +71,18 @@ export const LANE_GEOMETRY: Readonly<Record<LaneSize, LaneGeometry>> = {
     height: 163,
     keySize: 14,
     glyphSize: 13,
+  },
+  stage: {
+    labelY: 24,
+    railY: 28,
+    blockY: 35,
+    blockHeight: 38,
+    offsetY: 88,
+    consumerY: [94, 111],
+    consumerHeight: 15,
+    height: 128,
+    keySize: 14,
+    glyphSize: 11,
   },
 };
 

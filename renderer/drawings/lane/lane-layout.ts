@@ -19,6 +19,7 @@ import {
   type LaneSize,
   REJECTED_WRITE_CELLS,
   SEGMENT_BAR_HEIGHT,
+  STAGE_TEXT_SIZE,
   TRACK_END,
   TRACK_START,
 } from './lane-geometry.ts';
@@ -35,6 +36,7 @@ import type { IncomingBatch, LaneContext, LaneScene } from './lane-scene.ts';
 import { drawTransactionSpans, groupTransactions } from './lane-transactions.ts';
 
 const CAPTION_STYLE = { size: 10.5, fill: 'text-3', font: 'ui' } as const;
+const STAGE_LABEL_STYLE = { size: STAGE_TEXT_SIZE, fill: 'text-2' } as const;
 
 export interface LaneLayoutOptions {
   readonly size: LaneSize;
@@ -78,7 +80,11 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const showsValues = lane.members !== undefined;
   const memberCount = lane.members?.length ?? 0;
   const geometry = LANE_GEOMETRY[showsValues && size === 'compact' ? 'normal' : size];
-  const left = getLabelWidth(width) + measureLongCounts(lane) + measureCountUnit(lane, t);
+  const isStage = size === 'stage';
+  const hasShortLabels = isStage && memberCount === 0;
+  const left = hasShortLabels
+    ? measureStageLabels(lane)
+    : getLabelWidth(width) + measureLongCounts(lane) + measureCountUnit(lane, t);
   const cells = options.cellCount ?? countLaneCells(lane, incoming !== null);
   const visible = Math.max(0, width - left);
   const cellWidth = Math.max(
@@ -103,6 +109,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     trackWidth: needed > visible + 1 ? needed : visible,
     incoming,
     showsValues,
+    isStage,
     t,
   };
   const consumersBottom =
@@ -114,7 +121,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     labelWidth: left,
     trackWidth: context.trackWidth,
     cellWidth,
-    label: drawLabels(context, left),
+    label: hasShortLabels ? drawStageLabels(context, left) : drawLabels(context, left),
     background: [...drawBackground(context), ...gaps],
     spans: drawTransactionSpans(context, transactions),
     blocks,
@@ -201,6 +208,26 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
   return marks;
 }
 
+function measureStageLabels({ consumers }: LaneView): number {
+  const labels = ['read_committed', ...consumers.map(({ isolation }) => isolation)];
+  return Math.ceil(Math.max(...labels.map((label) => measureText(label, STAGE_LABEL_STYLE)))) + LABEL_GAP;
+}
+
+function drawStageLabels(context: LaneContext, left: number): Mark[] {
+  const { geometry, name, t } = context;
+  const middle = geometry.blockY + geometry.blockHeight / 2;
+  const partition = fitMiddle(abbreviateNamePrefix(name), left - LABEL_GAP, STAGE_LABEL_STYLE);
+  return [
+    drawText(t('sequence.log'), [0, middle - 3], { size: 13, weight: 600, font: 'ui', fill: 'text-1' }),
+    drawText(partition, [0, middle + 12], STAGE_LABEL_STYLE),
+    drawText(t('lane.offset'), [0, geometry.offsetY], CAPTION_STYLE),
+    ...ISOLATION_LEVELS.flatMap((isolation, row) => {
+      const y = geometry.consumerY[row as 0 | 1] + geometry.consumerHeight / 2 + 3.7;
+      return findConsumer(context, isolation) ? drawText(isolation, [0, y], STAGE_LABEL_STYLE) : [];
+    }),
+  ];
+}
+
 /** Draws the baseline, ticks for future offsets, and the shading from the last stable offset to the high watermark. */
 function drawBackground(context: LaneContext): Mark[] {
   const { columns, geometry, lane, trackWidth, cellWidth } = context;
@@ -213,7 +240,7 @@ function drawBackground(context: LaneContext): Mark[] {
   const rejectionEndX = context.lane.rejectedWrites.length > 0 ? getRejectionEndX(context) : 0;
   for (let offset = lane.logEndOffset; columns.getX(offset + 1) < right - 2; offset++) {
     const x = columns.getX(offset);
-    if (x < rejectionEndX || cellWidth < 44) continue;
+    if (x < rejectionEndX || cellWidth < 44 || context.isStage) continue;
     marks.push(
       drawLine([x, end - 3], [x, end], { stroke: 'line-strong' }),
       drawText(String(offset), [x + 5, geometry.offsetY], { size: 10.5, fill: 'text-off' }),

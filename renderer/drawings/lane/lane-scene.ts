@@ -11,7 +11,7 @@ import type { LaneGeometry } from './lane-geometry.ts';
 export interface IncomingBatch {
   readonly writer: string;
   readonly epoch: number;
-  readonly keys: readonly string[];
+  readonly keys: readonly (string | null)[];
 }
 
 /** Inputs shared by all lane layout functions. */
@@ -26,6 +26,8 @@ export interface LaneContext {
   readonly incoming: IncomingBatch | null;
   /** Whether cells show values and non-transactional batches name their producer, as in the sandbox. */
   readonly showsValues: boolean;
+  /** Whether the lane's size is `stage`. */
+  readonly isStage: boolean;
   readonly t: Translate;
 }
 

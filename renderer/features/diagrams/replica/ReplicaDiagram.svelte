@@ -4,17 +4,16 @@
    * fetched.
    */
   import type { Snippet } from 'svelte';
-  import { partitionName } from '#core/base/topic-partition.ts';
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
-  import TermText from '../../../ui/terms/TermText.svelte';
   import DiagramFrame from '../DiagramFrame.svelte';
   import { useDiagrams } from '../diagrams-store.svelte.ts';
   import { isWriteLost } from '../sequence/lost-writes.ts';
   import ReplicaRows from './ReplicaRows.svelte';
+  import ReplicaSummary from './ReplicaSummary.svelte';
   import ReplicaTable from './ReplicaTable.svelte';
   import type { SelectMark } from './replica-labels.ts';
 
@@ -56,12 +55,6 @@
       selection.selectBatch(view, mark.baseOffset, mark.offset);
     else if (mark.produceFrame !== undefined) labWindow.selectFrame(mark.produceFrame);
   };
-
-  /** Formats broker IDs. A single ID is labelled, because "ISR 1" would read as a count. */
-  function formatBrokers(nodeIds: readonly number[]): string {
-    const list = nodeIds.toSorted((a, b) => a - b).join(', ');
-    return nodeIds.length === 1 ? t('replica.broker', { nodeId: list }) : list || t('replica.none');
-  }
 </script>
 
 {#snippet table()}
@@ -79,47 +72,10 @@
 {/snippet}
 
 {#if view}
-  {@const { leader, leaderEpoch, replicas, isr, elr = [] } = view.leadership}
-  <div class="summary">
-    {#if chooser}
-      {@render chooser()}
-    {:else}
-      <b class="mono truncate">{partitionName(view)}</b>
-    {/if}
-    <span>{t('replica.factor', { count: replicas.length })}</span>
-    {#if minIsr !== undefined}
-      <span><TermText text="min.insync.replicas={minIsr}" /></span>
-    {/if}
-    <span class="space"></span>
-    <span
-      >{t('replica.leader')}
-      <b>{formatBrokers(leader < 0 ? [] : [leader])}</b></span
-    >
-    <span><TermText text={t('replica.leaderEpoch')} /> <b>{leaderEpoch}</b></span>
-    <span><TermText text="ISR" /> <b>{formatBrokers(isr)}</b></span>
-    {#if elr.length > 0}
-      <span><TermText text="ELR" /> <b>{formatBrokers(elr)}</b></span>
-    {/if}
-  </div>
+  <ReplicaSummary {view} {minIsr} {chooser} />
   <DiagramFrame label={t('replica.name')} {table} {note} {tools}>
     <ReplicaRows {view} {controls} onSelect={select} />
   </DiagramFrame>
 {:else}
   <KnownContent known={diagram.known}><EmptyState title={t('replica.empty')} /></KnownContent>
 {/if}
-
-<style>
-  .summary {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 14px;
-    padding: 3px var(--pad-panel);
-    border-bottom: 1px solid var(--line);
-    color: var(--text-2);
-    white-space: nowrap;
-  }
-  b {
-    color: var(--text-1);
-  }
-</style>

@@ -4,8 +4,11 @@
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
   import type { EventRange, LogCell } from '#core/lab-api/views/sequence-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatRelativeTime } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
   import KnownContent from '../../../ui/KnownContent.svelte';
+  import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
   import DiagramFrame from '../DiagramFrame.svelte';
   import { useDiagrams } from '../diagrams-store.svelte.ts';
   import { isWriteLost, type Write } from './lost-writes.ts';
@@ -21,11 +24,13 @@
   }
 
   const EXPANDED_RANGES_MAX = 20;
+  /** Shorter transactions get no countdown, which would flicker while a producer runs automatically. */
+  const COUNTDOWN_AFTER_MS = 1000;
 
   const { scope, highlightAfterSeq = null }: Props = $props();
   const text = useText();
   const labWindow = useLabWindow();
-  const { session, selection } = labWindow;
+  const { session, selection, cursor, ticker } = labWindow;
   let showsPolling = $state(false);
   let expanded: readonly EventRange[] = [];
   let clickedKey: string | null = $state(null);
@@ -35,6 +40,16 @@
   );
   const view = $derived(diagram.value);
   const selectedKey = $derived(selection.current === null ? null : clickedKey);
+  const isLive = $derived(
+    scope.source === undefined && scope.at === undefined && session.lab?.broker.state === 'running',
+  );
+  const hasCountdown = $derived(
+    isLive && view?.openTransaction && ticker.nowMs - view.openTransaction.startedAtMs > COUNTDOWN_AFTER_MS,
+  );
+  const followKey = $derived(JSON.stringify(scope));
+
+  const release = (frame: number, outcome: 'released' | 'dropped') =>
+    labWindow.attempt(() => session.call('faults.release', { frame, outcome }));
 
   function togglePolling(): void {
     showsPolling = !showsPolling;
@@ -86,6 +101,23 @@
   }
 </script>
 
+{#snippet heldControls(frame: number)}
+  <Button size="small" onclick={() => release(frame, 'released')}>{text.t('fault.outcome.released')}</Button>
+  <Button size="small" onclick={() => release(frame, 'dropped')}>{text.t('fault.outcome.dropped')}</Button>
+{/snippet}
+
+{#snippet future()}
+  <b class="now">
+    {cursor.shown === null ? text.t('sequence.now') : formatRelativeTime(ticker.nowMs, labWindow.runStartMs)}
+  </b>
+  {#if view?.openTransaction}
+    <div class="expected">
+      <TimeoutCountdown transaction={view.openTransaction} nowMs={ticker.nowMs} />
+      {text.t('sequence.expected')}
+    </div>
+  {/if}
+{/snippet}
+
 {#snippet table()}
   {#if view}
     <SequenceTable {view} {selectedKey} onSelect={select} />
@@ -103,7 +135,16 @@
 
 <DiagramFrame label={text.t('sequence.name')} {table} {note}>
   {#if view}
-    <SequenceGrid {...{ view, scope }} {highlightAfterSeq} {selectedKey} onSelect={select} />
+    <SequenceGrid
+      {view}
+      {followKey}
+      isRecorded={scope.source !== undefined}
+      {highlightAfterSeq}
+      {selectedKey}
+      onSelect={select}
+      heldControls={isLive && !cursor.isPast ? heldControls : undefined}
+      future={hasCountdown ? future : undefined}
+    />
     {#if view.logs.length > 0}
       <SequenceLogs {view} onSelect={selectCell} />
     {/if}
@@ -111,3 +152,29 @@
     <KnownContent known={diagram.known} />
   {/if}
 </DiagramFrame>
+
+<style>
+  .now {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    color: var(--accent);
+  }
+  .now::after {
+    content: "";
+    flex: 1;
+    border-top: 1px solid;
+  }
+  .expected {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 12px;
+    width: fit-content;
+    margin-left: auto;
+    padding: 3px 8px;
+    border: 1px dotted var(--line-control);
+    border-radius: var(--r-2);
+    background: var(--bg-2);
+    color: var(--text-2);
+  }
+</style>

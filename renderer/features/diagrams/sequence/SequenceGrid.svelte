@@ -1,13 +1,10 @@
 <script lang="ts">
   /** The lifelines and their items. Rows scroll below the pinned participant headers and follow the latest item. */
-  import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+  import type { Snippet } from 'svelte';
   import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
-  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
-  import { formatRelativeTime, formatRunTime, formatSeconds } from '../../../i18n/format-units.ts';
+  import { formatRunTime, formatSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import Button from '../../../ui/controls/Button.svelte';
   import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
-  import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
   import { findCurrentScrollTop, scrollToCurrent } from './align-sequences.ts';
   import SequenceArrow from './SequenceArrow.svelte';
   import SequenceNote from './SequenceNote.svelte';
@@ -16,41 +13,49 @@
 
   interface Props {
     readonly view: SequenceView;
-    readonly scope: DiagramScope;
+    /** The rows scroll to the latest item again whenever this changes. */
+    readonly followKey: unknown;
+    /** Whether the view is of a recorded run instead of the lab's cluster. */
+    readonly isRecorded: boolean;
     readonly highlightAfterSeq: number | null;
     readonly selectedKey: string | null;
     readonly onSelect: (placed: PlacedItem) => void;
+    /** The buttons of a request or response that is still held. */
+    readonly heldControls?: Snippet<[frame: number]> | undefined;
+    /** Shown after the last item. */
+    readonly future?: Snippet | undefined;
   }
 
-  /** Shorter transactions get no countdown, which would flicker while a producer runs automatically. */
-  const COUNTDOWN_AFTER_MS = 1000;
   /** The grid line of the first lifeline, after the column of times. */
   const FIRST_LIFELINE_COLUMN = 2;
   /** The blank space above and below an item's text. */
   const ITEM_PADDING_PX = 2;
 
-  const { view, scope, highlightAfterSeq, selectedKey, onSelect }: Props = $props();
+  const {
+    view,
+    followKey,
+    isRecorded,
+    highlightAfterSeq,
+    selectedKey,
+    onSelect,
+    heldControls,
+    future,
+  }: Props = $props();
   const text = useText();
-  const labWindow = useLabWindow();
-  const { cursor, ticker, session } = labWindow;
   let isFollowing = $state(true);
   let lastScroll = $state.raw({ scrollTop: 0, range: 0 });
   let scroller: HTMLElement | undefined = $state();
   let contentHeight = $state(0);
   let viewportHeight = $state(0);
 
-  const isLive = $derived(
-    scope.source === undefined && scope.at === undefined && session.lab?.broker.state === 'running',
-  );
   const heads = $derived(describeLifelines(view, text.t));
   const items = $derived(placeItems(view));
   const endRow = $derived(items.at(-1)?.endRow ?? 1);
   const stepRow = $derived(items.find(({ item }) => item.seq > (highlightAfterSeq ?? Infinity))?.row);
   const columns = $derived(heads.map((_, index) => getColumnWidth(index)).join(' '));
-  const scopeKey = $derived(JSON.stringify(scope));
 
   $effect(() => {
-    void scopeKey;
+    void followKey;
     isFollowing = true;
   });
   $effect(() => {
@@ -95,18 +100,13 @@
 
   /** Formats elapsed time like the request list does, or in seconds for a lesson, whose run is short. */
   function formatTime(ms: number): string {
-    return scope.source === undefined
-      ? formatRunTime(ms)
-      : text.t('sequence.time', { seconds: formatSeconds(ms, 2) });
+    return isRecorded ? text.t('sequence.time', { seconds: formatSeconds(ms, 2) }) : formatRunTime(ms);
   }
 
   function toColumn({ shape, from, to }: PlacedItem): string {
     if (shape === 'band') return '1 / -1';
     return `${Math.min(from, to) + FIRST_LIFELINE_COLUMN} / ${shape === 'note' ? -1 : Math.max(from, to) + FIRST_LIFELINE_COLUMN}`;
   }
-
-  const release = (frame: number, outcome: 'released' | 'dropped') =>
-    labWindow.attempt(() => session.call('faults.release', { frame, outcome }));
 </script>
 
 <div
@@ -190,18 +190,12 @@
             <SequenceNote {item} {label} />
           {/if}
         </button>
-        {#if isLive &&
-          !labWindow.cursor.isPast &&
+        {#if heldControls &&
           'delivery' in item &&
           item.delivery === 'held' &&
           view.heldFrames.includes(item.frame)}
           <div class="button-row">
-            <Button size="small" onclick={() => release(item.frame, 'released')}
-              >{text.t('fault.outcome.released')}</Button
-            >
-            <Button size="small" onclick={() => release(item.frame, 'dropped')}
-              >{text.t('fault.outcome.dropped')}</Button
-            >
+            {@render heldControls(item.frame)}
           </div>
         {/if}
       </div>
@@ -209,20 +203,8 @@
       <p class="empty">{text.t(view.isComplete ? 'sequence.empty' : 'sequence.evicted')}</p>
     {/each}
     <div data-spacer style:grid-row={endRow}></div>
-    {#if isLive &&
-      view.openTransaction &&
-      ticker.nowMs - view.openTransaction.startedAtMs > COUNTDOWN_AFTER_MS}
-      <div class="future" style:grid-row={endRow}>
-        <b class="now">
-          {cursor.shown === null
-            ? text.t('sequence.now')
-            : formatRelativeTime(ticker.nowMs, labWindow.runStartMs)}
-        </b>
-        <div class="expected">
-          <TimeoutCountdown transaction={view.openTransaction} nowMs={ticker.nowMs} />
-          {text.t('sequence.expected')}
-        </div>
-      </div>
+    {#if future}
+      <div class="future" style:grid-row={endRow}>{@render future()}</div>
     {/if}
   </div>
 </div>
@@ -412,28 +394,5 @@
     grid-column: 1 / -1;
     padding: 2px 12px 6px;
     font-size: var(--fs-dense);
-  }
-  .now {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    color: var(--accent);
-  }
-  .now::after {
-    content: "";
-    flex: 1;
-    border-top: 1px solid;
-  }
-  .expected {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 12px;
-    width: fit-content;
-    margin-left: auto;
-    padding: 3px 8px;
-    border: 1px dotted var(--line-control);
-    border-radius: var(--r-2);
-    background: var(--bg-2);
-    color: var(--text-2);
   }
 </style>

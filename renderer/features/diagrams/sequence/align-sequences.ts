@@ -52,15 +52,13 @@ export function findCurrentScrollTop(scroller: HTMLElement): number {
   if (compared.every(({ dataset }) => dataset['lifelines'] === scroller.dataset['lifelines'])) return range;
   const positions = compared.flatMap((other) => {
     const step = other.querySelector('[data-step]');
-    return step ? step.getBoundingClientRect().bottom - getOrigin(other, 'bottom') : [];
+    return step ? getEdge(step, 'bottom') - getOrigin(other, 'bottom') : [];
   });
   if (positions.length === 0) {
     const last = matchSpacers(compared).at(-1)?.[0];
     if (last === undefined) return range;
     const headsHeight = last.scroller.firstElementChild?.clientHeight ?? 0;
-    positions.push(
-      last.element.getBoundingClientRect().bottom - getOrigin(last.scroller, 'top') - headsHeight,
-    );
+    positions.push(getEdge(last.element, 'bottom') - getOrigin(last.scroller, 'top') - headsHeight);
   }
   return Math.min(range, Math.max(0, ...positions));
 }
@@ -71,8 +69,8 @@ function findComparedScrollers(element: HTMLElement): readonly HTMLElement[] {
 
 /** Returns whether a diagram's rows exceed its height. A diagram that fits stays in place while the other one scrolls. */
 function isOverflowing(scroller: HTMLElement): boolean {
-  const end = listSpacers(scroller).at(-1)?.element.getBoundingClientRect().top ?? 0;
-  return end - getOrigin(scroller, 'top') > scroller.clientHeight;
+  const end = listSpacers(scroller).at(-1)?.element;
+  return end !== undefined && getEdge(end, 'top') - getOrigin(scroller, 'top') > scroller.clientHeight;
 }
 
 function listSpacers(scroller: HTMLElement): Spacer[] {
@@ -112,7 +110,7 @@ function alignSpacers(scrollers: readonly HTMLElement[]): void {
 function equaliseSpacerEnds(row: readonly Spacer[], edge: 'top' | 'bottom'): void {
   const measured = row.map(({ scroller, element }) => ({
     element,
-    top: element.getBoundingClientRect().top - getOrigin(scroller, edge),
+    top: getEdge(element, 'top') - getOrigin(scroller, edge),
   }));
   const lowest = Math.max(...measured.map(({ top }) => top));
   for (const { element, top } of measured) element.style.height = `${lowest - top}px`;
@@ -120,5 +118,11 @@ function equaliseSpacerEnds(row: readonly Spacer[], edge: 'top' | 'bottom'): voi
 
 /** Returns the viewport position of the content that is at an edge when the diagram is not scrolled. */
 function getOrigin(scroller: HTMLElement, edge: 'top' | 'bottom'): number {
-  return scroller.getBoundingClientRect()[edge] - scroller.scrollTop;
+  return getEdge(scroller, edge) - scroller.scrollTop;
+}
+
+/** Returns the viewport position of an element's edge in the units of its layout, which `Scaled` may have enlarged. */
+function getEdge(element: Element, edge: 'top' | 'bottom'): number {
+  const scale = Number(getComputedStyle(element).getPropertyValue('--scale')) || 1;
+  return element.getBoundingClientRect()[edge] / scale;
 }

@@ -35,6 +35,30 @@ export function hasEpochMismatch(
   return client.epoch !== coordinator.epoch || client.producerId !== coordinator.producerId;
 }
 
+/** Compares a producer's ID and epoch with the coordinator's. A process that is dead or still starting holds no epoch. */
+export function compareEpoch({
+  state,
+  clientState: client,
+  coordinatorState: coordinator,
+}: ProcessView): 'current' | 'stale' | 'unknown' {
+  if (state === 'dead' || state === 'starting' || client === null || coordinator === null) return 'unknown';
+  return client.epoch === coordinator.epoch && client.producerId === coordinator.producerId
+    ? 'current'
+    : 'stale';
+}
+
+/** Returns the glyph and label of the outcome of a producer's own latest transaction, or undefined if none is known. */
+export function describeOutcome(
+  { openTransaction, coordinatorState }: ProcessView,
+  t: Translate,
+): { readonly glyph: GlyphName; readonly label: string } | undefined {
+  if (openTransaction !== null) return { glyph: 'open', label: t('process.transactionOpen') };
+  const marker = coordinatorState?.lastMarker;
+  if (!marker) return undefined;
+  const glyph = marker.type === 'COMMIT' ? 'committed' : 'aborted';
+  return { glyph, label: t(`process.outcome.${glyph}`) };
+}
+
 const FENCING_EXCEPTIONS = ['ProducerFencedException', 'InvalidProducerEpochException'];
 
 /** Returns the glyph and label of a process's state. A fatal error is shown as fencing only if another instance caused it. */

@@ -1,0 +1,160 @@
+<script lang="ts">
+  import { isSamePartition } from '#core/base/topic-partition.ts';
+  /** Draws the scene of a story's step. It needs only the translator, and fills a flex parent that has a height. */
+  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+  import type { Scene } from '#core/lab-api/views/story-views.ts';
+  import LaneStack from '../../../drawings/lane/LaneStack.svelte';
+  import { countLaneCells } from '../../../drawings/lane/lane-layout.ts';
+  import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
+  import type { RecordTarget } from '../../../drawings/record-target.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Scaled from '../../../ui/Scaled.svelte';
+  import { alignSequences } from '../../diagrams/sequence/align-sequences.ts';
+  import FencingFigure from './FencingFigure.svelte';
+  import { measurePanels, measureScene } from './figure-size.ts';
+  import PanelDiagram from './PanelDiagram.svelte';
+
+  interface Props {
+    readonly scene: Scene;
+    /** `stage` enlarges the figure to the available room and omits details that an audience cannot use. */
+    readonly size?: 'normal' | 'stage';
+    /** The items of a sequence diagram after this event are shaded. */
+    readonly highlightAfterSeq?: number | null;
+    readonly selected?: RecordTarget | null;
+    readonly onSelect?: (target: RecordTarget) => void;
+    /** Called with the frame number of a selected request. */
+    readonly onSelectRequest?: (frame: number) => void;
+  }
+
+  /** Below this width, the label column of an ordinary lane would leave too little room for its records. */
+  const NARROW_WIDTH_PX = 760;
+  const NAMES = {
+    fencing: 'figure.fencing',
+    lanes: 'figure.lanes',
+    sequence: 'sequence.name',
+    producer: 'batches.diagram',
+    replicas: 'replica.name',
+  } as const;
+
+  const {
+    scene,
+    size = 'normal',
+    highlightAfterSeq = null,
+    selected = null,
+    onSelect = () => undefined,
+    onSelectRequest = () => undefined,
+  }: Props = $props();
+  const text = useText();
+  let width = $state(NARROW_WIDTH_PX);
+  const isStage = $derived(size === 'stage');
+  const laneSize = $derived(isStage || width < NARROW_WIDTH_PX ? 'stage' : 'normal');
+  const panels = $derived(scene.diagram === 'fencing' ? [] : scene.panels);
+  const isStacked = $derived(scene.diagram === 'lanes' || (!isStage && measurePanels(scene) > width));
+  /** Counted over all panels, so that compared lanes share one scale. */
+  const cellCount = $derived(
+    scene.diagram === 'lanes'
+      ? Math.max(1, ...scene.panels.flatMap(({ view }) => view.map((lane) => countLaneCells(lane))))
+      : undefined,
+  );
+
+  function isSelected(lane: LaneView, target: LaneTarget): boolean {
+    if (selected === null || !isSamePartition(selected, lane)) return false;
+    if (target.kind === 'rejected')
+      return selected.kind === 'rejectedWrite' && selected.id === target.write.id;
+    return selected.kind === 'batch' && selected.offset === target.offset;
+  }
+</script>
+
+{#snippet figure()}
+  <figure
+    class={[size, { stacked: isStacked }]}
+    aria-label={text.t(NAMES[scene.diagram])}
+    data-image
+    bind:clientWidth={width}
+  >
+    {#if scene.diagram === 'fencing'}
+      <FencingFigure {scene} {isStage} {laneSize} {isSelected} {onSelect} />
+    {:else}
+      {#key isStacked}
+        <div class="panels" {@attach !isStacked && alignSequences}>
+          {#each panels as { title }, index (index)}
+            <div class={['panel', { diagram: scene.diagram !== 'lanes' }]}>
+              {#if title?.[text.language]}
+                <p class="title">{title[text.language]}</p>
+              {/if}
+              {#if scene.diagram === 'lanes'}
+                {@const lanes = scene.panels[index]?.view ?? []}
+                {#if lanes.length === 0}
+                  <p class="empty">{text.t('figure.noPartitions')}</p>
+                {:else}
+                  <LaneStack {lanes} size={laneSize} {cellCount} {isSelected} {onSelect} />
+                {/if}
+              {:else}
+                <PanelDiagram {scene} {index} {highlightAfterSeq} {onSelect} {onSelectRequest} />
+              {/if}
+            </div>
+          {/each}
+        </div>
+      {/key}
+    {/if}
+  </figure>
+{/snippet}
+
+{#if isStage}
+  <Scaled {...measureScene(scene)}>{@render figure()}</Scaled>
+{:else}
+  {@render figure()}
+{/if}
+
+<style>
+  figure {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    overflow: auto;
+    background: var(--bg-2);
+    font-size: var(--fs-base);
+  }
+  .stage {
+    --fs-micro: var(--fs-base);
+    --fs-dense: var(--fs-base);
+    --pad-panel: 8px;
+  }
+  .panels,
+  .panel {
+    display: flex;
+    flex: 1 1 0;
+    min-width: 0;
+    min-height: 0;
+  }
+  .panel {
+    flex-direction: column;
+  }
+  .stacked :is(.panels, .panel) {
+    flex: 1 0 auto;
+    flex-direction: column;
+  }
+  .stacked .diagram {
+    height: 24rem;
+  }
+  figure:not(.stacked) .panel + .panel {
+    border-left: 1px solid var(--line-strong);
+  }
+  .title {
+    padding: 6px var(--pad-panel) 0;
+    font-weight: var(--fw-strong);
+  }
+  .stage .title {
+    padding: 0;
+    line-height: 18px;
+  }
+  .stage .diagram .title {
+    text-align: center;
+  }
+  .empty {
+    margin: auto;
+    color: var(--text-2);
+  }
+</style>
