@@ -131,15 +131,20 @@ function evaluateSentences(lab: Lab, { values: v, processes }: DemoView): { [S i
     marker?.type === 'ABORT' && marker.offset === v.abortOffset && marker.epoch === v.abortEpoch;
   const isCommit =
     marker?.type === 'COMMIT' && marker.offset === v.commitOffset && marker.epoch === v.commitEpoch;
-  const abortCause = lab.history.epochs
-    .list(v.transactionalId)
-    .find(({ epoch }) => epoch === marker?.epoch)?.cause;
+  const findCause = (epoch: number | undefined) =>
+    lab.history.epochs.list(v.transactionalId).find((entry) => entry.epoch === epoch)?.cause;
+  const abortCause = findCause(marker?.epoch);
+  const isInitialized = findCause(v.epoch) === 'initTransactions';
   const holdsEpoch = process?.reportedState?.producerEpoch === v.epoch;
   return {
     holdsEpoch: holdsEpoch && process?.reportedState?.producerId === v.producerId,
     pauseKeepsState: holdsEpoch,
     staleEpoch: holdsEpoch && coordinator?.producerEpoch === v.coordinatorEpoch,
     earlierCommit: isCommit,
+    firstCommitRaisedEpoch: isCommit && findCause(v.commitEpoch) === 'endTxnCommit',
+    takeoverRaisedEpoch: isAbort && abortCause === 'fence' && v.epoch === marker.epoch + 1 && isInitialized,
+    initRaisedEpoch: isInitialized && Number(v.epoch) > 0,
+    timeoutRaisedEpoch: isAbort && abortCause === 'timeout',
     noMarker: open[0]?.offset === v.openFirst && open.at(-1)?.offset === v.openLast,
     consumerWaits: position === v.lso && v.lso === log.lastStableOffset && v.lso < log.logEndOffset,
     consumerContinued: position === v.consumerPosition,

@@ -14,7 +14,7 @@ import type {
 
 /** The part of a history that belongs to one run. */
 export interface DemoScope {
-  /** The position before the run. Successive runs use the same names. */
+  /** The position before the run. Successive runs use the same topic name. */
   readonly startSeq: Seq;
   readonly topic: string;
   readonly transactionalId: string;

@@ -57,23 +57,31 @@ interface DemoProducer {
 /** One run of the demo: its topic, transactional ID and producers. Performs actions and reports the observed state. */
 export class DemoRun {
   readonly run: Run;
-  /** The run's start time. It is taken after the previous run's data was deleted, because both runs use the same names. */
+  /** The run's start time. It is taken after the previous run's data was deleted, because both runs use the same topic name. */
   readonly startedAtMs: number;
   readonly topic: string;
   readonly transactionalId: string;
   readonly #roles = new Map<string, DemoRole>();
+  readonly #isRerun: boolean;
   readonly #scope: DemoScope;
   readonly #poller: DemoPoller | undefined;
   readonly #producers: DemoProducer[] = [];
   /** Distinguishes the run's topic from a later one of the same name. */
   #topicId: string | undefined;
 
-  /** Reserves a transactional ID. `topic` must be empty. */
-  constructor(run: Run, startedAtMs: number, topic: string) {
+  /**
+   * Reserves a transactional ID. `topic` must be empty.
+   *
+   * @param runNumber Counts from 1. Each run has its own ID, because Kafka would keep the PID of an ID that is used again.
+   */
+  constructor(run: Run, startedAtMs: number, topic: string, runNumber: number) {
     this.run = run;
     this.startedAtMs = startedAtMs;
     this.topic = topic;
-    this.transactionalId = run.lab.workspaces.reserveDemoTransactionalId(`demo-${SERVICE}`);
+    this.#isRerun = runNumber > 1;
+    this.transactionalId = run.lab.workspaces.reserveDemoTransactionalId(
+      `demo-${SERVICE}${this.#isRerun ? `-${runNumber}` : ''}`,
+    );
     this.#scope = {
       startSeq: run.lab.history.last,
       topic,
@@ -102,6 +110,7 @@ export class DemoRun {
       coordinator: this.run.lab.cluster.metadata.transaction(transactionalId),
       producers: this.#producers.map((producer) => this.#observeProducer(producer)),
       ...observeRun(this.run.lab.history, this.#scope, PRESENT),
+      isRerun: this.#isRerun,
       mustAwaitTimeout: this.run.lab.cluster.control === undefined,
       ...this.#poller?.observe(),
     };

@@ -25,6 +25,8 @@ export class Demo {
   #demoRun: DemoRun | undefined;
   /** The last view of each step. */
   #stepViews: readonly DemoView[] = [];
+  /** Counts only the runs that started a producer, and the current one. */
+  #runNumber = 1;
   readonly #runner: Runner;
 
   constructor(lab: LabContext) {
@@ -65,6 +67,7 @@ export class Demo {
   async stop(): Promise<void> {
     await this.#runner.cancel();
     this.#demoRun = undefined;
+    this.#runNumber = 1;
   }
 
   /**
@@ -94,6 +97,7 @@ export class Demo {
     const lab = this.#lab;
     lab.requireWritable();
     const run = this.#runner.begin();
+    if (this.#demoRun?.findProcess('A') !== undefined) this.#runNumber++;
     this.#demoRun = undefined;
     this.#stepViews = [];
     await lab.workspaces.clear('demo');
@@ -101,7 +105,7 @@ export class Demo {
     const startedAtMs = lab.clock.nowMs();
     const topic = await lab.workspaces.createDemoTopic({ name: 'demo-orders', partitions: 2, overrides: {} });
     run.task.throwIfCancelled();
-    const demoRun = new DemoRun(run, startedAtMs, topic);
+    const demoRun = new DemoRun(run, startedAtMs, topic, this.#runNumber);
     this.#demoRun = demoRun;
     await lab.writeSeedRecords(demoRun.topic, SEED_ORDERS);
     lab.bus.publish('demo.changed', {});

@@ -23,30 +23,34 @@ interface Classification {
 type SupportedSentences = { readonly [Sentence in DemoSentence]?: boolean };
 
 const ABORT_SENTENCES = ['abortedByInit', 'abortedByTimeout'] as const;
+const INIT_SENTENCES = ['takeoverRaisedEpoch', 'initRaisedEpoch'] as const;
 const EXIT_SENTENCES = ['endedBySignal', 'endedWithCode'] as const;
 const CONSUMER_SENTENCES = ['consumerWaits', 'consumerContinued'] as const;
 
-/** Candidate sentences by situation. `checkSentences` drops those that the observation does not support. */
+/**
+ * Candidate sentences by situation. `checkSentences` drops those that the observation does not support. The most important
+ * comes first, because the presenter view shows only one.
+ */
 const SENTENCES: { readonly [Situation in DemoSituation]: readonly DemoSentence[] } = {
-  ready: ['intro'],
+  ready: ['intro', 'newRun'],
   starting: ['initializing'],
   working: [],
   completing: [],
   polling: [],
   idle: ['holdsEpoch'],
-  open: ['earlierCommit', 'noMarker', 'consumerWaits'],
+  open: ['firstCommitRaisedEpoch', 'consumerWaits', 'noMarker', 'earlierCommit', 'newRun'],
   killed: ['killAbortsNothing', 'consumerWaits'],
   exited: [...EXIT_SENTENCES, 'killAbortsNothing', 'consumerWaits'],
   paused: ['pauseKeepsState', 'consumerWaits'],
   suspended: ['resumeToContinue', 'consumerWaits'],
-  timedOut: ['abortedByTimeout', ...CONSUMER_SENTENCES],
+  timedOut: ['timeoutRaisedEpoch', 'abortedByTimeout', ...CONSUMER_SENTENCES],
   dead: [...EXIT_SENTENCES, ...ABORT_SENTENCES, 'restartToContinue'],
-  restarted: [...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
-  takenOver: [...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
+  restarted: [...INIT_SENTENCES, ...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
+  takenOver: [...INIT_SENTENCES, ...ABORT_SENTENCES, 'holdsEpoch', ...CONSUMER_SENTENCES],
   committed: ['commitRaisedEpoch', 'commitKeptEpoch', 'commitMarker', ...CONSUMER_SENTENCES],
-  zombie: ['abortedByTimeout', 'staleEpoch', 'whyZombie'],
+  zombie: ['staleEpoch', 'abortedByTimeout', 'whyZombie'],
   rejected: ['rejection', 'endTxnRejected', 'endTxnAccepted'],
-  recovered: ['commitMarker', 'whyNoZombie'],
+  recovered: ['whyNoZombie', 'commitMarker'],
   stuck: ['clientError'],
   topicDeleted: ['startOver'],
   idTaken: ['startOver'],
@@ -64,6 +68,8 @@ export function narrate(observed: DemoObservation): DemoNarration {
   const values = collectValues(observed, role);
   const supported: SupportedSentences = {
     ...checkSentences(observed, situation === 'restarted' ? findProducer(observed, role) : undefined),
+    ...checkEpochSentences(observed, values.epoch),
+    newRun: observed.isRerun === true,
     endedBySignal: values.exitSignal !== undefined,
     endedWithCode: values.exitCode !== undefined,
   };
@@ -223,6 +229,24 @@ function checkSentences(
     commitKeptEpoch: hasEndTxn && marker.epoch === last.epoch,
     endTxnRejected: rejection?.endTxnCode !== undefined && rejection.endTxnCode !== 0,
     endTxnAccepted: rejection?.endTxnCode === 0,
+  };
+}
+
+/** Evaluates the sentences that explain a rise of the epoch. `epoch` is held by the producer that the headline is about. */
+function checkEpochSentences(
+  { transactions }: DemoObservation,
+  epoch: number | undefined,
+): SupportedSentences {
+  const raisedEpoch = (transaction: ObservedTransaction | undefined): boolean =>
+    transaction?.marker !== undefined && transaction.marker.epoch > transaction.epoch;
+  const commits = transactions.filter(({ status }) => status === 'committed');
+  const last = transactions.at(-1);
+  const isTakeover = raisedEpoch(last) && last?.endCause === 'fence' && epoch === last.epoch + 2;
+  return {
+    firstCommitRaisedEpoch: commits.length === 1 && raisedEpoch(commits[0]),
+    takeoverRaisedEpoch: isTakeover,
+    initRaisedEpoch: !isTakeover,
+    timeoutRaisedEpoch: raisedEpoch(last) && last?.endCause === 'timeout',
   };
 }
 

@@ -65,6 +65,8 @@ export interface DemoObservation {
   readonly isStale?: boolean;
   /** True if the cluster's timers cannot be advanced. */
   readonly mustAwaitTimeout?: boolean;
+  /** True if an earlier run of this lab started a producer. */
+  readonly isRerun?: boolean;
   /** In order of starting. */
   readonly producers: readonly ObservedProducer[];
   /** Oldest first. */

@@ -37,9 +37,18 @@ afterEach(async () => {
 
 describe('a run of the demo', { timeout: 120_000 }, () => {
   it('returns to its initial state when it is reset at any step', async () => {
-    for (const steps of [1, 2, 3, 0]) {
+    for (const [steps, runNumber] of [
+      [1, 2],
+      [2, 3],
+      [3, 4],
+      [0, 4],
+    ]) {
       await playDemo(lab, 'pause', steps);
-      expect(await lab.demo.reset()).toMatchObject(FRESH);
+      expect(await lab.demo.reset()).toMatchObject({
+        ...FRESH,
+        sentences: ['intro', 'newRun'],
+        values: { ...FRESH.values, transactionalId: `demo-order-service-${runNumber}` },
+      });
       expect([lab.processes.all(), lab.cluster.metadata.transactions(), lab.topicNames()]).toEqual([
         [],
         [],
@@ -69,7 +78,8 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     const views = await Promise.all([lab.demo.act(START), lab.demo.reset()]);
     isDone = true;
     await reading;
-    expect(views).toMatchObject([FRESH, FRESH]);
+    const fresh = { ...FRESH, values: { ...FRESH.values, transactionalId: 'demo-order-service-2' } };
+    expect(views).toMatchObject([fresh, fresh]);
   });
 
   it('starts clean when the whole lab is reset during a step', async () => {

@@ -118,6 +118,27 @@ describe('narrate', () => {
     expect(values).toMatchObject({ endTxnVersion, commitEpoch: epoch });
   });
 
+  const restarted = (epoch: number) => producerA('running', { epoch, isRestarted: true });
+  const afterCommit = (epoch: number) =>
+    observe(
+      [producerA('running', { epoch })],
+      { ...COMMITTED, epoch: 0, marker: { offset: 4, epoch } },
+      { ...OPEN, epoch },
+    );
+  it.each([
+    ['a commit under TV2', afterCommit(1), ['firstCommitRaisedEpoch']],
+    ['a commit under TV1', afterCommit(0), []],
+    ['a takeover', observe([producerA('paused'), producerB('running')], FENCED), ['takeoverRaisedEpoch']],
+    ['a restart', observe([restarted(2)], FENCED), ['takeoverRaisedEpoch']],
+    ['a second restart', observe([restarted(3)], FENCED), ['initRaisedEpoch']],
+    ['a timeout', observe([producerA('dead')], TIMED_OUT), ['timeoutRaisedEpoch']],
+    ['a restart after a timeout', observe([restarted(2)], TIMED_OUT), ['initRaisedEpoch']],
+  ])('starts with the reason for a rise of the epoch after %s', (_, observed, expected) => {
+    const { sentences } = narrate(observed);
+    expect(sentences.filter((sentence) => sentence.endsWith('RaisedEpoch'))).toEqual(expected);
+    expect(sentences.slice(0, expected.length)).toEqual(expected);
+  });
+
   it('does not attribute a timeout to a later restart', () => {
     const { sentences } = narrate(
       observe([producerA('running', { epoch: 2, isRestarted: true })], TIMED_OUT),
