@@ -8,7 +8,8 @@ import { countBy, isBy, type Seq } from './timeline.ts';
 export interface Fate {
   /**
    * `lost`: the producer was told, or with acks=0 assumes, that it is stored, but the leader lacks it. `absent`: the leader lacks
-   * it and the producer has no ACK. `unknown`: it would be absent, but a retry may lie in a gap. A batch with one copy has that copy's status.
+   * it and the producer has no ACK. `unknown`: no copy is recorded, but `Batch.unrecorded` says why there may be one.
+   * A batch with one copy has that copy's status.
    */
   readonly outcome: 'absent' | 'unknown' | 'lost' | 'duplicated' | CopyStatus;
   readonly isAcknowledged: boolean;
@@ -23,7 +24,7 @@ export function getFate(batch: Batch, at: Seq): Fate {
   const [first, second] = copies;
   if (first !== undefined)
     return { outcome: second ? 'duplicated' : first.partition.getStatus(first, at), isAcknowledged, copies };
-  if (!isAcknowledged && isBy(batch.skipped, at)) return { outcome: 'unknown', isAcknowledged, copies };
+  if (isBy(batch.unrecorded, at)) return { outcome: 'unknown', isAcknowledged, copies };
   // With acks=0 the producer has succeeded before the broker handles the request.
   const isDecided = batch.attempts.every(
     ({ request }) => request.arrival?.acks !== 0 || isBy(request.completed ?? request.interrupted, at),

@@ -62,12 +62,15 @@ export interface Request extends Stamp {
  */
 export type Evidence = 'reported' | 'protocol' | 'sameBytes' | 'sameContent';
 
+/** `gap`: a client's requests were only counted. `recovery`: log recovery found more records than had been recorded. */
+export type UnrecordedReason = 'gap' | 'recovery';
+
 /** One batch of a producer. */
 export interface Batch {
   /** In the order in which brokers read them, which for a delayed request is not the order of sending. */
   readonly attempts: Attempt[];
-  /** Set if it had no ACK when its client's requests stopped being recorded, so that a retry may be missing. */
-  skipped?: Pick<Stamp, 'seq'>;
+  /** Set if it had no ACK when copies without events may have been written. */
+  unrecorded?: Pick<Stamp, 'seq'> & { readonly reason: UnrecordedReason };
 }
 
 /** One transmission of a batch. */

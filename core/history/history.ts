@@ -86,7 +86,7 @@ export class History {
       this.accumulators,
       this.producerIds,
       this.requests,
-      new Batches(this.requests),
+      new Batches(this.requests, this.partitions),
       this.epochs,
       this.responses,
       this.transactions,

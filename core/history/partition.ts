@@ -153,7 +153,7 @@ export class Partition implements TopicPartition {
   readonly committedOffset = new Timeline<number>();
   /** The replica that leads, or led last. */
   readonly leader = new Timeline<Replica>();
-  /** The position at which the leader last reported appends that were not recorded. */
+  /** The position at which a broker last reported appends that were not recorded. */
   readonly skippedSeq = new Timeline<Seq>();
   /** Every retained copy in order of appending, including those that were lost. */
   readonly copies: Copy[] = [];

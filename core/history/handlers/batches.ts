@@ -4,15 +4,16 @@
  */
 
 import { BoundedMap } from '#core/base/bounded-map.ts';
-import { partitionName } from '#core/base/topic-partition.ts';
+import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { SentBatch } from '#core/events/sent-batch.ts';
 import { NONE } from '#core/protocol/records/record-batch.ts';
 import { hasAck } from '../batch.ts';
-import type { Attempt, Batch, Evidence, Request } from '../entities.ts';
+import type { Attempt, Batch, Evidence, Request, UnrecordedReason } from '../entities.ts';
 import { getCallerOutcome } from '../request.ts';
 import { PRESENT, type Seq } from '../timeline.ts';
+import type { Partitions } from './partitions.ts';
 import type { Requests } from './requests.ts';
 
 /** Pairs of partition and client whose recent batches are retained. */
@@ -27,22 +28,26 @@ type Arrival = EventPayload<'frame.received'>;
 /** Adds an `Attempt` to a Produce request for each of its batches. */
 export class Batches {
   readonly #requests: Requests;
+  readonly #partitions: Partitions;
   /** By partition and client.id, the most recently sent last. */
   readonly #recent = new BoundedMap<string, Batch[]>(SENDERS_MAX);
 
-  constructor(requests: Requests) {
+  constructor(requests: Requests, partitions: Partitions) {
     this.#requests = requests;
+    this.#partitions = partitions;
   }
 
-  handle({ seq, type, data }: AnyEvent): void {
+  handle({ seq, nodeId, type, data }: AnyEvent): void {
     if (type === 'frame.received') {
       const request = this.#requests.findOpen(data.frame);
       if (request !== undefined) for (const sent of data.batches) this.#addAttempt(request, data, sent);
     } else if (type === 'recording.skipped' && data.produceRequests > 0) {
-      for (const batches of this.#recent.values()) {
-        if (batches[0]?.attempts[0]?.request.clientId !== data.clientId) continue;
-        for (const batch of batches) if (!hasAck(batch, seq)) batch.skipped ??= { seq };
-      }
+      this.#markUnrecorded(seq, 'gap', ({ request }) => request.clientId === data.clientId);
+    } else if (type === 'log.recovered') {
+      // A write can reach the disk although it fails, and then has no event.
+      const recorded = this.#partitions.find(data)?.getReplica(nodeId).getOffsets(seq).logEndOffset;
+      if (data.logEndOffset > (recorded ?? 0))
+        this.#markUnrecorded(seq, 'recovery', ({ sent, copy }) => !copy && isSamePartition(sent, data));
     } else if (type === 'topic.deleted') {
       for (const [key, [batch]] of this.#recent)
         if (batch?.attempts[0]?.sent.topic === data.topic) this.#recent.delete(key);
@@ -57,6 +62,12 @@ export class Batches {
       if (batches.some(isOpen)) this.#recent.set(key, batches.filter(isOpen));
       else this.#recent.delete(key);
     }
+  }
+
+  /** Marks the unacknowledged batches that have an affected attempt. */
+  #markUnrecorded(seq: Seq, reason: UnrecordedReason, isAffected: (attempt: Attempt) => boolean): void {
+    for (const batch of [...this.#recent.values()].flat())
+      if (batch.attempts.some(isAffected) && !hasAck(batch, seq)) batch.unrecorded ??= { seq, reason };
   }
 
   #addAttempt(request: Request, arrival: Arrival, sent: SentBatch): void {
@@ -108,8 +119,9 @@ function compare(batch: Batch, isLate: boolean, arrival: Arrival, sent: SentBatc
   if (hasSameBytes && isLate) return 'sameBytes';
   if (getCallerOutcome(earlier.request, PRESENT, earlier.sent) !== 'ok')
     return hasSameBytes && earlier.evidence !== 'sameContent' ? 'sameBytes' : 'sameContent';
-  // An ACK can be lost where the broker does not see it. The retry then comes on a new connection.
-  return hasSameBytes && acks !== 0 && connection !== arrival.connection ? 'sameContent' : null;
+  // An ACK can be lost where the broker does not see it. The retry then comes on a new connection, perhaps under a new epoch.
+  const isRetry = hasSameBytes || (producerId !== NONE && producerId === arrival.producerId);
+  return isRetry && acks !== 0 && connection !== arrival.connection ? 'sameContent' : null;
 }
 
 function hasSameRecords(a: SentBatch, b: SentBatch): boolean {

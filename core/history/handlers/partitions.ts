@@ -230,6 +230,8 @@ export class Partitions {
     const replica = partition.getReplica(nodeId);
     if (type === 'log.truncated')
       this.#add({ kind: 'replicaTruncated', seq, atMs, nodeId, truncation: data });
+    const isLonger = logEndOffset > (replica.getOffsets(seq).logEndOffset ?? logEndOffset);
+    if (type === 'log.recovered' && isLonger) partition.skippedSeq.set(seq, seq);
     const removedFromOffset = replica.truncate(seq, logEndOffset);
     if (replica === partition.leader.latest) this.#reportRemoval(event, partition, removedFromOffset);
     // A follower that has fallen behind the leader's log start offset begins again from there.

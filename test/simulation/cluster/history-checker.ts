@@ -26,21 +26,26 @@ export function* checkHistory(
   onVerdict: (name: string) => void,
 ): Iterable<string> {
   const stored = groupBy(truth.records, ({ value }) => value);
-  for (const records of groupBy(truth.records, partitionName).values()) {
-    const partition = history.partitions.find(records[0] as StoredRecord);
+  for (const all of groupBy(truth.records, partitionName).values()) {
+    const partition = history.partitions.find(all[0] as StoredRecord);
     const copies = partition?.read(PRESENT).filter(({ append }) => append.marker === '') ?? [];
     const offsets = copies.flatMap(({ append }) =>
       Array.from({ length: append.recordCount }, (_, i) => append.baseOffset + i),
     );
+    // The history need not have a copy of a record if it says that some appends have no events.
+    const isComplete = partition?.skippedSeq.latest === undefined;
+    const records = all.filter(({ offset }) => isComplete || offsets.includes(offset));
     if (offsets.join() !== records.map(({ offset }) => offset).join()) {
-      yield `${partitionName(records[0] as StoredRecord)} has records at ${records.map(({ offset }) => offset)}, not at ${offsets}`;
+      yield `${partitionName(all[0] as StoredRecord)} has records at ${records.map(({ offset }) => offset)}, not at ${offsets}`;
       continue;
     }
     for (const copy of copies) {
       const record = records[offsets.indexOf(copy.append.baseOffset)] as StoredRecord;
+      const first = stored.get(record.value)?.[0] as StoredRecord;
+      const isFirstUnknown = copy.attempt?.batch.unrecorded !== undefined && !records.includes(first);
       const expected = describeRecord(
         record,
-        stored.get(record.value)?.[0] !== record,
+        first !== record && !isFirstUnknown,
         copy.append.isTransactional,
       );
       const actual = describeCopy(copy);
@@ -94,6 +99,10 @@ function* checkLosses(
     if (send === undefined) yield `a batch for ${sent && partitionName(sent)} was never sent`;
     if (send === undefined) continue;
     const { outcome } = getFate(batch, PRESENT);
+    if (outcome === 'unknown') {
+      onVerdict(`unknown (${batch.unrecorded?.reason})`);
+      continue;
+    }
     const isStored = records.some((record) => record.value === send.value && isSamePartition(record, send));
     const allowed = send.ack ? ['lost'] : ['absent', 'lost'];
     if (isStored ? ['absent', 'lost'].includes(outcome) : !allowed.includes(outcome))

@@ -97,6 +97,15 @@ describe('a batch without a PID', () => {
     expect(getFate(batch, PRESENT)).toEqual({ outcome: 'lost', isAcknowledged: true, copies: [] });
   });
 
+  it('has an unknown fate if log recovery finds records whose write had failed', () => {
+    write('a', 100, 1, 0);
+    const frame = script.produce('b', 200);
+    const { batch } = requireNonNull(script.history.requests.findOpen(frame)?.attempts[0], 'an attempt');
+    script.respond(frame, { errorCode: 56 });
+    const positions = [1, 2].map((logEndOffset) => script.add('log.recovered', { ...ORDERS, logEndOffset }));
+    expect(positions.map((at) => getFate(batch, at).outcome)).toEqual(['absent', 'unknown']);
+  });
+
   it('keeps its sender when another broker stops', () => {
     const frame = script.produce('a', 100, { nodeId: 1 });
     script.add('broker.stopped', { clean: true }, 3);
@@ -126,6 +135,21 @@ describe('a batch without a PID', () => {
     // A new batch with the same records is not a retry.
     write('b', 300, 2, 3);
     expect(findDuplicates()).toEqual(expected);
+  });
+});
+
+describe('a batch with a PID', () => {
+  it('is probably duplicated when it is sent under a new epoch after an ACK that did not arrive', () => {
+    for (const producerEpoch of [0, 1]) {
+      const frame = script.produce('a', producerEpoch, {
+        connection: producerEpoch,
+        producerId: 4,
+        producerEpoch,
+      });
+      script.append(producerEpoch, { frame });
+      script.respond(frame);
+    }
+    expect(findDuplicates()).toEqual({ 1: 'likely' });
   });
 });
 
