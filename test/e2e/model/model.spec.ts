@@ -16,6 +16,8 @@ import { PageHistory } from './rewind.ts';
 
 const INITIAL_TOPIC_COUNT = 12;
 const ACTIONS_PER_SEED = 60;
+/** Remembering a page costs twice as much as checking it, and only ten are revisited. */
+const ACTIONS_PER_REMEMBERED_PAGE = 4;
 const [firstSeed = 1, lastSeed = firstSeed] = (process.env['MODEL_SEEDS'] ?? '1-2').split('-').map(Number);
 
 const test = labTest.extend<{ sandbox: Omit<ModelContext, 'random'> }>({
@@ -45,12 +47,17 @@ test.use({
   contextOptions: { reducedMotion: 'reduce' },
 });
 
-function perform(context: ModelContext, action: ModelAction, step: number): Promise<void> {
+function perform(
+  context: ModelContext,
+  action: ModelAction,
+  step: number,
+  isRemembered = true,
+): Promise<void> {
   const name = `${step}. ${action.name}`;
   return test.step(name, async () => {
     await action.run();
     await expectAgreement(context);
-    await context.history.record(context.ui, name, listUsedTopics(context.ledger));
+    if (isRemembered) await context.history.record(context.ui, name, listUsedTopics(context.ledger));
   });
 }
 
@@ -127,7 +134,12 @@ test.describe(() => {
       test.slow();
       const context = { ...sandbox, random: new SeededRandom(seed) };
       for (let step = 1; step <= ACTIONS_PER_SEED; step++)
-        await perform(context, chooseAction(context), step);
+        await perform(
+          context,
+          chooseAction(context),
+          step,
+          (step + seed) % ACTIONS_PER_REMEMBERED_PAGE === 0,
+        );
       await finish(context);
     });
   }
