@@ -1,7 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { browserExecutable } from '../support/system/browser.ts';
-
-const executablePath = await browserExecutable();
+import { getLaunchOptions } from '../support/system/browser.ts';
 
 export default defineConfig({
   testDir: '.',
@@ -14,7 +12,7 @@ export default defineConfig({
   use: {
     actionTimeout: 30_000,
     viewport: { width: 1440, height: 900 },
-    launchOptions: { args: ['--no-sandbox'], ...(executablePath === undefined ? {} : { executablePath }) },
+    launchOptions: await getLaunchOptions(),
     screenshot: 'only-on-failure',
   },
 });

@@ -1,7 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { browserExecutable } from '../support/system/browser.ts';
-
-const executablePath = await browserExecutable();
+import { getLaunchOptions } from '../support/system/browser.ts';
 
 /** Follows the user guide and draws the documents' pictures. Only the `@long` tests are part of the test suite. */
 export default defineConfig({
@@ -14,6 +12,6 @@ export default defineConfig({
   use: {
     actionTimeout: 30_000,
     viewport: { width: 1366, height: 768 },
-    launchOptions: { args: ['--no-sandbox'], ...(executablePath === undefined ? {} : { executablePath }) },
+    launchOptions: await getLaunchOptions(),
   },
 });
