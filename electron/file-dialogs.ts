@@ -1,5 +1,5 @@
-/** Native open and save dialogs, each of which starts in the folder that it last used. They only return paths. */
-import { stat } from 'node:fs/promises';
+/** Native open and save dialogs, each of which starts in the folder that it last used. */
+import { stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { app, type BrowserWindow, dialog, type FileFilter, ipcMain, type SaveDialogOptions } from 'electron';
 import { readDesktopState, writeDesktopState } from './desktop-state.ts';
@@ -60,7 +60,7 @@ function getFileFilters(
   { snapshot, log, archive, csv, json }: DesktopLabels,
   extension: string,
 ): FileFilter[] {
-  const names = new Map(Object.entries({ fence: snapshot, log, zip: archive, csv, json }));
+  const names = new Map(Object.entries({ fence: snapshot, log, zip: archive, csv, json, svg: 'SVG' }));
   const name = names.get(extension);
   return name === undefined ? [] : [{ name, extensions: [extension] }];
 }
@@ -74,5 +74,10 @@ export function registerDialogHandlers(window: BrowserWindow): void {
   ipcMain.handle('fencepost:chooseTarget', (event, name: unknown) => {
     if (!isFromPage(event, window) || typeof name !== 'string') return null;
     return chooseSavePath(window, name);
+  });
+  ipcMain.handle('fencepost:saveSvg', async (event, name: unknown, svg: unknown) => {
+    if (!isFromPage(event, window) || typeof name !== 'string' || typeof svg !== 'string') return;
+    const chosen = await chooseSavePath(window, `${name}.svg`);
+    if (chosen !== null) await writeFile(chosen, svg);
   });
 }

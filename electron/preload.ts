@@ -12,6 +12,8 @@ contextBridge.exposeInMainWorld('fencepost', {
   pathOf: (file: File): string => webUtils.getPathForFile(file),
   choosePath: (kind: string): Promise<unknown> => ipcRenderer.invoke('fencepost:choosePath', kind),
   chooseTarget: (name: string): Promise<unknown> => ipcRenderer.invoke('fencepost:chooseTarget', name),
+  saveSvg: (name: string, svg: string): Promise<unknown> =>
+    ipcRenderer.invoke('fencepost:saveSvg', name, svg),
   encrypt: (text: string): Promise<unknown> => ipcRenderer.invoke('fencepost:encrypt', text),
   decrypt: (base64: string): Promise<unknown> => ipcRenderer.invoke('fencepost:decrypt', base64),
   onOpen: (listener: (path: string) => void): void => {

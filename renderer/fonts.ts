@@ -24,14 +24,27 @@ function getUnicodeRange(subset: string): string | undefined {
   return (koreanRanges as { readonly [subset: string]: string })[`[${subset}]`];
 }
 
+/** The `@font-face` descriptors of one font file. */
+export interface FontFile {
+  readonly family: string;
+  readonly weight: string;
+  readonly unicodeRange: string;
+}
+
+/** Returns the descriptors of a Fontsource file, or undefined for a subset that is not used. */
+export function describeFontFile(path: string): FontFile | undefined {
+  const stem = path.slice(path.lastIndexOf('/') + 1);
+  const family = FAMILIES.find((candidate) => stem.startsWith(`${candidate.stem}-`));
+  const [subset, weight] = stem.slice((family?.stem.length ?? 0) + 1).split('-');
+  const unicodeRange = getUnicodeRange(subset ?? '');
+  if (family === undefined || weight === undefined || unicodeRange === undefined) return undefined;
+  return { family: family.family, weight, unicodeRange };
+}
+
 /** Registers every face with the document. */
 export function registerFonts(): void {
   for (const [path, url] of Object.entries(FILES)) {
-    const stem = path.slice(path.lastIndexOf('/') + 1);
-    const family = FAMILIES.find((candidate) => stem.startsWith(`${candidate.stem}-`));
-    const [subset, weight] = stem.slice((family?.stem.length ?? 0) + 1).split('-');
-    const unicodeRange = getUnicodeRange(subset ?? '');
-    if (family === undefined || weight === undefined || unicodeRange === undefined) continue;
-    document.fonts.add(new FontFace(family.family, `url(${url})`, { weight, unicodeRange, display: 'swap' }));
+    const font = describeFontFile(path);
+    if (font) document.fonts.add(new FontFace(font.family, `url(${url})`, { ...font, display: 'swap' }));
   }
 }

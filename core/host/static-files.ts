@@ -39,6 +39,7 @@ export function getAssetHeaders(
 
 /**
  * Builds a same-origin Content Security Policy. The hash allows one style attribute, bits-ui's `display: contents;`.
+ * Data images are the diagrams that the page converts to PNG.
  */
 function buildSecurityPolicy(connectTo: string | undefined): string {
   return [
@@ -46,7 +47,7 @@ function buildSecurityPolicy(connectTo: string | undefined): string {
     "script-src 'self'",
     "style-src 'self'",
     "style-src-attr 'unsafe-hashes' 'sha256-iaOezIDcQIoxCULa6FBKKuLUu09R7kG+Mlu+JVfU3Rw='",
-    "img-src 'self'",
+    "img-src 'self' data:",
     "font-src 'self'",
     `connect-src ${connectTo ?? "'none'"}`,
     "base-uri 'none'",

@@ -12,6 +12,7 @@ import { findingsEn } from '../features/doctor/state/en.ts';
 import { experimentsEn } from '../features/experiments/en.ts';
 import { faultsEn } from '../features/faults/en.ts';
 import { groupsEn } from '../features/groups/en.ts';
+import { imagesEn } from '../features/images/en.ts';
 import { labEn } from '../features/lab/en.ts';
 import { logsEn } from '../features/logs/en.ts';
 import { requestsEn } from '../features/requests/en.ts';
@@ -43,6 +44,7 @@ export const en = {
   ...termsEn,
   ...settingsEn,
   ...groupsEn,
+  ...imagesEn,
   ...requestsEn,
   ...labEn,
   ...logsEn,

@@ -12,6 +12,7 @@ import { findingsKo } from '../features/doctor/state/ko.ts';
 import { experimentsKo } from '../features/experiments/ko.ts';
 import { faultsKo } from '../features/faults/ko.ts';
 import { groupsKo } from '../features/groups/ko.ts';
+import { imagesKo } from '../features/images/ko.ts';
 import { labKo } from '../features/lab/ko.ts';
 import { logsKo } from '../features/logs/ko.ts';
 import { requestsKo } from '../features/requests/ko.ts';
@@ -44,6 +45,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...termsKo,
   ...settingsKo,
   ...groupsKo,
+  ...imagesKo,
   ...requestsKo,
   ...labKo,
   ...logsKo,

@@ -41,6 +41,7 @@ test('sandboxes the page, exposes only the preload API and blocks navigation', a
         'onOpen',
         'pathOf',
         'saveDiagnostics',
+        'saveSvg',
         'setLanguage',
       ].sort(),
       others: [],

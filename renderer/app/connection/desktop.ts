@@ -7,6 +7,8 @@ export interface DesktopApi {
   readonly choosePath: (kind: 'file' | 'directory') => Promise<string | null>;
   /** Shows the native save dialog. Resolves with null if the user cancels. */
   readonly chooseTarget: (name: string) => Promise<string | null>;
+  /** Shows the native save dialog and writes an SVG file, whose extension it adds to `name`. */
+  readonly saveSvg: (name: string, svg: string) => Promise<void>;
   /** Encrypts text to base64 with the system keychain. Resolves with null if there is no secure one. */
   readonly encrypt: (text: string) => Promise<string | null>;
   /** Reverses `encrypt`. Resolves with null if that fails. */

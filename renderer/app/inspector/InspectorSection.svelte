@@ -5,15 +5,20 @@
   interface Props {
     readonly title?: string;
     readonly isMono?: boolean;
+    /** Buttons beside the heading. */
+    readonly tools?: Snippet;
     readonly children: Snippet;
   }
 
-  const { title, isMono = false, children }: Props = $props();
+  const { title, isMono = false, tools, children }: Props = $props();
 </script>
 
 <section>
   {#if title}
-    <h3 class={{ mono: isMono }}>{title}</h3>
+    <div class="heading">
+      <h3 class={{ mono: isMono }}>{title}</h3>
+      {@render tools?.()}
+    </div>
   {/if}
   {@render children()}
 </section>
@@ -29,7 +34,13 @@
   section:last-child {
     border-bottom: 0;
   }
+  .heading {
+    display: flex;
+    align-items: center;
+  }
   h3 {
+    flex: 1;
+    min-width: 0;
     color: var(--text-3);
     font-size: var(--fs-dense);
     font-weight: var(--fw-medium);

@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** Renders the visible part of a lane as SVG, or on a viewport-sized canvas above 400 marks. */
   import Hatches from '../marks/Hatches.svelte';
+  /** Renders the visible part of a lane as SVG, or on a viewport-sized canvas above 400 marks. */
+  import { imageCapture } from '../marks/image-capture.svelte.ts';
   import MarkCanvas from '../marks/MarkCanvas.svelte';
   import Marks from '../marks/Marks.svelte';
   import { SVG_MARKS_MAX } from '../marks/mark.ts';
@@ -24,7 +25,7 @@
   const scene = $derived(visiblePart.scene);
 </script>
 
-{#if visiblePart.markCount > SVG_MARKS_MAX}
+{#if visiblePart.markCount > SVG_MARKS_MAX && !imageCapture.isActive}
   <div class="painted" style:width="{width}px">
     <MarkCanvas marks={flattenMarks(visiblePart)} {width} height={scene.height} offsetX={scrollLeft} />
   </div>

@@ -1,16 +1,17 @@
 <script lang="ts">
-  /**
-   * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
-   * LSO, high watermark and LEO, consumer rows, and rejected writes to the right of the log end.
-   *
-   * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
-   */
   import { untrack } from 'svelte';
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { BatchView } from '#core/inspect/views/log-views.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import FollowButton from '../../ui/controls/FollowButton.svelte';
+  /**
+   * Draws one partition: batches by offset, a span from each transaction's first record to its marker, flags for the
+   * LSO, high watermark and LEO, consumer rows, and rejected writes to the right of the log end.
+   *
+   * The drawing is hidden from assistive technology, which uses the overlaid `LaneGrid` instead.
+   */
+  import { imageCapture } from '../marks/image-capture.svelte.ts';
   import Marks from '../marks/Marks.svelte';
   import LaneDrawing from './LaneDrawing.svelte';
   import LaneGrid from './LaneGrid.svelte';
@@ -69,7 +70,9 @@
   const memberNames = $derived((lane.members ?? []).map((member) => formatMemberName(name, member, text.t)));
   const visibleWidth = $derived(Math.max(0, width - scene.labelWidth));
   const view = $derived({ from: scrollLeft - OVERSCAN_PX, to: scrollLeft + visibleWidth + OVERSCAN_PX });
-  const visiblePart = $derived(getVisiblePart(scene, view));
+  const visiblePart = $derived(
+    getVisiblePart(scene, imageCapture.isActive ? { from: 0, to: Infinity } : view),
+  );
   const scrolls = $derived(scene.trackWidth > visibleWidth + 1);
   const newCount = $derived(isFollowing ? 0 : Math.max(0, lane.logEndOffset - lastFollowedEndOffset));
 

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The demo's two producers, their epoch history and the topic's partitions. */
   import type { DemoRole, DemoView } from '#core/lab-api/views/demo-views.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
@@ -10,6 +9,8 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { createMonoRow } from '../../ui/key-value-row.ts';
   import Panel from '../../ui/Panel.svelte';
+  /** The demo's two producers, their epoch history and the topic's partitions. */
+  import ImageMenu from '../images/ImageMenu.svelte';
   import Lanes from '../lab/Lanes.svelte';
   import ProcessCard from '../lab/process/ProcessCard.svelte';
   import { createPlaceholder } from './placeholder-process.ts';
@@ -83,6 +84,9 @@
       subtitle={transaction ? text.t('timeline.pid', { producerId: transaction.producerId }) : ''}
       known={transactions.list.known}
     >
+      {#snippet tools()}
+        <ImageMenu name="epochs" />
+      {/snippet}
       <div class="epoch-history">
         <EpochHistory
           entries={transaction?.epochHistory ?? []}
@@ -111,6 +115,7 @@
   >
     {#snippet tools()}
       <LegendList />
+      <ImageMenu name="partitions" />
     {/snippet}
     <Lanes {lanes} size={laneSize} cellCount={COMPLETE_RUN_CELLS + extraCells} {incoming} />
   </Panel>

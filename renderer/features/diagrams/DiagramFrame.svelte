@@ -1,21 +1,25 @@
 <script lang="ts">
-  /** Fills its parent with a diagram or with the table of the same data, above a footer that switches between them. */
   import type { Snippet } from 'svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
+  /** Fills its parent with a diagram or with the table of the same data, above a footer that switches between them. */
+  import ImageMenu from '../images/ImageMenu.svelte';
   import { useDiagrams } from './diagrams-store.svelte.ts';
 
   interface Props {
     readonly label: string;
+    /** The diagram's part of an image's file name. */
+    readonly name: string;
     readonly children: Snippet;
     readonly table: Snippet;
     /** A remark in the footer. */
     readonly note?: Snippet | undefined;
     /** Buttons at the start of the footer. */
     readonly tools?: Snippet | undefined;
+    readonly toMermaid?: (() => string) | undefined;
   }
 
-  const { label, children, table, note, tools }: Props = $props();
+  const { label, name, children, table, note, tools, toMermaid }: Props = $props();
   const text = useText();
   const diagrams = useDiagrams();
 </script>
@@ -28,6 +32,9 @@
     <Button kind="quiet" size="small" keyHint="L" onclick={() => (diagrams.isTable = !diagrams.isTable)}>
       {text.t(diagrams.isTable ? 'diagram.showDiagram' : 'diagram.showTable')}
     </Button>
+    {#if !diagrams.isTable}
+      <ImageMenu {name} {toMermaid} />
+    {/if}
   </div>
 </figure>
 

@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** A bar chart of one metric by variant. Bars show the median and whiskers the minimum and maximum. */
   import { scaleLinear } from 'd3-scale';
   import Panel from '../../ui/Panel.svelte';
+  /** A bar chart of one metric by variant. Bars show the median and whiskers the minimum and maximum. */
+  import ImageMenu from '../images/ImageMenu.svelte';
   import { formatMetric, type ResultBar } from './result-sections.ts';
 
   interface Props {
@@ -30,6 +31,9 @@
 </script>
 
 <Panel {title} subtitle={unit}>
+  {#snippet tools()}
+    <ImageMenu name="chart" />
+  {/snippet}
   <ol>
     {#each bars as { label, stats }, i (label)}
       <li>

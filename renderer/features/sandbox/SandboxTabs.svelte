@@ -37,7 +37,7 @@
       <TopicTools />
     {/if}
   </div>
-  <div class="body" role="tabpanel" aria-label={text.t(`sandbox.tab.${tab}`)}>
+  <div class="body" data-image role="tabpanel" aria-label={text.t(`sandbox.tab.${tab}`)}>
     {#if tab === 'partitions' && topic}
       <KnownContent known={labStore.lanes.known}><TopicPartitions {topic} /></KnownContent>
     {:else if tab === 'replicas' && session.lacks('brokerEvents')}

@@ -64,6 +64,7 @@
   const selectedId = $derived(findSelectedItem(timeline.items, selection.current)?.id ?? null);
   /** The range that the user zoomed to. Null fits the whole run. */
   let zoomedView = $state.raw<AxisView | null>(null);
+  let drawing: HTMLElement | undefined = $state();
 
   const filteredItems = $derived(filterItems(items, filter));
   const rows = $derived(buildTimelineRows(filteredItems, processes, expectedIds));
@@ -122,11 +123,13 @@
   onFilter={(next) => (selectedFilter = next)}
   onZoom={zoom}
   onFit={() => (zoomedView = null)}
+  getDrawing={() => drawing}
 />
 {#if panels.isEventList}
   <TimelineList items={filteredItems} {startedAtMs} {selectedId} onSelect={select} onOpen={open} />
 {:else}
   <TimelineDrawing
+    bind:element={drawing}
     {rows}
     {view}
     {startedAtMs}

@@ -1,10 +1,11 @@
 <script lang="ts">
+  import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
+  import Drawing from '../../drawings/marks/Drawing.svelte';
   /**
    * Draws the timeline rows. The wheel zooms, dragging pans and a double click fits the
    * run. `TimelineList` is the keyboard-accessible equivalent.
    */
-  import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
-  import Drawing from '../../drawings/marks/Drawing.svelte';
+  import { imageCapture } from '../../drawings/marks/image-capture.svelte.ts';
   import Marks from '../../drawings/marks/Marks.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { type AxisView, panView, zoomView } from './timeline-axis.ts';
@@ -14,6 +15,7 @@
   import type { TimelineRow } from './timeline-rows.ts';
 
   interface Props {
+    element: HTMLElement | undefined;
     readonly rows: readonly TimelineRow[];
     readonly view: AxisView;
     readonly startedAtMs: number;
@@ -27,7 +29,18 @@
     readonly onOpen: (item: TimelineItem) => void;
   }
 
-  const { rows, view, startedAtMs, nowMs, pastMs, selected, onView, onSelect, onOpen }: Props = $props();
+  let {
+    element = $bindable(),
+    rows,
+    view,
+    startedAtMs,
+    nowMs,
+    pastMs,
+    selected,
+    onView,
+    onSelect,
+    onOpen,
+  }: Props = $props();
 
   const text = useText();
   const hatchId = $props.id();
@@ -41,8 +54,18 @@
   let drag = $state.raw<{ fromX: number; view: AxisView; hasMoved: boolean } | null>(null);
 
   const scene = $derived(
-    layoutTimeline(rows, { width, height, view, startedAtMs, nowMs, selected, isExpanded, t: text.t }),
+    layoutTimeline(rows, {
+      width,
+      height,
+      view,
+      startedAtMs,
+      nowMs,
+      selected,
+      isExpanded: isExpanded || imageCapture.isActive,
+      t: text.t,
+    }),
   );
+  const fullHeight = $derived(Math.max(height, AXIS_HEIGHT + scene.bodyHeight));
   const selectedHit = $derived(
     selected === undefined ? undefined : scene.hits.find((hit) => hit.item.id === selected.id),
   );
@@ -107,9 +130,11 @@
   ></div>
 {/snippet}
 
-<div class="drawing" bind:clientWidth={width} bind:clientHeight={height}>
+<div class="drawing" bind:this={element} bind:clientWidth={width} bind:clientHeight={height}>
   {#if width > LABEL_WIDTH && height > AXIS_HEIGHT}
-    <svg class="axis" {width} {height} aria-hidden="true"><Marks marks={scene.axis} {hatchId} /></svg>
+    <svg class="axis" {width} height={fullHeight} aria-hidden="true">
+      <Marks marks={scene.axis} {hatchId} />
+    </svg>
     <div class="rows" style:top="{AXIS_HEIGHT}px">
       <svg class="labels" width={LABEL_WIDTH} height={scene.bodyHeight} aria-hidden="true">
         <Marks marks={scene.labels} {hatchId} />
@@ -151,8 +176,8 @@
       </div>
     </div>
     {#if cursorX >= LABEL_WIDTH && cursorX <= LABEL_WIDTH + scene.bodyWidth}
-      <svg class="now" {width} {height} aria-hidden="true">
-        <line x1={cursorX} x2={cursorX} y1={AXIS_HEIGHT - 3} y2={height} />
+      <svg class="now" {width} height={fullHeight} aria-hidden="true">
+        <line x1={cursorX} x2={cursorX} y1={AXIS_HEIGHT - 3} y2={fullHeight} />
         <path d="M{cursorX - 4} {AXIS_HEIGHT - 5}h8l-4 5z" />
       </svg>
     {/if}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The filters and tools of the expanded timeline. */
   import List from '@lucide/svelte/icons/list';
   import Maximize from '@lucide/svelte/icons/maximize';
   import Minus from '@lucide/svelte/icons/minus';
@@ -8,6 +7,8 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import FilterChips from '../../ui/controls/FilterChips.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
+  /** The filters and tools of the expanded timeline. */
+  import ImageMenu from '../images/ImageMenu.svelte';
   import type { TimelineFilter } from './timeline-filter.ts';
   import { formatFilterLabel, getFilterKey } from './timeline-labels.ts';
 
@@ -17,9 +18,10 @@
     readonly onFilter: (filter: TimelineFilter) => void;
     readonly onZoom: (factor: number) => void;
     readonly onFit: () => void;
+    readonly getDrawing: () => HTMLElement | undefined;
   }
 
-  const { filters, filter, onFilter, onZoom, onFit }: Props = $props();
+  const { filters, filter, onFilter, onZoom, onFit, getDrawing }: Props = $props();
   const { panels } = useLabWindow();
   const ZOOM_STEP = 1.6;
   const text = useText();
@@ -64,6 +66,7 @@
       onclick={() => onZoom(1 / ZOOM_STEP)}
     />
     <IconButton size="small" icon={Maximize} label={text.t('timeline.fit')} onclick={onFit} />
+    <ImageMenu name="timeline" getTarget={getDrawing} />
   {/if}
 </div>
 

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The trace of one transaction, from the producer's calls to its outcome. */
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import Package from '@lucide/svelte/icons/package';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
@@ -16,6 +15,8 @@
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
+  /** The trace of one transaction, from the producer's calls to its outcome. */
+  import ImageMenu from '../images/ImageMenu.svelte';
   import TraceGraph from './TraceGraph.svelte';
 
   const labWindow = useLabWindow();
@@ -72,6 +73,11 @@
   {/if}
 </ScreenHeader>
 <Panel title={text.t('traceView.events')} isFilled>
+  {#snippet tools()}
+    {#if view?.nodes.length}
+      <ImageMenu name="trace" />
+    {/if}
+  {/snippet}
   {#if trace.job.isRunning}
     <div class="reading">
       <JobProgressBar job={trace.job} label={text.t('traceView.reading')} />

@@ -1,10 +1,11 @@
 <script lang="ts">
-  /** A diagram of the coordinator's state machine, with each transactional ID in its current state. */
   import type { TransactionView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { getStateStyle } from '../../drawings/glyphs/state-style.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
+  /** A diagram of the coordinator's state machine, with each transactional ID in its current state. */
+  import ImageMenu from '../images/ImageMenu.svelte';
   import { layoutStateMap } from './state-map-layout.ts';
   import { formatOpenSeconds, isOpen } from './transaction-note.ts';
 
@@ -30,6 +31,9 @@
 </script>
 
 <Panel title={text.t('transactions.map')} subtitle={text.t('transactions.mapSub')} isPadded>
+  {#snippet tools()}
+    <ImageMenu name="transaction-states" />
+  {/snippet}
   <div class="map" bind:clientWidth={width} style:height="{layout.height}px">
     <svg viewBox="0 0 {width} {layout.height}" {width} height={layout.height} aria-hidden="true">
       {#each [...layout.arrows, ...layout.arrowheads] as d, i (i)}

@@ -35,6 +35,7 @@
 <button
   type="button"
   {...rest}
+  data-no-image
   class={['button', kind, size]}
   aria-pressed={isPressed}
   aria-busy={isBusy || undefined}

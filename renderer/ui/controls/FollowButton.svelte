@@ -14,7 +14,9 @@
 </script>
 
 {#if count > 0}
-  <button type="button" class={position} onclick={onFollow}>{text.t('ui.follow', { count })}</button>
+  <button type="button" class={position} data-no-image onclick={onFollow}>
+    {text.t('ui.follow', { count })}
+  </button>
 {/if}
 
 <style>

@@ -21,6 +21,7 @@
       type="button"
       {...props}
       {...rest}
+      data-no-image
       class={['icon-button', { small: size === 'small' }]}
       aria-label={label}
       aria-pressed={isPressed}

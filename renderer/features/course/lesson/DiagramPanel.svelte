@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** One panel's diagram, showing the events up to the current lesson page. */
   import { toRunSourceId } from '#core/lab-api/run-source.ts';
   import type { LessonDiagram, LessonPanel } from '#core/lab-api/views/lesson-views.ts';
   import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
@@ -13,6 +12,8 @@
   import ProducerDiagram from '../../diagrams/producer/ProducerDiagram.svelte';
   import ReplicaDiagram from '../../diagrams/replica/ReplicaDiagram.svelte';
   import SequenceDiagram from '../../diagrams/sequence/SequenceDiagram.svelte';
+  /** One panel's diagram, showing the events up to the current lesson page. */
+  import ImageMenu from '../../images/ImageMenu.svelte';
   import Lanes from '../../lab/Lanes.svelte';
   import { sumTotals } from './lesson-headline.ts';
   import { getEventRange, getShownDiagram, type LessonPage, markDuplicates } from './lesson-pages.ts';
@@ -73,6 +74,9 @@
         selected={tab}
         onSelect={(id) => (tab = id)}
       />
+    {/if}
+    {#if shown === 'lanes'}
+      <ImageMenu name="partitions" />
     {/if}
   {/snippet}
   {#if shown === 'producer'}

@@ -11,16 +11,29 @@
     readonly isShared: boolean;
   }
 
+  const RADIUS = 26;
+  const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
+
   const { batch, lingerMs, nowMs, isShared }: Props = $props();
   const text = useText();
   const isRunning = $derived(batch.state === 'open');
   const waitedMs = $derived(isRunning ? Math.max(0, nowMs - batch.createdAtMs) : batch.closed?.waitedMs);
   const shownMs = $derived(Math.round(waitedMs ?? 0));
+  const elapsed = $derived(lingerMs === 0 ? 1 : shownMs / lingerMs);
 </script>
 
 <div class="clock" role="timer">
   {isShared ? `P${batch.partition} ` : ''}linger.ms
-  <div class="dial" style:--elapsed="{lingerMs === 0 ? 1 : shownMs / lingerMs}turn">
+  <div class="dial">
+    <svg viewBox="-28 -28 56 56" aria-hidden="true">
+      <circle r={RADIUS} />
+      <circle
+        class="elapsed"
+        r={RADIUS}
+        transform="rotate(-90)"
+        stroke-dasharray="{elapsed * CIRCUMFERENCE} {CIRCUMFERENCE}"
+      />
+    </svg>
     <strong>{waitedMs === undefined ? '–' : shownMs}</strong>/{lingerMs}
   </div>
   <strong>{text.t(`batches.state.${isRunning && shownMs >= lingerMs ? 'closed' : batch.state}`)}</strong>
@@ -41,17 +54,25 @@
     text-align: center;
   }
   .dial {
+    position: relative;
     display: grid;
     place-content: center;
     width: 3.5rem;
     height: 3.5rem;
-    border: 4px solid transparent;
     border-radius: 50%;
-    background:
-      linear-gradient(var(--bg-2), var(--bg-2)) padding-box,
-      conic-gradient(var(--tone) var(--elapsed), var(--bg-4) 0) border-box;
+    background: var(--bg-2);
     font-variant-numeric: tabular-nums;
     line-height: 1.1;
+  }
+  svg {
+    position: absolute;
+    inset: 0;
+    fill: none;
+    stroke: var(--bg-4);
+    stroke-width: 4;
+  }
+  .elapsed {
+    stroke: var(--tone);
   }
   strong {
     color: var(--tone);

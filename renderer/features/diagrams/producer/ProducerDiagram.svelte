@@ -43,7 +43,7 @@
 
 {#if view}
   {@const { sentRecords, waitingRecords } = view.accumulator}
-  <DiagramFrame label={text.t('batches.diagram')}>
+  <DiagramFrame name="producer" label={text.t('batches.diagram')}>
     <ProducerStages
       {view}
       nowMs={view.stoppedAtMs ?? labWindow.ticker.nowMs}

@@ -73,7 +73,7 @@
 
 {#if view}
   <ReplicaSummary {view} {minIsr} {chooser} />
-  <DiagramFrame label={t('replica.name')} {table} {note} {tools}>
+  <DiagramFrame name="replicas" label={t('replica.name')} {table} {note} {tools}>
     <ReplicaRows {view} {controls} onSelect={select} />
   </DiagramFrame>
 {:else}

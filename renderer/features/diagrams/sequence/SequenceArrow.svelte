@@ -125,9 +125,6 @@
   .end {
     flex: 1 0 16px;
   }
-  .leftward .end {
-    scale: -1 1;
-  }
   .end::after {
     content: "";
     position: absolute;
@@ -137,6 +134,10 @@
     height: 9px;
     background: currentColor;
     clip-path: polygon(0 0, 100% 50%, 0 100%);
+  }
+  .leftward .end::after {
+    left: 0;
+    clip-path: polygon(100% 0, 0 50%, 100% 100%);
   }
   .fault {
     flex: none;

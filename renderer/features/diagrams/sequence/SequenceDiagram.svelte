@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The messages between a scope's clients and the broker, and the resulting log. */
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
   import type { EventRange, LogCell } from '#core/lab-api/views/sequence-views.ts';
@@ -16,6 +15,8 @@
   import SequenceLogs from './SequenceLogs.svelte';
   import SequenceTable from './SequenceTable.svelte';
   import type { PlacedItem } from './sequence-layout.ts';
+  /** The messages between a scope's clients and the broker, and the resulting log. */
+  import { formatMermaid } from './sequence-mermaid.ts';
 
   interface Props {
     readonly scope: DiagramScope;
@@ -133,7 +134,13 @@
   </button>
 {/snippet}
 
-<DiagramFrame label={text.t('sequence.name')} {table} {note}>
+<DiagramFrame
+  name="sequence"
+  toMermaid={view ? () => formatMermaid(view, text.t) : undefined}
+  label={text.t('sequence.name')}
+  {table}
+  {note}
+>
   {#if view}
     <SequenceGrid
       {view}

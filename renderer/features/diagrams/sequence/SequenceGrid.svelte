@@ -135,7 +135,9 @@
       </div>
     {/each}
     {#if lastScroll.scrollTop > ITEM_PADDING_PX}
-      <span class="earlier" title={text.t('sequence.earlier.hint')}>{text.t('sequence.earlier')}</span>
+      <span class="earlier" data-no-image title={text.t('sequence.earlier.hint')}
+        >{text.t('sequence.earlier')}</span
+      >
     {/if}
   </div>
   <div
@@ -255,7 +257,7 @@
     bottom: 1px;
   }
   /* A partly visible item is hidden until the user scrolls. */
-  .following :global([data-covered]:not(:focus-within)) {
+  .following :global([data-covered]:not(:focus-within, [data-image-copy] *)) {
     opacity: 0;
   }
   .head {

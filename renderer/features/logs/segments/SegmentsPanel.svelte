@@ -8,6 +8,7 @@
   import LegendList from '../../../drawings/glyphs/LegendList.svelte';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Panel from '../../../ui/Panel.svelte';
+  import ImageMenu from '../../images/ImageMenu.svelte';
   import SegmentMap from './SegmentMap.svelte';
 
   interface Props {
@@ -44,6 +45,7 @@
 >
   {#snippet tools()}
     <LegendList items={['plain', 'open', 'committed', 'aborted', 'marker-commit', 'marker-abort']} />
+    <ImageMenu name="segments" />
   {/snippet}
   <SegmentMap
     partition={partitionName(partition)}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The lanes of a topic. With many partitions, one lane is drawn and all have a summary row. */
   import { partitionName } from '#core/base/topic-partition.ts';
   import type { LaneView, SandboxTopicView } from '#core/lab-api/views/lab-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -8,6 +7,8 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
+  /** The lanes of a topic. With many partitions, one lane is drawn and all have a summary row. */
+  import ImageMenu from '../../images/ImageMenu.svelte';
   import Lanes from '../../lab/Lanes.svelte';
   import { useSandbox } from '../sandbox-store.svelte.ts';
 
@@ -75,7 +76,10 @@
       ? text.t('topic.noRetention')
       : text.t('topic.retention', { size: formatBytes(topic.retentionBytes) })}</span
   >
-  <p><TermText text={text.t('topic.offsets')} /></p>
+  <div class="last">
+    <p data-no-image><TermText text={text.t('topic.offsets')} /></p>
+    <ImageMenu name="partitions" />
+  </div>
 </div>
 
 <style>
@@ -109,7 +113,10 @@
     color: var(--text-2);
     font-size: var(--fs-dense);
   }
-  p {
+  .last {
+    display: flex;
+    align-items: end;
+    justify-content: space-between;
     width: 100%;
   }
 </style>

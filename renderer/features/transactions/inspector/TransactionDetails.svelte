@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
   import { javaStringHash } from '#core/base/java-hash.ts';
   import { formatDescribeCommand } from '#core/lab-api/kafka-commands.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
@@ -14,6 +13,8 @@
   import CommandBlock from '../../../ui/CommandBlock.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
+  /** Inspector panel for a transactional ID: its timeout, epoch history and coordinator state. */
+  import ImageMenu from '../../images/ImageMenu.svelte';
   import OpenTransactionTimer from './OpenTransactionTimer.svelte';
 
   interface Props {
@@ -43,6 +44,9 @@
   </InspectorSection>
   {#if labWindow.source.isBuiltIn || transaction.epochHistory.some(({ cause }) => cause !== 'unknown')}
     <InspectorSection title={text.t('demo.epochHistory')}>
+      {#snippet tools()}
+        <ImageMenu name="epochs" />
+      {/snippet}
       <EpochHistory
         entries={transaction.epochHistory}
         height={Math.max(2, Math.min(9, transaction.epochHistory.length)) * EPOCH_ROW_HEIGHT + 8}

@@ -1,0 +1,101 @@
+import { readFileSync } from 'node:fs';
+import { expect, type Locator, type Page } from '@playwright/test';
+import sharp from 'sharp';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+
+async function choose(diagram: Locator, item: string): Promise<void> {
+  await diagram.getByRole('button', { name: 'Copy or save as image' }).press('Enter');
+  await diagram.page().getByRole('button', { name: item }).press('Enter');
+}
+
+async function saveSvg(diagram: Locator): Promise<string> {
+  const download = diagram.page().waitForEvent('download');
+  await choose(diagram, 'Save as SVG');
+  return readFileSync(await (await download).path(), 'utf8');
+}
+
+/** Returns the number of pixels that clearly differ. The blur removes differences in anti-aliasing. */
+async function countDifferences(expected: Buffer, actual: Buffer): Promise<number> {
+  const { width, height } = await sharp(actual).metadata();
+  const read = (png: Buffer) =>
+    sharp(png)
+      .extract({ left: 0, top: 0, width, height: height - 1 })
+      .greyscale()
+      .blur(1.5)
+      .raw()
+      .toBuffer();
+  const [a, b] = await Promise.all([read(expected), read(actual)]);
+  return a.filter((value, index) => Math.abs(value - (b[index] ?? 0)) > 60).length;
+}
+
+/** Opens an SVG file in a page of its own, which has none of the application's styles and fonts. */
+async function render(page: Page, svg: string): Promise<Buffer> {
+  const viewer = await page.context().newPage();
+  await viewer.goto(`data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}`);
+  await viewer.evaluate('document.fonts.ready');
+  return viewer
+    .locator('svg')
+    .screenshot()
+    .finally(() => viewer.close());
+}
+
+test('saves and copies diagrams as they are on screen, with the parts that are scrolled away', {
+  tag: '@long',
+}, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const diagram = page.getByRole('tabpanel');
+  const violations: string[] = [];
+  page.on('console', (message) => {
+    if (message.text().includes('Content Security Policy')) violations.push(message.text());
+  });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  const producer = await ui.addProducer({ guarantee: 'Idempotent', recordCount: 60 });
+  await page.getByLabel('Key', { exact: true }).fill('<a>&주문');
+  await producer.press('Send');
+
+  await test.step('a lane includes the records that are not rendered', async () => {
+    await expect(diagram.getByText('item-60').first()).toBeVisible();
+    await expect(diagram.getByText('item-1', { exact: true })).toHaveCount(0);
+    const svg = await saveSvg(diagram);
+    expect(new Set(svg.match(/>item-\d+</g)).size).toBe(60);
+    expect(svg).not.toMatch(/foreignObject|var\(--|<a>/);
+    // librsvg rejects malformed XML.
+    expect((await sharp(Buffer.from(svg)).metadata()).width).toBeGreaterThan(3000);
+    await expect(diagram.getByText('item-60').first()).toBeInViewport();
+  });
+
+  for (const tab of ['Batches', 'Sequence']) {
+    await test.step(`the SVG of ${tab} matches the screen`, async () => {
+      await page.getByRole('tab', { name: tab }).click();
+      await expect(diagram).toContainText('주문');
+      const svg = await saveSvg(diagram);
+      const controls = diagram.locator('[data-no-image], .link');
+      await controls.evaluateAll((all) => all.map(({ style }) => style.setProperty('opacity', '0')));
+      await page.keyboard.press('Escape');
+      expect(await countDifferences(await diagram.screenshot(), await render(page, svg))).toBeLessThan(10);
+      expect(svg).toContain("@font-face{font-family:'IBM Plex Sans KR'");
+    });
+  }
+
+  await test.step('copies PNG and Mermaid', async () => {
+    await choose(diagram, 'Copy as PNG');
+    await expect(page.getByText('The image was copied.')).toBeVisible();
+    const width = await page.evaluate<number>(
+      `navigator.clipboard.read().then(([item]) => item.getType('image/png')).then(createImageBitmap).then((png) => png.width)`,
+    );
+    expect(width).toBe(2 * Math.ceil((await diagram.boundingBox())?.width ?? 0));
+    await choose(diagram, 'Copy as Mermaid');
+    await expect
+      .poll(() => page.evaluate('navigator.clipboard.readText()'))
+      .toMatch(/^sequenceDiagram\n.+P0->>P1: Produce: #60;a#62;#38;주문=/s);
+    await diagram.getByRole('button', { name: 'Copy or save as image' }).click();
+    await expectNoViolations(page, 'image menu');
+  });
+  expect(violations).toEqual([]);
+});

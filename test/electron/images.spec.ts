@@ -1,0 +1,30 @@
+import fs from 'node:fs';
+import { expect } from '@playwright/test';
+import { test } from './desktop-window.ts';
+
+test('copies a diagram as PNG and saves it as SVG', { tag: '@long' }, async ({ desktop }) => {
+  const window = await desktop.start();
+  const { app, page, labPage } = window;
+  const choose = async (item: string): Promise<void> => {
+    await page.getByRole('tabpanel').getByRole('button', { name: 'Copy or save as image' }).press('Enter');
+    await page.getByRole('button', { name: item }).press('Enter');
+  };
+  await labPage.openSandbox();
+  await labPage.addProducer();
+
+  await choose('Copy as PNG');
+  await expect(page.getByText('The image was copied.')).toBeVisible();
+  expect(await app.evaluate(({ clipboard }) => clipboard.has('image/png'))).toBe(true);
+
+  await window.stubSaveDialog(desktop.path('missing/lanes.svg'));
+  await choose('Save as SVG');
+  await expect(page.getByText(/^The image could not be saved/)).toBeVisible();
+
+  const path = desktop.path('lanes.svg');
+  await window.stubSaveDialog(path);
+  await choose('Save as SVG');
+  await expect
+    .poll(() => fs.existsSync(path) && fs.readFileSync(path, 'utf8'))
+    .toMatch(/@font-face.+<\/svg>/s);
+  expect(await window.readDialogOptions()).toMatchObject({ filters: [{ extensions: ['svg'] }] });
+});
