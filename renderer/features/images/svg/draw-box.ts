@@ -20,11 +20,9 @@ export function drawBox(box: Box, style: CSSStyleDeclaration, svg: SvgDocument):
   const inner = { x: box.x + border, y: box.y, width: box.width - 2 * border, height: box.height };
   const fills = [
     ...(isVisibleColour(style.backgroundColor) ? [toPaint('fill', style.backgroundColor)] : []),
-    ...[...style.backgroundImage.matchAll(LINEAR_GRADIENT)]
-      .toReversed()
-      .map(([, repeating, list = '']) => ({
-        fill: defineGradient(list, repeating !== undefined, inner, svg),
-      })),
+    ...[...style.backgroundImage.matchAll(LINEAR_GRADIENT)].toReversed().map(([, repeating, list = '']) => ({
+      fill: defineGradient(list, repeating !== undefined, inner, svg),
+    })),
   ];
   return [
     ...fills.map((fill) => drawOutline(box, style, fill)),
