@@ -81,3 +81,8 @@ export const GROUP_STATE = struct({
     }),
   ),
 });
+
+/** Returns the distinct topics of a transactional ID's or a group's partitions. */
+export function listTopics({ partitions }: TransactionalIdState | GroupState): string[] {
+  return [...new Set(partitions.map(({ topic }) => topic))];
+}

@@ -27,6 +27,7 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
+import { STORY_TEXT } from './story-schema.ts';
 import {
   type ExportedFileView,
   SNAPSHOT_ARCHIVE_PARTS,
@@ -34,6 +35,7 @@ import {
   type SnapshotPlanView,
   type TransferChunk,
 } from './views/snapshot-views.ts';
+import { STORY_SUBJECTS } from './views/story-views.ts';
 import type { TransactionTraceView } from './views/trace-views.ts';
 
 /** 256 KiB as base64. */
@@ -67,6 +69,8 @@ export const snapshotContract = {
       ...target,
       /** Replaces record contents with tokens, and omits the parts that are not in `REDACTABLE_PARTS`. */
       redact: optional(boolean()),
+      /** The author's text, and the subject as in `story.read`. Without it, the export keeps the text of an opened log snapshot. */
+      story: optional(object({ ...STORY_TEXT, subject: optional(picklist(STORY_SUBJECTS)) })),
       scenario: nullable(
         object({
           id: pipe(string(), maxLength(200)),

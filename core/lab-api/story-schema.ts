@@ -1,7 +1,9 @@
 /** The schemas of a story. They validate calls and log snapshots alike, and declare which fields hold record contents. */
 import * as v from 'valibot';
 import {
+  decimal,
   type Field,
+  flag,
   integer,
   list,
   metadata,
@@ -12,13 +14,27 @@ import {
   struct,
 } from '#core/events/event-fields.ts';
 import { integerBetween, OFFSET_MAX, partitionNumber } from './common-schemas.ts';
-import { FIGURE_DIAGRAMS, type FigureSpec, STORY_LIMITS } from './views/story-views.ts';
+import { DEMO_TEXT } from './demo-text.ts';
+import type { DemoSentence, DemoSituation } from './views/demo-views.ts';
+import {
+  CHANGE_MOMENTS,
+  FIGURE_DIAGRAMS,
+  type FigureSpec,
+  OUTCOME_MOMENTS,
+  STORY_LIMITS,
+  STORY_SUBJECTS,
+  type Story,
+  type StoryStep,
+} from './views/story-views.ts';
 
 const PANELS_MAX = 4;
 const NAMES_MAX = 100;
+const VALUES_MAX = 100;
+const SENTENCES_MAX = 20;
 
 const position = metadata(integerBetween(0, OFFSET_MAX));
 const title = v.pipe(v.string(), v.maxLength(STORY_LIMITS.title));
+const text = v.pipe(v.string(), v.maxLength(STORY_LIMITS.text));
 
 /** The schema of `FigureSpec`. */
 export const FIGURE: Field<FigureSpec> = struct({
@@ -35,4 +51,54 @@ export const FIGURE: Field<FigureSpec> = struct({
   ),
   transactionalId: optional(name),
   incoming: optional(struct({ writer: name, epoch: integer, keys: list(preview, NAMES_MAX) })),
+});
+
+const demoKey = <Name extends string>(prefix: string) =>
+  v.custom<Name>((key) => typeof key === 'string' && Object.hasOwn(DEMO_TEXT, `${prefix}.${key}`));
+/** Names and numbers, never record contents. */
+const values = v.pipe(v.record(v.string(), v.union([name, decimal])), v.maxEntries(VALUES_MAX));
+const filledText = v.object({ headline: text, body: text });
+const narration = v.variant('kind', [
+  v.object({
+    kind: v.literal('demo'),
+    situation: demoKey<DemoSituation>('demo.headline'),
+    sentences: v.pipe(
+      v.array(demoKey<DemoSentence>('demo.sentence')),
+      v.maxLength(SENTENCES_MAX),
+      v.readonly(),
+    ),
+    values,
+  }),
+  v.object({ kind: v.literal('moment'), name: v.picklist([...OUTCOME_MOMENTS, ...CHANGE_MOMENTS]), values }),
+  v.object({ kind: v.literal('text'), en: filledText, ko: filledText }),
+]);
+
+/** The schema of `StoryStep`. */
+export const STORY_STEP: Field<StoryStep> = struct({
+  seq: position,
+  narration: metadata(narration),
+  figure: FIGURE,
+});
+
+/** The fields of `StoryText`. An export keeps them as their author wrote them. */
+export const STORY_TEXT = {
+  title: metadata(title),
+  description: metadata(text),
+  notes: list(
+    metadata(
+      v.union([
+        v.object({ text, seq: position }),
+        v.object({ text, topic: name, partition: partitionNumber, offset: position }),
+      ]),
+    ),
+    STORY_LIMITS.notes,
+  ),
+};
+
+/** The schema of `Story`. */
+export const STORY: Field<Story> = struct({
+  ...STORY_TEXT,
+  subject: oneOf(...STORY_SUBJECTS),
+  steps: list(STORY_STEP, STORY_LIMITS.steps),
+  isPartial: flag,
 });

@@ -50,6 +50,7 @@ import { LogSourceRegistry } from './sources/files/log-source-registry.ts';
 import { RecentPaths } from './sources/files/recent-paths.ts';
 import { FrameStore, IDLE_FRAMES_MAX } from './sources/frames/frame-store.ts';
 import { createLabSource } from './sources/lab-source.ts';
+import { createPresentState } from './sources/lab-state.ts';
 import { type ClusterLogs, withHistory } from './sources/logs/log-source.ts';
 import { createOpenedSource } from './sources/opened-source.ts';
 import { followPolls } from './sources/remote/follow-polls.ts';
@@ -268,7 +269,7 @@ export class Lab implements LabContext {
       (level) => new LabConsumer(level, { platform: clientPlatform, bus, cluster }),
     );
     this.logs = withHistory(cluster.logs, history, cluster.metadata, PRESENT);
-    this.lanes = new LaneViews(this);
+    this.lanes = new LaneViews({ clock, getState: () => createPresentState(this) });
     this.scanWorker = options.scanWorker ?? new InlineScanWorker(platform);
     this.opened = local?.opened ?? new LogSourceRegistry({ disk, clock, bus, scanWorker: this.scanWorker });
     this.recentPaths = (local ?? options.previous)?.recentPaths ?? new RecentPaths(this.state, disk);
@@ -391,9 +392,7 @@ export class Lab implements LabContext {
     const lesson = this.scenarios.findTemporaryLab(id);
     if (lesson)
       return createLabSource(lesson, { isLesson: true, findStory: () => this.scenarios.findStory(id) }, at);
-    const opened = this.opened.get(id);
-    if (at !== undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
-    return createOpenedSource(opened, this.platform);
+    return createOpenedSource(this.opened.get(id), this.platform, at);
   }
 
   /** Returns the retained events, including the latest idle exchanges, oldest first. */

@@ -5,14 +5,12 @@ import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
-import type { InputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
-import { SeededRandom } from '../support/fakes/seeded-random.ts';
 import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
-import { createProducerSettings } from '../support/lab/running-lab.ts';
+import { exploreSandbox } from '../support/lab/random-sandbox.ts';
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 import { readWindow } from '../support/lab/window-queries.ts';
@@ -21,14 +19,6 @@ const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['REWIND_SEEDS'] ??
   .split('-')
   .map(Number);
 const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => FIRST_SEED + index);
-const STEPS = 45;
-const TOPICS = ['orders', 'payments'];
-const FAULTS: readonly InputOf<'faults.add'>['action'][] = [
-  { kind: 'hold' },
-  { kind: 'hold', phase: 'response' },
-  { kind: 'loseResponse' },
-  { kind: 'error', error: 'NOT_ENOUGH_REPLICAS' },
-];
 
 /** Remembers what the window shows, and reads the same positions again later. */
 function createRecorder(sim: SimLab) {
@@ -53,75 +43,10 @@ function createRecorder(sim: SimLab) {
   };
 }
 
-/** Returns the actions of a user who explores the sandbox. The first ones set it up. */
-function createActions(sim: SimLab, random: SeededRandom): { readonly [name: string]: () => unknown } {
-  const { lab } = sim;
-  const calls = createLabHandlers(lab);
-  const pick = <T>(items: readonly T[]): T => items[random.nextInt(items.length || 1)] as T;
-  const list = async () => (await calls['producers.list']({})).value;
-  const pickBroker = () => pick(lab.cluster.control?.brokers() ?? []);
-  const startProducer = (transactionalId: string | null, config = {}) =>
-    calls['producers.start'](createProducerSettings({ topic: pick(TOPICS), transactionalId, config }));
-  const startConsumer = (output: InputOf<'consumers.start'>['output']) =>
-    calls['consumers.start']({
-      topic: 'orders',
-      groupId: output ? 'processors' : 'readers',
-      isolation: 'read_committed',
-      commitMode: pick(['auto', 'manual'] as const),
-      output,
-    });
-  const runCommand = async (wanted: readonly string[]) => {
-    const offered = (await list()).flatMap(({ id, availableCommands }) =>
-      availableCommands.filter((command) => wanted.includes(command)).map((command) => ({ id, command })),
-    );
-    if (offered.length === 0) return;
-    const { id: process, command } = pick(offered);
-    await calls[`producers.${command}`]({ process, count: 1 + random.nextInt(4) });
-  };
-  const work = () => runCommand(['begin', 'send', 'commit', 'abort']);
-  return {
-    startTransactional: () => startProducer(pick(['a', 'b'])),
-    startPlain: () => startProducer(null, { acks: '1', 'enable.idempotence': 'false' }),
-    startConsumer: () => startConsumer(null),
-    startProcessor: () => startConsumer({ topic: 'payments', transactionalId: 'processor' }),
-    ...Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`work ${index}`, work])),
-    disturb: () => runCommand(['pause', 'kill', 'startSecondInstance']),
-    recover: () => runCommand(['resume', 'restart']),
-    auto: async () =>
-      calls['producers.startAuto']({ process: pick(await list())?.id ?? 'none', count: 2, perSecond: 1 }),
-    addFault: () =>
-      calls['faults.add']({
-        match: { api: pick(['Produce', 'EndTxn']) },
-        action: pick(FAULTS),
-        when: { kind: 'once' },
-      }),
-    release: () =>
-      calls['faults.release']({ frame: pick(lab.faults.held)?.exchange.frame ?? 1, outcome: 'released' }),
-    crashBroker: () => calls['broker.crash'](pickBroker()),
-    startBrokers: () => calls['broker.start'](null),
-    startBrokersAgain: () => calls['broker.start'](null),
-    growTopic: () => calls['topics.grow']({ topic: pick(TOPICS), partitions: 3 }),
-    deleteTopic: () => calls['topics.delete']({ topic: 'payments' }),
-    setVersion: () => calls['lab.setTransactionVersion']({ transactionVersion: pick([1, 2] as const) }),
-    startDemo: () => calls['demo.act']({ kind: 'start', producer: 'A' }),
-  };
-}
-
 test.each(SEEDS)('answers as it did at each position of the random run %i', async (seed) => {
   const sim = await SimLab.start(seed % 2 === 0 ? 3 : 1);
-  const random = new SeededRandom(seed * 7919);
-  const actions = Object.entries(createActions(sim, random));
   const recorder = createRecorder(sim);
-  for (let step = 0; step < STEPS; step++) {
-    const [name, act] = requireNonNull(
-      actions[step < 4 ? step : random.nextInt(actions.length)],
-      'an action',
-    );
-    // A command can wait for a broker or a held message, so the run continues without it.
-    void (async () => act())().catch((error) => expect(error).toBeInstanceOf(Error));
-    await sim.settle(sleep(sim.lab.clock, [1, 20, 300][random.nextInt(3)] ?? 0));
-    await recorder.record(`step ${step} (${name})`);
-  }
+  for await (const step of exploreSandbox(sim, seed)) await recorder.record(step);
   await recorder.expectSameWindows();
 });
 

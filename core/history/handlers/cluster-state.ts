@@ -53,6 +53,13 @@ export class ClusterState {
     return { ...state, segments: [...rolled, { ...active, nextOffset: state.logEndOffset, sizeBytes }] };
   }
 
+  /** Returns the recorded partitions of a topic, in order of their numbers. */
+  listPartitions(topic: string, at: Seq = PRESENT): readonly PartitionState[] {
+    return (this.#topics.get(topic, at)?.partitions.entries(at) ?? [])
+      .flatMap(([partition]) => this.findPartition({ topic, partition }, at) ?? [])
+      .sort((a, b) => a.partition - b.partition);
+  }
+
   /** Returns the latest compaction of a partition at a position, on any replica. */
   findCompaction({ topic, partition }: TopicPartition, at: Seq): EventPayload<'log.cleaned'> | undefined {
     return this.#topics.get(topic, at)?.compactions.get(partition, at);

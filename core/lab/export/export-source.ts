@@ -15,8 +15,8 @@ export interface SnapshotPlatform {
 
 /** The data that a log snapshot is exported from. */
 export interface ExportSource extends KnownTopics {
-  /** Returns the recorded events and requests, or null if there are only logs. */
-  getHistory(): SnapshotHistory | null;
+  /** Returns the recorded events and requests from a time (epoch ms) on, or null if there are only logs. */
+  getHistory(fromMs: number | null): SnapshotHistory | null;
   /** Checks that report missing events or requests. */
   readonly checks: readonly SnapshotCheck[];
   /** Describes the selected logs without reading their batches. */

@@ -5,6 +5,7 @@ import { isFromRunningCluster, type SnapshotCheck } from '#core/lab-api/views/sn
 import { findTransactionTopics } from '#core/snapshot/source/resolve-selection.ts';
 import { isMetadataTopic, snapshotDirectory } from '#core/snapshot/source/snapshot-directory.ts';
 import type { DirectoryLogSource } from '../sources/files/directory-log-source.ts';
+import { captureHistory } from './capture-history.ts';
 import type { ExportSource } from './export-source.ts';
 
 /**
@@ -33,13 +34,8 @@ export async function createOpenedExport(
     topics: new Set(partitionFiles.map(({ topic }) => topic)),
     exportedSelection: archive?.selection,
     findTopics: (id) => findTransactionTopics(disk, partitionFiles, id, new Task({ clock, signal })),
-    getHistory: () =>
-      history && {
-        events: history.journal.since(0),
-        findFrame: (frame) => history.frames.get(frame),
-        findProcessId: (clientId) => history.findProcessId(clientId),
-        brokerPort: BROKER_PORT,
-      },
+    getHistory: (fromMs) =>
+      history && captureHistory(history, history.journal.since(0), { fromMs, brokerPort: BROKER_PORT }),
     checks: [
       ...(archive?.checks.filter(({ check }) => check === 'redacted') ?? []),
       ...(history?.journal.hasAllSince(0) ? [] : [note]),

@@ -16,6 +16,12 @@ import type {
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import {
+  createStory,
+  type Story,
+  type StorySubject,
+  type StoryText,
+} from '#core/lab-api/views/story-views.ts';
 import { extractLogs } from '#core/snapshot/archive/extract-logs.ts';
 import { openArchive } from '#core/snapshot/archive/read-archive.ts';
 import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archive.ts';
@@ -46,6 +52,9 @@ interface OpenOptions {
   readonly path: string | null;
   readonly upload: string | null;
 }
+
+/** The author's text for an export, and the part of the lab that it narrates. */
+type AuthoredStory = StoryText & { readonly subject?: StorySubject | undefined };
 
 const OPEN_ARCHIVES_MAX = 16;
 
@@ -83,7 +92,7 @@ export class SnapshotService {
     const source = await this.#getSource(sourceId);
     const selected = await resolveSelection(selection, source);
     const logs = await source.estimate(selected.partitionFilter);
-    const { events, frames, checks } = selectHistory(source.getHistory(), selected.selection);
+    const { events, frames, checks } = selectHistory(source.getHistory(selection.fromMs), selected.selection);
     const frameBytes = frames.reduce(
       (sum, frame) => sum + frame.request.length + (frame.response?.length ?? 0),
       0,
@@ -106,6 +115,7 @@ export class SnapshotService {
       readonly control?: TaskControl | undefined;
       readonly source?: string | undefined;
       readonly redact?: boolean | undefined;
+      readonly story?: AuthoredStory | undefined;
       readonly scenario: SnapshotScenario | null;
     },
   ): Promise<ExportedFileView> {
@@ -116,6 +126,7 @@ export class SnapshotService {
       const selected = await resolveSelection(selection, source);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
+      const story = await this.#readStory(options.source, options.story, task);
       const snapshot = await source.snapshot(selected.partitionFilter, task);
       try {
         const { disk, clock, random } = this.#lab.platform;
@@ -125,7 +136,8 @@ export class SnapshotService {
           {
             snapshot,
             selection: selected.selection,
-            history: source.getHistory(),
+            history: source.getHistory(selection.fromMs),
+            story,
             scenario: options.scenario,
             checks: source.checks,
             writtenBy,
@@ -228,6 +240,17 @@ export class SnapshotService {
       if (destination.download !== null) this.transfers.drop(destination.download);
       throw toSnapshotError(error, (reason) => labMessage('lab.exportFailed', { name: fileName, reason }));
     }
+  }
+
+  /** Returns a source's story with its author's text. A source without a history has only that text. */
+  async #readStory(
+    source: string | undefined,
+    authored: AuthoredStory | undefined,
+    task: Task,
+  ): Promise<Story> {
+    const { subject, ...text } = authored ?? {};
+    const story = await (await this.#lab.getSource({ source })).readStory(subject, task);
+    return { ...(story ?? createStory('sandbox', [])), ...text };
   }
 
   async #getSource(id: string | undefined): Promise<ExportSource> {

@@ -1,8 +1,7 @@
 import type { Seq } from '#core/history/timeline.ts';
-import { labError } from '#core/lab-api/lab-error.ts';
-import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isStepWithin, type Story, type StorySubject, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { type PartitionFilter, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
+import { captureHistory } from '../export/capture-history.ts';
 import { listClusterTopics } from '../export/cluster-topics.ts';
 import type { ExportSource } from '../export/export-source.ts';
 import { createRemoteExport } from '../export/remote-export.ts';
@@ -14,8 +13,8 @@ import { readTransactionRecords } from '../views/transaction-records.ts';
 import { requireCapability } from './cluster.ts';
 import { createPresentState } from './lab-state.ts';
 import { toLogSource } from './logs/cluster-source.ts';
-import { createPastState } from './past-state.ts';
-import { requirePresent, type Source } from './source.ts';
+import { createPastState, type RecordedCluster } from './past-state.ts';
+import { requirePresent, requireRetained, type Source } from './source.ts';
 
 /** The run that narrates a lab's cluster: the demo or a lesson. */
 interface Narrator {
@@ -29,12 +28,11 @@ interface Narrator {
  * @throws {LabError} EVICTED if the position is before the horizon.
  */
 export function createLabSource(lab: LabContext, { isLesson, findStory }: Narrator, at?: Seq): Source {
-  if (at !== undefined && at < lab.history.first)
-    throw labError('EVICTED', labMessage('lab.positionEvicted'), 'hint.showPresent');
+  if (at !== undefined) requireRetained(lab.history, at);
   const state =
     at === undefined
       ? createPresentState(lab)
-      : createPastState(lab, Math.max(at, lab.stateReporter.firstSeq));
+      : createPastState(toRecordedCluster(lab), Math.max(at, lab.stateReporter.firstSeq));
   const { cluster, platform } = lab;
   const { disk } = platform;
   const { fetcher } = cluster;
@@ -68,17 +66,23 @@ export function createLabSource(lab: LabContext, { isLesson, findStory }: Narrat
   };
 }
 
+function toRecordedCluster({ history, cluster }: LabContext): RecordedCluster {
+  const { logs, metadata, control } = cluster;
+  return {
+    history,
+    logs,
+    metadata,
+    isReplicated: control?.brokers().length !== 1,
+    hasLog: (partition, topicId) => metadata.partition(partition)?.topicId === topicId,
+  };
+}
+
 function createEmbeddedExport(lab: LabContext): ExportSource {
-  const { cluster, frames, processes, journal, clock } = lab;
+  const { cluster, journal, clock } = lab;
   const snapshot = (partitionFilter: PartitionFilter) =>
     requireCapability(cluster, 'files').snapshot(partitionFilter);
   return {
-    getHistory: () => ({
-      events: lab.listEvents(),
-      findFrame: (frame) => frames.get(frame),
-      findProcessId: (clientId) => processes.findProcessId(clientId),
-      brokerPort: cluster.port,
-    }),
+    getHistory: (fromMs) => captureHistory(lab, lab.listEvents(), { fromMs, brokerPort: cluster.port }),
     checks: journal.hasAllSince(0) ? [] : [{ check: 'timelineForgotten', outcome: 'note', params: {} }],
     snapshot,
     async estimate(partitionFilter) {

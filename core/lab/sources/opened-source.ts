@@ -1,26 +1,61 @@
 import type { Platform } from '#core/base/platform.ts';
-import { PRESENT } from '#core/history/timeline.ts';
+import type { History } from '#core/history/history.ts';
+import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { dirName } from '#core/inspect/read/partition-files.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { isStepWithin, selectSteps } from '#core/lab-api/views/story-views.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { createOpenedExport } from '../export/opened-export.ts';
+import { LaneViews } from '../views/lane-views.ts';
 import { projectStory } from '../views/story/project-story.ts';
 import { readTrace } from '../views/trace/read-trace.ts';
+import { readTransactionRecords } from '../views/transaction-records.ts';
 import type { DirectoryLogSource } from './files/directory-log-source.ts';
-import type { Source } from './source.ts';
+import { withUserErrors } from './files/log-source-registry.ts';
+import { toLogSource } from './logs/cluster-source.ts';
+import { createPastState, type RecordedCluster } from './past-state.ts';
+import { requirePresent, requireRetained, type Source } from './source.ts';
 
-/** Returns the source of an opened directory, file or log snapshot. */
-export function createOpenedSource(opened: DirectoryLogSource, platform: Platform): Source {
+/** Assumed for a log snapshot whose events do not state the level. */
+const TRANSACTION_VERSION_DEFAULT = 2;
+
+/**
+ * Returns the source of an opened directory, file or log snapshot, at a position of the snapshot's history or by default as its files
+ * are.
+ * @throws {LabError} NO_HISTORY or EVICTED if the position is not recorded.
+ */
+export async function createOpenedSource(
+  opened: DirectoryLogSource,
+  platform: Platform,
+  at?: Seq,
+): Promise<Source> {
+  const recording = await withUserErrors(opened.path, opened.readRecording);
+  const history = recording?.history;
+  if (at !== undefined) {
+    if (history === undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
+    requireRetained(history, at);
+  }
+  const state = history && createPastState(toRecordedCluster(opened, history), at ?? history.last);
+  const past = at === undefined ? undefined : state;
+  const story = opened.archive?.story ?? null;
   return {
-    at: PRESENT,
-    logs: opened,
+    at: at ?? PRESENT,
+    logs: past ? toLogSource(past) : opened,
+    ...(state && { state, lanes: new LaneViews({ clock: platform.clock, getState: () => state }) }),
+    isLesson: story?.subject === 'lesson',
     async readStory(_, task) {
-      const recording = await opened.readRecording();
-      return recording && projectStory(recording.history, { includesDemo: true }, task);
+      if (story === null) return history ? projectStory(history, { includesDemo: true }, task) : null;
+      return selectSteps(
+        story,
+        (step) => history !== undefined && isStepWithin(step, history.first, PRESENT),
+      );
     },
-    readRecording: opened.readRecording,
-    readTransactionRecords: (id, task) => opened.readTransactionRecords(id, task),
+    readRecording: async () => recording,
+    readTransactionRecords: (id, task) =>
+      past ? readTransactionRecords(past, id, task) : opened.readTransactionRecords(id, task),
     async readTrace(target, task) {
-      const recorded = await opened.readRecording();
+      requirePresent({ at });
       const { disk } = opened.files;
       const { path, kind } = opened.view();
       // A transaction's other partitions and its coordinator's log are in the enclosing log directory.
@@ -29,8 +64,25 @@ export function createOpenedSource(opened: DirectoryLogSource, platform: Platfor
       ];
       const selected = opened.partitionFiles[0]?.copy && opened.partitionFiles;
       const logs = await captureDirectory(disk, { directory, selected, yieldIfDue: task.yieldIfDue });
-      return readTrace({ disk, logs, task, recorded }, target).finally(logs.release);
+      return readTrace({ disk, logs, task, recorded: recording }, target).finally(logs.release);
     },
     prepareExport: ({ codecs }) => createOpenedExport(platform, codecs, opened),
+  };
+}
+
+function toRecordedCluster(opened: DirectoryLogSource, history: History): RecordedCluster {
+  const { path, signal, files } = opened;
+  const { transactionalIds } = history.cluster;
+  return {
+    history,
+    logs: { path, signal, files, openPartition: (partition) => opened.openPartition(partition) },
+    metadata: {
+      transactionVersion: () => TRANSACTION_VERSION_DEFAULT,
+      coordinatorPartition: () => -1,
+      findTransactionalId: (producerId) =>
+        transactionalIds.values().find((id) => id.producerId === producerId)?.transactionalId,
+    },
+    isReplicated: history.brokers.states.entries().some(([nodeId]) => nodeId !== undefined),
+    hasLog: (partition, topicId) => opened.hasPartition(partition, topicId),
   };
 }

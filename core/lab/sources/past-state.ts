@@ -1,5 +1,6 @@
 import { comparePartitions, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { GroupState, PartitionState } from '#core/events/cluster-fields.ts';
+import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { PartitionView } from '#core/inspect/views/log-views.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -7,34 +8,49 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { GroupView } from '#core/lab-api/views/group-views.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
-import type { ClusterPartition } from './cluster.ts';
-import type { LabState, ObservedLab } from './lab-state.ts';
+import type { ClusterMetadata, ClusterPartition } from './cluster.ts';
+import type { LabState } from './lab-state.ts';
 import { type ClusterLogs, LOADED, withHistory } from './logs/log-source.ts';
 import { createPastReader } from './logs/past-reader.ts';
 
-/** Returns the state of a lab at a retained position. Only the contents of batches come from the present logs. */
-export function createPastState(lab: ObservedLab, at: Seq): LabState {
-  const { history, cluster } = lab;
+/** A history, and the logs and metadata of its cluster as they are now or as they were exported. */
+export interface RecordedCluster {
+  readonly history: History;
+  readonly logs: Omit<ClusterLogs, 'describePartition' | 'listPartitions'>;
+  /** Supplies what the history lacks. */
+  readonly metadata: Pick<
+    ClusterMetadata,
+    'transactionVersion' | 'coordinatorPartition' | 'findTransactionalId'
+  >;
+  readonly isReplicated: boolean;
+  /** Returns true if `logs` has a partition of this topic, rather than none or one of a later topic with the same name. */
+  hasLog(partition: TopicPartition, topicId: string): boolean;
+}
+
+/** Returns the state of a cluster at a retained position. Only the contents of batches come from its logs. */
+export function createPastState(cluster: RecordedCluster, at: Seq): LabState {
+  const { history } = cluster;
   const recorded = history.cluster;
-  const findPartition = (topicPartition: TopicPartition): ClusterPartition | undefined => {
-    const state = recorded.findPartition(topicPartition, at);
-    const topicId = recorded.findTopic(topicPartition.topic, at)?.id ?? '';
-    const { topic, partition } = topicPartition;
-    return state && { topicPartition: { topic, partition }, topicId, ...state };
-  };
+  const toClusterPartition = (topic: string, state: PartitionState): ClusterPartition => ({
+    topicPartition: { topic, partition: state.partition },
+    topicId: recorded.findTopic(topic, at)?.id ?? '',
+    ...state,
+  });
   const metadata: LabState['metadata'] = {
     transactionVersion: () =>
       (recorded.transactionVersion.at(at) as TransactionVersion | undefined) ??
       cluster.metadata.transactionVersion(),
-    partition: findPartition,
+    partition(topicPartition) {
+      const state = recorded.findPartition(topicPartition, at);
+      return state && toClusterPartition(topicPartition.topic, state);
+    },
     partitions: (topic) =>
-      Array.from(
-        { length: recorded.findTopic(topic, at)?.partitionCount ?? 0 },
-        (_, partition) => findPartition({ topic, partition }) ?? [],
-      ).flat(),
+      recorded.listPartitions(topic, at).map((state) => toClusterPartition(topic, state)),
     transactions: () => recorded.transactionalIds.values(at),
     transaction: (id) => recorded.transactionalIds.get(id, at),
-    coordinatorPartition: (id) => cluster.metadata.coordinatorPartition(id),
+    coordinatorPartition: (id) =>
+      recorded.transactionalIds.get(id, at)?.coordinatorPartition ??
+      cluster.metadata.coordinatorPartition(id),
     groups: () =>
       recorded.groups
         .values(at)
@@ -46,7 +62,7 @@ export function createPastState(lab: ObservedLab, at: Seq): LabState {
     at,
     history,
     metadata,
-    logs: withHistory(createPastLogs(lab, at, metadata), history, cluster.metadata, at),
+    logs: withHistory(createPastLogs(cluster, at, metadata), history, cluster.metadata, at),
     listTopics,
     describeOwnership: () => ({
       topics: listTopics().map(({ name, workspace }) => ({ name, workspace })),
@@ -58,11 +74,10 @@ export function createPastState(lab: ObservedLab, at: Seq): LabState {
 }
 
 function createPastLogs(
-  { history, cluster }: ObservedLab,
+  { history, logs, isReplicated, hasLog }: RecordedCluster,
   at: Seq,
   metadata: LabState['metadata'],
 ): ClusterLogs {
-  const isReplicated = cluster.control?.brokers().length !== 1;
   const getState = (partition: TopicPartition): PartitionState => {
     const state = history.cluster.findPartition(partition, at);
     if (state !== undefined) return state;
@@ -72,7 +87,7 @@ function createPastLogs(
   const describePartition = (partition: TopicPartition) =>
     toPartitionView(partition.topic, getState(partition), isReplicated);
   return {
-    ...cluster.logs,
+    ...logs,
     describePartition,
     listPartitions: async () =>
       history.cluster
@@ -83,9 +98,8 @@ function createPastLogs(
     async openPartition({ topic, partition: number }, options) {
       const partition = { topic, partition: number };
       const state = getState(partition);
-      const exists =
-        cluster.metadata.partition(partition)?.topicId === metadata.partition(partition)?.topicId;
-      const present = exists ? await cluster.logs.openPartition(partition, options) : undefined;
+      const exists = hasLog(partition, metadata.partition(partition)?.topicId ?? '');
+      const present = exists ? await logs.openPartition(partition, options) : undefined;
       return createPastReader({ history, at, partition, state, present });
     },
   };

@@ -7,7 +7,7 @@ export interface Recording {
   /** The model of the events, which views project. */
   readonly history: History;
   /** The events themselves, for export. */
-  readonly journal: Pick<Journal, 'since' | 'hasAllSince'>;
+  readonly journal: Pick<Journal, 'since' | 'hasAllSince' | 'lastEvictedSeq'>;
   /** The bytes of requests and responses. */
   readonly frames: FrameStore;
   findProcessId(clientId: string | null): string | null;

@@ -1,4 +1,5 @@
 import type { Task } from '#core/base/task.ts';
+import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import type { TransactionRecordView } from '#core/inspect/views/record-views.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
@@ -28,7 +29,7 @@ export interface Source {
   readonly stoppedAtMs?: number | undefined;
   /** The lab that runs on `cluster`, with its processes. */
   readonly lab?: LabContext;
-  /** The state of `lab` at the position. */
+  /** The state of `lab`, or of the lab that a log snapshot recorded, at the position. */
   readonly state?: LabState;
   /** Draws the partitions of `state`. */
   readonly lanes?: LaneViews;
@@ -36,7 +37,7 @@ export interface Source {
   readonly isLesson?: boolean;
   /** Returns the story of a subject, or by default of the most relevant one. Null if there are only logs. */
   readStory(subject: StorySubject | undefined, task: Task): Promise<Story | null>;
-  /** Returns the recorded events and requests, or null if there are only logs. A log snapshot loads them on first use. */
+  /** Returns the recorded events and requests, or null if there are only logs. */
   readRecording(): Promise<Recording | null>;
   /** Returns the latest `__transaction_state` records of a transactional ID, oldest first. */
   readTransactionRecords(transactionalId: string, task: Task): Promise<readonly TransactionRecordView[]>;
@@ -49,4 +50,9 @@ export interface Source {
 /** Rejects a position, for a call that examines the files or the brokers as they are now. @throws {LabError} NO_HISTORY */
 export function requirePresent({ at }: SourceRef): void {
   if (at !== undefined) throw labError('NO_HISTORY', labMessage('lab.presentOnly'), 'hint.showPresent');
+}
+
+/** Rejects a position before a history's horizon. @throws {LabError} EVICTED */
+export function requireRetained({ first }: History, at: Seq): void {
+  if (at < first) throw labError('EVICTED', labMessage('lab.positionEvicted'), 'hint.showPresent');
 }

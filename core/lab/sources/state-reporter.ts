@@ -1,6 +1,7 @@
 import type { Cancel } from '#core/base/clock.ts';
 import {
   GROUP_STATE,
+  listTopics,
   PARTITION_STATE,
   type PartitionState,
   TOPIC_STATE,
@@ -189,12 +190,4 @@ function findChange<T>(field: Field<T>, value: T, recorded: T | undefined): T | 
   return recorded !== undefined && JSON.stringify(picked) === JSON.stringify(pick(recorded))
     ? undefined
     : picked;
-}
-
-function listTopics({
-  partitions,
-}: {
-  readonly partitions: readonly { readonly topic: string }[];
-}): string[] {
-  return [...new Set(partitions.map(({ topic }) => topic))];
 }

@@ -1,12 +1,19 @@
+import type { Clock } from '#core/base/clock.ts';
 import { Task } from '#core/base/task.ts';
 import { readBatchRange } from '#core/inspect/pages/read-page.ts';
 import { findStart } from '#core/inspect/pages/transaction-outcome.ts';
 import type { BatchView, PartitionView } from '#core/inspect/views/log-views.ts';
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import type { ClusterPartition } from '../sources/cluster.ts';
-import { createPresentState, type LabState, type ObservedLab } from '../sources/lab-state.ts';
+import type { LabState } from '../sources/lab-state.ts';
 import { listLaneConsumers } from './consumer-views.ts';
 import { toRejectedWriteView } from './write-views.ts';
+
+interface LaneSource {
+  readonly clock: Clock;
+  /** Returns the state that is drawn unless the caller passes another. */
+  readonly getState: () => LabState;
+}
 
 /** A lane's batches, valid while the partition state encoded in `key` is unchanged. */
 interface CachedBatches {
@@ -19,12 +26,12 @@ interface CachedBatches {
  * many times per second.
  */
 export class LaneViews {
-  readonly #lab: ObservedLab;
+  readonly #source: LaneSource;
   /** By topic and partition number. */
   readonly #cache = new Map<string, Map<number, CachedBatches>>();
 
-  constructor(lab: ObservedLab) {
-    this.#lab = lab;
+  constructor(source: LaneSource) {
+    this.#source = source;
   }
 
   /** Frees the cached batches of a deleted topic. */
@@ -33,11 +40,7 @@ export class LaneViews {
   }
 
   /** Returns a lane that covers the last `recordsMax` offsets of a partition. */
-  async read(
-    log: ClusterPartition,
-    recordsMax: number,
-    state = createPresentState(this.#lab),
-  ): Promise<LaneView> {
+  async read(log: ClusterPartition, recordsMax: number, state = this.#source.getState()): Promise<LaneView> {
     const { logs, history, at } = state;
     const fromOffset = Math.max(log.logStartOffset, log.logEndOffset - recordsMax);
     // Read the offsets before the first `await`, so that they describe the same records as the batches.
@@ -78,7 +81,7 @@ export class LaneViews {
     this.#cache.set(topic, cache);
     const cached = cache.get(partition);
     if (cached?.key === key) return cached.batches;
-    const task = new Task({ clock: this.#lab.clock });
+    const task = new Task({ clock: this.#source.clock });
     const batches = logs
       .openPartition(log.topicPartition)
       .then((reader) => readBatchRange(reader, { fromOffset, untilOffset: logEndOffset - 1 }, task))

@@ -11,12 +11,13 @@ interface LaneQuery {
   /** Selects one partition of each topic. */
   readonly partition?: number | undefined;
   readonly recordsMax: number;
+  readonly lanesMax?: number;
 }
 
 /** Returns the lanes of a source at its position; none if it has only logs. */
 export async function listLanes(
   { state, lanes, isLesson }: Source,
-  { topics, partition, recordsMax }: LaneQuery,
+  { topics, partition, recordsMax, lanesMax }: LaneQuery,
 ): Promise<LaneView[]> {
   if (state === undefined || lanes === undefined) return [];
   const { history, metadata, at } = state;
@@ -36,6 +37,7 @@ export async function listLanes(
     (topics.length === 0 ? [...workspaces.keys()].sort() : topics)
       .flatMap((topic) => metadata.partitions(topic))
       .filter(({ topicPartition }) => partition === undefined || topicPartition.partition === partition)
+      .slice(0, lanesMax)
       .map(read),
   );
 }

@@ -7,6 +7,8 @@ export const ARCHIVE_FILES = {
   manifest: 'pack.json',
   logs: 'logs',
   timeline: 'timeline.ndjson',
+  baseline: 'baseline.ndjson',
+  story: 'story.json',
   frames: 'frames.pcap',
   scenario: 'scenario.json',
   scenarioResults: 'verdicts.ndjson',
@@ -21,6 +23,8 @@ export const ENTRY_BYTES_MAX = {
   [ARCHIVE_FILES.manifest]: 16 * MIB,
   [ARCHIVE_FILES.checksums]: 64 * MIB,
   [ARCHIVE_FILES.timeline]: 32 * MIB,
+  [ARCHIVE_FILES.baseline]: 8 * MIB,
+  [ARCHIVE_FILES.story]: 8 * MIB,
   // The lab retains at most 41 MiB of requests and responses.
   [ARCHIVE_FILES.frames]: 64 * MIB,
   [ARCHIVE_FILES.scenario]: MIB,

@@ -2,6 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import type { Task } from '#core/base/task.ts';
 import type { SnapshotCheck, SnapshotScenario } from '#core/lab-api/views/snapshot-views.ts';
+import type { Story } from '#core/lab-api/views/story-views.ts';
 import { readPackets } from '../capture/packet-capture.ts';
 import { InvalidSnapshotError } from '../invalid-snapshot-error.ts';
 import type { ArchiveFile } from '../save/write-file.ts';
@@ -20,6 +21,7 @@ import {
 import { parseManifest, type SnapshotManifest } from './manifest.ts';
 import { checkSkipped } from './stored-checks.ts';
 import { readScenario } from './stored-scenario.ts';
+import { readStory } from './stored-story.ts';
 import { readLines } from './text-entry.ts';
 import { readTimeline } from './timeline.ts';
 import { type VerifiedLogs, verifyExtractedLogs } from './verify-logs.ts';
@@ -56,6 +58,7 @@ export async function verifyArchive(archive: ArchiveSource): Promise<number> {
 export interface VerifiedArchive extends VerifiedLogs {
   readonly manifest: SnapshotManifest;
   readonly scenario: SnapshotScenario | null;
+  readonly story: Story | null;
 }
 
 /**
@@ -67,8 +70,9 @@ export async function openArchive(archive: ArchiveSource, folder: string): Promi
   const stored = await extractArchive(archive, folder);
   const historyChecks = await verifyHistory(disk, folder, { manifest: stored, task });
   const { scenario, checks } = await readScenario(disk, folder, task);
-  const manifest = { ...stored, checks: [...stored.checks, ...historyChecks, ...checks] };
-  return { ...(await verifyExtractedLogs(disk, folder, { manifest, task })), manifest, scenario };
+  const { story, checks: storyChecks } = readStory(disk, folder);
+  const manifest = { ...stored, checks: [...stored.checks, ...historyChecks, ...checks, ...storyChecks] };
+  return { ...(await verifyExtractedLogs(disk, folder, { manifest, task })), manifest, scenario, story };
 }
 
 /**
@@ -264,5 +268,11 @@ export async function verifyHistory(
   ] as const) {
     if (found !== declared) throw new InvalidSnapshotError(snapshotMessage(key, { declared, file, found }));
   }
-  return checkSkipped(ARCHIVE_FILES.timeline, skipped);
+  let skippedInBaseline = 0;
+  for await (const event of readTimeline(disk, folder, task, ARCHIVE_FILES.baseline))
+    if (event === null) skippedInBaseline++;
+  return [
+    ...checkSkipped(ARCHIVE_FILES.timeline, skipped),
+    ...checkSkipped(ARCHIVE_FILES.baseline, skippedInBaseline),
+  ];
 }

@@ -7,6 +7,7 @@ import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { hasPart } from '../source/resolve-selection.ts';
 import { formatCorruptionCheck } from '../summary/corruption-checks.ts';
+import { ARCHIVE_FILES } from './entries.ts';
 import type { SnapshotManifest } from './manifest.ts';
 
 const CONSISTENCY_DESCRIPTIONS: { readonly [point in SnapshotManifest['point']]: string } = {
@@ -21,6 +22,11 @@ const CONSISTENCY_DESCRIPTIONS: { readonly [point in SnapshotManifest['point']]:
 const REDACTED_DESCRIPTION =
   'The logs are redacted. Each key, value and header value is replaced with a token such as `#3fa2c1d09b7e4a55`, and equal contents have equal tokens. Offsets, timestamps, PIDs, epochs, sequence numbers and markers are unchanged, and indexes are rebuilt. Corrupt data and unknown files are omitted; see `checks` in `pack.json`.';
 
+const REPLAY_ENTRIES = [
+  [ARCHIVE_FILES.baseline, 'events that describe the state before the timeline'],
+  [ARCHIVE_FILES.story, "the author's title and notes, and the narrated steps"],
+] as const;
+
 const PREPARED_ROWS_MAX = 100;
 
 /**
@@ -29,13 +35,20 @@ const PREPARED_ROWS_MAX = 100;
  */
 export function renderReadme(
   manifest: SnapshotManifest,
-  { createdAt, hasHistory }: { readonly createdAt: string; readonly hasHistory: boolean },
+  {
+    createdAt,
+    hasHistory,
+    entries,
+  }: { readonly createdAt: string; readonly hasHistory: boolean; readonly entries: ReadonlySet<string> },
 ): string {
   const { frames, partitions, timeline, scenario, selection } = manifest;
   const isRedacted = manifest.checks.some(({ check }) => check === 'redacted');
   const hasLogs = hasPart(selection, 'logs');
   const [hasTimeline, hasFrames] = (['timeline', 'frames'] as const).map(
     (part) => hasHistory && hasPart(selection, part),
+  );
+  const replayRows = REPLAY_ENTRIES.filter(([name]) => entries.has(name)).map(
+    ([name, contents]) => `| \`${name}\` | ${contents} |\n`,
   );
   const [first] = partitions.filter(({ isInternal }) => !isInternal);
   const example = first === undefined ? 'TOPIC-0' : `${first.topic}-${first.partition}`;
@@ -51,7 +64,7 @@ ${partitions.map((entry) => `| ${entry.topic} | ${entry.partition} | ${entry.log
 
 ${renderExcludedFiles(manifest)}| file | contents |
 |---|---|
-${hasLogs ? `| \`logs/\` | a log directory in Apache Kafka's layout |\n` : ''}${hasTimeline ? `| \`timeline.ndjson\` | ${pluralize(timeline.events, 'event')} of the lab, one JSON object per line |\n` : ''}${hasFrames ? `| \`frames.pcap\` | ${pluralize(frames.count, 'request')} with ${frames.count === 1 ? 'its response' : 'their responses'}, as a packet capture |\n` : ''}${scenario === null ? '' : `| \`scenario.json\`, \`verdicts.ndjson\` | the scenario \`${scenario}\` and its results |\n`}| \`pack.json\` | machine-readable manifest |
+${hasLogs ? `| \`logs/\` | a log directory in Apache Kafka's layout |\n` : ''}${hasTimeline ? `| \`timeline.ndjson\` | ${pluralize(timeline.events, 'event')} of the lab, one JSON object per line |\n` : ''}${replayRows.join('')}${hasFrames ? `| \`frames.pcap\` | ${pluralize(frames.count, 'request')} with ${frames.count === 1 ? 'its response' : 'their responses'}, as a packet capture |\n` : ''}${scenario === null ? '' : `| \`scenario.json\`, \`verdicts.ndjson\` | the scenario \`${scenario}\` and its results |\n`}| \`pack.json\` | machine-readable manifest |
 | \`SHA256SUMS\` | checksums of everything else: \`sha256sum -c SHA256SUMS\` |
 
 A log snapshot is a standard ZIP file; \`unzip\` opens it.

@@ -2,6 +2,8 @@
  * Reads and writes `timeline.ndjson`: the lab's events, one JSON object per line, oldest first. Each has `seq`, `atMs`,
  * `type` and `data`. A `frame.exchanged` event also has its lab process, if any, and its packet numbers in
  * `frames.pcap`.
+ *
+ * `baseline.ndjson` has the same form. Its events describe the state before the timeline, and all have that position.
  */
 
 import * as v from 'valibot';
@@ -27,7 +29,7 @@ import { ARCHIVE_FILES, ENTRY_BYTES_MAX, readExtracted } from './entries.ts';
 import { countJsonValues, readLines, tryParseJson } from './text-entry.ts';
 
 /** The lab retains 20,000 events and 1,000 idle exchanges. */
-const LIMITS = { name: ARCHIVE_FILES.timeline, linesMax: 30_000, lineBytesMax: 1024 * 1024 };
+const LIMITS = { linesMax: 30_000, lineBytesMax: 1024 * 1024 };
 /** Views and exports process the whole timeline at once. A typical event has 15 values. */
 const VALUES_MAX = 1_500_000;
 
@@ -39,6 +41,9 @@ const ENVELOPE = struct({
   process: optional(nullable(name)),
   packets: optional(nullable(struct({ request: integer, response: nullable(integer) }))),
 });
+
+/** An entry that contains events. */
+type EventEntry = (typeof ARCHIVE_FILES)['timeline' | 'baseline'];
 
 /** One line of `timeline.ndjson`. */
 export type TimelineLine = AnyEvent & {
@@ -113,13 +118,16 @@ export function toTimelineLine(value: unknown): TimelineLine | undefined {
 }
 
 /** Returns how many of the oldest lines must be omitted for a timeline to stay within the limits of `readTimeline`. */
-export function countExcessLines(lines: readonly Buffer[]): number {
+export function countExcessLines(
+  lines: readonly Buffer[],
+  name: EventEntry = ARCHIVE_FILES.timeline,
+): number {
   let bytes = 0;
   let values = 0;
   const lastTooLarge = lines.findLastIndex((line) => {
     bytes += line.length;
     values += countJsonValues(line);
-    return values > VALUES_MAX || bytes > ENTRY_BYTES_MAX[ARCHIVE_FILES.timeline];
+    return values > VALUES_MAX || bytes > ENTRY_BYTES_MAX[name];
   });
   return Math.max(lastTooLarge + 1, lines.length - LIMITS.linesMax);
 }
@@ -133,15 +141,16 @@ export async function* readTimeline(
   disk: Disk,
   folder: string,
   task: YieldingTask,
+  name: EventEntry = ARCHIVE_FILES.timeline,
 ): AsyncGenerator<TimelineLine | null, void> {
   let lastSeq = 0;
   let valuesLeft = VALUES_MAX;
-  for await (const line of readLines(readExtracted(disk, folder, LIMITS.name), LIMITS, task)) {
+  for await (const line of readLines(readExtracted(disk, folder, name), { ...LIMITS, name }, task)) {
     const values = line === null ? Infinity : countJsonValues(line);
     const isWithinLimit = line !== null && values <= valuesLeft;
     if (isWithinLimit) valuesLeft -= values;
     const event = isWithinLimit ? toTimelineLine(tryParseJson(line)) : undefined;
-    const isValid = event !== undefined && event.seq > lastSeq;
+    const isValid = event !== undefined && (event.seq > lastSeq || name === ARCHIVE_FILES.baseline);
     if (isValid) lastSeq = event.seq;
     yield isValid ? event : null;
   }

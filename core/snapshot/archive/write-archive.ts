@@ -5,6 +5,7 @@ import type {
   SnapshotScenario,
   SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import type { Story } from '#core/lab-api/views/story-views.ts';
 import { findApiByKey } from '#core/protocol/api-registry.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
@@ -18,6 +19,7 @@ import { ARCHIVE_FILES } from './entries.ts';
 import { MANIFEST_HEADER, type SnapshotManifest } from './manifest.ts';
 import { verifyArchive } from './read-archive.ts';
 import { renderReadme } from './render-readme.ts';
+import { type PositionRange, selectStory } from './stored-story.ts';
 import { countExcessLines, createExportScope, formatTimelineLine, isEventSelected } from './timeline.ts';
 
 const CHUNK_SIZE_MIN = 64 * 1024;
@@ -34,6 +36,8 @@ interface RecordedFrame extends CapturedFrame {
 export interface SnapshotHistory {
   /** Oldest first. */
   readonly events: readonly AnyEvent[];
+  /** Events that describe the state before `events`, all at that position. Empty if nothing preceded them. */
+  readonly baseline: readonly AnyEvent[];
   readonly findFrame: (frame: number) => RecordedFrame | undefined;
   readonly findProcessId: (clientId: string | null) => string | null;
   readonly brokerPort: number;
@@ -47,6 +51,8 @@ export interface ArchiveContents {
   /** Null for a snapshot of a directory, which has only logs. */
   readonly history: SnapshotHistory | null;
   readonly scenario: SnapshotScenario | null;
+  /** The source's whole story, to which the selection is applied. */
+  readonly story?: Story | null | undefined;
   /** Additional checks to record in the manifest. */
   readonly checks: readonly SnapshotCheck[];
   readonly writtenBy: string;
@@ -55,6 +61,10 @@ export interface ArchiveContents {
 /** The archive to write. */
 export interface ArchiveTarget extends ArchiveFile {
   readonly clock: Clock;
+}
+
+interface WrittenHistory extends Pick<SnapshotManifest, 'timeline' | 'frames' | 'checks'> {
+  readonly range: PositionRange | null;
 }
 
 export interface WrittenArchive {
@@ -89,6 +99,7 @@ class ArchiveWriter {
   readonly #target: ArchiveTarget;
   readonly #zip: ZipWriter;
   readonly #checksumLines: string[] = [];
+  readonly #names = new Set<string>();
   readonly #nowMs: number;
 
   constructor(target: ArchiveTarget, zip: ZipWriter) {
@@ -99,7 +110,9 @@ class ArchiveWriter {
 
   async write(contents: ArchiveContents): Promise<SnapshotManifest> {
     if (hasPart(contents.selection, 'logs')) await this.#writeLogs(contents.snapshot);
-    const { checks: historyChecks, ...history } = await this.#writeHistory(contents);
+    const { checks: historyChecks, range, ...history } = await this.#writeHistory(contents);
+    const story = contents.story && selectStory(contents.story, contents.selection, range);
+    if (story) await this.#addText(ARCHIVE_FILES.story, [JSON.stringify(story, null, 1), '\n']);
     const scenario = hasPart(contents.selection, 'scenario') ? contents.scenario : null;
     if (scenario !== null) {
       const { verdicts, ...rest } = scenario;
@@ -133,6 +146,7 @@ class ArchiveWriter {
       renderReadme(manifest, {
         createdAt: formatIsoTime(this.#nowMs),
         hasHistory: contents.history !== null,
+        entries: this.#names,
       }),
     ]);
     await this.#addText(ARCHIVE_FILES.checksums, [...this.#checksumLines]);
@@ -155,10 +169,7 @@ class ArchiveWriter {
     snapshot.assertUnchanged();
   }
 
-  async #writeHistory({
-    history,
-    selection,
-  }: ArchiveContents): Promise<Pick<SnapshotManifest, 'timeline' | 'frames' | 'checks'>> {
+  async #writeHistory({ history, selection }: ArchiveContents): Promise<WrittenHistory> {
     const hasTimeline = hasPart(selection, 'timeline');
     const hasFrames = hasPart(selection, 'frames');
     const { events, frames: recorded, evictedCount, checks } = selectHistory(history, selection);
@@ -174,14 +185,17 @@ class ArchiveWriter {
             findPackets: (frame) => capture.packets.get(frame),
           })
         : [];
+    const isWhole = timelineEvents.length === events.length;
+    // The baseline describes the position before the first selected event, so it is useless without that event.
+    if (history !== null && hasTimeline && isWhole) await this.#writeBaseline(history, selection);
     if (history !== null && hasFrames) await this.#addPart('frames', capture.contents());
     const notes: SnapshotCheck[] = [];
     if (hasTimeline && hasFrames && evictedCount > 0)
       notes.push({ check: 'framesForgotten', outcome: 'note', params: { count: evictedCount } });
-    if (hasTimeline && timelineEvents.length < events.length)
-      notes.push({ check: 'timelineForgotten', outcome: 'note', params: {} });
+    if (hasTimeline && !isWhole) notes.push({ check: 'timelineForgotten', outcome: 'note', params: {} });
     return {
       checks: [...notes, ...checks],
+      range: history && findRange(history, selection, { timelineEvents, isWhole }),
       timeline: {
         events: timelineEvents.length,
         firstMs: timelineEvents[0]?.atMs ?? null,
@@ -214,6 +228,21 @@ class ArchiveWriter {
     return events.slice(excess);
   }
 
+  /** Writes the selected topics' part of the baseline, unless it exceeds the limits of a reader. */
+  async #writeBaseline(
+    { baseline, findProcessId }: SnapshotHistory,
+    selection: SnapshotSelection,
+  ): Promise<void> {
+    const scope = createExportScope(selection);
+    const lines = baseline
+      .filter((event) => isEventSelected(event, { ...selection, fromMs: null, toMs: null }, []))
+      .map((event) =>
+        Buffer.from(formatTimelineLine(event, scope, { findProcessId, findPackets: () => undefined })),
+      );
+    if (lines.length > 0 && countExcessLines(lines, ARCHIVE_FILES.baseline) === 0)
+      await this.#addChunks(ARCHIVE_FILES.baseline, this.#nowMs, coalesceChunks(lines));
+  }
+
   #addPart(part: 'timeline' | 'frames', chunks: Iterable<Buffer>): Promise<void> {
     const { task } = this.#target;
     task.beginPhase(part);
@@ -231,6 +260,7 @@ class ArchiveWriter {
     stored?: StoredEntry,
   ): Promise<void> {
     const { sha256 } = await this.#zip.add({ name, modifiedMs, contents, stored });
+    this.#names.add(name);
     this.#checksumLines.push(`${sha256}  ${name}\n`);
   }
 }
@@ -254,6 +284,20 @@ export function selectHistory(history: SnapshotHistory | null, selection: Snapsh
   const checks: SnapshotCheck[] =
     count === 0 ? [] : [{ check: 'mixedRequestsOmitted', outcome: 'note', params: { count } }];
   return { events, frames, evictedCount: exchanges.length - retained.length, checks };
+}
+
+/** Returns the positions that a written timeline covers, including those of events that only concern other topics. */
+function findRange(
+  { events, baseline }: SnapshotHistory,
+  { toMs }: SnapshotSelection,
+  {
+    timelineEvents: [oldest],
+    isWhole,
+  }: { readonly timelineEvents: readonly AnyEvent[]; readonly isWhole: boolean },
+): PositionRange | null {
+  if (oldest === undefined) return null;
+  const firstLater = events.find(({ atMs }) => toMs !== null && atMs > toMs);
+  return { first: isWhole ? (baseline[0]?.seq ?? 0) : oldest.seq, last: (firstLater?.seq ?? Infinity) - 1 };
 }
 
 function canHoldRecords({ apiKey, isIdle }: RecordedFrame): boolean {

@@ -6,6 +6,7 @@ import type { Random } from '#core/base/random.ts';
 import type { Task } from '#core/base/task.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EVENT_BODY } from '#core/events/events.ts';
+import { STORY } from '#core/lab-api/story-schema.ts';
 import {
   REDACTABLE_PARTS,
   type SnapshotCheck,
@@ -48,7 +49,7 @@ export interface RedactedArchiveTarget extends ArchiveTarget {
 /** Like `writeArchive`, but replaces record contents with tokens, and omits the packet capture and a lesson's results. */
 export async function writeRedactedArchive(
   target: RedactedArchiveTarget,
-  { snapshot, selection, history, checks, writtenBy }: ArchiveContents,
+  { snapshot, selection, history, story, checks, writtenBy }: ArchiveContents,
 ): Promise<WrittenArchive> {
   const redactor = new Redactor(target.codecs, target.random);
   const directory = target.createTempDirectory();
@@ -69,6 +70,7 @@ export async function writeRedactedArchive(
       },
       selection: { ...selection, parts: REDACTABLE_PARTS.filter((part) => hasPart(selection, part)) },
       history: history && (await redactHistory(history, redactor, target.task)),
+      story: story && STORY.toExported(story, { allowsContents: () => true, redactor }),
       scenario: null,
       checks: [{ check: 'redacted', outcome: 'note', params: {} }, ...redactChecks(checks)],
       writtenBy,
@@ -96,13 +98,22 @@ async function redactHistory(
   task: Task,
 ): Promise<SnapshotHistory> {
   const scope = { allowsContents: () => true, redactor };
-  const events: AnyEvent[] = [];
-  for (const event of history.events) {
-    const { seq, atMs, nodeId } = event;
-    events.push({ seq, atMs, nodeId, ...EVENT_BODY.toExported(event, scope) } as AnyEvent);
-    await task.yieldIfDue();
-  }
+  const redact = async (original: readonly AnyEvent[]) => {
+    const events: AnyEvent[] = [];
+    for (const event of original) {
+      const { seq, atMs, nodeId } = event;
+      events.push({ seq, atMs, nodeId, ...EVENT_BODY.toExported(event, scope) } as AnyEvent);
+      await task.yieldIfDue();
+    }
+    return events;
+  };
   // The frames are not written, but their topics decide which events a selection includes.
   const { findFrame, findProcessId, brokerPort } = history;
-  return { events, findFrame, findProcessId, brokerPort };
+  return {
+    events: await redact(history.events),
+    baseline: await redact(history.baseline),
+    findFrame,
+    findProcessId,
+    brokerPort,
+  };
 }

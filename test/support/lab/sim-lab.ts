@@ -12,6 +12,7 @@ import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { SeededRandom } from '../fakes/seeded-random.ts';
 import { SimClock } from '../fakes/sim-clock.ts';
@@ -45,6 +46,11 @@ export class SimLab {
         const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
         clusterDirectories.push(temporary);
         return { path: temporary, remove: () => fs.rmSync(temporary, { recursive: true, force: true }) };
+      },
+      snapshotPlatform: {
+        codecs: new NodeArchiveCodecs(),
+        createTempDirectory: () => fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-snapshot-')),
+        writtenBy: 'a test',
       },
       machine: describeMachine(),
       installation: describeInstallation(),

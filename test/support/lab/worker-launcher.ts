@@ -1,6 +1,6 @@
 /**
  * Runs producer workers inside the test process, to avoid the startup time of an OS process. Killing a worker closes
- * its connections, as a process exit would. Workers cannot be paused.
+ * its connections, as a process exit would. A paused worker only defers its commands; its timers and connections continue.
  */
 
 import type { NetworkSocket } from '#core/base/network.ts';
@@ -42,6 +42,8 @@ class LaunchedWorker implements LaunchedProcess {
   readonly #listener: ProcessListener;
   readonly #onEnd: () => void;
   #isDead = false;
+  /** The commands that arrived during a pause. Undefined while the worker runs. */
+  #deferred: Json[] | undefined;
 
   constructor(platform: Platform, listener: ProcessListener, onEnd: () => void) {
     this.#listener = listener;
@@ -60,18 +62,22 @@ class LaunchedWorker implements LaunchedProcess {
 
   /** Delivers a copy of the message asynchronously, as IPC does. */
   send(message: Json): void {
+    if (this.#deferred?.push(message)) return;
     const copy = structuredClone(message) as ProducerCommand;
     setImmediate(() => {
       if (!this.#isDead) this.#worker.receive(copy);
     });
   }
 
-  pause(): Promise<string | null> {
-    return Promise.reject(new Error('A worker in the test’s own process cannot be paused.'));
+  async pause(): Promise<string | null> {
+    this.#deferred ??= [];
+    return null;
   }
 
-  resume(): Promise<void> {
-    return Promise.resolve();
+  async resume(): Promise<void> {
+    const deferred = this.#deferred ?? [];
+    this.#deferred = undefined;
+    for (const message of deferred) this.send(message);
   }
 
   kill(): void {

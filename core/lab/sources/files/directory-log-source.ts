@@ -3,6 +3,7 @@ import type { Disk } from '#core/base/disk.ts';
 import type { Message } from '#core/base/message.ts';
 import { Task, type TaskProgress } from '#core/base/task.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
+import { PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
 import { listSource } from '#core/inspect/cluster-copies.ts';
 import { createFileReader } from '#core/inspect/pages/file-partition-reader.ts';
 import { findLogPosition } from '#core/inspect/pages/index-lookup.ts';
@@ -11,6 +12,7 @@ import type { PartitionReader } from '#core/inspect/pages/partition-reader.ts';
 import { readLogEnd, readPartitionState, toPreliminaryView } from '#core/inspect/pages/partition-state.ts';
 import { runQuickCheck } from '#core/inspect/pages/quick-check.ts';
 import { walkBatches } from '#core/inspect/pages/walk-batches.ts';
+import { tryStat } from '#core/inspect/read/file-access.ts';
 import { baseName, dirName, NotALogError, type PartitionFiles } from '#core/inspect/read/partition-files.ts';
 import { createSourceDisk } from '#core/inspect/read/source-disk.ts';
 import type { RunningScan, ScanWorker } from '#core/inspect/scan/scan-worker.ts';
@@ -25,6 +27,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LogSourceView } from '#core/lab-api/views/log-source-views.ts';
 import { isFromRunningCluster } from '#core/lab-api/views/snapshot-views.ts';
+import { readTopicId } from '#core/log/directory/partition-metadata.ts';
 import { readStoredGroups } from '../../views/groups/stored-groups.ts';
 import type { LoadedDirectory, LogFiles, LogSource, StartSummary } from '../logs/log-source.ts';
 import { BackgroundCheck } from './background-check.ts';
@@ -33,6 +36,8 @@ import { readStoredRecords, readStoredTransactions } from './stored-transactions
 
 /** Maximum time that `listPartitions` waits for the background load. */
 const LOAD_WAIT_MS = 100;
+/** A valid `partition.metadata` has 43 bytes. */
+const METADATA_BYTES_MAX = 1024;
 
 /** The listing of a log snapshot that was exported without logs. */
 const NO_LOGS = {
@@ -128,6 +133,11 @@ export class DirectoryLogSource implements LogSource {
 
   get path(): string {
     return this.#listing.path;
+  }
+
+  /** The log snapshot that the directory was extracted from, if any. */
+  get archive(): OpenedArchive | undefined {
+    return this.#options.archive;
   }
 
   /** The temporary folder to remove when the source is closed, if any. */
@@ -311,6 +321,16 @@ export class DirectoryLogSource implements LogSource {
       findPartition: async (partition) => this.#select(partition).files,
       summarize: (start) => this.#summarize(start),
     };
+  }
+
+  /** Returns true if the source has a partition, unless its `partition.metadata` names another topic ID. */
+  hasPartition(partition: TopicPartition, topicId: string): boolean {
+    const { disk } = this.#options;
+    const directory = this.#find(partition)?.files.directory;
+    if (directory === undefined) return false;
+    const stat = tryStat(disk, `${directory}/${PARTITION_METADATA_FILE}`);
+    const isReadable = stat?.isFile && stat.size <= METADATA_BYTES_MAX;
+    return !isReadable || (readTopicId(disk, directory) ?? topicId) === topicId;
   }
 
   #find({ topic, partition }: TopicPartition): ListedPartition | undefined {

@@ -2,6 +2,7 @@ import type { Disk } from '#core/base/disk.ts';
 import type { YieldingTask } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
+import type { Story } from '#core/lab-api/views/story-views.ts';
 import { ARCHIVE_FILES } from '#core/snapshot/archive/entries.ts';
 import type { VerifiedArchive } from '#core/snapshot/archive/read-archive.ts';
 import { readTimeline } from '#core/snapshot/archive/timeline.ts';
@@ -15,6 +16,8 @@ export class OpenedArchive {
   /** The real path of the `.fence` file. */
   readonly path: string;
   readonly view: SnapshotArchiveView;
+  /** The stored story, or null if there is no valid one. */
+  readonly story: Story | null;
   readonly #disk: Disk;
 
   constructor(
@@ -24,10 +27,11 @@ export class OpenedArchive {
       path,
       ...file
     }: Pick<SnapshotArchiveView, 'archiveId' | 'name' | 'sizeBytes'> & { readonly path: string },
-    { manifest, statusCounts, checks, corruptions, scenario }: VerifiedArchive,
+    { manifest, statusCounts, checks, corruptions, scenario, story }: VerifiedArchive,
   ) {
     this.#disk = disk;
     this.folder = folder;
+    this.story = story;
     this.path = disk.realPath(path);
     this.view = {
       ...file,
@@ -51,11 +55,19 @@ export class OpenedArchive {
 
   /** Returns the recorded events and requests, or null if the archive contains no timeline. */
   async readRecording(task: YieldingTask): Promise<Recording | null> {
-    const lines = [];
-    for await (const line of readTimeline(this.#disk, this.folder, task)) if (line !== null) lines.push(line);
+    const read = async (name: Parameters<typeof readTimeline>[3]) => {
+      const lines = [];
+      for await (const line of readTimeline(this.#disk, this.folder, task, name))
+        if (line !== null) lines.push(line);
+      return lines;
+    };
+    const lines = await read(ARCHIVE_FILES.timeline);
     if (lines.length === 0) return null;
+    const baseline = await read(ARCHIVE_FILES.baseline);
     const captured = await extractFrames(this.#disk, `${this.folder}/${ARCHIVE_FILES.frames}`, task);
-    const isComplete = this.view.checks.every(({ check }) => check !== 'timelineForgotten');
-    return restoreRecording({ lines, captured, isComplete }, task);
+    const { checks, selection } = this.view;
+    const isCut = selection.fromMs !== null && baseline.length > 0;
+    const isComplete = !isCut && checks.every(({ check }) => check !== 'timelineForgotten');
+    return restoreRecording({ lines, baseline, captured, isComplete }, task);
   }
 }

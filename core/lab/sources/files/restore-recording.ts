@@ -1,6 +1,8 @@
 import type { YieldingTask } from '#core/base/task.ts';
+import type { EventType } from '#core/events/events.ts';
 import { History } from '#core/history/history.ts';
 import { findApiByKey } from '#core/protocol/api-registry.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import type { TimelineLine } from '#core/snapshot/archive/timeline.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '../frames/decode-frame.ts';
 import { FrameStore } from '../frames/frame-store.ts';
@@ -8,9 +10,34 @@ import type { Recording } from '../recording.ts';
 
 const REQUESTED_CAUSES = ['initProducerId', 'fence', 'addPartitions', 'endTxn'];
 
+/** The events of a single broker do not name it. */
+const ONLY_NODE_ID = 1;
+const UPGRADED_PARTITIONS_MAX = 10_000;
+const UNRECORDED_TOPIC = {
+  workspace: 'sandbox',
+  isForeign: false,
+  retentionBytes: null,
+  minIsr: null,
+} as const;
+/** With several brokers, later events replace the leader and the ISR. */
+const EMPTY_PARTITION = {
+  ...{
+    leader: ONLY_NODE_ID,
+    leaderEpoch: 0,
+    replicas: [],
+    isr: [],
+    segments: [],
+    openTransactions: [],
+    sizeBytes: 0,
+  },
+  ...{ logStartOffset: 0, lastStableOffset: 0, highWatermark: 0, logEndOffset: 0 },
+};
+
 /** A recording as a log snapshot stores it. */
 interface StoredRecording {
   readonly lines: readonly TimelineLine[];
+  /** The events that describe the state before `lines`. */
+  readonly baseline: readonly TimelineLine[];
   /** The request and response frames of the packet capture, by the number of each frame's last packet. Consumed by the replay. */
   readonly captured: Map<number, Buffer>;
   readonly isComplete: boolean;
@@ -18,13 +45,14 @@ interface StoredRecording {
 
 /** Replays a stored recording into the stores that the running lab uses. Requests that cannot be decoded are left out. */
 export async function restoreRecording(
-  { lines, captured, isComplete }: StoredRecording,
+  { lines, baseline, captured, isComplete }: StoredRecording,
   task: YieldingTask,
 ): Promise<Recording> {
   const frames = new FrameStore();
   const processes = new Map<string | null, string | null | undefined>();
   const topics = new Map<string, string>();
-  for (const line of lines) {
+  for (const line of [...baseline, ...lines]) {
+    if (line.type === 'topic.described' && line.data.state) topics.set(line.data.state.id, line.data.topic);
     if (line.type === 'topic.created') topics.set(line.data.topicId, line.data.topic);
     if (line.type !== 'frame.exchanged') continue;
     if (!processes.has(line.data.clientId)) processes.set(line.data.clientId, line.process);
@@ -34,9 +62,19 @@ export async function restoreRecording(
   }
   const findProcessId = (clientId: string | null) => processes.get(clientId) ?? null;
   const history = new History(findProcessId);
-  const upgraded = lines.some(({ type }) => type === 'frame.received') ? lines : addRequestNumbers(lines);
-  if (!isComplete) history.trim((lines[0]?.seq ?? 1) - 1);
-  for (const line of upgraded) {
+  const horizon = Math.max(0, Math.min(baseline[0]?.seq ?? Infinity, (lines[0]?.seq ?? 1) - 1));
+  for (const line of baseline) {
+    if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
+    history.add({ ...line, seq: horizon });
+    await task.yieldIfDue();
+  }
+  if (!isComplete) history.trim(horizon);
+  // A complete recording has a baseline if it began with a reset of the lab.
+  else if (baseline.length > 0) history.clear();
+  const hasType = (wanted: EventType) =>
+    [baseline, lines].some((each) => each.some(({ type }) => type === wanted));
+  const numbered = hasType('frame.received') ? lines : addRequestNumbers(lines);
+  for (const line of hasType('topic.described') ? numbered : addTopicStates(numbered)) {
     // Successive processes can use one client.id.
     if (line.type === 'process.started') processes.set(line.data.clientId, line.data.process);
     else if (line.type === 'frame.exchanged') processes.set(line.data.clientId, line.process);
@@ -47,6 +85,7 @@ export async function restoreRecording(
   const journal = {
     since: (seq: number) => lines.filter((line) => line.seq > seq),
     hasAllSince: () => isComplete,
+    lastEvictedSeq: history.first,
   };
   return { history, journal, frames, findProcessId };
 }
@@ -70,8 +109,31 @@ function addRequestNumbers(lines: readonly TimelineLine[]): readonly TimelineLin
   return [...lines].reverse().map(upgrade).reverse();
 }
 
+/** Upgrades a recording from before topics were described. A topic that it creates begins empty, and its appends advance it. */
+function addTopicStates(lines: readonly TimelineLine[]): readonly TimelineLine[] {
+  let partitionsLeft = UPGRADED_PARTITIONS_MAX;
+  return lines.flatMap((line): TimelineLine[] => {
+    if (line.type !== 'topic.created') return [line];
+    const { topic, topicId: id, partitions: partitionCount } = line.data;
+    if (partitionCount < 0 || partitionCount > partitionsLeft) return [line];
+    partitionsLeft -= partitionCount;
+    const state = {
+      name: topic,
+      id,
+      partitionCount,
+      isInternal: isInternalTopic(topic),
+      ...UNRECORDED_TOPIC,
+    };
+    const changed = Array.from({ length: partitionCount }, (_, partition) => ({
+      partition,
+      ...EMPTY_PARTITION,
+    }));
+    return [line, { ...line, type: 'topic.described', data: { topic, state, changed } }];
+  });
+}
+
 function tryDecodeExchange(
-  { data, packets }: TimelineLine & { type: 'frame.exchanged' },
+  { data, packets, nodeId = ONLY_NODE_ID }: TimelineLine & { type: 'frame.exchanged' },
   captured: StoredRecording['captured'],
 ) {
   const api = findApiByKey(data.apiKey);
@@ -83,6 +145,7 @@ function tryDecodeExchange(
   try {
     return {
       ...data,
+      nodeId,
       api,
       requestFrame,
       responseFrame: response && [response],

@@ -90,6 +90,8 @@ async function* scanBatches(
       const gapEnd = Math.min(copy?.append.baseOffset ?? toOffset, toOffset);
       const known = gapEnd <= next ? copy : undefined;
       const batch = known ? toScannedCopy(known.append) : createUnknownRange(next, gapEnd - 1);
+      // The offsets in a log snapshot's events can be too large to increment.
+      if (batch.head.lastOffset + 1 <= next) return;
       removed.set(batch.head.baseOffset, known ?? null);
       next = batch.head.lastOffset + 1;
       yield batch;

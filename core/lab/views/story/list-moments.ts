@@ -5,6 +5,7 @@ import type { Entry } from '#core/history/entry.ts';
 import type { History } from '#core/history/history.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { isExternalProcess, toProcessLabel } from '#core/lab-api/process-id.ts';
+import { ERRORS } from '#core/protocol/errors.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 
 /** The requests with which a client begins something new, so that the previous moment ends before them. */
@@ -35,7 +36,8 @@ export function listMoments(history: History): readonly Moment[] {
     const cause = findCause(history, entry);
     const last = moments.at(-1);
     if (cause !== undefined && last !== undefined && cause.key !== undefined && cause.key === last.cause.key)
-      moments[moments.length - 1] = { cause };
+      // A failed send() only repeats the rejection before it.
+      moments[moments.length - 1] = { cause: entry.kind === 'sendFailed' ? last.cause : cause };
     else if (cause !== undefined || isOpening(entry)) {
       if (last !== undefined) last.seq ??= Math.max(last.cause.entry.seq, entry.seq - 1);
       if (cause !== undefined) moments.push({ cause });
@@ -52,6 +54,7 @@ export function findClientId(history: History, process: string): string | undefi
 }
 
 function isOpening(entry: Entry): boolean {
+  if (entry.kind === 'transactionBegun') return true;
   return (
     entry.kind === 'requestReceived' &&
     entry.request.process !== null &&
@@ -64,6 +67,8 @@ function findCause(history: History, entry: Entry): Cause | undefined {
     request?.process
       ? { entry, process: request.process, partition: request.attempts[0]?.sent, key: request, ...rest }
       : undefined;
+  const ofFailure = (process: Cause['process'], partition?: TopicPartition): Cause | undefined =>
+    process ? { entry, process, partition, key: `failed ${process}` } : undefined;
   switch (entry.kind) {
     case 'appended': {
       const { append, attempt, transaction, markerCause } = entry.copy;
@@ -87,25 +92,17 @@ function findCause(history: History, entry: Entry): Cause | undefined {
     case 'deduplicated':
       return ofRequest(entry.attempt?.request);
     case 'rejected':
-      return ofRequest(entry.attempt?.request, {
-        key: `rejected ${entry.write.process} ${entry.write.errorCode}`,
-      });
+      return ofFailure(entry.write.process, entry.write);
     case 'coordinatorRejected':
-      // InitProducerId is retried until the coordinator has aborted the previous instance's transaction.
-      return entry.rejection.state.startsWith('Prepare')
+      // The client retries until the coordinator has completed the previous transaction.
+      return entry.rejection.errorCode === ERRORS.CONCURRENT_TRANSACTIONS.code
         ? undefined
-        : ofRequest(entry.request, {
-            key: `rejected ${entry.request?.process} ${entry.rejection.errorCode}`,
-          });
+        : ofFailure(entry.request?.process);
     case 'faultApplied':
     case 'faultReleased':
       return ofRequest(entry.request, entry.kind === 'faultReleased' ? { key: undefined } : {});
     case 'sendFailed':
-      return {
-        entry,
-        process: history.clients.findProcessId(entry.clientId),
-        key: `failed ${entry.clientId}`,
-      };
+      return ofFailure(history.clients.findProcessId(entry.clientId));
     case 'processChanged':
       return entry.change === undefined || entry.change === 'failed'
         ? undefined

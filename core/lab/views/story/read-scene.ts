@@ -12,8 +12,8 @@ import { toProcessView } from '../process-views.ts';
 import { listLanes } from '../source-lanes.ts';
 import { toTransactionView } from '../transaction-views.ts';
 
-/** The offsets that a lane shows, counted from the end of its log. */
-const LANE_RECORDS = 200;
+/** A lane shows the end of its log. Only a crafted file has a figure with more lanes. */
+const LANE_LIMITS = { recordsMax: 200, lanesMax: 64 };
 /** Diagrams keep their lifelines in place from step to step for any named source, which a story needs of the lab's cluster too. */
 const RECORDED_SOURCE = 'story';
 
@@ -50,7 +50,7 @@ export async function readScene(
       return {
         diagram,
         ...(await drawPanels(async (panel) =>
-          listLanes(await getSource(panel.at), { ...panel, recordsMax: LANE_RECORDS }),
+          listLanes(await getSource(panel.at), { ...panel, ...LANE_LIMITS }),
         )),
       };
     case 'sequence':
@@ -89,7 +89,7 @@ async function readFencing(
     incoming: incoming ?? null,
     lanes: await listLanes(source, {
       topics: panels.flatMap(({ topics }) => topics),
-      recordsMax: LANE_RECORDS,
+      ...LANE_LIMITS,
     }),
   };
 }

@@ -1,0 +1,142 @@
+/** Describes a history's state at one position as events, from which another history can continue. */
+
+import { toOffsetRuns } from '#core/events/client-fields.ts';
+import { listTopics } from '#core/events/cluster-fields.ts';
+import type { AnyEvent } from '#core/events/event-bus.ts';
+import type { EventPayload, EventType } from '#core/events/events.ts';
+import type { Process } from './handlers/processes.ts';
+import type { History } from './history.ts';
+import type { ReceivedOffsets } from './received-offsets.ts';
+import type { Seq } from './timeline.ts';
+
+/** The number of each ID's latest epochs, and of each partition's latest offsets, whose owners and deliveries are described. */
+const EPOCHS_MAX = 20;
+const OFFSETS_MAX = 1_000;
+
+type Emit = <T extends EventType>(type: T, data: EventPayload<T>, nodeId?: number) => void;
+
+/**
+ * Returns events that recreate the brokers, topics, transactional IDs, groups and processes at a position. They all have that position.
+ * What had happened before it, such as requests, rejected writes and process output, is not described.
+ */
+export function createBaseline(history: History, at: Seq): readonly AnyEvent[] {
+  const events: AnyEvent[] = [];
+  const atMs = history.timeAt(at) ?? 0;
+  const emit: Emit = (type, data, nodeId) => events.push({ seq: at, atMs, nodeId, type, data } as AnyEvent);
+  const { cluster } = history;
+  const transactionVersion = cluster.transactionVersion.at(at);
+  if (transactionVersion !== undefined) emit('broker.featuresChanged', { transactionVersion });
+  for (const [nodeId, state] of history.brokers.states.entries(at))
+    emit('broker.stateChanged', { state }, nodeId);
+  describeTopics(history, at, emit);
+  describeTransactionalIds(history, at, emit);
+  for (const state of cluster.groups.values(at))
+    emit('group.described', { groupId: state.groupId, topics: listTopics(state), state });
+  for (const process of history.processes.list(at)) describeProcess(history, process, at, emit);
+  return events;
+}
+
+function describeTopics({ cluster, partitions, deliveries }: History, at: Seq, emit: Emit): void {
+  for (const state of cluster.listTopics(at)) {
+    const { name: topic } = state;
+    const changed = cluster.listPartitions(topic, at);
+    emit('topic.described', { topic, state, changed });
+    if (state.isInternal) continue;
+    for (const { partition, logEndOffset: endOffset } of changed) {
+      const recorded = partitions.find({ topic, partition }, at);
+      const leadership = recorded?.leadership.at(at);
+      if (leadership) emit('partition.changed', { ...leadership, isUnclean: false, cause: 'clusterStarted' });
+      for (const nodeId of leadership?.replicas ?? []) {
+        const { logEndOffset, highWatermark, lastStableOffset } =
+          recorded?.getReplica(nodeId).getOffsets(at) ?? {};
+        const offsets = {
+          logEndOffset: logEndOffset ?? undefined,
+          highWatermark: highWatermark ?? undefined,
+          lastStableOffset: lastStableOffset ?? undefined,
+        };
+        emit('log.advanced', { topic, partition, ...offsets, producerIds: [] }, nodeId);
+      }
+      for (const isolation of ['read_committed', 'read_uncommitted'] as const) {
+        const delivery = deliveries.find({ topic, partition }, isolation, at);
+        if (delivery === undefined) continue;
+        const { received, ...progress } = delivery;
+        emit('log.delivered', { ...progress, runs: listRuns(received, partition, endOffset, at) });
+      }
+    }
+  }
+}
+
+function describeTransactionalIds(
+  { cluster, epochs, producerIds, transactions }: History,
+  at: Seq,
+  emit: Emit,
+): void {
+  for (const state of cluster.transactionalIds.values(at)) {
+    const { transactionalId } = state;
+    const listed = epochs.list(transactionalId, at).slice(-EPOCHS_MAX);
+    for (const [index, { producerId, epoch: producerEpoch, cause, process }] of listed.entries()) {
+      const owner = producerIds.findOwner(producerId, producerEpoch, at);
+      if (owner !== null) emit('process.belief', { process: owner, producerId, producerEpoch, state: '' });
+      if (
+        process === null ||
+        (cause !== 'initTransactions' && cause !== 'endTxnCommit' && cause !== 'endTxnAbort')
+      )
+        continue;
+      const hasWaited = listed[index - 1]?.cause === 'fence';
+      const fencing = epochs.findFencing(producerId, producerEpoch - (hasWaited ? 2 : 1), at);
+      const isNewInstance = fencing?.cause === 'newInstance';
+      emit('process.epochAssigned', {
+        process,
+        clientId: '',
+        transactionalId,
+        producerId,
+        producerEpoch,
+        cause,
+        isNewInstance,
+        hasWaited,
+      });
+    }
+    const change = transactions.findState(transactionalId, at);
+    if (change !== undefined) emit('txn.stateChanged', change);
+    emit('txn.described', { transactionalId, topics: listTopics(state), state });
+  }
+}
+
+function describeProcess({ cluster }: History, described: Process, at: Seq, emit: Emit): void {
+  const {
+    id: process,
+    workspace,
+    clientId,
+    pauseMethod,
+    settings,
+    osPid,
+    change,
+    reported,
+    consumption,
+  } = described;
+  const { name, transactionalId, consumer } = settings;
+  emit('process.configured', { ...settings, process, workspace, clientId, pauseMethod, isLaunch: true });
+  if (osPid !== null) emit('process.started', { process, clientId, osPid, name, transactionalId });
+  if (change !== undefined) emit('process.stateChanged', change);
+  if (reported !== undefined) emit('process.belief', reported);
+  emit('process.counted', { process, pendingRecords: described.pendingRecords });
+  if (consumer === undefined) return;
+  const runs = cluster
+    .listPartitions(consumer.topic, at)
+    .flatMap(({ partition, logEndOffset }) => listRuns(consumption.offsets, partition, logEndOffset, at));
+  emit('process.polled', {
+    process,
+    topic: consumer.topic,
+    recordCount: consumption.count,
+    status: described.member,
+    runs,
+  });
+}
+
+function listRuns(received: ReceivedOffsets, partition: number, endOffset: number, at: Seq) {
+  return toOffsetRuns(
+    received
+      .list(partition, Math.max(0, endOffset - OFFSETS_MAX), at)
+      .map((offset) => ({ partition, offset })),
+  );
+}

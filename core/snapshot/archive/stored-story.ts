@@ -1,0 +1,84 @@
+/** Selects and reads `story.json`: the author's title, description and notes, and the narrated steps. */
+import * as v from 'valibot';
+import type { Disk } from '#core/base/disk.ts';
+import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { STORY, STORY_STEP } from '#core/lab-api/story-schema.ts';
+import type { SnapshotCheck, SnapshotSelection } from '#core/lab-api/views/snapshot-views.ts';
+import {
+  isStepWithin,
+  type NarrationValues,
+  STORY_LIMITS,
+  type Story,
+  type StoryStep,
+  selectSteps,
+} from '#core/lab-api/views/story-views.ts';
+import { createTopicFilter, isFiltered } from '../source/resolve-selection.ts';
+import { ARCHIVE_FILES } from './entries.ts';
+import { checkSkipped } from './stored-checks.ts';
+import { tryParseJson } from './text-entry.ts';
+import { createExportScope } from './timeline.ts';
+
+const WITH_STEPS = v.looseObject({ steps: v.array(v.unknown()) });
+
+/** The first and last position of an exported history. */
+export interface PositionRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+/**
+ * Returns a story without the steps, notes and record contents that a resolved selection excludes, or null if nothing is left.
+ * @param range The positions that the export contains; null if it has no timeline.
+ */
+export function selectStory(
+  story: Story,
+  selection: SnapshotSelection,
+  range: PositionRange | null,
+): Story | null {
+  const isSelected = createTopicFilter(isFiltered(selection) ? selection.topics : null);
+  const notes = story.notes.filter((note) =>
+    'seq' in note
+      ? range !== null && range.first <= note.seq && note.seq <= range.last
+      : isSelected(note.topic),
+  );
+  const { steps, ...rest } = selectSteps(
+    story,
+    (step) =>
+      range !== null && isStepWithin(step, range.first, range.last) && listTopics(step).every(isSelected),
+  );
+  if (steps.length + notes.length === 0 && story.title + story.description === '') return null;
+  const scope = createExportScope(selection);
+  const exported = steps.map((step) => STORY_STEP.toExported(step, { ...scope, topic: listTopics(step)[0] }));
+  return { ...rest, notes, steps: exported };
+}
+
+/** Returns the topics that a step draws or names. */
+function listTopics({ figure, narration }: StoryStep): readonly string[] {
+  const { topic, partition }: NarrationValues = narration.kind === 'text' ? {} : narration.values;
+  const named = [topic, parsePartitionName(String(partition))?.topic].filter(
+    (name) => typeof name === 'string',
+  );
+  return [...figure.panels.flatMap(({ topics }) => topics), ...named];
+}
+
+/**
+ * Returns the story of the snapshot extracted to `folder`, or null if it has no valid one, and a check that reports what was skipped.
+ * Steps are validated one by one, because a later version can write narration that this one lacks.
+ */
+export function readStory(
+  disk: Disk,
+  folder: string,
+): { readonly story: Story | null; readonly checks: readonly SnapshotCheck[] } {
+  const path = `${folder}/${ARCHIVE_FILES.story}`;
+  if (!disk.stat(path)?.isFile) return { story: null, checks: [] };
+  const stored = tryParseJson(disk.readFile(path));
+  const invalid = { story: null, checks: checkSkipped(ARCHIVE_FILES.story, 1) };
+  if (!v.is(WITH_STEPS, stored)) return invalid;
+  const all = stored.steps;
+  const steps = all.slice(0, STORY_LIMITS.steps).filter((step) => v.is(STORY_STEP, step));
+  const parsed = v.safeParse(STORY, { ...stored, steps }, { abortEarly: true });
+  if (!parsed.success) return invalid;
+  const skipped = all.length - steps.length;
+  const story = { ...parsed.output, isPartial: parsed.output.isPartial || skipped > 0 };
+  return { story, checks: checkSkipped(ARCHIVE_FILES.story, skipped) };
+}

@@ -1,0 +1,22 @@
+/** Checks that a reopened log snapshot replays as its source did. `replay.test.ts` has one run of each kind. */
+import { test } from 'vitest';
+import { ReplayLab } from '../support/lab/replay-lab.ts';
+
+test.each([
+  ['pause', 2],
+  ['kill', 1],
+  ['kill', 2],
+] as const)('replays the %s demo under transaction.version %i', async (path, version) => {
+  await (await ReplayLab.playDemo(path, version)).expectSameWhenReopened();
+});
+
+test.each(['one-record-one-partition', 'acks-and-leader-failure', 'consume-process-produce'])(
+  'replays the lesson %s',
+  async (id) => {
+    await (await ReplayLab.runLesson(id)).expectSameWhenReopened();
+  },
+);
+
+test.each([2, 3, 4, 5, 6, 7, 8, 9, 10])('replays the random sandbox run %i', async (seed) => {
+  await (await ReplayLab.exploreSandbox(seed)).expectSameWhenReopened();
+});

@@ -1,0 +1,253 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { sleep } from '#core/base/clock.ts';
+import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
+import { ReplayLab } from '../support/lab/replay-lab.ts';
+import { SequenceLab } from '../support/lab/sequence-lab.ts';
+import { readWindow } from '../support/lab/window-queries.ts';
+import { fixturePath } from '../support/log-harness.ts';
+import { readEntries, writeEntries } from '../support/snapshot/edit-archive.ts';
+
+const TEXT = { title: 'Fencing', description: 'Why A’s write fails', notes: [] };
+
+const listHeadlines = ({ steps }: Awaited<ReturnType<ReplayLab['read']>>) =>
+  steps.map(({ en }) => en.headline);
+
+/** Returns the views that the Inspect area and the lanes show at a position. */
+async function readViews({ calls }: ReplayLab, ref: Parameters<typeof readWindow>[1]) {
+  const { partitions, pages, lanes, transactions, transactionRecords, groups, lags, processes, requests } =
+    await readWindow(calls, ref);
+  return { partitions, pages, lanes, transactions, transactionRecords, groups, lags, processes, requests };
+}
+
+async function startSandbox() {
+  const sandbox = await SequenceLab.start();
+  return { sandbox, driver: new ReplayLab(sandbox.sim) };
+}
+
+describe('a reopened log snapshot', () => {
+  test('replays the demo, and answers the other queries at each step as the lab does', async () => {
+    const driver = await ReplayLab.playDemo('pause', 1);
+    const { steps } = await driver.expectSameWhenReopened();
+    expect(steps.at(-1)).toMatchObject({
+      en: { headline: 'A’s write was rejected. Nothing reached the log.' },
+      scene: {
+        diagram: 'fencing',
+        producers: [{ fencing: { cause: 'newInstance' } }, {}],
+        lanes: [{ rejectedWrites: [{ errorCode: 47 }] }, {}],
+      },
+    });
+    const reopened = await driver.open(await driver.export());
+    for (const { seq: at } of steps)
+      expect(await readViews(driver, { ...reopened, at })).toEqual(await readViews(driver, { at }));
+  });
+
+  test('replays a lesson, which ends with its result', async () => {
+    const { steps, subject } = await (await ReplayLab.runLesson('at-least-once')).expectSameWhenReopened();
+    expect(subject).toBe('lesson');
+    expect(steps.filter(({ en, ko }) => en.body === '' || !/[가-힣]/.test(ko.body))).toEqual([]);
+  });
+
+  test('replays a random sandbox run, including its groups', async () => {
+    const driver = await ReplayLab.exploreSandbox(1);
+    const at = (await driver.expectSameWhenReopened()).steps.at(-1)?.seq;
+    const { groups, lags } = await readViews(driver, { at });
+    expect(groups).not.toEqual([]);
+    expect(await readViews(driver, { ...(await driver.open(await driver.export())), at })).toMatchObject({
+      groups,
+      lags,
+    });
+  });
+
+  test('continues from its baseline if it begins in the middle of a run, also when it is exported again', async () => {
+    const driver = await ReplayLab.playDemo('pause', 2);
+    const live = await driver.read();
+    const zombie = live.steps.at(-2);
+    const path = await driver.export({ fromMs: zombie?.scene.atMs ?? null });
+    const first = await driver.open(path);
+    const second = await driver.open(await driver.export(first));
+    const summarize = ({ steps }: typeof live) =>
+      steps.slice(-2).map(
+        ({ en, scene }) =>
+          scene.diagram === 'fencing' && {
+            en,
+            // The cause of a marker that precedes the baseline is unknown.
+            lanes: scene.lanes.map((lane) => ({
+              ...lane,
+              batches: lane.batches.map((batch) => ({ ...batch, marker: batch.marker?.type })),
+            })),
+            epochs: scene.transaction?.epochHistory.map(({ epoch, cause, process, holders }) => [
+              epoch,
+              cause,
+              process,
+              holders,
+            ]),
+            producers: scene.producers.map(({ id, state, fencing, clientState }) => ({
+              id,
+              state,
+              fencing,
+              clientState,
+            })),
+          },
+      );
+    for (const ref of [first, second]) {
+      const reopened = await driver.read(ref);
+      expect(reopened.isPartial).toBe(true);
+      expect(summarize(reopened)).toEqual(summarize(live));
+      await expect(
+        driver.calls['lanes.list']({ ...ref, at: 1, topics: [], recordsMax: 1 }),
+      ).rejects.toMatchObject({ failure: { code: 'EVICTED' } });
+    }
+  });
+
+  test('does not take the records of an earlier position from a later topic with the same name', async () => {
+    const { sandbox, driver } = await startSandbox();
+    const { sim } = sandbox;
+    await sandbox.send(await sandbox.startProducer({}), 'first');
+    const [at, toMs] = [sim.lab.bus.seq, sim.lab.clock.nowMs()];
+    await sim.settle(sleep(sim.lab.clock, 10));
+    await sim.settle(Promise.resolve(driver.calls['topics.delete']({ topic: 'payments' })));
+    await sim.settle(sim.lab.createTopic('payments', 1));
+    await sandbox.send(await sandbox.startProducer({}), 'second');
+    const { pages } = await readViews(driver, { ...(await driver.open(await driver.export({ toMs }))), at });
+    expect(pages).toMatchObject([[{ records: [{ key: 'first' }] }]]);
+  });
+
+  test('derives the steps of a snapshot from an earlier version', async () => {
+    const driver = await ReplayLab.start();
+    const replay = await driver.read(await driver.open(fixturePath('snapshots/zombie-is-fenced.fence')));
+    expect(listHeadlines(replay).join(' ')).toMatch(
+      /B fenced A, which is now a zombie.*B fenced A, so the broker rejected/,
+    );
+    expect(replay.steps.at(-1)?.scene).toMatchObject({ diagram: 'lanes' });
+  });
+
+  test('skips and reports the invalid parts of a story', async () => {
+    const driver = await ReplayLab.playDemo('kill', 2);
+    const entries = await readEntries(await driver.export({ story: TEXT }));
+    const story = JSON.parse(String(entries.get('story.json')));
+    const [step] = story.steps;
+    const openWith = async (changes: object) => {
+      const path = join(driver.folder, 'edited.fence');
+      writeEntries(path, entries.set('story.json', Buffer.from(JSON.stringify({ ...story, ...changes }))));
+      const { archiveId: source, checks } = await driver.calls['snapshots.open']({ path, upload: null });
+      const { title, steps } = await driver.read({ source });
+      return {
+        title,
+        stepCount: steps.length,
+        skipped: checks.find(({ check }) => check === 'itemsSkipped')?.params['count'],
+      };
+    };
+    const withNarration = (narration: object) => ({
+      ...step,
+      narration: { ...step.narration, ...narration },
+    });
+    const oddValues = {
+      kind: 'moment',
+      name: 'process',
+      values: { role: 'constructor', change: '__proto__' },
+    };
+    const steps = [
+      withNarration(oddValues),
+      withNarration({ situation: 'constructor' }),
+      { ...step, seq: -1 },
+      null,
+    ];
+    expect(await openWith({ steps })).toEqual({ title: TEXT.title, stepCount: 1, skipped: 3 });
+    expect(await openWith({ steps: Array(STORY_LIMITS.steps + 2).fill(step) })).toMatchObject({
+      stepCount: STORY_LIMITS.steps,
+      skipped: 2,
+    });
+    expect(await openWith({ title: 'x'.repeat(STORY_LIMITS.title + 1) })).toMatchObject({
+      title: '',
+      skipped: 1,
+    });
+  });
+});
+
+describe('an export', () => {
+  test('keeps excluded topics and contents out of the story and the baseline', async () => {
+    const { sandbox, driver } = await startSandbox();
+    const { sim, calls } = sandbox;
+    await sim.settle(sim.lab.createTopic('hidden', 1));
+    const [shown, hidden] = [
+      await sandbox.startProducer({}),
+      await sandbox.startProducer({ topic: 'hidden' }),
+    ];
+    const template = { key: 'MARKER', value: 'MARKER', headers: [] };
+    await sim.settle(
+      Promise.resolve(calls['producers.startAuto']({ process: shown.id, count: 1, perSecond: 1, template })),
+    );
+    await sim.settle(sleep(sim.lab.clock, 1_500));
+    const fromMs = sim.lab.clock.nowMs();
+    await sandbox.send(hidden, 'secret');
+    await sandbox.send(shown, 'MARKER');
+    const notes = ['payments', 'hidden'].map((topic) => ({
+      text: `About ${topic}`,
+      topic,
+      partition: 0,
+      offset: 0,
+    }));
+    const readText = async (input: Parameters<ReplayLab['export']>[0]) => {
+      const entries = await readEntries(await driver.export({ fromMs, story: { ...TEXT, notes }, ...input }));
+      return ['story.json', 'baseline.ndjson']
+        .map((name) => String(requireNonNull(entries.get(name), name)))
+        .join();
+    };
+    expect(await readText({})).toMatch(/hidden.*MARKER/s);
+    expect(await readText({ topics: ['payments'] })).toContain('About payments');
+    expect(await readText({ topics: ['payments'] })).not.toContain('hidden');
+    expect(await readText({ parts: ['timeline'] })).not.toContain('MARKER');
+    expect(await readText({ redact: true })).not.toContain('MARKER');
+  });
+
+  test('keeps the text of a snapshot that it exports again, even without the timeline', async () => {
+    const { driver } = await startSandbox();
+    const first = await driver.open(await driver.export({ story: TEXT }));
+    const second = await driver.open(await driver.export({ ...first, parts: ['logs'] }));
+    expect(await driver.read(second)).toMatchObject({ ...TEXT, steps: [] });
+  });
+});
+
+describe("the sandbox's story", () => {
+  test('narrates a lost ACK, a fencing and the rejected write', async () => {
+    const { sandbox, driver } = await startSandbox();
+    const plain = await sandbox.startProducer({ config: { 'enable.idempotence': 'false' } });
+    await sandbox.addFault('Produce', { kind: 'loseResponse' });
+    await sandbox.send(plain, 'twice');
+    const zombie = await sandbox.startProducer({ transactionalId: 'shop' });
+    await sandbox.run(zombie, 'begin');
+    await sandbox.send(zombie, 'open');
+    await sandbox.sim.settle(zombie.pause());
+    await sandbox.startProducer({ transactionalId: 'shop' });
+    await sandbox.sim.settle(zombie.resume());
+    await sandbox.send(zombie, 'late').catch(() => undefined);
+    expect(listHeadlines(await driver.read())).toEqual([
+      'The ACK to A was lost.',
+      'Producer A retried, and the broker stored a duplicate.',
+      'The broker stored 1 record from B.',
+      'Producer B was paused.',
+      'C fenced B, which is now a zombie.',
+      'The new instance aborted the open transaction, unblocking the LSO.',
+      'Producer B was resumed.',
+      'C fenced B, so the broker rejected its request.',
+    ]);
+  });
+
+  test('keeps the faults of a long run, and reports that it left out writes', async () => {
+    const { sandbox, driver } = await startSandbox();
+    const producer = await sandbox.startProducer({ transactionalId: 'shop' });
+    await sandbox.sim.settle(producer.pause());
+    await sandbox.sim.settle(producer.resume());
+    for (let count = 0; count < STORY_LIMITS.steps / 2; count++) {
+      await sandbox.run(producer, 'begin');
+      await sandbox.send(producer, 'order');
+      await sandbox.run(producer, 'commit');
+    }
+    const story = await driver.calls['story.read']({});
+    expect(story?.steps).toHaveLength(STORY_LIMITS.steps);
+    expect(story?.steps[0]?.narration).toMatchObject({ name: 'process', values: { change: 'paused' } });
+    expect(story?.isPartial).toBe(true);
+  });
+});

@@ -1,0 +1,122 @@
+/** Records the demo, a lesson or a sandbox run on simulated time, and reads its replay live and from a reopened log snapshot. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
+import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
+import { toRunSourceId } from '#core/lab-api/run-source.ts';
+import { chooseAction, type DemoPath } from '#core/lab-api/views/demo-views.ts';
+import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type { StorySubject } from '#core/lab-api/views/story-views.ts';
+import { formatNarration } from '../../../renderer/features/story/format-narration.ts';
+import { createTranslator } from '../../../renderer/i18n/messages.svelte.ts';
+import { exploreSandbox } from './random-sandbox.ts';
+import { SimLab } from './sim-lab.ts';
+
+const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
+const NO_TEXT = { title: '', description: '', notes: [] };
+
+/** A lab with one recorded story. */
+export class ReplayLab {
+  readonly sim: SimLab;
+  readonly calls: LabHandlers;
+  readonly folder = mkdtempSync(join(tmpdir(), 'fencepost-replay-'));
+  /** The source and subject of the story. */
+  live: { readonly source?: string; readonly subject?: StorySubject } = {};
+  #fileCount = 0;
+
+  static async start(brokerCount: BrokerCount = 1): Promise<ReplayLab> {
+    return new ReplayLab(await SimLab.start(brokerCount));
+  }
+
+  static async playDemo(path: DemoPath, transactionVersion: TransactionVersion): Promise<ReplayLab> {
+    const driver = await ReplayLab.start();
+    driver.sim.lab.cluster.control?.setTransactionVersion(transactionVersion);
+    await driver.playDemo(path);
+    return driver;
+  }
+
+  static async runLesson(id: string): Promise<ReplayLab> {
+    const driver = await ReplayLab.start();
+    driver.live = { source: toRunSourceId((await driver.sim.run(id, KAFKA_4_TV2)).runId) };
+    return driver;
+  }
+
+  static async exploreSandbox(seed: number): Promise<ReplayLab> {
+    const driver = await ReplayLab.start(seed % 2 === 0 ? 3 : 1);
+    for await (const _ of exploreSandbox(driver.sim, seed));
+    await driver.sim.settle(Promise.resolve(driver.calls['broker.start'](null)));
+    await driver.sim.waitFor(() => driver.calls['lanes.list']({ topics: [], recordsMax: 1 }));
+    driver.live = { subject: 'sandbox' };
+    return driver;
+  }
+
+  constructor(sim: SimLab) {
+    this.sim = sim;
+    this.calls = createLabHandlers(sim.lab);
+    onTestFinished(() => rmSync(this.folder, { recursive: true, force: true }));
+  }
+
+  /** Starts a new run of the demo and follows a path to its end. */
+  async playDemo(path: DemoPath): Promise<void> {
+    const { sim } = this;
+    let action = chooseAction(await sim.settle(sim.lab.demo.reset()), path);
+    while (action !== undefined) action = chooseAction(await sim.settle(sim.lab.demo.act(action)), path);
+  }
+
+  /** Exports the story's source while simulated time stands still, and returns the file's path. */
+  async export(input: Partial<InputOf<'snapshots.export'>> = {}): Promise<string> {
+    const path = join(this.folder, `${++this.#fileCount}.fence`);
+    const { source, subject } = this.live;
+    await this.calls['snapshots.export']({
+      ...EVERYTHING,
+      source,
+      ...(subject && { story: { ...NO_TEXT, subject } }),
+      path,
+      ...input,
+    });
+    return path;
+  }
+
+  /** Opens a log snapshot and returns the arguments that select it. */
+  async open(path: string): Promise<{ readonly source: string }> {
+    return { source: (await this.calls['snapshots.open']({ path, upload: null })).archiveId };
+  }
+
+  /** Returns a story with the sentences and the scene of each step, as a window receives them. */
+  async read({ source, subject }: ReplayLab['live'] = this.live) {
+    const story = requireNonNull(await this.calls['story.read']({ source, subject }), 'a story');
+    const steps = [];
+    for (const { seq, narration, figure } of story.steps)
+      steps.push({
+        seq,
+        en: formatNarration(
+          narration,
+          createTranslator(() => 'en'),
+        ),
+        ko: formatNarration(
+          narration,
+          createTranslator(() => 'ko'),
+        ),
+        scene: await this.calls['story.scene']({ source, at: seq, figure }),
+      });
+    const replay = { ...story, steps };
+    return JSON.parse(JSON.stringify(replay)) as typeof replay;
+  }
+
+  /** Checks that every step has complete sentences, and the same sentences and scene after an export. Returns the live replay. */
+  async expectSameWhenReopened() {
+    const live = await this.read();
+    expect(live.steps.length).toBeGreaterThan(1);
+    for (const { en, ko } of live.steps)
+      expect([en, ko].flatMap(Object.values).join(' ')).not.toMatch(/[{}]/);
+    const reopened = await this.read(await this.open(await this.export()));
+    for (const [index, step] of live.steps.entries())
+      expect(reopened.steps[index], step.en.headline).toEqual(step);
+    expect(reopened).toEqual(live);
+    return live;
+  }
+}
