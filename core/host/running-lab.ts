@@ -10,6 +10,7 @@ import { requireOwnDirectory } from '#core/broker/directory-ownership.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { StateStore } from '#core/lab/state-store.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import { BROKER_COUNTS, type BrokerCount } from '#core/lab-api/views/lab-views.ts';
@@ -29,6 +30,8 @@ interface RunningLabOptions {
    */
   readonly brokerCount: BrokerCount | undefined;
   startLab(options: Pick<LabOptions, 'brokerCount' | 'previous' | 'restart' | 'diskReserve'>): Promise<Lab>;
+  /** Rejects with the listen error if a port that a switch from `from` to `to` brokers needs is unavailable. */
+  checkPorts(from: BrokerCount, to: BrokerCount): Promise<void>;
   onStopped(): void;
 }
 
@@ -126,6 +129,9 @@ export class RunningLab {
     return this.#queue.enqueue(async () => {
       const previous = this.lab;
       if (this.#stopped !== undefined || previous.brokerCount === brokerCount) return;
+      await this.#options.checkPorts(previous.brokerCount, brokerCount).catch((error: unknown) => {
+        throw labError('FAILED', describeLaunchFailure(error));
+      });
       const { bus } = previous.remote.selected;
       // After a failed shutdown, the next start of those brokers runs log recovery.
       await previous.stop().catch(() => undefined);

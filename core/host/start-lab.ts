@@ -62,6 +62,12 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
       directory,
       brokerCount: options.brokerCount,
       startLab: (launch) => startWithProcesses(options, { ...launch, platform: host, directory }),
+      async checkPorts(from, to) {
+        // Without a fixed port, the brokers fall back to free ones.
+        if (!options.port) return;
+        for (let port = options.port + from; port < options.port + to; port++)
+          await (await host.network.listen(port, (socket) => socket.destroy())).close();
+      },
       onStopped,
     });
     removeStaleTemporaryDirectories();

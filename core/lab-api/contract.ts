@@ -190,7 +190,8 @@ export const labContract = {
   'lab.reset': command(object({ includeProgress: boolean() })).returns<null>(),
   /**
    * Restarts the lab with another number of brokers, and remembers it. Each count has its own logs. Clients, opened sources and the
-   * recorded history end, so the caller must have obtained confirmation. See `LabView.brokerFallback` for failures.
+   * recorded history end, so the caller must have obtained confirmation. Fails without a restart if a port is unavailable;
+   * see `LabView.brokerFallback` for later failures.
    */
   'lab.setBrokerCount': command(object({ brokerCount: picklist(BROKER_COUNTS) })).returns<null>(),
   /** Stores the given settings and leaves the others unchanged. */

@@ -65,6 +65,25 @@ test('returns to one broker and reports the reason if a port is taken', async ()
   });
 });
 
+test('keeps the running lab if a port that three brokers need is taken', async () => {
+  const platform = createNodePlatform();
+  const port = 19_092;
+  const network: typeof platform.network = {
+    connect: (...args) => platform.network.connect(...args),
+    async listen(wanted, ...rest) {
+      if (wanted !== port + 2) return platform.network.listen(0, ...rest);
+      throw Object.assign(new Error('in use'), { code: 'EADDRINUSE', syscall: 'listen', port: wanted });
+    },
+  };
+  const { running, client } = await start({ port, platform: { ...platform, network } });
+  const { lab } = running;
+  await expect(client.call('lab.setBrokerCount', { brokerCount: 3 })).rejects.toThrow(
+    `Port ${port + 2} is in use`,
+  );
+  expect(running.lab).toBe(lab);
+  expect(await client.call('lab.describe', null)).toMatchObject({ brokers: [{ state: 'running' }] });
+});
+
 test("a snapshot and an offset summary read each partition's leader, and the snapshot boots on one broker", async () => {
   const folder = createFolder();
   const data = join(folder, 'data');
