@@ -1,21 +1,38 @@
 <script lang="ts">
-  /** A legend of status glyphs. */
+  /** A legend of the status glyphs that occur in some partitions. */
+  import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Glyph from './Glyph.svelte';
-  import type { GlyphName } from './glyph-name.ts';
 
   interface Props {
-    readonly items?: readonly GlyphName[];
+    readonly lanes: readonly (Pick<LaneView, 'batches' | 'duplicates'> &
+      Partial<Pick<LaneView, 'rejectedWrites'>>)[];
   }
 
-  const {
-    items = ['plain', 'open', 'committed', 'aborted', 'marker-commit', 'marker-abort', 'rejected'],
-  }: Props = $props();
+  const ORDER = [
+    'plain',
+    'duplicate',
+    'open',
+    'committed',
+    'aborted',
+    'marker-commit',
+    'marker-abort',
+    'rejected',
+  ] as const;
+  const { lanes }: Props = $props();
   const text = useText();
+  const shown = $derived(
+    new Set(
+      lanes.flatMap(({ batches, duplicates, rejectedWrites = [] }) => [
+        ...batches.map(({ baseOffset, verdict }) => (duplicates?.[baseOffset] ? 'duplicate' : verdict)),
+        ...rejectedWrites.map(() => 'rejected'),
+      ]),
+    ),
+  );
 </script>
 
 <ul>
-  {#each items as item (item)}
+  {#each ORDER.filter((glyph) => shown.has(glyph)) as item (item)}
     <li><Glyph name={item} size={12} />{text.t(`glyph.${item}`)}</li>
   {/each}
 </ul>

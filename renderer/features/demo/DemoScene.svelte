@@ -114,7 +114,7 @@
     isFilled
   >
     {#snippet tools()}
-      <LegendList />
+      <LegendList {lanes} />
       <ImageMenu name="partitions" />
     {/snippet}
     <Lanes {lanes} size={laneSize} cellCount={COMPLETE_RUN_CELLS + extraCells} {incoming} />

@@ -44,7 +44,7 @@
   isPadded
 >
   {#snippet tools()}
-    <LegendList items={['plain', 'open', 'committed', 'aborted', 'marker-commit', 'marker-abort']} />
+    <LegendList lanes={[{ batches: logs.batches }]} />
     <ImageMenu name="segments" />
   {/snippet}
   <SegmentMap

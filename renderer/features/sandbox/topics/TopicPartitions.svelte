@@ -69,7 +69,7 @@
   <div class="scroll"><Lanes {lanes} size={lanes.length > LARGE_LANES_MAX ? 'compact' : 'large'} /></div>
 {/if}
 <div class="notes">
-  <LegendList items={['plain', 'open', 'committed', 'aborted', 'rejected']} />
+  <LegendList lanes={lanes.length > LANES_MAX && expanded ? [expanded] : lanes} />
   <!-- Hide the retention for a remote cluster, whose topic configs are not fetched. -->
   <span title={text.t('topic.create.about')} hidden={session.isRemote}
     >{topic.retentionBytes === null
