@@ -119,6 +119,10 @@ test('discards the diagnosis when an outage begins or ends', { tag: '@long' }, a
   // Count without retrying, because the periodic refresh eventually replaces a stale result too.
   expect(await ruledOut.count()).toBe(0);
   await expect(page.getByText('No check could be completed')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText('Cannot connect to any broker')).toHaveCount(1);
+  await ui.goTo('Groups');
+  await expect(page.getByText('This data could not be read')).toBeVisible();
+  await ui.goTo('Doctor');
 
   await cluster.control('start 1', 'start 2', 'start 3');
   await expect(banner).toBeHidden();

@@ -54,7 +54,7 @@
 
 <ScreenHeader title={t('area.groups')} />
 {#if shown === undefined}
-  <Panel title={t('groups.list')} isFilled known={store.live.known}>
+  <Panel title={t('groups.list')} isFilled known={labWindow.source.qualifyEmpty(store.live.known)}>
     {#if labWindow.source.kind === 'lab'}
       <EmptyState
         title={t('groups.empty')}

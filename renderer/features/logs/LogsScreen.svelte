@@ -94,7 +94,7 @@
         />
       </Panel>
     {:else}
-      <Panel title={text.t('logs.records')} isFilled known={logs.partitions.known}>
+      <Panel title={text.t('logs.records')} isFilled known={source.qualifyEmpty(logs.partitions.known)}>
         <EmptyState
           title={text.t('logs.noPartition')}
           text={text.t(source.kind === 'lab' ? 'logs.noPartition.body' : 'source.noPartitions', {

@@ -1,3 +1,4 @@
+import type { Known } from '#core/base/known.ts';
 import type { TaskControl } from '#core/base/task.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
@@ -94,6 +95,12 @@ export class SourceStore {
   /** Returns the arguments that select this source at a position. */
   toRef(position: Position): SourceRef {
     return { source: this.#id, at: position ?? undefined };
+  }
+
+  /** Returns the state of an empty list. It is unknown while the selected remote cluster is unreachable. */
+  qualifyEmpty(known: Known<unknown> | null): Known<unknown> | null {
+    const isUnreachable = this.kind === 'remote' && this.#session.lab?.remote?.failure;
+    return isUnreachable ? { is: 'unknown', why: 'failed' } : known;
   }
 
   /** Whether the source is a running cluster rather than files. */

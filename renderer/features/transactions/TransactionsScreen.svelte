@@ -48,7 +48,11 @@
   subtitle={list.length > 0 ? text.t('transactions.summary', { ids: list.length, partitions }) : undefined}
 />
 {#if list.length === 0}
-  <Panel title={text.t('transactions.list')} isFilled known={transactions.list.known}>
+  <Panel
+    title={text.t('transactions.list')}
+    isFilled
+    known={labWindow.source.qualifyEmpty(transactions.list.known)}
+  >
     <EmptyState
       title={text.t('transactions.empty')}
       text={text.t('transactions.empty.body')}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The findings for the selected source, followed by the checks that passed or could not run. */
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
+  import type { Message } from '#core/base/message.ts';
   import type { FindingView } from '#core/lab-api/views/diagnosis-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
@@ -18,7 +19,7 @@
   import { useDiagnosis } from './diagnosis-store.svelte.ts';
   import FindingCard from './FindingCard.svelte';
 
-  const { source } = useLabWindow();
+  const { source, session } = useLabWindow();
   const diagnosis = useDiagnosis();
   const text = useText();
   const { result, failure, job } = $derived(diagnosis);
@@ -39,6 +40,12 @@
           time: formatDateTime(result.observedAtMs),
         }),
   );
+
+  /** The banner above the screen already reports a connection failure in full. */
+  function formatReason(reason: Message): string {
+    const isInBanner = reason.text === session.lab?.remote?.failure?.localizable.message.text;
+    return isInBanner ? text.t('findings.unreachable') : text.format(reason);
+  }
 
   diagnosis.watch();
   // Close the abort dialog if the source changes to opened files, for example by drag and drop.
@@ -75,11 +82,11 @@
       {/if}
       {#each result.skipped as { codes, reason }, i (i)}
         <dt><Chip glyph="notRun" label={text.t('findings.skipped')} isFlat /></dt>
-        <dd>{formatTitles(codes, text)}: {text.format(reason)}</dd>
+        <dd>{formatTitles(codes, text)}: {formatReason(reason)}</dd>
       {/each}
       {#each result.unobservable as { reason }, i (i)}
         <dt><Chip glyph="notRun" label={text.t('findings.unobservable')} isFlat /></dt>
-        <dd>{text.format(reason)}</dd>
+        <dd>{formatReason(reason)}</dd>
       {/each}
     </dl>
   </Panel>

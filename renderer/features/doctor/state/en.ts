@@ -14,6 +14,7 @@ export const findingsEn = {
   'findings.passed': 'Problems ruled out',
   'findings.none.unchecked': 'No check could be completed',
   'findings.none.partial': 'No findings, but some checks are incomplete',
+  'findings.unreachable': 'The cluster is unreachable.',
   'findings.skipped': 'Not fully checked',
   'findings.severity.error': 'Error',
   'findings.severity.warning': 'Warning',

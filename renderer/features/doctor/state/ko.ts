@@ -16,6 +16,7 @@ export const findingsKo: Record<keyof typeof findingsEn, string> = {
   'findings.none.unchecked': '완료한 검사가 없습니다',
   'findings.none.partial': '발견된 문제는 없지만 일부 검사를 완료하지 못했습니다',
   'findings.passed': '이상 없음',
+  'findings.unreachable': '클러스터에 연결할 수 없습니다.',
   'findings.skipped': '검사 미완료',
   'findings.severity.error': '오류',
   'findings.severity.warning': '경고',
