@@ -27,7 +27,9 @@
   const isProcessor = untrack(() => kind === 'processor');
   const shownTopic = sandbox.topic?.name ?? labStore.suggestName('events');
   let input = $state(shownTopic);
-  let output = $state(labStore.suggestName(`${shownTopic}-out`));
+  /** The output topic follows the input until the user edits it. */
+  let editedOutput = $state<string>();
+  const output = $derived(editedOutput ?? labStore.suggestName(`${input}-out`));
   let groupId = $state(suggestGroupId(labStore.suggestName(isProcessor ? 'enricher' : 'billing')));
   let isolation = $state<ConsumerSettings['isolation']>('read_committed');
   let commitMode = $state<ConsumerSettings['commitMode']>(isProcessor ? 'manual' : 'auto');
@@ -102,7 +104,7 @@
       <TextField
         label={text.t('member.output')}
         isMono
-        bind:value={output}
+        bind:value={() => output, (name) => (editedOutput = name)}
         error={outputError}
         hint={findTopicHint(output)}
       />
