@@ -177,7 +177,7 @@
   <ResetDialog />
 {/if}
 {#if panels.isBrokerCountOpen}
-  <BrokerCountDialog />
+  <BrokerCountDialog onClose={() => (panels.isBrokerCountOpen = false)} />
 {/if}
 {#if panels.isAboutOpen && session.lab !== null}
   <AboutDialog lab={session.lab} />

@@ -78,7 +78,7 @@ test('Requests marks a lost ACK and shows the response that the client missed', 
   const ui = new LabPage(page);
   await ui.openSandbox();
   await page.getByRole('button', { name: 'Cause a duplicate' }).click();
-  for (const name of ['Start the producer', 'Lose next ACK', 'Send']) await ui.button(name).click();
+  for (const name of ['Lose next ACK', 'Send']) await ui.button(name).click();
   await ui.goTo('Requests');
   await page.getByRole('row', { name: 'No response Fault: response lost' }).click();
   await ui.inspector.getByRole('radio', { name: 'Response' }).click();

@@ -22,6 +22,26 @@ class CountingPage extends LabPage {
     return this.page.getByRole('list', { name: 'Things to try' }).getByRole('button', { name });
   }
 
+  get guide(): Locator {
+    return this.page.getByRole('status', { name: 'Recipe' });
+  }
+
+  /** Presses the named buttons in order, each once it is the only highlighted one. */
+  async follow(...names: string[]): Promise<void> {
+    const highlighted = this.page.locator('main [aria-current="step"]');
+    for (const name of names) {
+      await expect(highlighted).toHaveText([name]);
+      await this.click(highlighted);
+    }
+  }
+
+  /** Starts a recipe and follows it to its end. */
+  async complete(recipe: string, ...names: string[]): Promise<void> {
+    await this.click(this.suggestion(recipe));
+    await this.follow(...names);
+    await expect(this.guide).toContainText('Done.');
+  }
+
   cells(name: RegExp = /offset \d+/): Locator {
     return this.lane('payments').getByRole('gridcell', { name });
   }
@@ -41,7 +61,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test.describe('from an empty sandbox', { tag: '@long' }, () => {
   test('a lost ACK causes a duplicate, until the producer is made idempotent', async ({ page, ui }) => {
-    await ui.click(ui.suggestion('Cause a duplicate'), 'Start the producer', 'Lose next ACK', 'Send');
+    await ui.complete('Cause a duplicate', 'Lose next ACK', 'Send');
     await expect(ui.status).toContainText('the broker stored a duplicate');
     await expect(ui.cells()).toHaveCount(2);
     await ui.click('Configure', page.getByRole('radio', { name: 'Idempotent' }), 'Apply and restart');
@@ -51,53 +71,102 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
   });
 
   test('idempotence prevents a duplicate', async ({ ui }) => {
-    await ui.click(ui.suggestion('Prevent the duplicate'), 'Start the producer', 'Lose next ACK', 'Send');
+    await ui.complete('Prevent the duplicate', 'Lose next ACK', 'Send');
     await expect(ui.status).toContainText('idempotence prevented a duplicate');
     await expect(ui.cells()).toHaveCount(1);
   });
 
   test('acks=0 loses a record', async ({ ui }) => {
-    await ui.click(ui.suggestion('Lose a record'), 'Start the producer', 'Lose next request', 'Send');
+    await ui.complete('Lose a record', 'Lose next request', 'Send');
     await expect(ui.status).toContainText('A lost 1 record without an error');
     await ui.click('Send');
     await expect(ui.status).toContainText('start at offset 0');
     await expect(ui.cells()).toHaveCount(1);
   });
 
-  test('a sticky batch fills and is sent', async ({ page, ui }) => {
-    await ui.click(ui.suggestion('Watch a sticky batch fill'), 'Start the producer');
+  test('a sticky batch fills and is sent, and the partition changes', async ({ page, ui }) => {
+    await ui.click(ui.suggestion('Watch a sticky batch fill'));
     for (const count of [1, 2, 3, 4]) {
-      await ui.click('Send');
+      await ui.follow('Send');
       await expect(ui.status).toContainText(`A holds ${count} record`);
-      await expect(page.getByRole('tabpanel')).toContainText(`item-${count}`);
+      if (count === 1) await expect(ui.status).toContainText(/74 B have gone to partition \d.*120 B.*240 B/);
     }
-    await ui.click('Send');
-    await expect(page.getByRole('tabpanel')).toContainText('did not fit');
-    await ui.click(page.getByRole('tab', { name: 'Partitions' }));
-    await expect(ui.cells(/offset 3,/)).toBeVisible();
+    await ui.follow('Send');
+    await expect(ui.status).toContainText('closed a batch of 4 records');
+    // The partitioner may pick the same partition again, so these presses are not counted.
+    for (let count = 6; !(await ui.status.textContent())?.includes('switched'); count++) {
+      const before = (await ui.status.textContent()) ?? '';
+      await ui.button('Send').click();
+      await expect(page.getByRole('tabpanel')).toContainText(`item-${count}`);
+      await expect(ui.status).not.toHaveText(before);
+    }
+    await expect(ui.guide).toContainText('Done.');
   });
 
   test('an open transaction blocks the LSO, and a restart releases it', async ({ page, ui }) => {
-    await ui.click(ui.suggestion('Block and unblock the LSO'), 'Start the producer', 'Begin', 'Send');
+    await ui.click(ui.suggestion('Block and unblock the LSO'));
+    await ui.follow('Begin', 'Send');
     await expect(ui.status).toContainText('blocks the LSO');
-    await ui.click('Kill');
+    await ui.follow('Kill');
     await expect(ui.status).toContainText('A was killed. Its transaction is still open.');
     await expect(page.getByRole('timer')).toContainText('until the transaction times out');
-    await ui.click('Restart');
+    await ui.follow('Restart');
     await expect(ui.status).toContainText(
       'The new instance aborted the open transaction, unblocking the LSO',
     );
     await expect(ui.cells(/ABORT marker/)).toBeVisible();
+    await expect(ui.guide).toContainText('Done.');
+    await expect(page.getByRole('tabpanel').getByRole('listitem')).toHaveText(['aborted', 'ABORT marker']);
   });
 
   test('a second instance fences a zombie', async ({ ui }) => {
-    await ui.click(ui.suggestion('Fence a zombie'), 'Start the producer', 'Begin', 'Send');
+    await ui.click(ui.suggestion('Fence a zombie'));
+    await ui.follow('Begin', 'Send');
     await expect(ui.status).toContainText('blocks the LSO');
-    await ui.click('Pause', 'Second instance');
+    await ui.follow('Pause', 'Second instance');
     await expect(ui.status).toContainText('B fenced A, which is now a zombie');
-    await ui.click('Resume', 'Send');
+    await ui.follow('Resume', 'Send');
     await expect(ui.status).toContainText('B fenced A, so the broker rejected its request');
     await expect(ui.rejectedCell('payments')).toBeVisible();
+    await expect(ui.guide).toContainText('Done.');
+    await expect(ui.page.getByText('already aborted, and restarting it would fence')).toBeVisible();
+  });
+
+  test('a killed processor commits its output once, also after an early commit', async ({ ui }) => {
+    await ui.click(ui.suggestion('Kill a processor'));
+    await ui.follow('Send');
+    await expect(ui.guide).toContainText('Kill');
+    await ui.click('Commit');
+    await ui.follow('Send', 'Kill', 'Restart', 'Commit');
+    await expect(ui.status).toContainText('The input was read twice and its output committed once');
+    await expect(ui.guide).toContainText('Done.');
+
+    await ui.click('Add processor');
+    await ui.page.getByRole('dialog').getByRole('textbox').first().fill('orders');
+    await expect(ui.page.getByRole('dialog').getByRole('textbox').last()).toHaveValue('orders-out');
+  });
+
+  test('acks=1 loses an acknowledged record after a switch to three brokers', async ({ ui }) => {
+    await ui.complete(
+      'Lose an acknowledged record',
+      'Hold replication',
+      'Send',
+      'Kill',
+      'Hold replication',
+      'Start',
+    );
+    await expect(ui.status).toContainText('A lost an acknowledged record');
+    await expect(ui.page.getByRole('figure')).toContainText('acknowledged, then lost');
+  });
+
+  test('a recipe leads back to its client, and confirms a restart that would remove it', async ({ ui }) => {
+    await ui.click(ui.suggestion('Cause a duplicate'));
+    await ui.follow('Lose next ACK');
+    await ui.addProducer({ guarantee: 'Idempotent' });
+    await ui.follow('Show the control', 'Send');
+    await ui.click('Things to try', ui.suggestion('Lose an acknowledged record'), 'Cancel');
+    await expect(ui.guide).toContainText('Done.');
+    await expect(ui.clients).toHaveCount(2);
   });
 
   for (const colorScheme of ['light', 'dark'] as const) {
@@ -115,8 +184,7 @@ test.describe('from an empty sandbox', { tag: '@long' }, () => {
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
       await expectNoViolations(page, 'empty');
       await activate(ui.suggestion('Block and unblock the LSO'));
-      await expectNoViolations(page, 'producer dialog');
-      for (const name of ['Start the producer', 'Begin', 'Send']) await activate(ui.button(name));
+      for (const name of ['Begin', 'Send']) await activate(ui.button(name));
       await expect(ui.status).toContainText('blocks the LSO');
       await expectNoViolations(page, 'open transaction');
       await activate(ui.button('Commit'));

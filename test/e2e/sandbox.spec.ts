@@ -1,4 +1,5 @@
 import { expect } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
 
@@ -171,6 +172,7 @@ test.describe('the sandbox', () => {
     await ui.button('Add producer').click();
     const form = page.getByRole('dialog');
     await expect(form).toContainText('The configuration is valid.');
+    await expectNoViolations(page, 'producer dialog');
     await form.getByRole('radio', { name: '1', exact: true }).click();
     await expect(form).toContainText('Idempotence requires acks=all');
     await form.getByRole('radio', { name: 'false' }).click();

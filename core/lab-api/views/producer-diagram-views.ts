@@ -49,6 +49,11 @@ export type ProducerDiagramView = {
   /** The most recently used partitions, in partition order. */
   readonly queues: readonly PartitionQueueView[];
   readonly partitionCount: number;
+  /**
+   * The last two runs of records that the built-in sticky partitioner sent to one partition. `bytes` includes batch headers, as
+   * the partitioner's own count does. A random choice of the same partition is not recorded, so it continues a run.
+   */
+  readonly stickyRuns: readonly { readonly partition: number; readonly bytes: number }[];
   /** All Produce requests if they fit in the diagram, otherwise only the latest. */
   readonly requests: readonly ProduceRequestView[];
   readonly requestCount: number;

@@ -46,6 +46,7 @@
       )}
       <Button
         size="small"
+        name={preset.kind}
         isPressed={active !== undefined}
         disabled={!isPresetApplicable[preset.kind] && active === undefined}
         title={t(`fault.hint.${preset.kind}`)}

@@ -17,6 +17,7 @@
   {@const active = faults.value.rules.find((fault) => findBrokerHold(fault) === name)}
   <Button
     size="small"
+    {name}
     disabled={cursor.isPast}
     isPressed={active !== undefined}
     title={t(`fault.hint.${name}`)}

@@ -64,6 +64,7 @@
   {@const isUp = isPaused || state === 'running'}
   <Button
     size="small"
+    name="{isUp ? 'killBroker' : 'startBroker'}-{nodeId}"
     icon={isUp ? Skull : Play}
     disabled={cursor.isPast}
     isBusy={state === 'starting' || state === 'stopping'}
@@ -73,6 +74,7 @@
   </Button>
   <Button
     size="small"
+    name="{isPaused ? 'resumeBroker' : 'pauseBroker'}-{nodeId}"
     icon={isPaused ? Play : Pause}
     disabled={!isUp || cursor.isPast}
     onclick={() => run(isPaused ? 'broker.resume' : 'broker.pause', nodeId)}

@@ -4,18 +4,23 @@
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
+  import { setHighlight } from '../../ui/controls/highlight.ts';
   import KnownContent from '../../ui/KnownContent.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
   import Panel from '../../ui/Panel.svelte';
   import BrokerControls from '../faults/BrokerControls.svelte';
   import FaultControls from '../faults/FaultControls.svelte';
   import RejectedWriteList from '../lab/inspector/RejectedWriteList.svelte';
+  import BrokerCountDialog from '../settings/BrokerCountDialog.svelte';
   import ClientList from './ClientList.svelte';
   import ExternalClientPanel from './clients/ExternalClientPanel.svelte';
   import ProcessPanel from './ProcessPanel.svelte';
   import ProducerDialog from './producer/ProducerDialog.svelte';
+  import RecipeGuide from './recipes/RecipeGuide.svelte';
+  import RecipeList from './recipes/RecipeList.svelte';
+  import { useRecipes } from './recipes/recipe-store.svelte.ts';
+  import { getControlName } from './recipes/recipes.ts';
   import SandboxTabs from './SandboxTabs.svelte';
-  import Suggestions from './Suggestions.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';
   import StatusHeader from './status/StatusHeader.svelte';
 
@@ -23,8 +28,14 @@
   const { labStore, cursor } = labWindow;
   const sandbox = useSandbox();
   const text = useText();
-  const presetId = $derived(sandbox.process && sandbox.presetIds[sandbox.process.id]);
+  const recipes = useRecipes();
   let isSuggestionsOpen = $state(false);
+
+  setHighlight(() => {
+    const step = recipes.step.value;
+    if (step === null || cursor.isPast) return undefined;
+    return recipes.isShown ? getControlName(step) : 'showRecipe';
+  });
 </script>
 
 <div class="toolbar">
@@ -32,7 +43,7 @@
   <Button kind="quiet" size="small" disabled={cursor.isPast} onclick={() => (isSuggestionsOpen = true)}
     >{text.t('sandbox.suggestions')}</Button
   >
-  <p class="space">{presetId ? text.t(`preset.${presetId}.steps`) : ''}</p>
+  <RecipeGuide />
   {#if labStore.autoProducers.length > 0}
     <Button
       size="small"
@@ -79,8 +90,14 @@
 </KnownContent>
 {#if isSuggestionsOpen}
   <Dialog bind:isOpen={isSuggestionsOpen} title={text.t('sandbox.suggestions')} width={720}>
-    <Suggestions onSelect={() => (isSuggestionsOpen = false)} />
+    <RecipeList onSelect={() => (isSuggestionsOpen = false)} />
   </Dialog>
+{:else if recipes.unconfirmed}
+  {@const recipe = recipes.unconfirmed}
+  <BrokerCountDialog
+    onRestart={() => recipes.restartWith(recipe)}
+    onClose={() => (recipes.unconfirmed = null)}
+  />
 {:else if sandbox.producerDialog}
   <ProducerDialog {...sandbox.producerDialog} />
 {/if}
@@ -96,11 +113,6 @@
   h1 {
     margin-inline: 4px;
     font-size: var(--fs-base);
-  }
-  p {
-    min-width: 240px;
-    color: var(--accent);
-    font-size: var(--fs-dense);
   }
   .columns {
     display: grid;

@@ -11,7 +11,7 @@
   import SequenceDiagram from '../diagrams/sequence/SequenceDiagram.svelte';
   import ProcessOutput from '../lab/process/ProcessOutput.svelte';
   import ReplicasTab from './ReplicasTab.svelte';
-  import Suggestions from './Suggestions.svelte';
+  import RecipeList from './recipes/RecipeList.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';
   import TopicPartitions from './topics/TopicPartitions.svelte';
   import TopicTools from './topics/TopicTools.svelte';
@@ -56,7 +56,7 @@
     {:else if tab === 'partitions' || tab === 'replicas' || clientId === undefined}
       <div class="empty">
         <h2>{text.t('sandbox.suggestions')}</h2>
-        <Suggestions />
+        <RecipeList />
       </div>
     {:else if tab === 'sequence' && session.lacks('brokerEvents')}
       <EmptyState title={text.t('remoteLab.noSequence')} text={text.t('remoteLab.noEvents')} />

@@ -2,11 +2,13 @@ import FlaskConical from '@lucide/svelte/icons/flask-conical';
 import Plus from '@lucide/svelte/icons/plus';
 import type { FeatureFactory } from '../../app/feature.ts';
 import LabScreen from '../lab/LabScreen.svelte';
+import { RecipeStore, setRecipes } from './recipes/recipe-store.svelte.ts';
 import { SandboxStore, setSandbox } from './sandbox-store.svelte.ts';
 
 /** Registers the Sandbox area. */
 export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
   const sandbox = setSandbox(new SandboxStore(labWindow));
+  const recipes = setRecipes(new RecipeStore(labWindow, sandbox));
 
   function addProducer(): void {
     void labWindow.cursor.moveTo(null);
@@ -27,7 +29,14 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
         view: sandbox.lastWrite,
         invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'partition'],
       },
+      {
+        view: recipes.step,
+        invalidatedBy: ['log', 'produce', 'producer', 'process', 'fault', 'txn', 'group', 'topic'],
+      },
     ],
+    onLoaded(isFirstLoad) {
+      if (isFirstLoad) recipes.startPending();
+    },
     commands: () => [{ title: t('lab.addProducer'), hint: t('area.sandbox'), icon: Plus, run: addProducer }],
     shortcuts: [
       {

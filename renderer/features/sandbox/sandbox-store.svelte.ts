@@ -9,10 +9,10 @@ import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import {
   ADDITIONAL_PRODUCER_NAMES,
   DEFAULT_SETTINGS,
-  type Preset,
   SHORT_TIMEOUT_CONFIG,
-} from './producer/presets.ts';
+} from './producer/producer-defaults.ts';
 import { createDraft, type RecordDraft } from './producer/record-draft.ts';
+import { describeBatching } from './status/describe-batching.ts';
 import { type Status, toStatus } from './status/status.ts';
 
 /** The tabs of the main panel. */
@@ -31,13 +31,14 @@ export class SandboxStore {
   producerDialog: {
     readonly settings: ProducerSettings;
     readonly processId?: string;
-    readonly presetId?: Preset['id'] | undefined;
   } | null = $state.raw(null);
-  /** The suggestion from which each process was started, by process ID. */
-  readonly presetIds: Record<string, Preset['id'] | undefined> = $state({});
   readonly externalClients: SourceView<readonly ExternalClientView[]>;
   /** The result of the selected client's latest write. Not loaded in auto mode, where it changes too quickly to read. */
-  readonly lastWrite: SourceView<{ clientId: string; status: Status | undefined } | null>;
+  readonly lastWrite: SourceView<{
+    clientId: string;
+    status: Status | undefined;
+    batching: Status | undefined;
+  } | null>;
   readonly #drafts = new Map<string, RecordDraft>();
   readonly #labWindow: LabWindow;
   #lastShownTopic: string | undefined;
@@ -107,25 +108,23 @@ export class SandboxStore {
   }
 
   /** Opens the dialog for a new producer. */
-  addProducer(preset?: Preset): void {
-    const { topic, config } = DEFAULT_SETTINGS;
+  addProducer(): void {
+    this.producerDialog = { settings: this.suggestSettings() };
+  }
+
+  /** Returns the settings of a new producer: an unused name, and the topic on screen if there is one. */
+  suggestSettings(): ProducerSettings {
     const { labStore } = this.#labWindow;
     const usedNames = labStore.sandboxProcesses.map((process) => process.name);
     const name =
       [DEFAULT_SETTINGS.name, ...ADDITIONAL_PRODUCER_NAMES].find(
         (candidate) => !usedNames.includes(candidate),
       ) ?? DEFAULT_SETTINGS.name;
-    const settings = {
+    return {
       ...DEFAULT_SETTINGS,
       name,
-      // A suggestion gets its own topic, where earlier records cannot be mistaken for its result.
-      topic:
-        this.topic && !preset ? this.topic.name : labStore.suggestName((this.topic && preset?.id) ?? topic),
-      transactionalId: preset?.isTransactional ? labStore.suggestTransactionalId(name) : null,
-      template: preset?.template,
-      config: { ...config, ...preset?.config },
+      topic: this.topic?.name ?? labStore.suggestName(DEFAULT_SETTINGS.topic),
     };
-    this.producerDialog = { settings, presetId: preset?.id };
   }
 
   async #loadLastWrite(ref: SourceRef) {
@@ -138,8 +137,15 @@ export class SandboxStore {
       process?.settings.transactionsPerSecond
     )
       return null;
-    const outcome = await session.call('diagrams.outcome', { ...ref, clientId });
-    return { clientId, status: outcome === null ? undefined : toStatus(outcome) };
+    const [outcome, diagram] = await Promise.all([
+      session.call('diagrams.outcome', { ...ref, clientId }),
+      session.call('diagrams.producer', { ...ref, ...createClientScope(clientId) }),
+    ]);
+    return {
+      clientId,
+      status: outcome === null ? undefined : toStatus(outcome),
+      batching: diagram === null ? undefined : describeBatching(diagram),
+    };
   }
 
   /** Creates topics and producers, and selects the first producer. */

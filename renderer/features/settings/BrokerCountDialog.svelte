@@ -5,8 +5,15 @@
   import Button from '../../ui/controls/Button.svelte';
   import Dialog from '../../ui/overlays/Dialog.svelte';
 
+  interface Props {
+    /** Replaces the plain restart. Resolves with whether the lab restarts. */
+    readonly onRestart?: () => Promise<boolean>;
+    readonly onClose: () => void;
+  }
+
+  const { onRestart, onClose }: Props = $props();
   const labWindow = useLabWindow();
-  const { session, panels, cursor } = labWindow;
+  const { session, cursor } = labWindow;
   const { t } = useText();
   const brokerCount = session.brokerCount === 1 ? 3 : 1;
   let isSwitching = $state(false);
@@ -14,21 +21,21 @@
   async function restart(): Promise<void> {
     isSwitching = true;
     // On success the lab notifies every window, and each reloads.
-    isSwitching = await labWindow.attempt(() => session.call('lab.setBrokerCount', { brokerCount }));
+    isSwitching = await (onRestart?.() ??
+      labWindow.attempt(() => session.call('lab.setBrokerCount', { brokerCount })));
   }
 </script>
 
 <Dialog
-  bind:isOpen={panels.isBrokerCountOpen}
+  isOpen
+  {onClose}
   title={t('brokerCount.title', { count: brokerCount })}
   description={t('brokerCount.help')}
 >
   <p>{t('brokerCount.warning')}</p>
   <p>{t('brokerCount.kept', { count: session.brokerCount })}</p>
   {#snippet actions()}
-    <Button disabled={isSwitching} onclick={() => (panels.isBrokerCountOpen = false)}
-      >{t('action.cancel')}</Button
-    >
+    <Button disabled={isSwitching} onclick={onClose}>{t('action.cancel')}</Button>
     <Button kind="primary" isBusy={isSwitching} disabled={cursor.isPast} onclick={() => void restart()}
       >{t('brokerCount.confirm')}</Button
     >

@@ -4,6 +4,7 @@
   import type { HTMLButtonAttributes } from 'svelte/elements';
   import type { Icon } from '../icon.ts';
   import Spinner from '../Spinner.svelte';
+  import { useHighlight } from './highlight.ts';
 
   interface Props extends Omit<HTMLButtonAttributes, 'children'> {
     readonly kind?: 'normal' | 'primary' | 'quiet' | 'danger';
@@ -30,10 +31,13 @@
     disabled = false,
     ...rest
   }: Props = $props();
+  const getHighlightedName = useHighlight();
+  const isHighlighted = $derived(Boolean(rest.name) && rest.name === getHighlightedName?.());
 </script>
 
 <button
   type="button"
+  aria-current={isHighlighted ? 'step' : undefined}
   {...rest}
   data-no-image
   class={['button', kind, size]}
@@ -138,6 +142,11 @@
     border-color: var(--accent);
     color: var(--accent);
     background: var(--accent-tint);
+  }
+  .button[aria-current="step"] {
+    box-shadow:
+      0 0 0 2px var(--accent),
+      0 0 0 7px color-mix(in srgb, var(--accent) 30%, transparent);
   }
   .primary kbd {
     border-color: color-mix(in srgb, var(--brand-text) 40%, transparent);

@@ -51,6 +51,7 @@ export function buildProducerDiagram(history: History, scope: DiagramScope): Pro
     records: records.slice(-RECORDS_MAX),
     queues: listQueues(batches, records, partitionCount),
     partitionCount,
+    stickyRuns: listStickyRuns(records).slice(-2),
     requests:
       requests.flatMap((request) => request.batches).length > REQUEST_LINES_MAX
         ? requests.slice(-1)
@@ -133,6 +134,20 @@ function listQueues(
       const queue = batches.filter((batch) => batch.partition === partition);
       return { partition, batch: queue.pop() ?? null, waitingCount: queue.filter(isIncomplete).length };
     });
+}
+
+function listStickyRuns(records: ProducerDiagramView['records']): ProducerDiagramView['stickyRuns'] {
+  const runs: { partition: number; bytes: number }[] = [];
+  const batchSizes = new Map<number, number>();
+  for (const { partition, batch, batchSizeBytes, rule } of records.map(({ record }) => record)) {
+    const bytes = batchSizeBytes - (batchSizes.get(batch) ?? 0);
+    batchSizes.set(batch, batchSizeBytes);
+    if (rule !== 'stickyBytes') continue;
+    const run = runs.at(-1);
+    if (run?.partition === partition) run.bytes += bytes;
+    else runs.push({ partition, bytes });
+  }
+  return runs;
 }
 
 function countReasons(batches: readonly ProducerBatchView[]): ProducerDiagramView['reasons'] {

@@ -27,7 +27,7 @@ export const producerDiagramEn = {
   'batches.rule.keyHash': 'Key hash: murmur2(key) % {count}',
   'batches.rule.roundRobin': 'Round robin: each record to the next partition',
   'batches.rule.stickyBatch': 'Sticky partitioning: switches partition when the batch closes',
-  'batches.rule.stickyBytes': 'Sticky partitioning: picks a random partition every batch.size bytes',
+  'batches.rule.stickyBytes': 'Sticky partitioning: picks a random partition after 1 to 2 × batch.size bytes',
   'batches.state.open': 'filling',
   'batches.state.closed': 'ready',
   'batches.state.inFlight': 'in flight',

@@ -28,7 +28,7 @@ export const producerDiagramKo: Record<keyof typeof producerDiagramEn, string> =
   'batches.rule.keyHash': '키 해시: murmur2(key) % {count}',
   'batches.rule.roundRobin': '라운드 로빈: 파티션을 돌아가며 선택',
   'batches.rule.stickyBatch': '스티키: 배치가 닫힐 때까지 같은 파티션 선택',
-  'batches.rule.stickyBytes': '스티키: batch.size만큼 보낼 때까지 같은 파티션 선택',
+  'batches.rule.stickyBytes': '스티키: batch.size의 1~2배를 보낼 때마다 파티션을 무작위로 선택',
   'batches.state.open': '채우는 중',
   'batches.state.closed': '전송 대기',
   'batches.state.inFlight': '응답 대기',

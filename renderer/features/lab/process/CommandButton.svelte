@@ -30,6 +30,7 @@
 
 <Button
   size="small"
+  name={action}
   {icon}
   {title}
   isBusy={runningAction === action}

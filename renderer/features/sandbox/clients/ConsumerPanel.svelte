@@ -54,6 +54,7 @@
     <div class="commit">
       {#each endActions as action (action)}
         <Button
+          name={action}
           disabled={cursor.isPast || !process.availableCommands.includes(action)}
           onclick={() => labWindow.runProcessAction(process.id, action)}
         >

@@ -27,7 +27,7 @@
   const ROUND_ROBIN = 'org.apache.kafka.clients.producer.RoundRobinPartitioner';
 
   const dialog: NonNullable<SandboxStore['producerDialog']> = $props();
-  const { settings: initial, processId, presetId } = untrack(() => ({ ...dialog }));
+  const { settings: initial, processId } = untrack(() => ({ ...dialog }));
   const labWindow = useLabWindow();
   const { labStore, session } = labWindow;
   const sandbox = useSandbox();
@@ -77,8 +77,6 @@
         : session.call('producers.configure', { process: processId, settings: input }));
       await labStore.processes.reload();
       sandbox.selectClient(process);
-      sandbox.presetIds[process.id] = presetId;
-      if (presetId !== undefined) sandbox.tab = presetId === 'batch' ? 'batches' : 'partitions';
       close();
     });
     isStarting = false;

@@ -29,6 +29,9 @@
   const canSend = $derived(manualProcess.availableCommands.some((command) => command === 'send'));
   const note = $derived.by(() => {
     if (typeof records === 'string') return records;
+    const hasFailed = process.state === 'fenced' || process.clientState?.transaction === 'ABORTABLE_ERROR';
+    if (process.fencing?.cause === 'newInstance' && (hasFailed || process.state === 'dead'))
+      return 'replaced';
     if (process.state !== 'running') return process.state === 'notStarted' ? 'starting' : process.state;
     if (manualProcess !== process) return 'auto';
     if (process.availableCommands.includes('begin')) return 'begin';
@@ -90,6 +93,7 @@
     <Button
       size="small"
       kind="primary"
+      name="send"
       disabled={!canSend || typeof records === 'string'}
       onclick={() => submit('producers.send')}
       >{text.t('process.send')}</Button

@@ -29,6 +29,9 @@
     listLastingTransactions(sandboxTransactions, labStore.sandboxProcesses, ticker.nowMs),
   );
   const brokerState = $derived(session.lab?.broker.state ?? 'starting');
+  const lastWrite = $derived(
+    sandbox.lastWrite.value?.clientId === sandbox.clientId ? sandbox.lastWrite.value : null,
+  );
   const status = $derived(
     describeSandbox({
       brokerState,
@@ -38,8 +41,8 @@
       processes: labStore.sandboxProcesses,
       process: sandbox.process,
       external: sandbox.external,
-      lastWrite:
-        sandbox.lastWrite.value?.clientId === sandbox.clientId ? sandbox.lastWrite.value?.status : undefined,
+      lastWrite: lastWrite?.status,
+      batching: lastWrite?.batching,
       lanes: labStore.lanes.value,
     }),
   );

@@ -41,6 +41,8 @@ export interface SandboxState {
   readonly external: ExternalClientView | undefined;
   /** The selected client's latest write. */
   readonly lastWrite: Status | undefined;
+  /** The result of `describeBatching` for the selected client. */
+  readonly batching?: Status | undefined;
   /** The result of `listLastingTransactions`. */
   readonly open: readonly TransactionView[];
   readonly lanes: readonly LaneView[];
@@ -187,10 +189,10 @@ function describeStopped({ process, lastWrite, open }: SandboxState): Status | u
   }
 }
 
-function describePending({ process, lastWrite }: SandboxState): Status | undefined {
+function describePending({ process, lastWrite, batching }: SandboxState): Status | undefined {
   const awaitsRetry = lastWrite?.name === 'ackLost' || lastWrite?.name === 'requestLost';
   if (!process?.pendingRecords || isAutomatic(process) || awaitsRetry) return undefined;
-  return { name: 'pending', params: { count: process.pendingRecords } };
+  return batching ?? { name: 'pending', params: { count: process.pendingRecords } };
 }
 
 function describeActivity({ process, external, processes, lastWrite }: SandboxState): Status {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { BrokerView, LaneView, ProcessView, TransactionView } from '#core/lab-api/views/lab-views.ts';
-import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/presets.ts';
+import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import {
   describeSandbox,
   listLastingTransactions,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/presets.ts';
+import { DEFAULT_SETTINGS } from '../../../../../renderer/features/sandbox/producer/producer-defaults.ts';
 import {
   classifyGuarantee,
   findProblems,

@@ -1,30 +1,30 @@
 <script lang="ts">
-  /** Suggested sandbox exercises. Each opens the producer dialog with suitable settings. */
-  import { useLabWindow } from '../../app/lab-window.svelte.ts';
-  import { useText } from '../../i18n/use-text.svelte.ts';
-  import { PRESETS } from './producer/presets.ts';
-  import { useSandbox } from './sandbox-store.svelte.ts';
+  /** The sandbox's recipes. Each starts with one click. */
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import { useRecipes } from './recipe-store.svelte.ts';
+  import { RECIPES } from './recipes.ts';
 
   const { onSelect }: { readonly onSelect?: () => void } = $props();
-  const sandbox = useSandbox();
+  const recipes = useRecipes();
   const { session, cursor } = useLabWindow();
   const text = useText();
 </script>
 
 <ul aria-label={text.t('sandbox.suggestions')}>
-  {#each PRESETS as preset (preset.id)}
-    {@const disabled = preset.needsFaults && session.lacks('faults')}
+  {#each RECIPES as recipe (recipe.id)}
+    {@const isUnsupported = recipe.needs !== undefined && session.lacks(recipe.needs)}
     <li>
       <button
         type="button"
-        disabled={disabled || cursor.isPast}
+        disabled={isUnsupported || cursor.isPast || recipes.starting !== null}
         onclick={() => {
           onSelect?.();
-          sandbox.addProducer(preset);
+          void recipes.start(recipe);
         }}
       >
-        <b>{text.t(`preset.${preset.id}`)}</b>
-        <span>{text.t(disabled ? 'remoteLab.noFaults' : `preset.${preset.id}.steps`)}</span>
+        <b>{text.t(`recipe.${recipe.id}`)}</b>
+        <span>{text.t(isUnsupported ? 'recipe.unsupported' : `recipe.${recipe.id}.about`)}</span>
       </button>
     </li>
   {/each}

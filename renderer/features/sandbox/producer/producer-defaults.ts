@@ -1,0 +1,30 @@
+import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
+
+/** Suggested names for additional producers, so that they can be distinguished in the client list. */
+export const ADDITIONAL_PRODUCER_NAMES = [
+  'order-service',
+  'warehouse',
+  'checkout',
+  'shipping',
+  'refunds',
+  'invoicing',
+  'loyalty',
+];
+
+/** Much shorter than Kafka's defaults, so that a retry and a new partition are seen within seconds. */
+export const SHORT_TIMEOUT_CONFIG = { 'request.timeout.ms': '3000', 'metadata.max.age.ms': '10000' };
+
+/** The settings of a new producer. */
+export const DEFAULT_SETTINGS: ProducerSettings = {
+  name: 'payment-service',
+  topic: 'payments',
+  transactionalId: null,
+  transactionTimeoutMs: 60_000,
+  recordsPerTransaction: 1,
+  transactionsPerSecond: 0,
+  config: {
+    'batch.size': '16384',
+    'linger.ms': '5',
+    ...SHORT_TIMEOUT_CONFIG,
+  },
+};

@@ -1,0 +1,53 @@
+<script lang="ts">
+  /** The recipe in progress and its next step. */
+  import X from '@lucide/svelte/icons/x';
+  import { untrack } from 'svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import IconButton from '../../../ui/controls/IconButton.svelte';
+  import { useRecipes } from './recipe-store.svelte.ts';
+
+  const { cursor } = useLabWindow();
+  const recipes = useRecipes();
+  const { t } = useText();
+  const step = $derived(recipes.step.value);
+  let followedClientId = recipes.clientId;
+
+  // Follow the steps from one client to another, but keep the user's selection otherwise.
+  $effect(() => {
+    if (recipes.clientId !== followedClientId) untrack(() => recipes.show());
+    followedClientId = recipes.clientId;
+  });
+</script>
+
+<div class="guide space">
+  <p role="status" aria-label={t('recipe.guide')}>
+    {#if recipes.starting}
+      <b>{t(`recipe.${recipes.starting.id}`)}</b> {t('recipe.starting')}
+    {:else if recipes.active && step && !cursor.isPast}
+      <b>{t(`recipe.${recipes.active.recipe.id}`)}</b>
+      {t(`recipe.step.${step.name}`, { nodeId: step.nodeId ?? 0 })}
+    {/if}
+  </p>
+  {#if step && !recipes.starting && !cursor.isPast}
+    {#if step.name !== 'done' && !recipes.isShown}
+      <Button size="small" name="showRecipe" onclick={() => recipes.show()}>{t('recipe.show')}</Button>
+    {/if}
+    <IconButton size="small" icon={X} label={t('recipe.close')} onclick={() => recipes.close()} />
+  {/if}
+</div>
+
+<style>
+  .guide {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-width: 240px;
+    color: var(--accent);
+  }
+  b {
+    margin-inline: 8px 4px;
+    color: var(--text-1);
+  }
+</style>

@@ -1,0 +1,168 @@
+import { createContext } from 'svelte';
+import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
+import { LiveView } from '../../../app/connection/live-view.svelte.ts';
+import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import type { SandboxStore } from '../sandbox-store.svelte.ts';
+import { RECIPES, type Recipe, type RecipeStep } from './recipes.ts';
+
+/** The sessionStorage key of the recipe to start after the page reloads with three brokers. */
+const PENDING_KEY = 'fencepost.pendingRecipe';
+
+/** Starts recipes, and follows the one in progress. */
+export class RecipeStore {
+  /** The recipe in progress and its process. */
+  active: { readonly recipe: Recipe; readonly process: ProcessView } | null = $state.raw(null);
+  /** The recipe whose clients or brokers are starting. */
+  starting: Recipe | null = $state.raw(null);
+  /** The recipe that waits for the user to confirm the switch to three brokers. */
+  unconfirmed: Recipe | null = $state.raw(null);
+  /** The next step in the present. Null if there is no recipe or its process was removed. */
+  readonly step: LiveView<RecipeStep | null> = new LiveView(null, () => this.#loadStep());
+  readonly #labWindow: LabWindow;
+  readonly #sandbox: SandboxStore;
+
+  constructor(labWindow: LabWindow, sandbox: SandboxStore) {
+    this.#labWindow = labWindow;
+    this.#sandbox = sandbox;
+  }
+
+  /** The client whose controls the next step needs. */
+  get clientId(): string | undefined {
+    return this.step.value?.clientId ?? this.active?.process.clientId;
+  }
+
+  /** Whether the sandbox shows the controls that the next step needs. */
+  get isShown(): boolean {
+    const { clientId, tab } = this.#sandbox;
+    return clientId === this.clientId && (this.active?.recipe.tab !== 'replicas' || tab === 'replicas');
+  }
+
+  /** Starts a recipe. A switch to three brokers waits for confirmation unless the lab is unused. */
+  async start(recipe: Recipe): Promise<void> {
+    if (this.starting !== null) return;
+    if (recipe.tab !== 'replicas' || this.#labWindow.session.brokerCount > 1) {
+      this.starting = recipe;
+      await this.#labWindow.attempt(() => this.#startClients(recipe));
+      this.starting = null;
+    } else if (this.#isLabInUse()) this.unconfirmed = recipe;
+    else await this.restartWith(recipe);
+  }
+
+  /** Restarts the lab with three brokers, which reloads the page, and then starts a recipe. Returns false on failure. */
+  async restartWith(recipe: Recipe): Promise<boolean> {
+    this.starting = recipe;
+    const isRestarting = await this.#labWindow.attempt(() => {
+      sessionStorage.setItem(PENDING_KEY, recipe.id);
+      return this.#labWindow.session.call('lab.setBrokerCount', { brokerCount: 3 });
+    });
+    if (!isRestarting) {
+      this.starting = null;
+      takePendingRecipe();
+    }
+    return isRestarting;
+  }
+
+  /** Starts the recipe for which the lab was restarted, unless three brokers failed to start. */
+  startPending(): void {
+    const recipe = takePendingRecipe();
+    if (recipe !== undefined && this.#labWindow.session.brokerCount > 1) void this.start(recipe);
+  }
+
+  /** Selects the client and the tab of the next step. */
+  show(): void {
+    if (this.active === null || this.clientId === undefined) return;
+    this.#sandbox.selectClient({ clientId: this.clientId });
+    this.#sandbox.tab = this.active.recipe.tab ?? 'partitions';
+  }
+
+  /** Ends the guidance. The recipe's clients and topics stay. */
+  close(): void {
+    this.active = null;
+    this.step.clear();
+  }
+
+  #isLabInUse(): boolean {
+    const { labStore, source, session } = this.#labWindow;
+    const views = [labStore.processes, labStore.sandboxTopics, this.#sandbox.externalClients, source.opened];
+    return views.some(({ value }) => value.length > 0) || Boolean(session.lab?.remote);
+  }
+
+  async #startClients(recipe: Recipe): Promise<void> {
+    const { labStore, session, selection } = this.#labWindow;
+    const defaults = this.#sandbox.suggestSettings();
+    // A recipe gets its own topic, where earlier records cannot be mistaken for its result.
+    const topic = this.#sandbox.topic ? labStore.suggestName(recipe.id) : defaults.topic;
+    const settings = {
+      ...defaults,
+      topic,
+      transactionalId: recipe.isTransactional ? labStore.suggestTransactionalId(defaults.name) : null,
+      template: recipe.template,
+      config: { ...defaults.config, ...recipe.config },
+    };
+    const topics = [{ name: topic, partitions: recipe.partitionCount ?? 1 }];
+    const [producer] = await session.call('sandbox.load', { topics, producers: [settings] });
+    if (producer === undefined) return;
+    const process = recipe.hasProcessor ? await this.#startProcessor(producer.settings.topic) : producer;
+    await labStore.processes.reload();
+    this.close();
+    this.active = { recipe, process };
+    await this.step.reload();
+    selection.clear();
+    this.show();
+  }
+
+  #startProcessor(topic: string): Promise<ProcessView> {
+    const { labStore, session } = this.#labWindow;
+    const groupId = `${topic}-enricher`;
+    return session.call('consumers.start', {
+      topic,
+      groupId,
+      isolation: 'read_committed',
+      commitMode: 'manual',
+      output: { topic: `${topic}-out`, transactionalId: labStore.suggestTransactionalId(groupId) },
+    });
+  }
+
+  /** Reads all state at once. The sandbox's own views reload at different times, and a mix of them would suggest wrong steps. */
+  async #loadStep(): Promise<RecipeStep | null> {
+    const { active } = this;
+    if (active === null || this.step.value?.name === 'done') return this.step.value;
+    const { session } = this.#labWindow;
+    const { id, clientId, settings } = active.process;
+    const [processes, outcome, diagram, faults, lab, topics, lanes] = await Promise.all([
+      session.call('producers.list', {}),
+      session.call('diagrams.outcome', { clientId }),
+      session.call('diagrams.producer', { clientIds: [clientId], topics: [] }),
+      session.call('faults.list', {}),
+      session.call('lab.describe', null),
+      session.call('topics.list', {}),
+      session.call('lanes.list', { topics: [settings.topic], recordsMax: 1 }),
+    ]);
+    const process = processes.value.find((each) => each.id === id);
+    if (process === undefined) return null;
+    return active.recipe.findStep({
+      process,
+      processes: processes.value,
+      outcome,
+      stickyRuns: diagram?.stickyRuns ?? [],
+      rules: faults.value.rules,
+      brokers: lab.brokers,
+      topic: topics.find(({ name }) => name === settings.topic),
+      lanes: lanes.value,
+    });
+  }
+}
+
+function takePendingRecipe(): Recipe | undefined {
+  try {
+    const pendingId = sessionStorage.getItem(PENDING_KEY);
+    sessionStorage.removeItem(PENDING_KEY);
+    return RECIPES.find(({ id }) => id === pendingId);
+  } catch {
+    // The browser has disabled storage.
+    return undefined;
+  }
+}
+
+/** Gets and sets the `RecipeStore` in the Svelte context. */
+export const [useRecipes, setRecipes] = createContext<RecipeStore>();

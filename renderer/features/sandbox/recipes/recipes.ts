@@ -1,0 +1,211 @@
+/** The sandbox's guided exercises. Each derives its next step from the recorded state, so it recovers from other actions. */
+import type { FaultsView } from '#core/lab-api/views/fault-views.ts';
+import type {
+  BrokerView,
+  LabView,
+  LaneView,
+  ProcessView,
+  ProducerSettings,
+  SandboxTopicView,
+} from '#core/lab-api/views/lab-views.ts';
+import type { ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
+import type { WriteOutcome } from '#core/lab-api/views/write-outcome.ts';
+import { findBrokerHold, findPreset } from '../../faults/fault-rules.ts';
+import { GUARANTEES } from '../producer/producer-form.ts';
+
+/** The recorded state of a recipe's process and of the topic that it writes to. */
+export interface RecipeState {
+  readonly process: ProcessView;
+  readonly processes: readonly ProcessView[];
+  readonly outcome: WriteOutcome | null;
+  readonly stickyRuns: ProducerDiagramView['stickyRuns'];
+  readonly rules: FaultsView['rules'];
+  readonly brokers: readonly BrokerView[];
+  readonly topic: SandboxTopicView | undefined;
+  readonly lanes: readonly LaneView[];
+}
+
+/** The user's next action, or `wait` or `done`. */
+export interface RecipeStep {
+  readonly name:
+    | 'wait'
+    | 'done'
+    | 'loseResponse'
+    | 'loseRequest'
+    | 'begin'
+    | 'send'
+    | 'fill'
+    | 'commit'
+    | 'abort'
+    | 'kill'
+    | 'restart'
+    | 'pause'
+    | 'resume'
+    | 'startSecondInstance'
+    | 'holdReplication'
+    | 'releaseReplication'
+    | 'killBroker'
+    | 'startBroker'
+    | 'resumeBroker';
+  /** The client to act on, if it is not the recipe's process. */
+  readonly clientId?: string;
+  /** The broker to act on. */
+  readonly nodeId?: number;
+}
+
+/** An exercise under "Things to try", with the producer settings that differ from the defaults. */
+export interface Recipe extends Partial<Pick<ProducerSettings, 'config' | 'template'>> {
+  readonly id: 'duplicate' | 'idempotence' | 'loss' | 'batch' | 'lso' | 'zombie' | 'processor' | 'failover';
+  readonly isTransactional?: boolean;
+  /** Whether a processor reads the producer's topic. The processor is then the recipe's process. */
+  readonly hasProcessor?: boolean;
+  /** Defaults to 1. */
+  readonly partitionCount?: number;
+  /** The tab that shows the outcome. Defaults to `partitions`. `replicas` needs three brokers. */
+  readonly tab?: 'batches' | 'replicas';
+  /** A capability that a remote cluster lacks. */
+  readonly needs?: LabView['capabilities'][number];
+  readonly findStep: (state: RecipeState) => RecipeStep;
+}
+
+const WAIT: RecipeStep = { name: 'wait' };
+const DONE: RecipeStep = { name: 'done' };
+
+/** The recipes, in the order shown. */
+export const RECIPES: readonly Recipe[] = [
+  {
+    id: 'duplicate',
+    config: GUARANTEES.atLeastOnce,
+    needs: 'faults',
+    findStep: (state) => findFaultStep(state, 'loseResponse', 'duplicated'),
+  },
+  {
+    id: 'idempotence',
+    config: GUARANTEES.idempotent,
+    needs: 'faults',
+    findStep: (state) => findFaultStep(state, 'loseResponse', 'deduplicated'),
+  },
+  {
+    id: 'loss',
+    config: GUARANTEES.atMostOnce,
+    needs: 'faults',
+    findStep: (state) => findFaultStep(state, 'loseRequest', 'recordsLost'),
+  },
+  {
+    id: 'batch',
+    config: { 'batch.size': '120', 'linger.ms': '60000' },
+    template: { key: null, value: 'item-{n}', headers: [] },
+    partitionCount: 4,
+    tab: 'batches',
+    findStep: ({ process, stickyRuns }) =>
+      stickyRuns.length > 1 ? DONE : (findRecoveryStep(process) ?? { name: 'fill' }),
+  },
+  { id: 'lso', isTransactional: true, findStep: findLsoStep },
+  { id: 'zombie', isTransactional: true, findStep: findZombieStep },
+  { id: 'processor', hasProcessor: true, needs: 'brokerEvents', findStep: findProcessorStep },
+  {
+    id: 'failover',
+    config: { ...GUARANTEES.atLeastOnce, acks: '1' },
+    tab: 'replicas',
+    needs: 'faults',
+    findStep: findFailoverStep,
+  },
+];
+
+/** Returns the `name` of the button that performs a step, if there is one. */
+export function getControlName(step: RecipeStep): string | undefined {
+  if (step.nodeId !== undefined) return `${step.name}-${step.nodeId}`;
+  if (step.name === 'holdReplication' || step.name === 'releaseReplication') return 'replication';
+  if (step.name === 'wait' || step.name === 'done') return undefined;
+  return step.name === 'fill' ? 'send' : step.name;
+}
+
+/** Returns the step that makes a process usable again, or undefined if it is running. */
+function findRecoveryStep({ state, clientState }: ProcessView): RecipeStep | undefined {
+  if (state === 'dead') return { name: 'restart' };
+  if (state === 'paused') return { name: 'resume' };
+  if (state === 'fenced') return { name: 'kill' };
+  if (state !== 'running') return WAIT;
+  return clientState?.transaction === 'ABORTABLE_ERROR' ? { name: 'abort' } : undefined;
+}
+
+/** Returns the step towards an open transaction with a stored record, or undefined if the running process has one. */
+function findOpeningStep(process: ProcessView): RecipeStep | undefined {
+  const recovery = findRecoveryStep(process);
+  if (recovery !== undefined) return recovery;
+  if (process.availableCommands.includes('begin')) return { name: 'begin' };
+  if (process.pendingRecords > 0 || !process.availableCommands.includes('send')) return WAIT;
+  return process.openTransaction ? undefined : { name: 'send' };
+}
+
+function findFaultStep(
+  { process, outcome, rules }: RecipeState,
+  fault: 'loseResponse' | 'loseRequest',
+  goal: WriteOutcome['name'],
+): RecipeStep {
+  if (outcome?.name === goal) return DONE;
+  const isArmed = rules.some(
+    (each) => each.rule.match.clientId === process.clientId && findPreset(each)?.kind === fault,
+  );
+  return (
+    findRecoveryStep(process) ?? (process.pendingRecords > 0 ? WAIT : { name: isArmed ? 'send' : fault })
+  );
+}
+
+function findLsoStep({ process, lanes }: RecipeState): RecipeStep {
+  const isUnblocked = lanes.some(({ batches }) => batches.at(-1)?.verdict === 'marker-abort');
+  return isUnblocked ? DONE : (findOpeningStep(process) ?? { name: 'kill' });
+}
+
+function findZombieStep({ process, processes }: RecipeState): RecipeStep {
+  const { fencing, state, clientState, settings } = process;
+  if (fencing?.cause === 'newInstance' && state !== 'dead') {
+    if (state === 'fenced' || clientState?.transaction === 'ABORTABLE_ERROR') return DONE;
+    return findOpeningStep(process) ?? WAIT;
+  }
+  const isBeingReplaced = processes.some(
+    (other) =>
+      other.id !== process.id &&
+      other.settings.transactionalId === settings.transactionalId &&
+      other.state !== 'dead' &&
+      other.fencing === undefined,
+  );
+  if (isBeingReplaced && state !== 'dead') return WAIT;
+  if (state === 'paused' && process.openTransaction) return { name: 'startSecondInstance' };
+  return findOpeningStep(process) ?? { name: 'pause' };
+}
+
+function findProcessorStep({ process, processes, outcome }: RecipeState): RecipeStep {
+  if (outcome?.name === 'processed' && outcome.readCount > 1) return DONE;
+  const recovery = findRecoveryStep(process);
+  if (recovery !== undefined) return recovery;
+  if (process.availableCommands.includes('commit')) {
+    if (outcome?.name === 'reprocessing') return { name: 'commit' };
+    return outcome?.name === 'stored' ? { name: 'kill' } : WAIT;
+  }
+  const producer = processes.find(({ settings }) => settings.topic === process.settings.consumer?.topic);
+  const { lag, hasJoined } = process.consumption ?? {};
+  if (producer === undefined || producer.pendingRecords > 0 || !hasJoined || lag) return WAIT;
+  return { ...(findRecoveryStep(producer) ?? { name: 'send' }), clientId: producer.clientId };
+}
+
+function findFailoverStep({ process, outcome, rules, brokers, topic, lanes }: RecipeState): RecipeStep {
+  const [partition] = topic?.replication?.partitions ?? [];
+  const isHeld = rules.some((fault) => findBrokerHold(fault) === 'replication');
+  const isLost = outcome?.name === 'lostInFailover';
+  const isInSync = partition !== undefined && partition.isr.length === partition.replicas.length;
+  const absent = brokers.find(({ state }) => state !== 'running');
+  if (absent !== undefined || isLost || !isInSync) {
+    // The followers must elect a leader before they fetch again, or they could still get the record.
+    if (absent?.nodeId === partition?.leader && absent?.state !== 'paused') return WAIT;
+    if (isHeld) return { name: 'releaseReplication' };
+    if (absent === undefined) return isLost && isInSync ? DONE : WAIT;
+    if (absent.state === 'starting' || absent.state === 'stopping') return WAIT;
+    return { name: absent.state === 'paused' ? 'resumeBroker' : 'startBroker', nodeId: absent.nodeId };
+  }
+  if (!isHeld) return { name: 'holdReplication' };
+  if (process.pendingRecords > 0) return findRecoveryStep(process) ?? WAIT;
+  if (lanes.some(({ logEndOffset, highWatermark }) => logEndOffset > highWatermark))
+    return { name: 'killBroker', nodeId: partition.leader };
+  return findRecoveryStep(process) ?? { name: 'send' };
+}
