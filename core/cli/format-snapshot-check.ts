@@ -49,8 +49,10 @@ const MESSAGES: { readonly [name in SnapshotCheckName]: (params: Params) => stri
   itemsSkipped: ({ file, count }) => `${file}: ${pluralize(count, 'item')} skipped as invalid or unsupported`,
   timelineForgotten: () => 'the oldest timeline events are no longer retained',
   onlyLogs: () => 'no timeline or requests: the logs come from a directory',
+  notesOmitted: ({ count }) =>
+    `${pluralize(count, 'note is', 'notes are')} omitted for a position or topic that is not included`,
   redacted: () =>
-    'keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings, record sizes in the timeline, and the title, description and notes',
+    "keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings, record sizes in the timeline, a lesson's text, and the title, description and notes",
   notRedactable: ({ file, bytes }) =>
     `${file}: ${pluralize(bytes, 'byte')} omitted, because corrupt or unreadable data cannot be redacted`,
   filesOmitted: ({ count }) => `${pluralize(count, 'file')} that Kafka would not load omitted`,

@@ -40,5 +40,5 @@ export const snapshotMessage = defineMessages({
   'snapshot.sourceChanged':
     '{directory} changed during the export; stop the process that writes to it and export again',
   'snapshot.sourceLocked':
-    '{directory} is in use by process {holder}; stop it or export a copy of the directory (in a running lab, export from Snapshots)',
+    '{directory} is in use by process {holder}; stop it or export a copy of the directory (in a running lab, use Export in the title bar)',
 });

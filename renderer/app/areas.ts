@@ -2,7 +2,7 @@
 export const INSPECT_TABS = ['logs', 'transactions', 'groups', 'requests', 'doctor'] as const;
 
 /** The entries of the navigation rail, in the order of their number shortcuts. */
-export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect', 'experiments', 'snapshots'] as const;
+export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect', 'experiments'] as const;
 
 /** One of `INSPECT_TABS`. */
 export type InspectTab = (typeof INSPECT_TABS)[number];
@@ -18,11 +18,8 @@ export const AREAS: readonly Area[] = [
   'start',
 ];
 
-/** The areas that keep reading a lesson's temporary cluster after the user leaves the lesson. */
-export const RUN_SOURCE_AREAS: readonly Area[] = [...INSPECT_TABS, 'snapshots'];
-
 /** The areas that show only the present. */
-export const PRESENT_AREAS: readonly Area[] = ['experiments', 'doctor', 'snapshots', 'settings', 'start'];
+export const PRESENT_AREAS: readonly Area[] = ['experiments', 'doctor', 'settings', 'start'];
 
 /** Returns whether an area is one of `INSPECT_TABS`. */
 export function isInspectTab(area: Area): area is InspectTab {

@@ -17,14 +17,7 @@ import { TimelineStore } from '../features/timeline/timeline-store.svelte.ts';
 import { TraceStore } from '../features/trace/trace-store.svelte.ts';
 import { toTraceTarget } from '../features/trace/trace-target.ts';
 import { TransactionsStore } from '../features/transactions/transactions-store.svelte.ts';
-import {
-  type Area,
-  type InspectTab,
-  isInspectTab,
-  parseArea,
-  type RailEntry,
-  RUN_SOURCE_AREAS,
-} from './areas.ts';
+import { type Area, type InspectTab, isInspectTab, parseArea, type RailEntry } from './areas.ts';
 import { Cursor } from './connection/cursor.svelte.ts';
 import { LabSession, toLabFailure } from './connection/lab-session.svelte.ts';
 import { Ticker } from './connection/ticker.svelte.ts';
@@ -118,7 +111,7 @@ export class LabWindow {
   followLessonSource(): void {
     const { kind, isBuiltIn } = this.source;
     if (!isBuiltIn) return;
-    const readsRun = this.area === 'course' || (kind === 'run' && RUN_SOURCE_AREAS.includes(this.area));
+    const readsRun = this.area === 'course' || (kind === 'run' && isInspectTab(this.area));
     const run = readsRun ? this.scenarios.shown : null;
     untrack(() => this.source.selectRun(run));
   }
@@ -220,6 +213,12 @@ export class LabWindow {
   openLab(area: 'demo' | 'sandbox'): void {
     this.source.select(undefined);
     this.goTo(area);
+  }
+
+  /** Opens the Export dialog. From the sandbox, the export narrates the sandbox even if the demo has run. */
+  openExport(): void {
+    const { workspace } = this;
+    this.snapshots.openDialog(workspace === 'sandbox' ? workspace : undefined);
   }
 
   /** Selects a request by its number. */

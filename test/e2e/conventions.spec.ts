@@ -133,8 +133,7 @@ test('reports errors in the page and recovers from a failure to render', { tag: 
   // An error in a screen leaves the rest of the window usable.
   const panelError = page.getByRole('alert').filter({ hasText: 'This panel could not be displayed' });
   for (const recovery of [panelError.getByRole('button', { name: 'Retry' }), ui.area('Inspect')]) {
-    await ui.area('Snapshots').click();
-    await expect(ui.button('Export snapshot')).toBeVisible();
+    await ui.openSandbox();
     await failRenderAfter('click');
     await ui.goTo('Settings');
     await expect(panelError).toBeVisible();

@@ -51,7 +51,7 @@ test('keeps every area usable after a crash, and commits after the restart', { t
   await ui.button('Crash broker').click();
   await expect(page.getByRole('banner')).toContainText('Broker crashed');
   await page.reload();
-  for (const area of ['Logs', 'Transactions', 'Groups', 'Requests', 'Course', 'Snapshots', 'Sandbox']) {
+  for (const area of ['Logs', 'Transactions', 'Groups', 'Requests', 'Course', 'Sandbox']) {
     await ui.goTo(area);
     await expect(ui.button('Start broker')).toBeVisible();
     await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveText([/Broker crashed/]);

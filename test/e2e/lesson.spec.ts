@@ -2,6 +2,7 @@ import { expect, type Locator } from '@playwright/test';
 import { text } from '#core/course/delivery/at-least-once/text.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { LessonPage } from './pages/lesson-page.ts';
 
@@ -180,10 +181,11 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await ui.goTo('Doctor');
   await expect(page.getByRole('main')).toContainText('Problems ruled out');
   await expect(source).toContainText('Temporary cluster');
-  await ui.area('Snapshots').click();
-  await expect(page.getByRole('main')).toContainText('2 partitions');
-  await ui.button('Export snapshot').click();
-  await expect(page.getByRole('status').filter({ hasText: 'snapshot.fence' })).toBeVisible();
+  const dialog = new ExportDialog(page);
+  await dialog.open();
+  await expect(dialog.preview).toContainText('2 partitions');
+  await dialog.download();
+  await dialog.close();
   await expect(source).toContainText('Temporary cluster');
   await ui.goTo('Settings');
   await expect(source).toContainText('This lab');
@@ -192,8 +194,9 @@ test('opens the requests and logs of a lesson that ran on a temporary cluster', 
   await expect(source).toContainText('Temporary cluster');
   await lesson.start('failover-retry');
   await lesson.skipToResult();
-  await ui.button('Details').click();
-  await Promise.all([page.waitForEvent('download'), ui.button('Export snapshot').click()]);
+  await dialog.open();
+  await dialog.download();
+  await dialog.close();
   await page.getByRole('button', { name: 'Back to all scenarios' }).click();
   await expect(source).toContainText('This lab');
 });

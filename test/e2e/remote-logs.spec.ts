@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import kafkajs from 'kafkajs';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
@@ -24,9 +25,9 @@ test('browses, traces and exports the logs of a remote cluster', { tag: '@long' 
   await expect(page.getByRole('button', { name: /ABORT marker at offset/ }).first()).toBeVisible();
   await expect(page.getByText('requests are not recorded for a remote cluster.').first()).toBeVisible();
 
-  await ui.area('Snapshots').click();
-  await page.getByRole('button', { name: 'Export snapshot' }).click();
-  await expect(page.getByText(/^Saved \S+\.fence \(/)).toBeVisible();
+  const dialog = new ExportDialog(page);
+  await dialog.open();
+  await dialog.download();
   await expect(page.getByText(/no transaction ended while/)).toBeVisible();
 });
 
@@ -40,13 +41,15 @@ test('follows what another application does on a remote cluster', { tag: '@long'
   const [admin, producer] = [kafka.admin(), kafka.producer({ transactionalId: 'checkout' })];
   const topic = 'com.example.checkout.inventory-reservations.dead-letters';
   await Promise.all([admin.connect(), producer.connect()]);
-  await ui.area('Snapshots').click();
-  await expect(page.getByText('Kafka log files: 2 partitions')).toBeVisible();
+  const dialog = new ExportDialog(page);
+  await dialog.open();
+  await expect(dialog.preview).toContainText('2 partitions');
   await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
   await (await producer.transaction()).send({ topic, messages: [{ key: 'stuck', value: '' }] });
 
   await test.step('the export contents include a new topic', async () => {
-    await expect.soft(page.getByText(/Kafka log files: [34] partitions/)).toBeVisible();
+    await expect.soft(dialog.preview).toContainText(topic);
+    await dialog.close();
   });
 
   await test.step('times are dates, not durations since the window connected', async () => {
@@ -61,7 +64,7 @@ test('follows what another application does on a remote cluster', { tag: '@long'
     await expect(ui.inspector).toContainText('stuck');
     await admin.deleteTopics({ topics: [topic] });
     await expect.soft(page.getByText(`${topic}-0 was not found`)).toBeVisible();
-    await expect.soft(ui.inspector).not.toContainText('stuck');
+    await expect.soft(ui.inspector.getByText('stuck')).toHaveCount(0);
     await admin.createTopics({ topics: [{ topic, numPartitions: 1 }] });
     await expect(page.getByText('This log is empty')).toBeVisible();
     await expect(page.getByText('Select a batch to see its bytes.')).toBeVisible();
@@ -83,14 +86,14 @@ test('updates the export contents when a topic is replaced by one with as many p
   await admin.createTopics({ topics: [{ topic: 'before', numPartitions: 1 }] });
   await producer.send({ topic: 'before', messages: [{ value: Buffer.alloc(512 * 1024) }] });
   await new SourceMenu(page).connectToLabBroker();
-  await ui.area('Snapshots').click();
-  const logFiles = page.getByRole('listitem').filter({ hasText: 'Kafka log files' });
-  await expect(logFiles).toContainText(/51\d(\.\d+)? KiB/);
+  const dialog = new ExportDialog(page);
+  await dialog.open();
+  await expect(dialog.preview).toContainText(/51\d(\.\d+)? KiB/);
 
   await admin.deleteTopics({ topics: ['before'] });
   await admin.createTopics({ topics: [{ topic: 'after', numPartitions: 1 }] });
 
-  await expect(logFiles).not.toContainText(/51\d(\.\d+)? KiB/);
+  await expect(dialog.preview).not.toContainText(/51\d(\.\d+)? KiB/);
   await Promise.all([admin.disconnect(), producer.disconnect()]);
 });
 
@@ -124,12 +127,15 @@ test('filters many topics by keyboard in the partition tree and the export picke
   await expect(tree.locator('[aria-current="true"]')).toBeInViewport();
   await expect(filter).toBeInViewport();
 
-  await ui.area('Snapshots').click();
+  await ui.goTo('Groups');
+  await new ExportDialog(page).open();
+  await page.getByText('More options').click();
   const picker = page.getByRole('button', { name: /^topics/i });
   await picker.press('Enter');
   await expect(filter).toBeFocused();
   await page.keyboard.type('s.27');
   await expect(page.getByRole('checkbox')).toHaveCount(2);
+  await page.getByRole('checkbox', { name: 'Events.27' }).click({ trial: true });
   for (const key of ['Tab', 'Tab', 'Space']) await page.keyboard.press(key);
   await expect(picker).toContainText('Events.27');
   await filter.fill('missing');

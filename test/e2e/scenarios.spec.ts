@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
 import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { LessonPage } from './pages/lesson-page.ts';
 
@@ -46,11 +47,11 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   await ui.button('Details').click();
   await expect(page.getByRole('list', { name: 'Result' })).toContainText('confirmed');
 
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Export snapshot' }).click();
-  const archive = await download;
+  const dialog = new ExportDialog(page);
+  await dialog.open();
+  const archive = await dialog.download();
   expect(archive.suggestedFilename()).toBe('begin-is-local.fence');
-  await expect(page.getByRole('status').filter({ hasText: 'Saved begin-is-local.fence' })).toBeVisible();
+  await dialog.close();
 
   // Open the request that the check refers to, then return to the list, which shows the claim's result.
   await checks.getByRole('button', { name: /^Open: Requests for the first record/ }).click();
@@ -63,16 +64,18 @@ test('runs a scenario with a prediction, reruns it under TV1 and exports the res
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-kept-'));
   const file = path.join(folder, 'begin-is-local.fence');
   await archive.saveAs(file);
-  await ui.area('Snapshots').click();
   await page.locator('input[type="file"]').setInputFiles(file);
+  await ui.button('Snapshot details').click();
   await expect(ui.inspector).toContainText('(4.3.1 TV1)');
   await expect(ui.inspector).toContainText('AddPartitionsToTxn Produce');
 
   // So does an export of that snapshot.
-  await expect(page.getByRole('switch', { name: /^Scenario/ })).toBeChecked();
-  const [copy] = await Promise.all([page.waitForEvent('download'), ui.button('Export snapshot').click()]);
-  await copy.saveAs(path.join(folder, 'copy.fence'));
+  await dialog.open();
+  await (await dialog.download()).saveAs(path.join(folder, 'copy.fence'));
+  await dialog.close();
   await page.locator('input[type="file"]').setInputFiles(path.join(folder, 'copy.fence'));
+  await expect(ui.button('Source copy.fence')).toBeVisible();
+  await ui.button('Snapshot details').click();
   await expect(ui.inspector).toContainText(/copy\.fence.*AddPartitionsToTxn Produce/s);
   fs.rmSync(folder, { recursive: true, force: true });
 });

@@ -2,7 +2,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
+import { readEntries } from '../support/snapshot/edit-archive.ts';
+import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
+import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { SourceMenu } from './pages/source-menu.ts';
 
@@ -10,36 +13,39 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'fencepost-pack-'));
   const file = path.join(folder, 'zombie.fence');
   const ui = new LabPage(page);
+  const dialog = new ExportDialog(page);
   await ui.open(lab.url);
   await ui.step('Start producer A').click();
   await expect(ui.step('Pause A')).toBeEnabled();
 
   await test.step('export while a transaction is open', async () => {
-    await ui.area('Snapshots').click();
-    await expect(page.getByText(/transactions? (is|are) open at export time/)).toBeVisible();
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Export snapshot' }).click();
-    await (await download).saveAs(file);
-    await expect(page.getByText(/^Saved snapshot\.fence /)).toBeVisible();
+    await dialog.open();
+    await expect(dialog.preview).toContainText(/transactions? (is|are) open at export time/);
+    await expect(dialog.preview).toContainText(/demo-orders.*Narration\s*\d+ steps?/s);
+    await dialog.root.getByLabel('Title').fill('Who fenced A?');
+    const download = await dialog.download();
+    expect(download.suggestedFilename()).toBe('who-fenced-a.fence');
+    await download.saveAs(file);
     await expect(page.getByText(/Archive verified/)).toBeVisible();
   });
 
   await test.step('show the checks of a changed selection instead of the saved file', async () => {
+    await dialog.root.getByText('More options').click();
     await page.getByRole('switch', { name: /^Requests/ }).click();
     await expect(page.getByRole('heading', { name: 'Checks before export' })).toBeVisible();
   });
 
   await test.step('continue the demo after the export', async () => {
-    await ui.goTo('Demo');
+    await dialog.close();
     await ui.step('Pause A').click();
     await ui.step('Start producer B').click();
     await expect(ui.step('Let B write and commit')).toBeEnabled();
   });
 
   await test.step('open the snapshot', async () => {
-    await ui.area('Snapshots').click();
     await page.locator('input[type="file"]').setInputFiles(file);
     await expect(new SourceMenu(page).selected('zombie.fence')).toBeVisible();
+    await ui.button('Snapshot details').click();
     await expect(ui.inspector).toContainText('a running lab');
     await expect(ui.inspector).toContainText('--files "$(ls logs/demo-orders-0/*.log | paste -sd, -)"');
     await expect(ui.inspector).toContainText(
@@ -48,7 +54,7 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   });
 
   await test.step('browse the logs in the snapshot', async () => {
-    await page.getByRole('button', { name: 'Show logs' }).click();
+    await ui.goTo('Logs');
     await expect(page.getByRole('row', { name: /open/ }).first()).toBeVisible();
   });
 
@@ -65,6 +71,76 @@ test('exports a log snapshot of the demo and reopens it', async ({ page, lab }) 
   });
   fs.rmSync(folder, { recursive: true, force: true });
 });
+
+test(
+  'keeps notes until they are exported, and redacts the records around them',
+  { tag: '@long' },
+  async ({ page, lab }, testInfo) => {
+    const file = testInfo.outputPath('notes.fence');
+    const ui = new LabPage(page);
+    const dialog = new ExportDialog(page);
+    const notes = dialog.root.getByRole('region', { name: 'Notes' });
+    const addNote = async (button: string, text: string): Promise<void> => {
+      await ui.button(button).click();
+      await page.getByRole('dialog', { name: 'Note' }).getByRole('textbox').fill(text);
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+    };
+    const expectNotes = (texts: readonly string[]) =>
+      expect
+        .poll(() =>
+          notes
+            .getByRole('textbox')
+            .evaluateAll((all) => all.map((each) => (each as HTMLTextAreaElement).value)),
+        )
+        .toEqual(texts);
+    await ui.open(lab.url);
+    await ui.step('Start producer A').click();
+    await expect(ui.step('Pause A')).toBeEnabled();
+
+    await test.step('pin notes to a position and a record, and reload', async () => {
+      await addNote('Add a note at this position', 'A is mid-transaction');
+      await ui.goTo('Logs');
+      await page.getByRole('row', { name: /open/ }).first().click();
+      await addNote('Add note', 'Not committed');
+      await expect(ui.inspector).toContainText('Not committed');
+      await page.reload();
+      await dialog.open();
+      await expectNotes(['A is mid-transaction', 'Not committed']);
+    });
+
+    await test.step('edit, delete and restore a note in the dialog', async () => {
+      await notes.getByLabel(/^demo-orders-0, offset/).fill('Still open');
+      await notes.getByRole('button', { name: 'Delete note' }).first().click();
+      await expectNotes(['Still open']);
+      await notes.getByRole('button', { name: 'Undo' }).click();
+      await expectNotes(['Still open', 'A is mid-transaction']);
+    });
+
+    await test.step('export with redaction', async () => {
+      await dialog.root.getByRole('switch', { name: 'Redact record contents' }).click();
+      await expect(dialog.root).toContainText('These remain: topics, client IDs');
+      await expect(dialog.preview).toContainText(/Requests\s*excluded/);
+      await expectNoViolations(page, 'export dialog');
+      await (await dialog.download()).saveAs(file);
+      const text = Buffer.concat([...(await readEntries(file)).values()]).toString();
+      expect(text).toContain('Still open');
+      expect(text).not.toMatch(/"o-\d/);
+      await dialog.close();
+    });
+
+    await test.step("the opened file has its own notes, and the lab's unexported ones stay readable", async () => {
+      await page.getByRole('row', { name: /o-18/ }).first().click();
+      await addNote('Add note', 'Written later');
+      await page.locator('input[type="file"]').setInputFiles(file);
+      await expect(page.getByRole('banner')).toContainText('redacted');
+      await dialog.open();
+      await expectNotes(['Still open', 'A is mid-transaction']);
+      await notes.getByText(/^3 notes of another source/).click();
+      await expect(notes.getByText('Written later')).toBeVisible();
+    });
+  },
+);
 
 test('the transaction trace leads from an aborted record to the bytes of its ABORT marker', {
   tag: '@long',
@@ -94,7 +170,7 @@ test('the transaction trace leads from an aborted record to the bytes of its ABO
   await test.step('switching area clears the trace selection', async () => {
     await page.keyboard.press('x');
     await marker.click();
-    await ui.area('Snapshots').click();
+    await ui.goTo('Groups');
     await expect(ui.inspector).toContainText('demo-orders-0 @5..6');
   });
 });

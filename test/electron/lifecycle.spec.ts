@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { isProcessAlive } from '#core/platform/node/process-info.ts';
+import { ExportDialog } from '../e2e/pages/export-dialog.ts';
 import { claimDirectory } from '../support/lab/claim-directory.ts';
 import { type DesktopWindow, LOG_DIRECTORY, test } from './desktop-window.ts';
 import { createLargeDataDirectory } from './large-lab.ts';
@@ -140,7 +141,8 @@ test('quitting during a snapshot export removes the partial file and shuts the b
   const window = await desktop.start();
   const archivePath = desktop.path('out', 'large.fence');
   fs.mkdirSync(desktop.path('out'));
-  await window.labPage.area('Snapshots').click();
+  const dialog = new ExportDialog(window.page);
+  await dialog.open();
   await window.stubSaveDialog(archivePath);
   // The main process quits as soon as it opens the file, so the export cannot finish first.
   await window.app.evaluate(({ app }, partial) => {
@@ -152,7 +154,7 @@ test('quitting during a snapshot export removes the partial file and shuts the b
       return fd;
     };
   }, `${archivePath}.partial`);
-  const button = window.page.getByRole('button', { name: 'Export snapshot' });
+  const button = dialog.saveButton;
   await expect(button).toBeEnabled();
   // Deferred, so that the call returns before the page closes.
   await expectQuit(window, () =>

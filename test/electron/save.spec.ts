@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from '@playwright/test';
+import { ExportDialog } from '../e2e/pages/export-dialog.ts';
 import { claimDirectory } from '../support/lab/claim-directory.ts';
 import { LOG_DIRECTORY, test } from './desktop-window.ts';
 
@@ -18,14 +19,15 @@ test('exports a snapshot to the chosen path and reopens it', {
   const window = await desktop.start();
   const { page, labPage } = window;
   const archivePath = desktop.path('zombie.fence');
+  const dialog = new ExportDialog(page);
   const exportTo = async (file: string | null): Promise<void> => {
     await window.stubSaveDialog(file);
-    await page.getByRole('button', { name: 'Export snapshot' }).click();
+    await dialog.saveButton.click();
     await expect.poll(() => window.readDialogOptions()).not.toBeNull();
   };
   await labPage.step('Start producer A').click();
   await expect(labPage.step('Pause A')).toBeEnabled();
-  await labPage.area('Snapshots').click();
+  await dialog.open();
 
   await test.step('writes nothing if the dialog is cancelled', async () => {
     const before = fs.readdirSync(desktop.folder);
@@ -54,7 +56,7 @@ test('exports a snapshot to the chosen path and reopens it', {
   await test.step('reports an unwritable path and leaves no partial file', async () => {
     const forbidden = getUnwritableDirectory(desktop.path('forbidden'));
     await exportTo(path.join(forbidden, 'zombie.fence'));
-    const alert = page.getByRole('alert');
+    const alert = page.getByRole('dialog').getByRole('alert');
     await expect(alert).toContainText('Cannot write zombie.fence: permission denied');
     await expect(alert).toContainText('check the owner and permissions');
     await exportTo(desktop.path('gone', 'zombie.fence'));
@@ -62,19 +64,24 @@ test('exports a snapshot to the chosen path and reopens it', {
     fs.mkdirSync(desktop.path('folder.fence'));
     await exportTo(desktop.path('folder.fence'));
     await expect(alert).toContainText('Cannot write folder.fence: it is a directory');
+    await dialog.close();
     await page.getByRole('radio', { name: '한국어' }).click();
+    await labPage.button('내보내기').click();
+    await labPage.button('파일 저장').click();
     await expect(alert).toContainText('디렉터리입니다');
+    await page.keyboard.press('Escape');
     await page.getByRole('radio', { name: 'EN' }).click();
     expect(fs.readdirSync(desktop.folder).filter((name) => name.includes('.partial'))).toEqual([]);
     expect(fs.existsSync(path.join(forbidden, 'zombie.fence.partial'))).toBe(false);
   });
 
-  await test.step('opens the archive from a second instance and with the button', async () => {
+  await test.step('opens the archive from a second instance and from the source menu', async () => {
     await desktop.run({ args: [archivePath] });
     await expect(window.sources.selected('zombie.fence')).toBeVisible();
+    await labPage.button('Snapshot details').click();
     await expect(labPage.inspector).toContainText('a running lab');
     await window.stubOpenDialog(archivePath);
-    await page.getByRole('button', { name: 'Open snapshot' }).click();
+    await window.sources.choose('Open a log snapshot');
     await expect(window.sources.selected('zombie.fence (2)')).toBeVisible();
   });
 });

@@ -165,8 +165,9 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
   await guide.press('Transaction trace');
   await expect(page.getByRole('main')).toContainText('Ongoing');
 
-  await guide.area('Snapshots').click();
-  const [download] = await Promise.all([page.waitForEvent('download'), guide.press('Export snapshot')]);
+  await guide.find('button', 'Export', page.getByRole('banner')).click();
+  await guide.find('switch', 'Redact record contents').click();
+  const [download] = await Promise.all([page.waitForEvent('download'), guide.press('Save file')]);
   expect(download.suggestedFilename()).toMatch(/\.fence$/);
   expect(await guide.runCommand()).toContain('tx-open');
 }

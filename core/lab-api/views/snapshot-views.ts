@@ -93,6 +93,8 @@ export type SnapshotCheckName =
   | 'timelineForgotten'
   /** There are no frames and no timeline: the source has only logs. */
   | 'onlyLogs'
+  /** `count`: notes are omitted, because their position or topic is not in the snapshot. */
+  | 'notesOmitted'
   /** Keys, values and header values are replaced with tokens. */
   | 'redacted'
   /** `file`, `bytes`: data that cannot be decoded is omitted from a redacted snapshot. */

@@ -38,6 +38,7 @@ const REQUIRED_PARAMS: { readonly [name in SnapshotCheckName]: v.ObjectEntries }
   mixedRequestsOmitted: { count: number },
   timelineForgotten: {},
   onlyLogs: {},
+  notesOmitted: { count: number },
   redacted: {},
   notRedactable: { file: text, bytes: number },
   filesOmitted: { count: number },

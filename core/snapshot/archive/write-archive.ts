@@ -113,6 +113,7 @@ class ArchiveWriter {
     const { checks: historyChecks, range, ...history } = await this.#writeHistory(contents);
     const story = contents.story && selectStory(contents.story, contents.selection, range);
     if (story) await this.#addText(ARCHIVE_FILES.story, [JSON.stringify(story, null, 1), '\n']);
+    const omittedNotes = (contents.story?.notes.length ?? 0) - (story?.notes.length ?? 0);
     const scenario = hasPart(contents.selection, 'scenario') ? contents.scenario : null;
     if (scenario !== null) {
       const { verdicts, ...rest } = scenario;
@@ -135,6 +136,9 @@ class ArchiveWriter {
         ...(hasPart(contents.selection, 'logs') ? contents.snapshot.checks : []),
         ...contents.checks,
         ...historyChecks,
+        ...(omittedNotes === 0
+          ? []
+          : [{ check: 'notesOmitted', outcome: 'note', params: { count: omittedNotes } } as const]),
       ],
       decided: hasPart(contents.selection, 'logs') ? contents.snapshot.decided : [],
       ...history,

@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** The title bar: the source and its state, command palette, transaction version, presenter mode, language and settings. */
+  /** The title bar: the source and its state, command palette, transaction version, export, presenter mode, language and settings. */
 
+  import Download from '@lucide/svelte/icons/download';
   import Presentation from '@lucide/svelte/icons/presentation';
   import Search from '@lucide/svelte/icons/search';
   import Settings from '@lucide/svelte/icons/settings';
@@ -42,6 +43,9 @@
     <TransactionVersionControl />
   {/if}
   {#if !isStart}
+    <Button size="small" icon={Download} disabled={lab === null} onclick={() => labWindow.openExport()}>
+      {text.t('export.action')}
+    </Button>
     <Button
       size="small"
       icon={Presentation}

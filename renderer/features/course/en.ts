@@ -21,7 +21,6 @@ export const scenariosEn = {
   'scenarios.runVariant': 'Run {claim}, {variant}',
   'scenarios.back': 'Back to all scenarios',
   'scenarios.variant': 'Kafka version to emulate',
-  'scenarios.exportSnapshot': 'Export snapshot',
   'scenarios.again': 'Run again',
   'scenarios.failed': 'Inconclusive: the scenario did not finish',
   'scenarios.steps': 'Steps',

@@ -23,7 +23,6 @@ export const scenariosKo: Record<keyof typeof scenariosEn, string> = {
   'scenarios.runVariant': '{variant} 기준으로 {claim} 실행',
   'scenarios.back': '모든 시나리오로 돌아가기',
   'scenarios.variant': '에뮬레이션할 Kafka 버전',
-  'scenarios.exportSnapshot': '스냅샷 내보내기',
   'scenarios.again': '다시 실행',
   'scenarios.failed': '판단 불가: 시나리오를 끝까지 실행하지 못했습니다',
   'scenarios.steps': '단계',

@@ -1,22 +1,45 @@
-import Package from '@lucide/svelte/icons/package';
+import Download from '@lucide/svelte/icons/download';
+import Info from '@lucide/svelte/icons/info';
+import StickyNote from '@lucide/svelte/icons/sticky-note';
 import type { FeatureFactory } from '../../app/feature.ts';
+import ExportDialog from './export/ExportDialog.svelte';
 import ArchiveDetails from './inspector/ArchiveDetails.svelte';
-import SnapshotsScreen from './SnapshotsScreen.svelte';
+import NoteDialog from './notes/NoteDialog.svelte';
 
-/** Registers the Snapshots area. */
-export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => ({
-  area: { id: 'snapshots', icon: Package, screen: { component: SnapshotsScreen } },
-  views: [
-    { view: labWindow.snapshots.plan, area: 'snapshots', followsSource: true, invalidatedBy: ['topic'] },
-  ],
-  onSourceChanged: () => labWindow.snapshots.clear(),
-  inspector: { archive: () => ({ component: ArchiveDetails }) },
-  commands: () => [
-    {
-      title: t('source.export'),
-      hint: t('area.snapshots'),
-      icon: Package,
-      run: () => labWindow.goTo('snapshots'),
+/** Registers the Export dialog, the author's notes and the details of an opened log snapshot. */
+export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
+  const { snapshots, source, selection } = labWindow;
+  const { draft } = snapshots;
+  return {
+    overlays: [ExportDialog, NoteDialog],
+    views: [
+      { view: snapshots.plan, followsSource: true, invalidatedBy: ['topic', 'broker'] },
+      { view: snapshots.story, followsSource: true },
+      { view: draft.original, followsSource: true },
+    ],
+    onSourceChanged: () => snapshots.clear(),
+    inspector: { archive: () => ({ component: ArchiveDetails }) },
+    commands() {
+      const archiveId = source.view?.archive?.archiveId;
+      const addNote = () => labWindow.attempt(() => draft.editNoteAtPosition());
+      return [
+        {
+          title: t('export.action'),
+          hint: t('export.hint'),
+          icon: Download,
+          run: () => labWindow.openExport(),
+        },
+        ...(draft.canPinPosition ? [{ title: t('notes.atPosition'), icon: StickyNote, run: addNote }] : []),
+        ...(archiveId === undefined
+          ? []
+          : [
+              {
+                title: t('snapshots.details'),
+                icon: Info,
+                run: () => selection.select({ kind: 'archive', archiveId }),
+              },
+            ]),
+      ];
     },
-  ],
-});
+  };
+};

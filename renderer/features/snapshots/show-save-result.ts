@@ -6,7 +6,7 @@ import { formatBytes } from '../../i18n/format-units.ts';
 import type { useText } from '../../i18n/use-text.svelte.ts';
 
 /** The result of a job that saves a file. */
-export interface SaveResult {
+interface SaveResult {
   readonly job: BackgroundJob;
   /** Null if the job failed, was cancelled or did not start. */
   readonly written: ExportedFileView | null;

@@ -3,20 +3,20 @@ import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import {
   type ExportedFileView,
   type ExportScope,
+  REDACTABLE_PARTS,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchivePart,
-  type SnapshotArchiveView,
   type SnapshotPlanView,
-  type SnapshotScenario,
   type SnapshotSelection,
 } from '#core/lab-api/views/snapshot-views.ts';
+import type { Story } from '#core/lab-api/views/story-views.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
-import { downloadFile, uploadFile } from './file-transfer.ts';
-import type { SaveResult } from './show-save-result.ts';
+import { downloadFile } from './file-transfer.ts';
+import { DraftStore } from './notes/draft-store.svelte.ts';
 
 const PLAN_INTERVAL_MS = 1000;
 
@@ -41,14 +41,25 @@ export interface TimeRangeInputs {
   readonly to: string;
 }
 
-/** Plans, exports and opens log snapshots. */
+/** The part of the lab whose steps an export narrates. */
+type Subject = 'demo' | 'sandbox';
+
+/** The state of the Export dialog, and the saving of parts of a log. */
 export class SnapshotsStore {
+  /** Like `story`, it is null while the dialog is closed. */
   readonly plan: LiveView<SnapshotPlanView | null>;
+  readonly story: LiveView<Story | null>;
+  readonly draft: DraftStore;
   /** The job that exports a log snapshot. */
   readonly exportJob = new BackgroundJob();
   /** The job that saves a partition, a segment or records to a file. */
   readonly saving = new BackgroundJob();
-  readonly opening = new BackgroundJob();
+  isDialogOpen = $state(false);
+  /** Whether the dialog shows the choice of topics, time range and parts. */
+  isSelectionShown = $state(false);
+  isRedacted = $state(false);
+  /** Undefined lets the lab choose. */
+  subject: Subject | undefined = $state();
   /** Topics to export. Empty means all topics. */
   topics: readonly string[] = $state.raw([]);
   /** Transactional IDs whose topics are also exported. */
@@ -68,6 +79,25 @@ export class SnapshotsStore {
     this.#session = session;
     this.#source = source;
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
+    this.story = new LiveView<Story | null>(null, async () =>
+      this.#isPlanning ? session.call('story.read', { source: source.id, subject: this.subject }) : null,
+    );
+    this.draft = new DraftStore(session, source);
+  }
+
+  /** Whether the source has recorded events that an export can include. */
+  get hasHistory(): boolean {
+    return this.#source.isBuiltIn || (this.#source.view?.archive?.timeline.events ?? 0) > 0;
+  }
+
+  /** Whether topics or a time range are selected. */
+  get isNarrowed(): boolean {
+    return this.topics.length + this.transactionalIds.length > 0 || this.timeRange.kind !== 'all';
+  }
+
+  /** The selected parts that redaction allows. */
+  get includedParts(): readonly SnapshotArchivePart[] {
+    return this.parts.filter((part) => !this.isRedacted || REDACTABLE_PARTS.includes(part));
   }
 
   /** The message that explains why the source cannot be exported, or null if it can. */
@@ -85,6 +115,28 @@ export class SnapshotsStore {
     this.parts = SNAPSHOT_ARCHIVE_PARTS;
     this.exportedFile = null;
     this.exportJob.clearResult();
+    this.isDialogOpen = false;
+    this.draft.editedPin = null;
+  }
+
+  /** Opens the dialog. It shows an earlier selection, which would otherwise narrow the export unnoticed. */
+  openDialog(subject: Subject | undefined): void {
+    this.isDialogOpen = true;
+    this.isSelectionShown = this.isNarrowed || this.parts.length < SNAPSHOT_ARCHIVE_PARTS.length;
+    this.plan.clear();
+    this.chooseSubject(subject);
+  }
+
+  chooseSubject(subject: Subject | undefined): void {
+    this.subject = subject;
+    this.story.clear();
+    void this.story.reload();
+    this.#replan();
+  }
+
+  toggleRedaction(): void {
+    this.isRedacted = !this.isRedacted;
+    this.#replan();
   }
 
   chooseTopics(topics: readonly string[]): void {
@@ -114,49 +166,37 @@ export class SnapshotsStore {
   /** Reloads the plan. The result of the last export would otherwise hide the checks of the new selection. */
   #replan(): void {
     this.exportedFile = null;
+    this.exportJob.clearResult();
     void this.plan.reload();
   }
 
   /**
    * Exports the selection to a path chosen by the user, or as a browser download. Includes the scenario results of an
-   * opened snapshot, or else those of `run`, if any.
+   * opened snapshot, or else those of `run`, if any. Returns null if cancelled or failed; see `exportJob.failure`.
    */
-  async export(name: string, run: ScenarioRunView | null): Promise<void> {
-    const runResults =
-      run === null || this.#source.openedId !== undefined
-        ? null
-        : await this.#session.call('scenarios.snapshotInput', { runId: run.runId });
-    await this.#export(
-      name,
-      { ...this.#source.ref, ...this.#buildSelection() },
-      runResults?.scenario ?? this.#source.view?.archive?.scenario ?? null,
-    );
-  }
-
-  /** Exports a finished run's topics and time range, with its expected and actual results. */
-  async exportRun({ runId, scenario: id }: ScenarioRunView): Promise<SaveResult> {
-    const name = `${id}.fence`;
-    this.exportJob.clearResult();
-    const { selection, scenario } = await this.#session.call('scenarios.snapshotInput', { runId });
-    const file = await this.#export(name, selection, scenario);
-    // The browser saves a download under the suggested name.
-    return { job: this.exportJob, written: file?.path === null ? { ...file, name } : file, name };
-  }
-
-  async #export(
-    name: string,
-    selection: SnapshotSelection & { readonly source?: string | undefined },
-    scenario: SnapshotScenario | null,
-  ): Promise<ExportedFileView | null> {
+  async export(name: string, run: ScenarioRunView | null): Promise<ExportedFileView | null> {
+    this.draft.finishEditing();
+    const { key, text } = this.draft;
+    const input = {
+      ...this.#buildSelection(),
+      redact: this.isRedacted,
+      story: { ...text, subject: this.subject },
+      scenario:
+        run === null
+          ? (this.#source.view?.archive?.scenario ?? null)
+          : (await this.#session.call('scenarios.snapshotInput', { runId: run.runId })).scenario,
+    };
     const path = await this.#chooseTarget(name);
     if (path === undefined) return null;
     this.exportedFile = null;
-    this.exportedFile = await this.#write(
+    const written = await this.#write(
       this.exportJob,
-      (control) => this.#session.call('snapshots.export', { ...selection, path, scenario }, control),
+      (control) => this.#session.call('snapshots.export', { ...input, path }, control),
       name,
     );
-    return this.exportedFile;
+    if (written?.checks.every(({ check }) => check !== 'notesOmitted')) this.draft.markExported(key, text);
+    if (input.source === this.#source.id) this.exportedFile = written;
+    return written;
   }
 
   /** Saves a partition, a segment or records. Returns null if cancelled or failed; see `saving.failure`. */
@@ -177,12 +217,11 @@ export class SnapshotsStore {
   ): Promise<ExportedFileView | null> {
     return job.run(async (control) => {
       const written = await call(control);
-      const { download, name } = written;
-      if (download !== null) {
-        const file = { download, name: fileName ?? name };
-        await downloadFile(this.#session, file, (progress) => job.report(progress));
-      }
-      return written;
+      const { download } = written;
+      if (download === null) return written;
+      const name = fileName ?? written.name;
+      await downloadFile(this.#session, { download, name }, (progress) => job.report(progress));
+      return { ...written, name };
     });
   }
 
@@ -192,24 +231,11 @@ export class SnapshotsStore {
     return (await desktop.chooseTarget(name)) ?? undefined;
   }
 
-  /** Opens a snapshot archive. Returns null on failure or cancellation. */
-  openPath(path: string): Promise<SnapshotArchiveView | null> {
-    return this.opening.run((control) =>
-      this.#session.call('snapshots.open', { path, upload: null }, control),
-    );
-  }
-
-  openUpload(file: File): Promise<SnapshotArchiveView | null> {
-    return this.opening.run(async (control) => {
-      const upload = await uploadFile(this.#session, file, (progress) => this.opening.report(progress));
-      return this.#session.call('snapshots.open', { path: null, upload }, control);
-    });
-  }
-
-  #buildSelection(): SnapshotSelection {
+  #buildSelection(): SnapshotSelection & { readonly source: string | undefined } {
     const { timeRange } = this;
     const bounds = timeRange.kind === 'between' ? timeRange : { fromMs: null, toMs: null };
     return {
+      source: this.#source.id,
       topics: [...this.topics],
       transactionalIds: [...this.transactionalIds],
       fromMs:
@@ -217,15 +243,15 @@ export class SnapshotsStore {
           ? (this.#source.nowMs ?? Date.now()) - timeRange.minutes * 60_000
           : bounds.fromMs,
       toMs: bounds.toMs,
-      parts: [...this.parts],
+      parts: this.includedParts,
     };
   }
 
+  get #isPlanning(): boolean {
+    return this.isDialogOpen && this.whyUnavailable === null;
+  }
+
   async #readPlan(): Promise<SnapshotPlanView | null> {
-    if (this.whyUnavailable !== null) return null;
-    return this.#session.call('snapshots.plan', {
-      ...this.#source.ref,
-      ...this.#buildSelection(),
-    });
+    return this.#isPlanning ? this.#session.call('snapshots.plan', this.#buildSelection()) : null;
   }
 }

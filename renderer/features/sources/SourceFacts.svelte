@@ -46,6 +46,21 @@
     <li><span role="status">{text.t('source.cleaningUp')}</span></li>
   {:else if !source.isLive}
     <li><Chip label={text.t('source.readOnly')} /></li>
+    {#if source.view?.archive}
+      {@const { archiveId, checks } = source.view.archive}
+      {@const count = checks.filter(({ outcome }) => outcome === 'bad').length}
+      <li>
+        <button type="button" onclick={() => labWindow.selection.select({ kind: 'archive', archiveId })}>
+          {text.t('snapshots.details')}
+        </button>
+        {#if count > 0}
+          <Chip glyph="fails" isFlat label={text.t('snapshots.problems', { count })} />
+        {/if}
+        {#if checks.some(({ check }) => check === 'redacted')}
+          <Chip label={text.t('snapshots.redacted')} />
+        {/if}
+      </li>
+    {/if}
     {#if checkStatus !== null}
       <li>{checkStatus}</li>
     {/if}

@@ -31,7 +31,6 @@ export const sourcesEn = {
   'source.snapshot.hint': 'A .fence file, read-only',
   'source.openSample': 'Open the sample logs',
   'source.sample.hint': 'From Apache Kafka; orders-2 has a blocked LSO',
-  'source.export': 'Export a log snapshot',
   'source.disconnect': 'Disconnect from {name}',
   'source.readOnly': 'read-only',
   'source.writable': 'writable',

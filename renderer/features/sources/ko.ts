@@ -33,7 +33,6 @@ export const sourcesKo: Record<keyof typeof sourcesEn, string> = {
   'source.snapshot.hint': '.fence 파일, 읽기 전용',
   'source.openSample': '예제 로그 열기',
   'source.sample.hint': '실제 Kafka 로그, orders-2의 LSO가 멈춘 상태',
-  'source.export': '로그 스냅샷 내보내기',
   'source.disconnect': '{name} 연결 끊기',
   'source.readOnly': '읽기 전용',
   'source.writable': '쓰기 가능',

@@ -1,16 +1,14 @@
 import type { TaskControl } from '#core/base/task.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
-import { isLogArchiveName, type LogSourceView } from '#core/lab-api/views/log-source-views.ts';
-import type { SnapshotArchiveView } from '#core/lab-api/views/snapshot-views.ts';
+import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
 import type { Area } from '../../app/areas.ts';
 import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
-import type { SelectionStore } from '../../app/selection/selection-store.svelte.ts';
 import { uploadFile } from '../snapshots/file-transfer.ts';
-import type { SnapshotsStore } from '../snapshots/snapshots-store.svelte.ts';
 import type { SourceStore } from './source-store.svelte.ts';
 import { unquotePath } from './unquote-path.ts';
 
@@ -18,8 +16,6 @@ import { unquotePath } from './unquote-path.ts';
 interface OpenerContext {
   readonly session: LabSession;
   readonly source: SourceStore;
-  readonly snapshots: SnapshotsStore;
-  readonly selection: SelectionStore;
   readonly area: Area;
   goTo(area: Area): void;
 }
@@ -42,7 +38,7 @@ export class SourceOpener {
   droppedName: string | null = $state(null);
   /** The hidden `<input type="file">` that shows the file chooser for a `.fence` file when the app runs in a browser. */
   picker: HTMLInputElement | undefined = $state();
-  /** The upload and extraction of a ZIP or tar archive, whose progress the dialog shows. */
+  /** The upload and extraction of a log snapshot or another archive, whose progress the dialog shows. */
   readonly extraction = new BackgroundJob();
   /** The recently opened paths, newest first. The native menu and other windows change them without an event. */
   readonly recent = new LiveView<readonly string[]>([], () => this.#window.session.call('recent.list', null));
@@ -67,14 +63,11 @@ export class SourceOpener {
 
   /** Selects a newly opened source and shows it, unless it has been closed. */
   async show(id: string): Promise<void> {
-    const { source, selection } = this.#window;
+    const { source } = this.#window;
     await source.opened.reload();
     if (!source.names.has(id)) return;
     source.select(id);
-    if (source.kind === 'snapshot') {
-      this.#window.goTo('snapshots');
-      selection.select({ kind: 'archive', archiveId: id });
-    } else this.navigateToSource();
+    this.navigateToSource();
   }
 
   /** Goes to Logs, unless the current area already shows the source's data. */
@@ -116,15 +109,12 @@ export class SourceOpener {
   /** Queues a path to be opened and shown. A failure is displayed in the dialog. */
   open(path: string): Promise<void> {
     return this.#enqueue(path, async () => {
+      const openLogs = async (control?: TaskControl) =>
+        (await this.#window.session.call('opened.open', { path }, control)).id;
       if (SNAPSHOT_EXTENSION.test(path))
-        await this.#showSnapshot(() => this.#window.snapshots.openPath(path));
-      else if (isLogArchiveName(path))
-        await this.#extract((control) => this.#window.session.call('opened.open', { path }, control));
-      else {
-        await this.show((await this.#window.session.call('opened.open', { path })).id);
-        // Clear any earlier failure to open an archive.
-        this.#window.snapshots.opening.clearResult();
-      }
+        await this.#extract((control) => this.#openSnapshot({ path, upload: null }, control));
+      else if (isLogArchiveName(path)) await this.#extract(openLogs);
+      else await this.show(await openLogs());
     });
   }
 
@@ -153,9 +143,7 @@ export class SourceOpener {
     for (const file of files) {
       const path = desktop?.pathOf(file) ?? '';
       if (path !== '') await this.open(path);
-      else if (SNAPSHOT_EXTENSION.test(file.name)) {
-        await this.#enqueue('', () => this.#showSnapshot(() => this.#window.snapshots.openUpload(file)));
-      } else if (isLogArchiveName(file.name)) {
+      else if (SNAPSHOT_EXTENSION.test(file.name) || isLogArchiveName(file.name)) {
         await this.#enqueue('', () => this.#extract((control) => this.#openUpload(file, control)));
       } else {
         this.showDialog(file.name);
@@ -164,26 +152,24 @@ export class SourceOpener {
     }
   }
 
-  async #openUpload(file: File, control: TaskControl): Promise<LogSourceView> {
+  async #openUpload(file: File, control: TaskControl): Promise<string> {
     const { session } = this.#window;
     const upload = await uploadFile(session, file, (progress) => this.extraction.report(progress));
-    return session.call('opened.openUpload', { upload }, control);
+    if (SNAPSHOT_EXTENSION.test(file.name)) return this.#openSnapshot({ path: null, upload }, control);
+    return (await session.call('opened.openUpload', { upload }, control)).id;
   }
 
-  async #extract(open: (control: TaskControl) => Promise<LogSourceView>): Promise<void> {
+  async #openSnapshot(file: InputOf<'snapshots.open'>, control: TaskControl): Promise<string> {
+    return (await this.#window.session.call('snapshots.open', file, control)).archiveId;
+  }
+
+  /** Shows the progress of `open`, and then the source whose ID it returns. */
+  async #extract(open: (control: TaskControl) => Promise<string>): Promise<void> {
     this.droppedName = null;
     this.isDialogOpen = true;
-    const source = await this.extraction.run(open);
+    const id = await this.extraction.run(open);
     if (this.extraction.failure !== null) throw new LabError(this.extraction.failure);
-    if (source !== null) await this.show(source.id);
-  }
-
-  async #showSnapshot(open: () => Promise<SnapshotArchiveView | null>): Promise<void> {
-    // Close the dialog, because it would cover the progress and any error in the Snapshots area.
-    if (this.failure === null) this.isDialogOpen = false;
-    this.#window.goTo('snapshots');
-    const archive = await open();
-    if (archive !== null) await this.show(archive.archiveId);
+    if (id !== null) await this.show(id);
   }
 
   #enqueue(path: string, open: () => Promise<void>): Promise<void> {

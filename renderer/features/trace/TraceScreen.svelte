@@ -40,7 +40,7 @@
     return () => (layout.isTraceShown = false);
   });
 
-  /** Opens the Snapshots area with this transaction's topics and transactional ID selected. */
+  /** Opens the Export dialog with this transaction's topics and transactional ID selected. */
   function prepareExport(): void {
     const topics = new Set(
       (view?.nodes ?? []).flatMap(({ topicPartition }) =>
@@ -49,7 +49,7 @@
     );
     snapshots.chooseTopics([...topics].filter((topic) => !topic.startsWith('__')));
     snapshots.chooseTransactionalIds(view?.transactionalId == null ? [] : [view.transactionalId]);
-    labWindow.goTo('snapshots');
+    labWindow.openExport();
   }
 </script>
 

@@ -9,6 +9,8 @@
     /** Called on Enter, or on blur after a change. */
     readonly onCommit?: (value: string) => void;
     readonly placeholder?: string;
+    /** In UTF-16 code units. */
+    readonly maxLength?: number;
     readonly isLabelHidden?: boolean;
     readonly isMono?: boolean;
     readonly disabled?: boolean;
@@ -25,6 +27,7 @@
     onInput,
     onCommit,
     placeholder,
+    maxLength,
     isLabelHidden = false,
     isMono = false,
     disabled = false,
@@ -69,6 +72,7 @@
       {value}
       {placeholder}
       {disabled}
+      maxlength={maxLength}
       autocomplete="off"
       spellcheck="false"
       aria-label={isLabelHidden ? label : undefined}

@@ -33,7 +33,8 @@
 
 <style>
   .popover {
-    z-index: var(--z-popover);
+    /* Above dialogs, which can contain its trigger. */
+    z-index: var(--z-palette);
     max-width: 360px;
     padding: 12px;
     border-radius: var(--r-3);

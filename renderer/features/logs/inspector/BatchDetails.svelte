@@ -4,6 +4,7 @@
   import Merge from '@lucide/svelte/icons/merge';
   import Play from '@lucide/svelte/icons/play';
   import Scan from '@lucide/svelte/icons/scan-line';
+  import StickyNote from '@lucide/svelte/icons/sticky-note';
   import { segmentFileName } from '#core/format/file-names.ts';
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import { createMarkerCauseRow } from '../../../app/inspector/common-rows.ts';
@@ -34,6 +35,9 @@
   const { inspected, transactions, labStore } = labWindow;
   const text = useText();
 
+  const { draft } = labWindow.snapshots;
+  const pin = $derived({ topic: selected.topic, partition: selected.partition, offset: selected.offset });
+  const note = $derived(draft.findNote(pin));
   const batch = $derived(inspected.batch?.batch ?? null);
   const partition = $derived(formatPartitionLabel(selected));
   const transaction = $derived(
@@ -112,6 +116,14 @@
       <Button size="small" icon={Scan} keyHint="X" onclick={() => void labWindow.openTrace()}>
         {text.t('traceView.title')}
       </Button>
+      <Button
+        size="small"
+        icon={StickyNote}
+        disabled={note === undefined && !draft.canAddNote}
+        onclick={() => (draft.editedPin = pin)}
+      >
+        {text.t(note === undefined ? 'notes.add' : 'notes.edit')}
+      </Button>
       {#if producerProcess?.availableCommands.includes('resume')}
         <Button
           size="small"
@@ -123,6 +135,9 @@
       {/if}
     </div>
   </InspectorSection>
+  {#if note}
+    <InspectorSection title={text.t('notes.title')}><p class="prose note">{note}</p></InspectorSection>
+  {/if}
   {#if isOpen && transaction?.state === 'Ongoing'}
     <InspectorSection><OpenTransactionTimer {transaction} /></InspectorSection>
   {/if}
@@ -225,6 +240,10 @@
     /* Skip rendering the rows that are off screen. */
     content-visibility: auto;
     contain-intrinsic-block-size: auto 21px;
+  }
+  .note {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
   .current {
     background: var(--accent-tint);

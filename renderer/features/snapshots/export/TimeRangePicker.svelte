@@ -6,7 +6,7 @@
   import TextField from '../../../ui/controls/TextField.svelte';
   import { parseTimeBound, validateTimeRange } from './time-range.ts';
 
-  const { snapshots, layout } = useLabWindow();
+  const { snapshots } = useLabWindow();
   const text = useText();
   const KINDS = ['all', '1', '5', '30', 'between'] as const;
   type Kind = (typeof KINDS)[number];
@@ -45,7 +45,7 @@
   );
 </script>
 
-<div class={['kind', { compact: layout.density === 'compact' }]}>
+<div class="kind">
   <Select
     label={text.t('snapshots.span')}
     options={KINDS.map((value) => ({ value, label: getLabel(value) }))}
@@ -77,7 +77,7 @@
 {/if}
 
 <style>
-  .kind:not(.compact) {
+  .kind {
     grid-column: 1 / -1;
   }
   .times {

@@ -1,7 +1,5 @@
 <script lang="ts">
   /** Inspector panel for an open snapshot archive: its contents, its checks, and how to read it with Kafka. */
-  import Logs from '@lucide/svelte/icons/logs';
-  import X from '@lucide/svelte/icons/x';
   import { partitionName } from '#core/base/topic-partition.ts';
   import InspectorHeader from '../../../app/inspector/InspectorHeader.svelte';
   import InspectorSection from '../../../app/inspector/InspectorSection.svelte';
@@ -9,14 +7,12 @@
   import { formatBytes } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import CommandBlock from '../../../ui/CommandBlock.svelte';
-  import Button from '../../../ui/controls/Button.svelte';
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import CheckList from '../CheckList.svelte';
   import ArchivedRun from './ArchivedRun.svelte';
 
-  const labWindow = useLabWindow();
-  const { source } = labWindow;
+  const { source } = useLabWindow();
   const text = useText();
   const archive = $derived(source.view?.archive);
   const hasLogs = $derived(archive?.selection.parts?.includes('logs') ?? true);
@@ -32,7 +28,6 @@
 </script>
 
 {#if archive}
-  {@const id = archive.archiveId}
   <InspectorHeader
     glyph={archive.checks.some(({ outcome }) => outcome === 'bad') ? 'fails' : 'holds'}
     title={archive.name}
@@ -58,14 +53,6 @@
         createMonoRow(text.t('snapshots.details.frames'), archive.frames.count),
       ]}
     />
-    <div class="button-row">
-      <Button size="small" icon={Logs} onclick={() => labWindow.goTo('logs')}>
-        {text.t('snapshots.showLogs')}
-      </Button>
-      <Button size="small" icon={X} onclick={() => void labWindow.attempt(() => source.close(id))}>
-        {text.t('ui.close')}
-      </Button>
-    </div>
   </InspectorSection>
   {#if archive.scenario}
     <ArchivedRun scenario={archive.scenario} />

@@ -129,6 +129,22 @@ describe.each([
   );
 });
 
+it('reports the notes that a selection omits', async () => {
+  const notes = [
+    ...TOPICS.map((topic) => ({ text: topic, topic, partition: 0, offset: 0 })),
+    { text: 'start', seq: 1 },
+  ];
+  const { checks } = await client.call('snapshots.export', {
+    ...EVERYTHING,
+    topics: ['orders'],
+    parts: ['logs'],
+    path: join(folder, 'notes.fence'),
+    scenario: null,
+    story: { title: '', description: '', notes },
+  });
+  expect(checks).toContainEqual({ check: 'notesOmitted', outcome: 'note', params: { count: 2 } });
+});
+
 describe('a redacted export', () => {
   const path = join(folder, 'redacted.fence');
 
