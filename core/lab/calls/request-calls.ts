@@ -23,15 +23,15 @@ export function createRequestCalls(lab: Lab): NamespaceHandlers<'timeline' | 're
   return {
     'timeline.read': (input) => readTimeline(lab, input),
     'requests.list': async (filter) => {
-      const history = await readRecording(lab, filter);
-      const findProcessId = (clientId: string | null) => history?.findProcessId(clientId) ?? null;
+      const recording = await readRecording(lab, filter);
+      const findProcessId = (clientId: string | null) => recording?.findProcessId(clientId) ?? null;
       const list = await listRequests(
-        history?.frames.list(filter.at) ?? [],
+        recording?.frames.list(filter.at) ?? [],
         filter,
         findProcessId,
         new Task({ clock: lab.clock }),
       );
-      return { ...list, gaps: listGaps(history?.history.gaps.list(filter.at) ?? [], filter) };
+      return { ...list, gaps: listGaps(recording?.history.gaps.list(filter.at) ?? [], filter) };
     },
     'requests.read': (input) => readRequest(lab, input),
     'requests.frameBytes': (input) => readFrameBytes(lab, input),
@@ -56,13 +56,13 @@ async function readTimeline(
 }
 
 async function readRequest(lab: Lab, input: InputOf<'requests.read'>): Promise<RequestDetailsView> {
-  const { stored, history, cluster = lab.cluster } = await requireFrame(lab, input);
+  const { stored, recording, cluster = lab.cluster } = await requireFrame(lab, input);
   const { api, version, request } = stored;
   const response = stored.response ?? stored.lostResponse ?? null;
   const topicNames = createTopicResolver(cluster);
   const createBuilder = () => new FieldTreeBuilder(version, topicNames, new Task({ clock: lab.clock }));
   return {
-    summary: toRequestView(stored, (clientId) => history.findProcessId(clientId)),
+    summary: toRequestView(stored, (clientId) => recording.findProcessId(clientId)),
     request: await createBuilder().build(api.request, decodeRequestFrame(api, version, request)),
     response:
       response && (await createBuilder().build(api.response, decodeResponseFrame(api, version, response))),
@@ -81,9 +81,9 @@ async function readFrameBytes(
 
 async function requireFrame(lab: Lab, { frame, ...ref }: InputOf<'requests.read'>) {
   const source = await lab.getSource(ref);
-  const history = await source.readRecording();
-  const stored = history?.frames.get(frame, ref.at);
-  if (history && stored) return { stored, history, cluster: source.cluster };
+  const recording = await source.readRecording();
+  const stored = recording?.frames.get(frame, ref.at);
+  if (recording && stored) return { stored, recording, cluster: source.cluster };
   if (source.cluster === undefined)
     throw labError('NO_SUCH_FRAME', labMessage('lab.frameNotCaptured', { frame }));
   throw labError('NO_SUCH_FRAME', labMessage('lab.frameEvicted', { frame }), 'hint.captureLimit');
