@@ -2,7 +2,7 @@ import { BoundedMap } from '#core/base/bounded-map.ts';
 import { findFirstIndex } from '#core/base/find-first-index.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { EventPayload } from '#core/events/events.ts';
-import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
+import { addSequence } from '#core/protocol/records/sequence.ts';
 import type { Copy, CopyStatus, Placement } from './entities.ts';
 import { countBy, PRESENT, type Seq, Timeline, trimList } from './timeline.ts';
 
@@ -217,10 +217,10 @@ export class Partition implements TopicPartition {
 
   /** @see Kafka's `ProducerStateEntry.maybeUpdateProducerEpoch` */
   updateProducer({ producerId, producerEpoch, marker, baseSequence, recordCount }: Copy['append']): void {
-    if (producerId === NONE) return;
+    if (producerId < 0) return;
     const knownEpoch = this.#producers.get(producerId)?.producerEpoch ?? producerEpoch;
     if (marker !== '' && knownEpoch === producerEpoch) return;
-    const lastSequence = marker === '' ? addSequence(baseSequence, recordCount - 1) : NONE;
+    const lastSequence = marker === '' ? addSequence(baseSequence, recordCount - 1) : -1;
     this.#producers.set(producerId, { producerId, producerEpoch, lastSequence });
   }
 

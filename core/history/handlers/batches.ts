@@ -8,7 +8,6 @@ import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import type { SentBatch } from '#core/events/sent-batch.ts';
-import { NONE } from '#core/protocol/records/record-batch.ts';
 import { hasAck } from '../batch.ts';
 import type { Attempt, Batch, Evidence, Request, UnrecordedReason } from '../entities.ts';
 import { getCallerOutcome } from '../request.ts';
@@ -109,7 +108,7 @@ function compare(batch: Batch, isLate: boolean, arrival: Arrival, sent: SentBatc
   if (!earlier?.request.arrival) return null;
   const { producerId, producerEpoch, connection, acks } = earlier.request.arrival;
   const hasSameBytes = earlier.sent.crc === sent.crc;
-  if (producerId !== NONE && producerId === arrival.producerId && producerEpoch === arrival.producerEpoch) {
+  if (producerId >= 0 && producerId === arrival.producerId && producerEpoch === arrival.producerEpoch) {
     const isSame = earlier.sent.baseSequence === sent.baseSequence;
     return isSame && (hasSameBytes || hasSameRecords(earlier.sent, sent)) ? 'protocol' : null;
   }
@@ -120,7 +119,7 @@ function compare(batch: Batch, isLate: boolean, arrival: Arrival, sent: SentBatc
   if (getCallerOutcome(earlier.request, PRESENT, earlier.sent) !== 'ok')
     return hasSameBytes && earlier.evidence !== 'sameContent' ? 'sameBytes' : 'sameContent';
   // An ACK can be lost where the broker does not see it. The retry then comes on a new connection, perhaps under a new epoch.
-  const isRetry = hasSameBytes || (producerId !== NONE && producerId === arrival.producerId);
+  const isRetry = hasSameBytes || (producerId >= 0 && producerId === arrival.producerId);
   return isRetry && acks !== 0 && connection !== arrival.connection ? 'sameContent' : null;
 }
 

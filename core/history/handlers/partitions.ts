@@ -1,7 +1,6 @@
 import { isSamePartition, partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
-import { NONE } from '#core/protocol/records/record-batch.ts';
 import type { Attempt, Copy } from '../entities.ts';
 import type { AddEntry } from '../entry.ts';
 import { Partition } from '../partition.ts';
@@ -82,7 +81,7 @@ export class Partitions {
     const partition = this.#getOrCreate(seq, leadership, isCreated);
     const previous = partition.leadership.latest;
     const oldLeader = partition.leader.latest;
-    const leader = leadership.leader === NONE ? oldLeader : partition.getReplica(leadership.leader);
+    const leader = leadership.leader < 0 ? oldLeader : partition.getReplica(leadership.leader);
     partition.leadership.set(seq, leadership);
     if (leader !== undefined) partition.leader.set(seq, leader);
     if (leadership.isUnclean) partition.committedOffset.set(seq, 0);
@@ -211,7 +210,7 @@ export class Partitions {
   #onOffsetCommitted({ seq, atMs, data }: LabEvent<'group.offsetCommitted'>): void {
     const { topic, partition, offset } = data;
     const request = this.#requests.findOpen(data.frame);
-    const isPending = data.producerId !== NONE;
+    const isPending = data.producerId >= 0;
     this.#add({ kind: 'offsetCommitted', seq, atMs, topic, partition, offset, isPending, request });
   }
 

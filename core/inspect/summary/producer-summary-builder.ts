@@ -1,5 +1,6 @@
 import type { RawProducerSnapshotEntry } from '#core/format/producer-snapshot.ts';
-import { addSequence, NONE, subtractSequence } from '#core/protocol/records/record-batch.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
+import { addSequence, subtractSequence } from '#core/protocol/records/sequence.ts';
 import type { MutableBatchHeader } from '../scan/mutable-batch-header.ts';
 import type { ProducerSummaryView } from '../views/summary-views.ts';
 

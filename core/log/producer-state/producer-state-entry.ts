@@ -1,5 +1,6 @@
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { NONE, subtractSequence } from '#core/protocol/records/record-batch.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
+import { subtractSequence } from '#core/protocol/records/sequence.ts';
 
 /** Batches cached per producer for duplicate detection. Matches the in-flight limit of an idempotent producer. */
 export const NUM_BATCHES_TO_RETAIN = 5;

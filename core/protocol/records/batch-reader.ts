@@ -21,8 +21,9 @@ import {
 import { decodeMessage } from '../decode-messages.ts';
 import { LENGTH, MAGIC } from './batch-layout.ts';
 import type { DefaultRecord } from './record.ts';
-import { addSequence, BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, NONE, RecordBatch } from './record-batch.ts';
+import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD, NONE, RecordBatch } from './record-batch.ts';
 import { RecordCursor } from './record-cursor.ts';
+import { addSequence } from './sequence.ts';
 
 /** Bytes up to and including the magic byte, whose position is the same in every format version. */
 export const SIZE_UP_TO_MAGIC = 17;

@@ -32,6 +32,7 @@ import {
   TRANSACTIONAL,
 } from './batch-layout.ts';
 import { crc32c } from './checksum.ts';
+import { addSequence } from './sequence.ts';
 
 export const BATCH_HEADER_SIZE = 61;
 /** Size of the base offset and length fields, which `length` excludes. */
@@ -39,20 +40,6 @@ export const BATCH_LOG_OVERHEAD = 12;
 
 /** Kafka's sentinel for a missing timestamp, producer ID, sequence number or epoch. */
 export const NONE = -1;
-
-export const SEQUENCE_MAX = 2147483647;
-
-/** Increments a sequence number, wrapping from 2^31 − 1 to 0. */
-export function addSequence(sequence: number, increment: number): number {
-  return sequence > SEQUENCE_MAX - increment
-    ? increment - (SEQUENCE_MAX - sequence) - 1
-    : sequence + increment;
-}
-
-/** Decrements a sequence number, wrapping from 0 to 2^31 − 1. */
-export function subtractSequence(sequence: number, decrement: number): number {
-  return sequence < decrement ? SEQUENCE_MAX - (decrement - sequence) + 1 : sequence - decrement;
-}
 
 /** A zero-copy view of the record batch at position `start` of `bytes`. Setters modify the underlying buffer. */
 export class RecordBatch {

@@ -1,5 +1,6 @@
 import { assert } from '#core/base/assert.ts';
-import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
+import { addSequence } from '#core/protocol/records/sequence.ts';
 import type { ProducerBatch } from '../batching/producer-batch.ts';
 import { compareSequences } from '../batching/producer-batch.ts';
 import type { ProducerIdAndEpoch } from '../producer.ts';

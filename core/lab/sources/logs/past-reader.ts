@@ -9,7 +9,8 @@ import { findStart, type TransactionalBatch } from '#core/inspect/pages/transact
 import { MutableBatchHeader } from '#core/inspect/scan/mutable-batch-header.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
 import { CONTROL, TRANSACTIONAL } from '#core/protocol/records/batch-layout.ts';
-import { addSequence, NONE } from '#core/protocol/records/record-batch.ts';
+import { NONE } from '#core/protocol/records/record-batch.ts';
+import { addSequence } from '#core/protocol/records/sequence.ts';
 
 /** A partition at an earlier position. */
 interface PastPartition {

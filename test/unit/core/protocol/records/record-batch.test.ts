@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { addSequence, RecordBatch, subtractSequence } from '#core/protocol/records/record-batch.ts';
+import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { addSequence, subtractSequence } from '#core/protocol/records/sequence.ts';
 import {
   COMMIT_MARKER,
   PLAIN_BATCH,
