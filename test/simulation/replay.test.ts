@@ -235,6 +235,21 @@ describe("the sandbox's story", () => {
     ]);
   });
 
+  test('calls no killed producer a zombie, and repeats no write when its topic is deleted', async () => {
+    const { sandbox, driver } = await startSandbox();
+    const killed = await sandbox.startProducer({ transactionalId: 'shop' });
+    await sandbox.sim.settle(sandbox.sim.lab.createTopic('other', 1));
+    await sandbox.send(await sandbox.startProducer({ topic: 'other' }), 'order');
+    await sandbox.sim.settle(killed.kill());
+    await sandbox.startProducer({ transactionalId: 'shop' });
+    await sandbox.sim.settle(Promise.resolve(driver.calls['topics.delete']({ topic: 'other' })));
+    expect(listHeadlines(await driver.read())).toEqual([
+      'The broker stored 1 record from B.',
+      'Producer A was killed.',
+      'Producer B was killed.',
+    ]);
+  });
+
   test('keeps the faults of a long run, and reports that it left out writes', async () => {
     const { sandbox, driver } = await startSandbox();
     const producer = await sandbox.startProducer({ transactionalId: 'shop' });

@@ -7,6 +7,7 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import KnownContent from '../../ui/KnownContent.svelte';
   import Panel from '../../ui/Panel.svelte';
+  import { useDiagnosis } from '../doctor/state/diagnosis-store.svelte.ts';
   import FindingBanner from '../doctor/state/FindingBanner.svelte';
   import BytesPanel from './bytes/BytesPanel.svelte';
   import StandaloneFilePanel from './bytes/StandaloneFilePanel.svelte';
@@ -20,11 +21,12 @@
 
   const labWindow = useLabWindow();
   const { logs, source, selection } = labWindow;
+  const diagnosis = useDiagnosis();
   const text = useText();
   const partition = $derived(logs.partition);
   const corruptions = $derived(partition?.corruptions ?? []);
 
-  /** Opens the selected batch or, by default, the first non-internal partition. */
+  /** Opens the selected batch or, by default, the first partition with a problem or the first non-internal one. */
   $effect(() => {
     const selected = selection.current;
     if (selected?.kind === 'batch') {
@@ -33,6 +35,9 @@
       untrack(() => void labWindow.attempt(() => logs.follow(selected)));
     } else if (logs.open === null && logs.standaloneFile === null) {
       const first =
+        logs.partitions.value.find((item) =>
+          diagnosis.findByPartition(item).some(({ severity }) => severity !== 'info'),
+        ) ??
         logs.partitions.value.find((item) => !item.isInternal || item.logEndOffset > 0) ??
         logs.partitions.value[0];
       const file = logs.partitions.isLoaded ? source.view?.files[0] : undefined;

@@ -70,9 +70,14 @@ export class SourceOpener {
     this.navigateToSource();
   }
 
-  /** Goes to Logs, unless the current area already shows the source's data. */
+  /**
+   * Goes to a log snapshot's replay or, if it has no history, to its findings. For another source it goes to Logs, unless the current
+   * area already shows the source's data.
+   */
   navigateToSource(): void {
-    if (!AREAS_KEPT_ON_OPEN.includes(this.#window.area)) this.#window.goTo('logs');
+    const archive = this.#window.source.view?.archive;
+    if (archive) this.#window.goTo(archive.timeline.events > 0 ? 'demo' : 'doctor');
+    else if (!AREAS_KEPT_ON_OPEN.includes(this.#window.area)) this.#window.goTo('logs');
   }
 
   /** Prompts for a `.fence` file. */

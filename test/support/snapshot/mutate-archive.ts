@@ -140,6 +140,8 @@ const MUTATIONS: readonly ((random: Random, entries: Entries) => void)[] = [
   (random, entries) => mutateDocument(random, entries, 'scenario.json'),
   (random, entries) => mutateLines(random, entries, 'verdicts.ndjson'),
   (random, entries) => mutateLines(random, entries, TIMELINE),
+  (random, entries) => mutateDocument(random, entries, 'story.json'),
+  (random, entries) => mutateLines(random, entries, 'baseline.ndjson'),
   shuffleEvents,
   mutateFrames,
   mutateBatches,

@@ -111,7 +111,10 @@ function findCause(history: History, entry: Entry): Cause | undefined {
       const { producerId, producerEpoch, cause, to } = entry.change;
       const isNewInstance = cause === 'fence' ? to.startsWith('Prepare') : cause === 'initProducerId';
       const fencing = isNewInstance ? history.epochs.findFencing(producerId, producerEpoch - 1) : undefined;
-      return fencing && fencing.by !== fencing.fenced ? { entry, process: fencing.fenced } : undefined;
+      if (fencing === undefined || fencing.by === fencing.fenced) return undefined;
+      // A process that has ended cannot be a zombie.
+      const hasEnded = history.processes.find(fencing.fenced, entry.seq)?.change?.state === 'dead';
+      return hasEnded ? undefined : { entry, process: fencing.fenced };
     }
     case 'brokerChanged':
       // The brokers start before the first position at which the cluster's state is recorded.
@@ -130,7 +133,8 @@ function findCause(history: History, entry: Entry): Cause | undefined {
       const lost = partition.copies.findLast(
         ({ seq, append }) => seq < entry.seq && append.lastOffset >= missingFromOffset,
       );
-      return isInternalTopic(partition.topic)
+      const isDeleted = history.partitions.find(partition, entry.seq) !== partition;
+      return isDeleted || isInternalTopic(partition.topic)
         ? undefined
         : ofRequest(lost?.attempt?.request, { partition, key: undefined });
     }

@@ -19,9 +19,9 @@ import {
 } from '../../../../support/snapshot/edit-archive.ts';
 import { mutateArchive } from '../../../../support/snapshot/mutate-archive.ts';
 
-/** Lesson runs that a release without entry schemas exported. */
-const ORIGINALS = ['zombie-is-fenced', 'consume-process-produce', 'failover-retry'].map((name) =>
-  fixturePath(`snapshots/${name}.fence`),
+/** Three lesson runs that a release without entry schemas exported, and a demo with a story and a baseline. */
+const ORIGINALS = ['zombie-is-fenced', 'consume-process-produce', 'failover-retry', 'fencing-replay'].map(
+  (name) => fixturePath(`snapshots/${name}.fence`),
 );
 const [firstSeed = 1, lastSeed = firstSeed] = (process.env['SNAPSHOT_SEEDS'] ?? '1-6').split('-').map(Number);
 const SEEDS = Array.from({ length: lastSeed - firstSeed + 1 }, (_, index) => firstSeed + index);
@@ -80,6 +80,8 @@ describe('an oversized snapshot', () => {
     ['pack.json', 16],
     [TIMELINE, 32],
     ['Timeline.ndjson', 32],
+    ['baseline.ndjson', 8],
+    ['story.json', 8],
     ['frames.pcap', 64],
     ['scenario.json', 1],
     ['verdicts.ndjson', 4],

@@ -1,0 +1,63 @@
+import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { expect } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { LabPage } from './pages/lab-page.ts';
+
+const resolve = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+
+test('opens a log snapshot on its replay and steps through it', async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const headline = page.getByRole('region', { name: 'Narration' }).getByRole('heading');
+  const notes = page.getByRole('list', { name: 'Author’s notes' });
+  await ui.open(lab.url);
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles(resolve('test/fixtures/snapshots/fencing-replay.fence'));
+
+  await test.step('shows the outcome with the rejected write', async () => {
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Who fenced A?');
+    await expect(headline).toHaveText('A’s write was rejected. Nothing reached the log.');
+    await expectNoViolations(page, 'replay');
+    await ui.rejectedCell('demo-orders-0').click();
+    await expect(ui.inspector).toContainText('INVALID_PRODUCER_EPOCH');
+  });
+
+  await test.step('shows each note with its step or record', async () => {
+    await ui.button('Replay from the start').click();
+    await expect(headline).toHaveText('Kill or pause a producer mid-transaction');
+    await expect(notes).toHaveCount(0);
+    await page.keyboard.press('ArrowRight');
+    await expect(headline).toContainText('A has an open transaction');
+    await expect(notes.getByRole('listitem')).toHaveText([
+      /demo-orders-0, offset 5\s*This record is aborted later/,
+    ]);
+    await ui.button('Next').click();
+    await expect(notes).toContainText('Imagine a long GC pause');
+  });
+
+  await test.step('shows the same position in the other areas', async () => {
+    await ui.goTo('Logs');
+    await expect(page.getByRole('row', { name: /open/ }).first()).toBeVisible();
+    await ui.button('Go to the end').click();
+    await expect(page.getByRole('row', { name: /aborted/ }).first()).toBeVisible();
+  });
+});
+
+test('opens a log snapshot without a history on its findings', async ({ page, lab }, testInfo) => {
+  const file = testInfo.outputPath('logs.fence');
+  execFileSync(process.execPath, [
+    resolve('dist/cli.cjs'),
+    'export',
+    resolve('test/fixtures/log-dirs/txn-basic/data'),
+    '--out',
+    file,
+  ]);
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await page.locator('input[type="file"]').setInputFiles(file);
+  await expect(page.getByRole('article').first()).toContainText('orders-2');
+  await ui.goTo('Logs');
+  await expect(page.getByRole('note')).toContainText('orders-2');
+});
