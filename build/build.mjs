@@ -1,4 +1,4 @@
-/** Builds the renderer, the CLI, Electron's main and preload scripts, and the child processes into dist/. */
+/** Builds the renderer, the replay page, the CLI, Electron's main and preload scripts, and the child processes into dist/. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { installIfNeeded, ROOT, requireNode } from './lib/install.mjs';
@@ -11,12 +11,13 @@ if (!process.argv.includes('--if-stale') || isBuildStale()) {
   console.log('Building Fencepost …');
   const { default: rendererConfig } = await import('./vite.renderer.config.mjs');
   const { NODE_ENTRIES, nodeConfig } = await import('./vite.node.config.mjs');
+  const { buildReplayPage } = await import('./lib/replay-page.mjs');
   fs.mkdirSync(path.join(ROOT, 'dist'), { recursive: true });
   await fs.promises.rm(rendererConfig.build.outDir, { recursive: true, force: true });
   // The names of chunks depend on the sources, so a build does not overwrite all earlier ones.
   for (const file of fs.readdirSync(path.join(ROOT, 'dist')))
     if (/^(cli|main)-/.test(file)) fs.unlinkSync(path.join(ROOT, 'dist', file));
-  const bundled = [];
+  const bundled = await buildReplayPage();
   for (const config of [rendererConfig, ...Object.keys(NODE_ENTRIES).map(nodeConfig)])
     bundled.push(...(await buildWithLicenses(config)));
   writeNotices(bundled);

@@ -23,18 +23,17 @@ function readManifest(directory) {
   return JSON.parse(fs.readFileSync(path.join(directory, 'package.json'), 'utf8'));
 }
 
-/** Returns the licences of the `dependencies` in package.json: the native addons, which are shipped unbundled. */
-function readAddonLicenses() {
-  return Object.keys(readManifest(ROOT).dependencies).map((name) => {
-    const directory = path.join(ROOT, 'node_modules', name);
-    const { version, license } = readManifest(directory);
-    const file = fs.readdirSync(directory).find((candidate) => /^licen[cs]e/i.test(candidate));
-    const text = file && fs.readFileSync(path.join(directory, file), 'utf8').trim();
-    return { name, version, identifier: license, text };
-  });
+/** Returns the licence of an installed package. */
+export function readLicense(name) {
+  const directory = path.join(ROOT, 'node_modules', name);
+  const { version, license } = readManifest(directory);
+  const file = fs.readdirSync(directory).find((candidate) => /^licen[cs]e/i.test(candidate));
+  const text = file && fs.readFileSync(path.join(directory, file), 'utf8').trim();
+  return { name, version, identifier: license, text };
 }
 
-function formatNotice({ name, version, identifier, text }) {
+/** Returns the title and the licence text of a package. */
+export function formatNotice({ name, version, identifier, text }) {
   if (!identifier && !text) throw new Error(`${name} declares no licence, so it cannot be shipped.`);
   const title = `${name} ${version}${identifier ? ` (${identifier})` : ''}`;
   return `${title}\n\n${text ?? 'The package contains no licence text.'}`;
@@ -46,7 +45,8 @@ function formatNotice({ name, version, identifier, text }) {
  * @throws {Error} If a package declares no licence.
  */
 export function writeNotices(bundled) {
-  const notices = new Set([...bundled, ...readAddonLicenses()].map(formatNotice).sort());
+  const addons = Object.keys(readManifest(ROOT).dependencies).map(readLicense);
+  const notices = new Set([...bundled, ...addons].map(formatNotice).sort());
   const text = [INTRODUCTION, ...notices].join(`\n\n${'-'.repeat(80)}\n\n`);
   fs.writeFileSync(path.join(ROOT, 'dist', 'THIRD-PARTY-NOTICES.txt'), `${text}\n`);
 }

@@ -26,6 +26,7 @@ import { storyEn } from '../features/story/en.ts';
 import { timelineEn } from '../features/timeline/en.ts';
 import { traceEn } from '../features/trace/en.ts';
 import { transactionsEn } from '../features/transactions/en.ts';
+import { replayPageEn } from '../replay-page/en.ts';
 import { uiEn } from '../ui/en.ts';
 import { termsEn } from '../ui/terms/en.ts';
 
@@ -52,6 +53,7 @@ export const en = {
   ...logsEn,
   ...clientsEn,
   ...producerDiagramEn,
+  ...replayPageEn,
   ...replicaEn,
   ...sandboxEn,
   ...scenariosEn,

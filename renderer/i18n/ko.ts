@@ -26,6 +26,7 @@ import { storyKo } from '../features/story/ko.ts';
 import { timelineKo } from '../features/timeline/ko.ts';
 import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
+import { replayPageKo } from '../replay-page/ko.ts';
 import { uiKo } from '../ui/ko.ts';
 import { termsKo } from '../ui/terms/ko.ts';
 import type { MessageKey } from './en.ts';
@@ -53,6 +54,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...logsKo,
   ...clientsKo,
   ...producerDiagramKo,
+  ...replayPageKo,
   ...replicaKo,
   ...sandboxKo,
   ...scenariosKo,

@@ -33,6 +33,7 @@ test("ships the bundles and this system's native addons, and no other packages",
   const files = listArchive();
   expect(files.filter((file) => !/^\/(dist|node_modules|package\.json|LICENSE)\b/.test(file))).toEqual([]);
   expect(files.filter((file) => file.endsWith('.map'))).toEqual([]);
+  expect(files).toContain('/dist/replay.html');
 
   const manifests = files.filter((file) => /^\/node_modules\/.*\/package\.json$/.test(file));
   expect(manifests.filter((file) => !ADDONS.some((addon) => file.includes(addon)))).toEqual([]);

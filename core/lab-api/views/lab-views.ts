@@ -309,6 +309,8 @@ export type ConsumerView = {
 export type LaneView = PartitionView & {
   /** Offset of the first entry in `batches`. Earlier batches are not drawn. */
   readonly fromOffset: number;
+  /** The offset after the last entry in `batches`, if later batches may be left out. */
+  readonly untilOffset?: number;
   readonly batches: readonly BatchView[];
   readonly rejectedWrites: readonly RejectedWriteView[];
   readonly consumers: readonly ConsumerView[];

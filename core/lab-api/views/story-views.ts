@@ -153,7 +153,10 @@ export function toDemoFigure({ values, pendingKeys: keys }: DemoView): FigureSpe
 }
 
 /** Returns the index of the step that is in progress at a position: the first that ends at or after it, or else the last. */
-export function findStepIndex({ steps }: Pick<Story, 'steps'>, at: number): number {
+export function findStepIndex(
+  { steps }: { readonly steps: readonly Pick<StoryStep, 'seq'>[] },
+  at: number,
+): number {
   const index = steps.findIndex(({ seq }) => seq >= at);
   return index < 0 ? steps.length - 1 : index;
 }

@@ -1,5 +1,6 @@
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { RecordView } from '#core/inspect/views/record-views.ts';
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
 import { SEGMENT_GAP, TRACK_START } from './lane-geometry.ts';
 
 /** Runs of missing offsets longer than this take one column. */
@@ -34,7 +35,7 @@ export class LaneColumns {
 
   constructor(
     batches: readonly BatchView[],
-    bounds: { readonly fromOffset: number; readonly logEndOffset: number },
+    bounds: Pick<LaneView, 'fromOffset' | 'untilOffset' | 'logEndOffset'>,
     cellWidth: number,
     fold?: LaneFold,
   ) {
@@ -71,6 +72,8 @@ export class LaneColumns {
       }
       pushGaps(to + 1, batch);
     }
+    if (bounds.untilOffset !== undefined && next < bounds.logEndOffset)
+      push({ first: next, last: bounds.logEndOffset - 1, batch: null, record: null, isFold: true });
     pushGaps(bounds.logEndOffset, null);
     this.columns = columns;
     this.endOffset = Math.max(next, bounds.logEndOffset);

@@ -92,7 +92,9 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
     options.cellWidth ?? fitCellWidth({ trackWidth: visible, cells }),
   );
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
-  const endWidth = (cells - unfolded.columns.length) * cellWidth + TRACK_END;
+  // On a phone, a short lane would be scrolled past its records if it were as long as its neighbours.
+  const trackCells = size === 'stage' ? countLaneCells(lane, incoming !== null) : cells;
+  const endWidth = (trackCells - unfolded.columns.length) * cellWidth + TRACK_END;
   const fittingCount = Math.floor((visible - TRACK_START - endWidth) / cellWidth);
   const fold = showsValues ? findFold(unfolded, lane.lastStableOffset, fittingCount) : undefined;
   const columns = fold ? new LaneColumns(lane.batches, lane, cellWidth, fold) : unfolded;
@@ -190,6 +192,7 @@ function drawLabels(context: LaneContext, left: number): Mark[] {
     drawText(t('lane.offset'), [0, geometry.offsetY], CAPTION_STYLE),
   ];
   if (lane.members?.length) return [...marks, ...drawMemberLabels(context, left - LABEL_GAP)];
+  if (lane.consumers.length === 0) return marks;
   const note = formatCountNote(lane, t);
   if (note !== undefined) marks.push(drawText(note, [0, geometry.blockY - 10], CAPTION_STYLE));
   ISOLATION_LEVELS.forEach((isolation, row) => {

@@ -1,0 +1,102 @@
+<script lang="ts">
+  /** The selected record, marker or rejected write, as far as its lane describes it. */
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import type { BatchView } from '#core/inspect/views/log-views.ts';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import { determineVisibility } from '#core/lab-api/record-visibility.ts';
+  import type { LaneView, RejectedWriteView } from '#core/lab-api/views/lab-views.ts';
+  import { createMarkerCauseRow, createProducerRow } from '../app/inspector/common-rows.ts';
+  import { formatErrorLabel } from '../drawings/error-labels.ts';
+  import FencingNote from '../drawings/FencingNote.svelte';
+  import type { LaneTarget } from '../drawings/lane/lane-scene.ts';
+  import { formatDateTime } from '../i18n/format-units.ts';
+  import { useText } from '../i18n/use-text.svelte.ts';
+  import Chip from '../ui/Chip.svelte';
+  import { createMonoRow, type KeyValueRow } from '../ui/key-value-row.ts';
+
+  const { lane, target }: { readonly lane: LaneView; readonly target: LaneTarget } = $props();
+  const text = useText();
+  const { t } = text;
+  const partition = $derived(partitionName(lane));
+  const rows = $derived(
+    target.kind === 'batch' ? describeBatch(target.batch, target.offset) : describeWrite(target.write),
+  );
+
+  function describeWriter({ process, producerId, producerEpoch }: BatchView | RejectedWriteView) {
+    return [
+      process !== null && createMonoRow(t('inspector.from'), toProcessLabel(process)),
+      producerId >= 0 && createProducerRow(producerId, producerEpoch, text),
+    ];
+  }
+
+  function describeBatch(batch: BatchView, offset: number): readonly (KeyValueRow | false)[] {
+    const record = batch.marker ? undefined : batch.records.find((each) => each.offset === offset);
+    const contents = record && [
+      createMonoRow(t('page.key'), record.key ?? 'null'),
+      createMonoRow(t('page.value'), record.value ?? 'null'),
+      ...record.headers.map(([name, value]) =>
+        createMonoRow(t('inspector.content.header', { name }), value ?? 'null'),
+      ),
+      record.timestampMs >= 0 && createMonoRow(t('inspector.time'), formatDateTime(record.timestampMs)),
+      record.sequence >= 0 && createMonoRow(t('inspector.sequence'), record.sequence),
+    ];
+    return [
+      ...(contents ?? []),
+      batch.marker !== null && createMarkerCauseRow(batch.marker.cause, text),
+      // A marker is sent by the coordinator.
+      ...describeWriter(batch.marker ? { ...batch, process: null } : batch),
+      batch.transactionalId !== null && createMonoRow('transactional.id', batch.transactionalId),
+    ];
+  }
+
+  function describeWrite(write: RejectedWriteView): readonly (KeyValueRow | false)[] {
+    return [
+      createMonoRow(t('page.error'), formatErrorLabel(write.errorCode)),
+      ...describeWriter(write),
+      write.currentEpoch !== null && createMonoRow(t('page.currentEpoch'), write.currentEpoch),
+      write.keys.length > 0 && createMonoRow(t('page.key'), write.keys.map(String).join(', ')),
+    ];
+  }
+
+  function explainBatch(batch: BatchView, offset: number): string {
+    if (batch.isRemoved && batch.verdict === 'gap') return t('known.evicted');
+    const { logStartOffset: start, lastStableOffset: lso, highWatermark: hw } = lane;
+    const open = lane.openTransactions.find(({ firstOffset }) => firstOffset <= lso);
+    const holder = open ? t('lane.writer', { pid: open.producerId }) : t('ui.notKnown');
+    const status = t(`inspector.why.${batch.isAbortUnindexed ? 'aborted-unindexed' : batch.verdict}`, {
+      marker: batch.markerOffset ?? 'unknown',
+      pid: batch.producerId,
+    });
+    const visibility = determineVisibility(batch, offset, lane);
+    return `${status} ${t(`inspector.visibility.${visibility}`, { offset, holder, start, lso, hw })}`;
+  }
+</script>
+
+{#if target.kind === 'batch'}
+  <h3>{t('page.record', { partition, offset: target.offset })} <Chip glyph={target.batch.verdict} /></h3>
+  <p>{explainBatch(target.batch, target.offset)}</p>
+{:else}
+  <h3>{t('page.rejectedWrite', { partition })}</h3>
+  <FencingNote fencing={target.write.fencing} />
+  <p>{t(target.write.isInjected ? 'rejection.injected' : 'inspector.why.rejected')}</p>
+{/if}
+<dl>
+  {#each rows.filter((row) => row !== false) as { label, value, isMono }}
+    <dt>{label}</dt>
+    <dd class={{ mono: isMono }}>{value}</dd>
+  {/each}
+</dl>
+
+<style>
+  h3 {
+    font-size: inherit;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: fit-content(40%) minmax(0, 1fr);
+    gap: 2px 12px;
+  }
+  dt {
+    color: var(--text-3);
+  }
+</style>

@@ -1,0 +1,193 @@
+<script lang="ts">
+  /** The exported replay. It stores nothing, because a sandboxed frame has no storage. */
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import { formatMessage } from '#core/lab-api/format-message.ts';
+  import type { Replay } from '#core/lab-api/views/replay-views.ts';
+  import type { Bilingual } from '#core/lab-api/views/story-views.ts';
+  import { runShortcut } from '../app/keyboard-shortcuts.ts';
+  import { createStepKeys } from '../app/step-keys.ts';
+  import { formatOffsets } from '../i18n/format-units.ts';
+  import { setText, type Translate } from '../i18n/use-text.svelte.ts';
+  import Button from '../ui/controls/Button.svelte';
+  import StepView from './StepView.svelte';
+  import { getLaneEnd, listLanes } from './step-contents.ts';
+
+  interface Props {
+    readonly replay: Replay;
+    readonly messages: Bilingual<{ readonly [key: string]: string }>;
+  }
+
+  const { replay, messages }: Props = $props();
+  let language: 'en' | 'ko' = $state(/^ko\b/.test(navigator.language) ? 'ko' : 'en');
+  let isDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
+  let index = $state(0);
+  const otherLanguage = $derived(language === 'en' ? 'ko' : 'en');
+
+  const t: Translate = (key, params) => formatMessage(messages[language][key] ?? key, params);
+  setText({
+    get language() {
+      return language;
+    },
+    t,
+    format: ({ text }) => text,
+  });
+
+  const { steps } = $derived(replay);
+  const step = $derived(steps[index]);
+  const subject = $derived(
+    step?.narration === null ? 'logs' : step?.narration.kind === 'demo' ? 'fencing' : 'story',
+  );
+  const title = $derived(replay.title || t(`page.title.${subject}`));
+  const description = $derived(
+    replay.description || (subject === 'fencing' ? t('page.description.fencing') : ''),
+  );
+  const omissions = $derived(
+    [
+      replay.isRedacted && t('page.redacted'),
+      replay.isPartial && t('page.omitted.partial'),
+      replay.omittedSteps > 0 && t('page.omitted.steps', { count: replay.omittedSteps }),
+      replay.omittedPartitions > 0 && t('page.omitted.partitions', { count: replay.omittedPartitions }),
+      ...(step ? listLanes(step.scene) : []).map((lane) => {
+        const { fromOffset, logStartOffset, logEndOffset } = lane;
+        const end = getLaneEnd(lane);
+        if (fromOffset <= logStartOffset && end >= logEndOffset) return false;
+        return t('page.omitted.offsets', {
+          partition: partitionName(lane),
+          logOffsets: formatOffsets(logStartOffset, logEndOffset - 1),
+          offsets: end > fromOffset ? formatOffsets(fromOffset, end - 1) : 'none',
+        });
+      }),
+    ].filter((line) => line !== false),
+  );
+
+  function move(by: number): void {
+    index = Math.min(Math.max(index + by, 0), steps.length - 1);
+  }
+
+  const { shortcut, trackInput } = createStepKeys({
+    description: 'page.steps',
+    isActive: () => steps.length > 1,
+    next: () => move(1),
+    back: () => move(-1),
+  });
+
+  function onKeyDown(event: KeyboardEvent): void {
+    trackInput(event);
+    if (runShortcut([shortcut], event)) event.preventDefault();
+  }
+
+  $effect.pre(() => {
+    document.title = title;
+    document.documentElement.lang = language;
+    document.documentElement.dataset['theme'] = isDark ? 'dark' : 'light';
+  });
+</script>
+
+<svelte:window onkeydown={onKeyDown} onpointerdown={trackInput} />
+
+<div class="page prose">
+  <header>
+    <h1>{title}</h1>
+    <div class="button-row">
+      <Button lang={otherLanguage} onclick={() => (language = otherLanguage)}
+        >{t('page.otherLanguage')}</Button
+      >
+      <Button isPressed={isDark} onclick={() => (isDark = !isDark)}>{t('page.darkTheme')}</Button>
+    </div>
+    {#if description}
+      <p>{description}</p>
+    {/if}
+  </header>
+  <main>
+    {#if step}
+      <StepView {replay} {step} />
+    {/if}
+  </main>
+  <footer>
+    {#each omissions as line}
+      <p>{line}</p>
+    {/each}
+    <p>
+      {t('page.origin', {
+        writtenBy: replay.writtenBy,
+        date: new Date(replay.createdAtMs).toLocaleDateString(language, { dateStyle: 'long' }),
+      })}
+    </p>
+  </footer>
+  {#if steps.length > 1}
+    <nav aria-label={t('page.steps')}>
+      <Button disabled={index === 0} onclick={() => move(-1)}>{t('page.back')}</Button>
+      <input
+        type="range"
+        min="0"
+        max={steps.length - 1}
+        aria-labelledby="position"
+        aria-valuetext={String(index + 1)}
+        bind:value={index}
+      >
+      <span id="position">{t('stepper.step', { step: index + 1, count: steps.length })}</span>
+      <Button kind="primary" disabled={index === steps.length - 1} onclick={() => move(1)}>
+        {t('page.next')}
+      </Button>
+    </nav>
+  {/if}
+</div>
+
+<style>
+  .page {
+    --h-control: var(--h-control-lg);
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+    max-width: 80rem;
+    min-height: 100dvh;
+    margin: 0 auto;
+    padding: 12px clamp(8px, 2vw, 24px) 0;
+    overflow-wrap: anywhere;
+  }
+  header {
+    --h-control: 1.75rem;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 2px 12px;
+    align-items: center;
+    padding-bottom: 10px;
+    border-bottom: 1px solid var(--line);
+  }
+  h1 {
+    font-size: var(--fs-lead);
+    line-height: 1.3;
+  }
+  header p {
+    grid-column: 1 / -1;
+    color: var(--text-2);
+    white-space: pre-line;
+  }
+  main {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: 10px;
+  }
+  footer {
+    padding-bottom: 8px;
+    color: var(--text-3);
+  }
+  nav {
+    position: sticky;
+    bottom: 0;
+    z-index: var(--z-sticky);
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    padding: 8px 0;
+    border-top: 1px solid var(--line);
+    background: var(--bg-1);
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    height: var(--hit-min);
+    accent-color: var(--brand);
+  }
+</style>

@@ -1,0 +1,35 @@
+import type { replayPageEn } from './en.ts';
+
+/** Korean text for the exported replay page. */
+export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string } = {
+  'page.title.fencing': 'Kafka가 트랜잭션 프로듀서를 펜싱하는 과정',
+  'page.title.story': '단계별로 보는 Kafka 실행 기록',
+  'page.title.logs': 'Kafka 파티션',
+  'page.description.fencing':
+    '프로듀서는 트랜잭션 단위로 Kafka 로그에 레코드를 씁니다. 코디네이터는 transactional.id 하나를 한 번에 한 프로듀서만 쓰게 합니다. 실제 실행을 기록한 것이니 다음 버튼으로 한 단계씩 따라가 보세요.',
+  'page.otherLanguage': 'English',
+  'page.darkTheme': '어두운 테마',
+  'page.steps': '단계',
+  'page.back': '이전',
+  'page.next': '다음',
+  'page.logs.headline': '내보낸 시점의 파티션',
+  'page.logs.noHistory': '이 소스에는 실행 기록이 없어 재생할 단계가 없습니다.',
+  'page.logs.noSteps': '이 실행의 단계는 파일에 들어 있지 않습니다.',
+  'page.selectHint': '레코드나 마커를 선택하면 자세한 내용을 볼 수 있습니다.',
+  'page.notes': '메모',
+  'page.terms': '용어',
+  'page.details': '상세 정보',
+  'page.record': '{partition}, 오프셋 {offset}',
+  'page.rejectedWrite': '{partition}, 거부된 쓰기',
+  'page.key': '키',
+  'page.value': '값',
+  'page.error': '오류',
+  'page.currentEpoch': '현재 에포크',
+  'page.omitted.partial': '일부 단계는 기록되지 않았거나 선택 범위 밖에 있어 빠졌습니다.',
+  'page.omitted.steps': '파일 크기를 제한하려고 앞의 {count, number}단계를 뺐습니다.',
+  'page.omitted.partitions': '파티션 {count, number}개는 파일에 들어 있지 않습니다.',
+  'page.omitted.offsets':
+    '{partition}: 로그의 오프셋 {logOffsets} 가운데 {offsets, select, none {파일에 담긴 것은 없습니다} other {{offsets}만 담았습니다}}.',
+  'page.redacted': '키, 값, 헤더 값은 토큰으로 바꿨습니다. 내용이 같으면 토큰도 같습니다.',
+  'page.origin': '{date}에 {writtenBy}에서 내보냈습니다. 긴 키와 값은 앞부분만 담았습니다.',
+};
