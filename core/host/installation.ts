@@ -16,5 +16,6 @@ export function describeInstallation(): Installation {
     },
     sampleDirectory: getSampleDirectory(),
     readNotices: () => readFile(getBuiltPath('THIRD-PARTY-NOTICES.txt'), 'utf8').catch(() => null),
+    readReplayPage: () => readFile(getBuiltPath('replay.html'), 'utf8'),
   };
 }

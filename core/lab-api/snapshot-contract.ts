@@ -29,6 +29,7 @@ import {
 } from './common-schemas.ts';
 import { STORY_TEXT } from './story-schema.ts';
 import {
+  EXPORT_FORMATS,
   type ExportedFileView,
   SNAPSHOT_ARCHIVE_PARTS,
   type SnapshotArchiveView,
@@ -67,6 +68,8 @@ export const snapshotContract = {
     object({
       ...selection,
       ...target,
+      /** Defaults to `fence`. `html` writes a replay page, which ignores `parts` and `scenario`. */
+      format: optional(picklist(EXPORT_FORMATS)),
       /** Replaces record contents with tokens, and omits the parts that are not in `REDACTABLE_PARTS`. */
       redact: optional(boolean()),
       /** The author's text, and the subject as in `story.read`. Without it, the export keeps the text of an opened log snapshot. */

@@ -7,4 +7,6 @@ export interface Installation {
   readonly sampleDirectory: string;
   /** Resolves with the third-party licence notices, or with null if the build has none. */
   readNotices(): Promise<string | null>;
+  /** Resolves with the HTML page into which an export inserts a replay. */
+  readReplayPage(): Promise<string>;
 }

@@ -22,6 +22,10 @@ export type SnapshotSelection = {
   readonly parts?: readonly SnapshotArchivePart[] | undefined;
 };
 
+/** The files that a source can be exported as, named after their extensions: a log snapshot and a replay page. */
+export const EXPORT_FORMATS = ['fence', 'html'] as const;
+export type ExportFormat = (typeof EXPORT_FORMATS)[number];
+
 /** The optional parts of a snapshot. */
 export const SNAPSHOT_ARCHIVE_PARTS = ['logs', 'timeline', 'frames', 'scenario'] as const;
 export type SnapshotArchivePart = (typeof SNAPSHOT_ARCHIVE_PARTS)[number];
@@ -101,6 +105,12 @@ export type SnapshotCheckName =
   | 'notRedactable'
   /** `count`: files that a broker would not read are omitted from a redacted snapshot, which does not name them. */
   | 'filesOmitted'
+  /** A replay page shows only the logs, because the selection has no steps. */
+  | 'noSteps'
+  /** `count`: the earliest steps exceed the size limit of a replay page. */
+  | 'stepsOmitted'
+  /** `count`: selected partitions exceed the limits of a replay page, or are offline. */
+  | 'partitionsOmitted'
   /** `files`: all checksums in the archive were verified. */
   | 'checksumsAgree';
 

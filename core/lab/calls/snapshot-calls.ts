@@ -14,8 +14,8 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
     'snapshots.plan': ({ source, ...selection }) => getService().plan(selection, source),
-    'snapshots.export': ({ path, scenario, story, source, redact, ...selection }, control) =>
-      getService().export(selection, { path, control, scenario, story, source, redact }),
+    'snapshots.export': ({ path, scenario, story, source, format, redact, ...selection }, control) =>
+      getService().export(selection, { path, control, scenario, story, source, format, redact }),
     'snapshots.save': ({ path, ...part }, control) => getService().save(part, { path, control }),
     'snapshots.downloadChunk': ({ download, position }) => getService().transfers.fetch(download, position),
     'snapshots.releaseTransfer': ({ download }) => getService().transfers.drop(download),

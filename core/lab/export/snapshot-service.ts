@@ -10,6 +10,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type {
   ExportedFileView,
+  ExportFormat,
   SnapshotArchiveView,
   SnapshotCheck,
   SnapshotPlanView,
@@ -29,7 +30,8 @@ import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { writeRedactedArchive } from '#core/snapshot/redact/redact-archive.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
-import { resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import { type ResolvedSelection, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
+import type { Installation } from '../installation.ts';
 import type { DirectoryLogSource, ExtractedFile } from '../sources/files/directory-log-source.ts';
 import type { LogSourceRegistry } from '../sources/files/log-source-registry.ts';
 import { OpenedArchive } from '../sources/files/opened-archive.ts';
@@ -37,11 +39,14 @@ import { exportLogPart, type LogExportContext, type LogPartSelection } from './e
 import type { ExportSource, SnapshotPlatform } from './export-source.ts';
 import { FileTransfers } from './file-transfers.ts';
 import { JobRegistry } from './job-registry.ts';
+import { withPrivateSnapshot } from './private-snapshot.ts';
+import { type ReplayContents, writeReplay } from './write-replay.ts';
 
 /** The parts of `Lab` that `SnapshotService` uses. */
 interface SnapshotServiceContext extends LogExportContext {
   readonly clock: Clock;
   readonly opened: LogSourceRegistry;
+  readonly installation: Installation;
   /** The data directory. */
   readonly directory: string;
 }
@@ -56,10 +61,32 @@ interface OpenOptions {
 /** The author's text for an export, and the part of the lab that it narrates. */
 type AuthoredStory = StoryText & { readonly subject?: StorySubject | undefined };
 
+/** The inputs of `snapshots.export`, apart from the selection. */
+interface ExportOptions {
+  readonly path: string | null;
+  readonly control?: TaskControl | undefined;
+  readonly source?: string | undefined;
+  readonly format?: ExportFormat | undefined;
+  readonly redact?: boolean | undefined;
+  readonly story?: AuthoredStory | undefined;
+  readonly scenario: SnapshotScenario | null;
+}
+
+/** An export whose selection has been validated. */
+interface PreparedExport {
+  readonly source: ExportSource;
+  readonly selected: ResolvedSelection;
+  readonly story: Story;
+  readonly options: ExportOptions;
+  readonly task: Task;
+}
+
+/** The parts of a log snapshot from which a replay page is drawn. */
+const REPLAY_PARTS = ['logs', 'timeline'] as const;
 const OPEN_ARCHIVES_MAX = 16;
 
 /**
- * Exports snapshot archives and parts of logs, and opens existing archives. Its temporary files are deleted when the
+ * Exports snapshot archives, replay pages and parts of logs, and opens existing archives. Its temporary files are deleted when the
  * lab stops.
  */
 export class SnapshotService {
@@ -108,49 +135,74 @@ export class SnapshotService {
     };
   }
 
-  export(
-    selection: SnapshotSelection,
-    options: {
-      readonly path: string | null;
-      readonly control?: TaskControl | undefined;
-      readonly source?: string | undefined;
-      readonly redact?: boolean | undefined;
-      readonly story?: AuthoredStory | undefined;
-      readonly scenario: SnapshotScenario | null;
-    },
-  ): Promise<ExportedFileView> {
-    return this.#runExport(options, 'snapshot.fence', async (path, task) => {
-      if (selection.parts?.length === 0)
+  /** Exports a source as a log snapshot or as a replay page. */
+  export(selection: SnapshotSelection, options: ExportOptions): Promise<ExportedFileView> {
+    const { format = 'fence' } = options;
+    return this.#runExport(options, `snapshot.${format}`, async (path, task) => {
+      const parts = format === 'html' ? REPLAY_PARTS : selection.parts;
+      if (parts?.length === 0)
         throw labError('EMPTY_SELECTION', labMessage('lab.emptySelection'), 'hint.selectPart');
       const source = await this.#getSource(options.source);
-      const selected = await resolveSelection(selection, source);
+      const selected = await resolveSelection({ ...selection, ...(parts && { parts }) }, source);
       const unknown = selected.checks.find(({ outcome }) => outcome === 'bad');
       if (unknown !== undefined) throw labError('UNKNOWN_SELECTION', describeUnknownSelection(unknown));
       const story = await this.#readStory(options.source, options.story, task);
-      const snapshot = await source.snapshot(selected.partitionFilter, task);
-      try {
-        const { disk, clock, random } = this.#lab.platform;
-        const { codecs, writtenBy, createTempDirectory } = this.#host;
-        const written = await (options.redact ? writeRedactedArchive : writeArchive)(
-          { disk, clock, random, codecs, createTempDirectory, path, task },
-          {
-            snapshot,
-            selection: selected.selection,
-            history: source.getHistory(selection.fromMs),
-            story,
-            scenario: options.scenario,
-            checks: source.checks,
-            writtenBy,
-          },
-        );
-        return [
-          ...written.manifest.checks,
-          { check: 'checksumsAgree', outcome: 'good', params: { files: written.files } },
-        ];
-      } finally {
-        snapshot.release();
-      }
+      const prepared = { source, selected, story, options, task };
+      return format === 'html' ? this.#writePage(prepared, path) : this.#writeSnapshot(prepared, path);
     });
+  }
+
+  async #writeSnapshot(
+    { source, selected, story, options, task }: PreparedExport,
+    path: string,
+  ): Promise<readonly SnapshotCheck[]> {
+    const snapshot = await source.snapshot(selected.partitionFilter, task);
+    try {
+      const { disk, clock, random } = this.#lab.platform;
+      const { codecs, writtenBy, createTempDirectory } = this.#host;
+      const written = await (options.redact ? writeRedactedArchive : writeArchive)(
+        { disk, clock, random, codecs, createTempDirectory, path, task },
+        {
+          snapshot,
+          selection: selected.selection,
+          history: source.getHistory(selected.selection.fromMs),
+          story,
+          scenario: options.scenario,
+          checks: source.checks,
+          writtenBy,
+        },
+      );
+      return [
+        ...written.manifest.checks,
+        { check: 'checksumsAgree', outcome: 'good', params: { files: written.files } },
+      ];
+    } finally {
+      snapshot.release();
+    }
+  }
+
+  /**
+   * Draws the page from a temporary log snapshot, so that it contains nothing that a snapshot would omit or redact. Unredacted logs
+   * without steps are read in place, because they can be very large.
+   */
+  async #writePage(prepared: PreparedExport, path: string): Promise<readonly SnapshotCheck[]> {
+    const { selected, options, task } = prepared;
+    const { platform, clock, installation } = this.#lab;
+    const page = await installation.readReplayPage();
+    const isRedacted = options.redact === true;
+    const origin = { writtenBy: this.#host.writtenBy, createdAtMs: clock.nowMs(), isRedacted };
+    const write = (getSource: ReplayContents['getSource'], story: Story | null) =>
+      writeReplay({ disk: platform.disk, path, task }, { ...origin, page, getSource, story, selected });
+    if (prepared.story.steps.length === 0 && !isRedacted)
+      return write(() => this.#lab.getSource({ source: options.source }), prepared.story);
+    return withPrivateSnapshot(
+      { platform, host: this.#host, task },
+      (temporary) => this.#writeSnapshot(prepared, temporary),
+      async (getSource, checks) => [
+        ...checks.filter(({ check, outcome }) => check === 'redacted' || outcome === 'bad'),
+        ...(await write(getSource, await (await getSource()).readStory(undefined, task))),
+      ],
+    );
   }
 
   /** Exports a partition, a segment or a record range to a file. */

@@ -55,6 +55,11 @@ export const snapshotsEn = {
     'Keys, values and header values are redacted, and requests, process output and lesson results are omitted. These remain: topics, client IDs, transactional IDs, groups, header keys, host addresses, settings, record sizes in the timeline, a lesson’s text, and the title, description and notes.',
   'snapshots.check.notRedactable':
     '{file}: omitted {bytes, plural, one {# byte} other {# bytes}}, because corrupt or unreadable data cannot be redacted.',
+  'snapshots.check.noSteps': 'The selection has no history to replay, so the page shows the partitions.',
+  'snapshots.check.stepsOmitted':
+    'To limit the size, {count, plural, one {# earlier step is} other {# earlier steps are}} omitted. Select an earlier time range to export them.',
+  'snapshots.check.partitionsOmitted':
+    '{count, plural, one {# partition is} other {# partitions are}} omitted. Select fewer topics.',
   'snapshots.check.filesOmitted':
     '{count, plural, one {# file that Kafka would not load is} other {# files that Kafka would not load are}} omitted.',
   'snapshots.check.checksumsAgree':

@@ -1,4 +1,4 @@
-/** Records the demo, a lesson or a sandbox run on simulated time, and reads its replay live and from a reopened log snapshot. */
+/** Records the demo, a lesson or a sandbox run on simulated time, and reads its replay live, from a reopened log snapshot and from a page. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,14 +10,24 @@ import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import { chooseAction, type DemoPath } from '#core/lab-api/views/demo-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { StorySubject } from '#core/lab-api/views/story-views.ts';
+import type { Narration, StorySubject } from '#core/lab-api/views/story-views.ts';
 import { formatNarration } from '../../../renderer/features/story/format-narration.ts';
-import { createTranslator } from '../../../renderer/i18n/messages.svelte.ts';
+import { createTranslator, type Language } from '../../../renderer/i18n/messages.svelte.ts';
+import { readReplayPage } from '../snapshot/replay-page.ts';
 import { exploreSandbox } from './random-sandbox.ts';
 import { SimLab } from './sim-lab.ts';
 
 const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
 const NO_TEXT = { title: '', description: '', notes: [] };
+
+function formatInBothLanguages(narration: Narration) {
+  const format = (language: Language) =>
+    formatNarration(
+      narration,
+      createTranslator(() => language),
+    );
+  return { en: format('en'), ko: format('ko') };
+}
 
 /** A lab with one recorded story. */
 export class ReplayLab {
@@ -69,7 +79,7 @@ export class ReplayLab {
 
   /** Exports the story's source while simulated time stands still, and returns the file's path. */
   async export(input: Partial<InputOf<'snapshots.export'>> = {}): Promise<string> {
-    const path = join(this.folder, `${++this.#fileCount}.fence`);
+    const path = join(this.folder, `${++this.#fileCount}.${input.format ?? 'fence'}`);
     const { source, subject } = this.live;
     await this.calls['snapshots.export']({
       ...EVERYTHING,
@@ -93,21 +103,14 @@ export class ReplayLab {
     for (const { seq, narration, figure } of story.steps)
       steps.push({
         seq,
-        en: formatNarration(
-          narration,
-          createTranslator(() => 'en'),
-        ),
-        ko: formatNarration(
-          narration,
-          createTranslator(() => 'ko'),
-        ),
+        ...formatInBothLanguages(narration),
         scene: await this.calls['story.scene']({ source, at: seq, figure }),
       });
     const replay = { ...story, steps };
     return JSON.parse(JSON.stringify(replay)) as typeof replay;
   }
 
-  /** Checks that every step has complete sentences, and the same sentences and scene after an export. Returns the live replay. */
+  /** Checks that every step has complete sentences, and the same sentences and scene in both formats of an export. Returns the live replay. */
   async expectSameWhenReopened() {
     const live = await this.read();
     expect(live.steps.length).toBeGreaterThan(1);
@@ -117,6 +120,15 @@ export class ReplayLab {
     for (const [index, step] of live.steps.entries())
       expect(reopened.steps[index], step.en.headline).toEqual(step);
     expect(reopened).toEqual(live);
+    // An export records events of its own, which extend the last step.
+    const { steps } = await this.read();
+    const page = readReplayPage(await this.export({ format: 'html' }));
+    expect(
+      page.steps.map(({ narration, ...step }) => ({
+        ...step,
+        ...formatInBothLanguages(requireNonNull(narration, 'a narration')),
+      })),
+    ).toEqual(steps);
     return live;
   }
 }

@@ -22,6 +22,8 @@ import { WorkerLauncher } from './worker-launcher.ts';
 
 const TEMP_ROOT = fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir();
 const STEP_MS = 5;
+/** A replay page without its viewer, which needs a build. The browser tests use the real one. */
+const EMPTY_REPLAY_PAGE = '<script type="application/json" id="replay"></script>';
 
 /** Runs a complete lab (broker, consumers and producers) in one process with a simulated clock and network. */
 export class SimLab {
@@ -53,7 +55,7 @@ export class SimLab {
         writtenBy: 'a test',
       },
       machine: describeMachine(),
-      installation: describeInstallation(),
+      installation: { ...describeInstallation(), readReplayPage: async () => EMPTY_REPLAY_PAGE },
       directory,
       port: 0,
       brokerCount,

@@ -1,0 +1,132 @@
+/** Checks the data of replay pages. `ReplayLab.expectSameWhenReopened` compares their steps with the lab's, and test/e2e opens them. */
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { FIGURE_BYTES_MAX, LANES_MAX } from '#core/lab/export/write-replay.ts';
+import type { InputOf } from '#core/lab-api/contract.ts';
+import { listLanes } from '../../renderer/replay-page/step-contents.ts';
+import { ReplayLab } from '../support/lab/replay-lab.ts';
+import { SequenceLab } from '../support/lab/sequence-lab.ts';
+import { buildTestBatch, fixturePath, START_MS } from '../support/log-harness.ts';
+import { readReplayPage } from '../support/snapshot/replay-page.ts';
+
+const MARKUP = '</script><!--<script>alert(1)</script>$&';
+
+type Input = Partial<InputOf<'snapshots.export'>>;
+
+async function startSandbox() {
+  const sandbox = await SequenceLab.start();
+  return { sandbox, driver: new ReplayLab(sandbox.sim) };
+}
+
+async function exportPage(driver: ReplayLab, input: Input = {}) {
+  const path = await driver.export({ format: 'html', ...input });
+  const replay = readReplayPage(path);
+  return {
+    ...replay,
+    path,
+    text: readFileSync(path, 'utf8'),
+    lanes: replay.steps.flatMap(({ scene }) => listLanes(scene)),
+  };
+}
+
+test('keeps markup as text, and omits what is redacted or not selected', async () => {
+  const { sandbox, driver } = await startSandbox();
+  await sandbox.sim.settle(sandbox.sim.lab.createTopic('hidden', 1));
+  await sandbox.send(await sandbox.startProducer({ topic: 'hidden' }), 'other');
+  await sandbox.send(await sandbox.startProducer({}), MARKUP, 'SECRET');
+  const story = { title: MARKUP, description: MARKUP, notes: [{ text: MARKUP, seq: 1 }] };
+
+  const page = await exportPage(driver, { story });
+  expect(page).toMatchObject(story);
+  expect(page.lanes.at(-1)?.batches[0]?.records[0]?.value).toBe(MARKUP);
+  expect(page.text).toMatch(/hidden.*SECRET/);
+  expect((await exportPage(driver, { topics: ['payments'] })).text).not.toContain('hidden');
+  const redacted = await exportPage(driver, { redact: true });
+  expect(redacted.text).not.toMatch(/SECRET|alert/);
+  expect(redacted.lanes.map(({ logEndOffset }) => logEndOffset)).toEqual([1, 2]);
+  expect(await driver.calls['opened.list'](null)).toMatchObject({ value: [] });
+});
+
+test('keeps the latest steps that fit, and counts the others', async () => {
+  const { sandbox, driver } = await startSandbox();
+  const producer = await sandbox.startProducer({ config: { 'batch.size': '4000000' } });
+  const headers = Array.from({ length: 16 }, (_, index) => ({ key: `h${index}`, value: '<'.repeat(80) }));
+  const records = Array.from({ length: 200 }, () => ({ partition: null, key: null, value: 'v', headers }));
+  await sandbox.sim.settle(producer.command({ kind: 'send', count: records.length, records }));
+  for (let count = 0; count < 5; count++) {
+    await sandbox.sim.settle(producer.pause());
+    await sandbox.sim.settle(producer.resume());
+  }
+  const { steps } = requireNonNull(await driver.calls['story.read']({}), 'a story');
+  const page = await exportPage(driver);
+  expect(page.omittedSteps).toBeGreaterThan(0);
+  expect(page.steps.map(({ seq }) => seq)).toEqual(steps.slice(page.omittedSteps).map(({ seq }) => seq));
+  expect(statSync(page.path).size).toBeLessThan(FIGURE_BYTES_MAX + 1_000);
+});
+
+test('draws the partitions of a log directory, redacted or not', async () => {
+  const driver = await ReplayLab.start();
+  const { id: source } = await driver.calls['opened.open']({ path: fixturePath('log-dirs/txn-basic/data') });
+  const [page, redacted] = [
+    await exportPage(driver, { source }),
+    await exportPage(driver, { source, redact: true }),
+  ];
+  const listStatuses = ({ lanes }: typeof page) =>
+    lanes.map(({ topic, lastStableOffset, batches }) => [
+      topic,
+      lastStableOffset,
+      batches.map(({ verdict }) => verdict),
+    ]);
+  expect(page.steps).toMatchObject([{ narration: null }]);
+  expect(listStatuses(page).flat(2)).toEqual(
+    expect.arrayContaining(['orders', 'out', 'committed', 'aborted', 'open']),
+  );
+  expect(listStatuses(redacted)).toEqual(listStatuses(page));
+  const values = page.lanes.flatMap(({ batches }) =>
+    batches.flatMap(({ records }) => records.map(({ value }) => value)),
+  );
+  expect(
+    values.filter((value) => value !== null && redacted.text.includes(`"value":${JSON.stringify(value)}`)),
+  ).toEqual([]);
+});
+
+test('draws a time range of a long log, and a limited number of partitions', async () => {
+  const driver = await ReplayLab.start();
+  const directory = join(driver.folder, 'logs');
+  for (let partition = 0; partition < LANES_MAX + 2; partition++) {
+    mkdirSync(join(directory, `orders-${partition}`), { recursive: true });
+    const batches = Array.from({ length: partition === 0 ? 500 : 1 }, (_, offset) => {
+      const batch = buildTestBatch({ count: 1, timestamp: START_MS + offset });
+      batch.writeBigInt64BE(BigInt(offset));
+      return batch;
+    });
+    writeFileSync(join(directory, `orders-${partition}`, `${'0'.repeat(20)}.log`), Buffer.concat(batches));
+  }
+  const { id: source } = await driver.calls['opened.open']({ path: directory });
+  const readRange = async (input: Input) => {
+    const { lanes, omittedPartitions } = await exportPage(driver, { source, ...input });
+    expect([lanes.length, omittedPartitions]).toEqual([LANES_MAX, 2]);
+    return [lanes[0]?.fromOffset, lanes[0]?.untilOffset];
+  };
+  expect(await readRange({})).toEqual([300, 500]);
+  expect(await readRange({ fromMs: START_MS + 10 })).toEqual([10, 210]);
+  expect(await readRange({ toMs: START_MS + 249 })).toEqual([50, 250]);
+  expect(await readRange({ fromMs: START_MS + 10, toMs: START_MS + 12 })).toEqual([10, 13]);
+  expect(await readRange({ fromMs: START_MS + 500 })).toEqual([500, 500]);
+});
+
+test('leaves an existing file unchanged if the export is cancelled', async () => {
+  const { sandbox, driver } = await startSandbox();
+  await sandbox.send(await sandbox.startProducer({}), 'order');
+  const path = join(driver.folder, 'earlier.html');
+  writeFileSync(path, 'earlier');
+  const abort = new AbortController();
+  const exporting = driver.calls['snapshots.export'](
+    { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null, format: 'html', path },
+    { signal: abort.signal, onProgress: ({ phase }) => phase === 'read' && abort.abort() },
+  );
+  await expect(exporting).rejects.toMatchObject({ failure: { code: 'CANCELLED' } });
+  expect([readdirSync(driver.folder), readFileSync(path, 'utf8')]).toEqual([['earlier.html'], 'earlier']);
+});
