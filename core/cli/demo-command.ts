@@ -3,11 +3,25 @@
 import { IntlMessageFormat } from 'intl-messageformat';
 import { listOutput } from '#core/history/handlers/processes.ts';
 import { PRESENT, type Seq } from '#core/history/timeline.ts';
+import { requireSnapshots } from '#core/lab/calls/snapshot-calls.ts';
+import { toSnapshotError } from '#core/lab/export/snapshot-service.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import { DEMO_TEXT } from '#core/lab-api/demo-text.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
 import { chooseAction, type DemoView, toTextParams } from '#core/lab-api/views/demo-views.ts';
-import { CommandError, EXIT_FAILED, EXIT_OK, printError, printLine } from './command.ts';
+import { NodeDisk } from '#core/platform/node/node-disk.ts';
+import {
+  CommandError,
+  EXIT_FAILED,
+  EXIT_OK,
+  printError,
+  printLine,
+  resolvePath,
+  UsageError,
+} from './command.ts';
+import { checkOutputFile, findExportFormat } from './export-files.ts';
+import { formatExportedFile } from './export-with-lab.ts';
 import { type ClusterArguments, loadClusterSettings, selectsCluster } from './source-options.ts';
 import { withTemporaryLab } from './temporary-lab.ts';
 
@@ -20,16 +34,24 @@ export interface DemoArguments extends ClusterArguments {
   readonly transactionVersion?: '1' | '2';
   /** Kill the producer instead of pausing it. */
   readonly kill: boolean;
+  /** The `.fence` or `.html` file in which to save the run. */
+  readonly out?: string | undefined;
+  /** Replace an existing output file. */
+  readonly force: boolean;
   readonly json: boolean;
 }
 
 /** Runs the demo. Returns exit status 0 if it reached its last step, otherwise 1. */
 export function runDemo(args: DemoArguments): Promise<number> {
+  const output = args.out === undefined ? undefined : checkOutput(args.out, args.force);
   return withTemporaryLab(
     async ({ lab, stop }, signal) => {
       signal.addEventListener('abort', () => void stop().then(() => process.exit(EXIT_FAILED)));
       try {
-        return await runSteps(selectsCluster(args) ? await connect(lab, args) : lab, args);
+        const demoLab = selectsCluster(args) ? await connect(lab, args) : lab;
+        const status = await runSteps(demoLab, args);
+        if (output !== undefined && status === EXIT_OK) await saveRun(demoLab, output, args);
+        return status;
       } finally {
         await stop();
         const kept = lab.remote.keptTopic;
@@ -39,6 +61,34 @@ export function runDemo(args: DemoArguments): Promise<number> {
     },
     args.transactionVersion === '1' ? 1 : 2,
   );
+}
+
+/** Rejects an unusable output file before the demo runs. */
+function checkOutput(out: string, force: boolean) {
+  const format = findExportFormat(out);
+  if (format === undefined) throw new UsageError(`--out ${out}: the name must end in .fence or .html`);
+  const path = resolvePath(out);
+  try {
+    checkOutputFile(new NodeDisk(), path, format, force);
+  } catch (error) {
+    throw toSnapshotError(error, (reason) => labMessage('lab.exportFailed', { name: out, reason }));
+  }
+  return { out, path, format };
+}
+
+async function saveRun(
+  lab: Lab,
+  { out, ...file }: ReturnType<typeof checkOutput>,
+  args: DemoArguments,
+): Promise<void> {
+  const { topic } = (await lab.demo.describe()).values;
+  // A remote cluster's other topics are not part of the run.
+  const topics = selectsCluster(args) ? [topic] : [];
+  const exported = await requireSnapshots(lab).export(
+    { topics, transactionalIds: [], fromMs: null, toMs: null },
+    { ...file, scenario: null },
+  );
+  if (!args.json) printLine(`\n${formatExportedFile(out, exported)}`);
 }
 
 /**

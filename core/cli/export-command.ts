@@ -1,32 +1,30 @@
 /**
- * `fencepost export SOURCE --out FILE.fence`: exports a log directory that is not in use, or topics of a cluster, as a log
- * snapshot. It can also export one partition's records as CSV or JSON, or a single `.log` segment. The source is never modified.
+ * `fencepost export SOURCE --out FILE.fence`: exports a log directory that is not in use, a log snapshot or topics of a cluster
+ * as a log snapshot or a replay page. It can also export one partition's records as CSV or JSON, or a single `.log` segment. The source is never modified.
  */
 
 import path from 'node:path';
-import type { Disk } from '#core/base/disk.ts';
 import { describeDiskError, isDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { verbatim } from '#core/base/message.ts';
 import { pluralize } from '#core/base/pluralize.ts';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { parsePartitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import { tryListDirectory, tryStat } from '#core/inspect/read/file-access.ts';
+import { tryListDirectory } from '#core/inspect/read/file-access.ts';
 import { NotALogError, statUserPath, UnreadableError } from '#core/inspect/read/partition-files.ts';
 import { isLogArchiveName } from '#core/lab-api/views/log-source-views.ts';
-import type { SnapshotArchivePart } from '#core/lab-api/views/snapshot-views.ts';
+import type {
+  ExportFormat,
+  SnapshotArchivePart,
+  SnapshotSelection,
+} from '#core/lab-api/views/snapshot-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { createTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { type WrittenArchive, writeArchive } from '#core/snapshot/archive/write-archive.ts';
 import { writeRedactedArchive } from '#core/snapshot/redact/redact-archive.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
-import {
-  assertNotSource,
-  assertSafeOutputPath,
-  isWithin,
-  UnsafeOutputPathError,
-} from '#core/snapshot/save/output-path.ts';
+import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
 import { writeFile } from '#core/snapshot/save/write-file.ts';
 import { assertPartitionReadable } from '#core/snapshot/source/assert-readable.ts';
 import {
@@ -47,6 +45,7 @@ import {
   UsageError,
   writeStdout,
 } from './command.ts';
+import { checkOutputFile, findExportFormat, isSnapshotFile } from './export-files.ts';
 import { type ExportInput, openClusterInput, openDirectoryInput } from './export-input.ts';
 import { formatSnapshotCheck } from './format-snapshot-check.ts';
 import { ReadProgress } from './progress-line.ts';
@@ -67,7 +66,8 @@ export interface ExportArguments extends SourceArguments {
   readonly part: readonly SnapshotArchivePart[];
   /**
    * Time range in epoch ms. A log snapshot includes, in full, each topic that has a record in the range; only the first
-   * record at or after `from` is tested against `to`. CSV and JSON include only the records in the range.
+   * record at or after `from` is tested against `to`. CSV and JSON include only the records in the range, and a
+   * replay page or a log snapshot's copy only the steps and events in it.
    */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
@@ -88,10 +88,19 @@ export async function runExport(args: ExportArguments): Promise<number> {
   const progress = new ReadProgress('export', { stream: process.stderr, nowMs: () => clock.monotonicMs() });
   try {
     if (args.data !== undefined) checkDirectory(args.data, args, out);
-    checkOutputFile(args, out);
+    const format = isPage(args) ? 'html' : 'fence';
+    const isWhole = args.partition === undefined;
+    checkOutputFile(
+      disk,
+      out,
+      isWhole ? format : args.segment === undefined ? args.format : 'log',
+      args.force,
+    );
+    if (isWhole && (format === 'html' || isFromSnapshot(args)))
+      return await exportWithLab(args, { path: out, format }, progress);
     return await runInterruptibly(async (signal) => {
       const task = new Task({ clock, signal, onProgress: progress.show });
-      const exportInput = args.partition === undefined ? exportSnapshot : exportPartition;
+      const exportInput = isWhole ? exportSnapshot : exportPartition;
       const run = async (input: ExportInput): Promise<number> => {
         try {
           return await exportInput(args, { input, out, task, progress });
@@ -116,12 +125,19 @@ export async function runExport(args: ExportArguments): Promise<number> {
   }
 }
 
+function isPage({ out, partition }: ExportArguments): boolean {
+  return partition === undefined && findExportFormat(out) === 'html';
+}
+
+function isFromSnapshot({ data }: ExportArguments): boolean {
+  return data !== undefined && isSnapshotFile(disk, resolvePath(data));
+}
+
 /** Rejects a file where a log directory is required, and an output path inside the source or its symlinked partitions. */
 function checkDirectory(data: string, { partition }: ExportArguments, out: string): void {
   const directory = resolvePath(data);
   const stat = statUserPath(disk, directory);
-  rejectSnapshotFile(disk, data);
-  if (stat.isFile && partition === undefined && !isLogArchiveName(data))
+  if (stat.isFile && partition === undefined && !isLogArchiveName(data) && !isSnapshotFile(disk, directory))
     throw new NotALogError(verbatim(`--data ${data} is a file; specify the log directory that contains it`));
   assertNotSource(disk, out, directory);
   const partitions = tryListDirectory(disk, directory).filter(
@@ -132,30 +148,12 @@ function checkDirectory(data: string, { partition }: ExportArguments, out: strin
     throw new UnsafeOutputPathError(verbatim(`it is inside --data ${data}, which must not be modified`));
 }
 
-function checkOutputFile({ force, format, segment }: ExportArguments, out: string): void {
-  // Check the path first, so that --force is not suggested for a file that it would not replace.
-  assertSafeOutputPath(disk, out, segment === undefined ? format : 'log');
-  if (!force && (disk.stat(out)?.size ?? 0) > 0)
-    throw new UnsafeOutputPathError(verbatim('it already exists (--force replaces it)'));
-}
-
-function findUsageError({
-  data,
-  out,
-  partition,
-  format,
-  segment,
-  topic,
-  transactionalId,
-  part,
-  from,
-  to,
-  redact,
-}: ExportArguments): string | undefined {
+function findUsageError(args: ExportArguments): string | undefined {
+  const { data, out, partition, format, segment, topic, transactionalId, part, from, to, redact } = args;
   if (data === '' || out === '') return `${data === '' ? '--data' : '--out'} is empty; specify a path`;
   if (from !== undefined && to !== undefined && from > to) return '--from must not be later than --to';
-  // Only a running lab has a timeline, recorded requests and scenario results.
-  if (part.length > 0 && !part.includes('logs'))
+  if (part.length > 0 && isPage(args)) return '--part applies only to a .fence file';
+  if (part.length > 0 && !part.includes('logs') && !isFromSnapshot(args))
     return `--part ${part.join(', ')}: only the logs part can be exported from a ${data === undefined ? 'cluster' : 'directory'}`;
   if (segment !== undefined && data === undefined) return '--segment requires a log directory';
   if (segment !== undefined && (from !== undefined || to !== undefined))
@@ -185,18 +183,43 @@ interface ExportContext {
   readonly progress: ReadProgress;
 }
 
+function toSelection({ topic, transactionalId, from, to, part }: ExportArguments): SnapshotSelection {
+  return {
+    topics: topic,
+    transactionalIds: transactionalId,
+    fromMs: from ?? null,
+    toMs: to ?? null,
+    ...(part.length === 0 ? {} : { parts: part }),
+  };
+}
+
+/** Loads the lab only now, because the other exports start faster without it. */
+async function exportWithLab(
+  args: ExportArguments,
+  file: { readonly path: string; readonly format: ExportFormat },
+  progress: ReadProgress,
+): Promise<number> {
+  const { withTemporaryLab } = await import('./temporary-lab.ts');
+  const { exportSource, formatExportedFile } = await import('./export-with-lab.ts');
+  const exported = await withTemporaryLab(({ lab }, signal) => {
+    const options = { ...file, redact: args.redact, control: { signal, onProgress: progress.show } };
+    return exportSource(lab, args, toSelection(args), options).catch((error: unknown) => {
+      throw signal.aborted ? new TaskCancelledError() : error;
+    });
+  });
+  progress.clear();
+  const { sizeBytes, checks } = exported;
+  printLine(
+    args.json
+      ? JSON.stringify({ file: args.out, sizeBytes, checks })
+      : formatExportedFile(args.out, exported),
+  );
+  return EXIT_OK;
+}
+
 async function exportSnapshot(args: ExportArguments, context: ExportContext): Promise<number> {
   const { input, out, task, progress } = context;
-  const selected = await resolveSelection(
-    {
-      topics: args.topic,
-      transactionalIds: args.transactionalId,
-      fromMs: args.from ?? null,
-      toMs: args.to ?? null,
-      ...(args.part.length === 0 ? {} : { parts: args.part }),
-    },
-    input,
-  );
+  const selected = await resolveSelection(toSelection(args), input);
   const failedCheck = selected.checks.find(({ outcome }) => outcome === 'bad');
   if (failedCheck !== undefined) throw new NotALogError(verbatim(formatSnapshotCheck(failedCheck)));
   const snapshot = await input.snapshot(
@@ -313,17 +336,4 @@ function formatExportError(error: unknown, { out, partition }: ExportArguments):
   const location = 'path' in error && typeof error.path === 'string' ? error.path : undefined;
   if (location === undefined || location.startsWith(path.resolve(out))) return describeDiskError(error).text;
   return `${location} cannot be read: ${describeDiskError(error).text}`;
-}
-
-/**
- * Rejects a `.fence` file passed where Kafka's log files are expected.
- * @throws {NotALogError} With a message that suggests `fencepost open`.
- */
-function rejectSnapshotFile(disk: Disk, path: string): void {
-  if (!/\.fence$/i.test(path) || tryStat(disk, path)?.isFile !== true) return;
-  throw new NotALogError(
-    verbatim(
-      `${path} is a log snapshot; read it with "fencepost open ${path}", and add --extract DIR to get its log directory`,
-    ),
-  );
 }

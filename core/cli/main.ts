@@ -149,6 +149,11 @@ function addDemo(fencepost: Command): void {
     .description('Run the fencing demo in the terminal, with real producer processes')
     .option('--kill', 'kill the producer mid-transaction and restart it, instead of pausing it', false)
     .addOption(createTransactionVersionOption(['1', '2']))
+    .option(
+      '--out <file>',
+      'save the run as a log snapshot (.fence) or as a replay page for a browser (.html)',
+    )
+    .option('--force', 'replace the output file if it exists', false)
     .option('--json', 'print one JSON object per step instead of text', false)
     .action(async (options: DemoArguments) => {
       const { runDemo } = await import('./demo-command.ts');
@@ -305,11 +310,14 @@ function parseTime(text: string): number {
 function addExport(fencepost: Command): void {
   addClusterOptions(fencepost.command('export'))
     .description(
-      'Export a log directory or a cluster as a log snapshot, or the records or a segment of one partition',
+      'Export a log directory, a log snapshot or a cluster as a log snapshot or a replay page, or the records or a segment of one partition',
     )
-    .argument('[dir]', `${LOG_DIRECTORIES}; it is not modified`)
-    .option('--data <dir>', 'alternative to the dir argument')
-    .requiredOption('--out <file>', 'file to write')
+    .argument('[source]', `log snapshot or ${LOG_DIRECTORIES}; it is not modified`)
+    .option('--data <dir>', 'alternative to the source argument')
+    .requiredOption(
+      '--out <file>',
+      'file to write; a name that ends in .html gives a self-contained replay page',
+    )
     .option('--force', 'replace the output file if it exists', false)
     .option(
       '--redact',
@@ -331,7 +339,7 @@ function addExport(fencepost: Command): void {
     )
     .option(
       '--from <time>',
-      'start of the time range, inclusive (ISO 8601 or epoch ms); selects whole topics for a log snapshot, and records for CSV and JSON',
+      'start of the time range, inclusive (ISO 8601 or epoch ms); selects the steps and events of a .fence source; of other sources, whole topics for a log snapshot and records otherwise',
       parseTime,
     )
     .option('--to <time>', 'end of the time range, inclusive', parseTime)
@@ -353,7 +361,7 @@ function addExport(fencepost: Command): void {
         (dir !== undefined && options.data !== undefined)
       ) {
         return fencepost.error(
-          'export needs exactly one source: pass DIR, --data DIR or --bootstrap HOST:PORT',
+          'export needs exactly one source: pass DIR, FILE.fence, --data DIR or --bootstrap HOST:PORT',
         );
       }
       const { runExport } = await import('./export-command.ts');

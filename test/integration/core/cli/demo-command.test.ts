@@ -1,6 +1,9 @@
 import { spawn } from 'node:child_process';
-import { describe, expect, it } from 'vitest';
-import { CLI_ARGS } from '../../../support/system/cli.ts';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
 
 async function runDemo(
   ...args: readonly string[]
@@ -25,8 +28,15 @@ describe('fencepost demo', () => {
     expect(out).not.toMatch(/[?…]/);
   });
 
-  it('kills and restarts A with --kill', async () => {
-    const { status, out } = await runDemo('--kill');
+  it('kills and restarts A with --kill, and saves the run with --out', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'fencepost-demo-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const file = join(folder, 'run.fence');
+    const { status, out } = await runDemo('--kill', '--out', file);
+    expect((await runCli('open', file)).out).toContain('demo-orders-0: log start 0, LSO 11');
+    const again = await runCli('demo', '--out', file);
+    expect(again).toMatchObject({ status: 1, out: '', err: expect.stringContaining('--force') });
+    expect(await runCli('demo', '--out', 'run.txt')).toMatchObject({ status: 2, out: '' });
     expect(status).toBe(0);
     expect(out).toContain('read_committed waits at offset 5');
     expect(out).toContain('ABORT marker at offset 7 with epoch 2.');
