@@ -25,10 +25,11 @@ function listFiles(): string[] {
     .filter(Boolean);
 }
 
-/** Returns all code, style and Markdown files that Git does not ignore, excluding fixtures. */
+/** Returns all code, style and Markdown files that Git does not ignore, excluding fixtures and the exported replay. */
 export function readTrackedFiles(): readonly TrackedFile[] {
   cached ??= listFiles()
     .filter((file) => (CODE.test(file) || file.endsWith('.md')) && !file.startsWith('test/fixtures/'))
+    .filter((file) => file !== 'docs/fencing-replay.html')
     .filter((file) => fs.existsSync(path.join(ROOT, file)))
     .map((file) => {
       const text = fs.readFileSync(path.join(ROOT, file), 'utf8');
