@@ -57,10 +57,12 @@ function acceptChoice(key: FolderKey, chosen: string | undefined): string | null
 
 /** Returns the save dialog's file type filter for an extension. */
 function getFileFilters(
-  { snapshot, log, archive, csv, json }: DesktopLabels,
+  { snapshot, page, log, archive, csv, json }: DesktopLabels,
   extension: string,
 ): FileFilter[] {
-  const names = new Map(Object.entries({ fence: snapshot, log, zip: archive, csv, json, svg: 'SVG' }));
+  const names = new Map(
+    Object.entries({ fence: snapshot, html: page, log, zip: archive, csv, json, svg: 'SVG' }),
+  );
   const name = names.get(extension);
   return name === undefined ? [] : [{ name, extensions: [extension] }];
 }

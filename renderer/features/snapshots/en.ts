@@ -136,9 +136,14 @@ export const snapshotsEn = {
   'snapshots.redacted': 'redacted',
 
   'export.action': 'Export',
-  'export.hint': 'log snapshot (.fence)',
+  'export.hint': 'log snapshot (.fence) or web page (.html)',
   'export.title': 'Export: {source}',
+  'export.format': 'Format',
+  'export.format.fence': 'Log snapshot',
+  'export.format.html': 'Web page',
   'export.format.fence.hint': 'Opens in Fencepost. Its logs also work with Kafka’s tools and brokers.',
+  'export.format.html.hint':
+    'Opens in any browser, offline. Of a large source it shows a part, and says what it left out.',
   'export.subject': 'Steps to narrate',
   'export.subject.demo': 'Demo steps',
   'export.subject.sandbox': 'Sandbox steps',

@@ -130,10 +130,15 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'snapshots.redacted': '마스킹됨',
 
   'export.action': '내보내기',
-  'export.hint': '로그 스냅샷(.fence)',
+  'export.hint': '로그 스냅샷(.fence) 또는 웹 페이지(.html)',
   'export.title': '내보내기: {source}',
+  'export.format': '형식',
+  'export.format.fence': '로그 스냅샷',
+  'export.format.html': '웹 페이지',
   'export.format.fence.hint':
     'Fencepost에서 열 수 있고, 안에 든 로그는 Kafka 도구와 브로커에서도 쓸 수 있습니다.',
+  'export.format.html.hint':
+    '어느 브라우저에서나 오프라인으로 열 수 있습니다. 소스가 크면 일부만 담고 빠진 내용을 표시합니다.',
   'export.subject': '해설할 단계',
   'export.subject.demo': '데모 단계',
   'export.subject.sandbox': '샌드박스 단계',

@@ -57,6 +57,7 @@ export class SnapshotsStore {
   isDialogOpen = $state(false);
   /** Whether the dialog shows the choice of topics, time range and parts. */
   isSelectionShown = $state(false);
+  format: 'fence' | 'html' = $state('fence');
   isRedacted = $state(false);
   /** Undefined lets the lab choose. */
   subject: Subject | undefined = $state();
@@ -95,9 +96,10 @@ export class SnapshotsStore {
     return this.topics.length + this.transactionalIds.length > 0 || this.timeRange.kind !== 'all';
   }
 
-  /** The selected parts that redaction allows. */
+  /** The selected parts that the format and redaction allow. */
   get includedParts(): readonly SnapshotArchivePart[] {
-    return this.parts.filter((part) => !this.isRedacted || REDACTABLE_PARTS.includes(part));
+    const parts = this.format === 'html' ? SNAPSHOT_ARCHIVE_PARTS : this.parts;
+    return parts.filter((part) => !this.isRedacted || REDACTABLE_PARTS.includes(part));
   }
 
   /** The message that explains why the source cannot be exported, or null if it can. */
@@ -131,6 +133,11 @@ export class SnapshotsStore {
     this.subject = subject;
     this.story.clear();
     void this.story.reload();
+    this.#replan();
+  }
+
+  chooseFormat(format: SnapshotsStore['format']): void {
+    this.format = format;
     this.#replan();
   }
 
@@ -179,6 +186,7 @@ export class SnapshotsStore {
     const { key, text } = this.draft;
     const input = {
       ...this.#buildSelection(),
+      format: this.format,
       redact: this.isRedacted,
       story: { ...text, subject: this.subject },
       scenario:

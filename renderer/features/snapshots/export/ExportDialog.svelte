@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Exports the selected source as a log snapshot. The export continues if the dialog is closed. */
+  /** Exports the selected source as a log snapshot or a web page. The export continues if the dialog is closed. */
   import Download from '@lucide/svelte/icons/download';
   import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
   import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
@@ -28,7 +28,7 @@
   const text = useText();
   const { t } = text;
   const id = $props.id();
-  const { exportedFile, whyUnavailable } = $derived(snapshots);
+  const { format, exportedFile, whyUnavailable } = $derived(snapshots);
   const run = $derived(source.kind === 'run' ? scenarios.exportableRun : null);
   const subject = $derived(snapshots.subject ?? snapshots.story.value?.subject);
   const defaultName = $derived(
@@ -37,7 +37,7 @@
       (subject === 'demo' ? 'fencing-demo' : 'sandbox'),
   );
   const name = $derived(
-    toFileName([draft.text.title, defaultName], snapshots.isRedacted ? 'redacted.fence' : 'fence'),
+    toFileName([draft.text.title, defaultName], snapshots.isRedacted ? `redacted.${format}` : format),
   );
   const canExport = $derived(
     whyUnavailable === null && snapshots.includedParts.length > 0 && !isTimeRangeInvalid(snapshots),
@@ -64,6 +64,15 @@
       <div class="form" inert={job.isRunning}>
         <div>
           <div class="row">
+            <SegmentedControl
+              label={t('export.format')}
+              options={(['fence', 'html'] as const).map((value) => ({
+                value,
+                label: t(`export.format.${value}`),
+              }))}
+              value={format}
+              onChange={(value) => snapshots.chooseFormat(value)}
+            />
             {#if source.isLive && demo.hasStarted}
               <SegmentedControl
                 label={t('export.subject')}
@@ -76,7 +85,7 @@
               />
             {/if}
           </div>
-          <p>{t('export.format.fence.hint')}</p>
+          <p>{t(`export.format.${format}.hint`)}</p>
         </div>
         <TextField
           label={t('export.storyTitle')}

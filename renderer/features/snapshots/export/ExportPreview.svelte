@@ -30,7 +30,7 @@
     const own = partitions.filter(({ isInternal }) => !isInternal);
     const topics = [...new Set(own.map(({ topic }) => topic))];
     const records = own.reduce((sum, each) => sum + Math.max(0, each.logEndOffset - each.logStartOffset), 0);
-    const { hasHistory, includedParts, story, isNarrowed } = snapshots;
+    const { hasHistory, includedParts, format, story, isNarrowed } = snapshots;
     const steps = includedParts.includes('timeline') ? story.value?.steps.length : 0;
     return [
       topics.length === 0
@@ -42,7 +42,9 @@
       },
       toPartRow('logs', t('snapshots.part.logsDetail', { partitions: partitions.length }), logBytes),
       hasHistory && toPartRow('timeline', t('snapshots.part.timelineDetail', { count: timelineEvents })),
-      hasHistory && toPartRow('frames', t('snapshots.part.framesDetail', { count: frameCount }), frameBytes),
+      hasHistory &&
+        format === 'fence' &&
+        toPartRow('frames', t('snapshots.part.framesDetail', { count: frameCount }), frameBytes),
       hasHistory && {
         label: t('export.steps'),
         value:

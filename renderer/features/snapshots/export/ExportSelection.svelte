@@ -49,7 +49,7 @@
   {#if snapshots.hasHistory}
     <TimeRangePicker />
   {/if}
-  {#if parts.length > 1}
+  {#if snapshots.format === 'fence' && parts.length > 1}
     {#each parts as part (part)}
       <label for="{id}-{part}">
         <Switch
