@@ -9,6 +9,8 @@
     /** Accessible name of the navigation. */
     readonly name: string;
     readonly steps: readonly string[];
+    /** The number of steps to leave room for, if more can follow. */
+    readonly slotCount?: number;
     /** Current step, from 1. 0 means not started; a value above the step count means finished. */
     readonly current: number;
     readonly onStep: (step: number) => void;
@@ -18,11 +20,12 @@
     readonly isIncomplete?: (step: number) => boolean;
   }
 
-  const { name, steps, current, onStep, reachable, isIncomplete }: Props = $props();
+  const { name, steps, slotCount = 0, current, onStep, reachable, isIncomplete }: Props = $props();
   const text = useText();
   const id = $props.id();
   let width = $state(0);
-  const getCentreX = (step: number) => (width * (step - 0.5)) / steps.length;
+  const slots = $derived(Math.max(slotCount, steps.length));
+  const getCentreX = (step: number) => (width * (step - 0.5)) / slots;
   const completedWidthPx = $derived(current > steps.length ? width : current > 0 ? getCentreX(current) : 0);
 </script>
 
@@ -33,7 +36,7 @@
       <line class="done" x1="0" x2={completedWidthPx} y1={y} y2={y} />
     {/each}
   </svg>
-  <ol>
+  <ol style:width="{(100 * steps.length) / slots}%">
     {#each steps as label, index (index)}
       {@const step = index + 1}
       {@const isCurrent = step === current}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Screen reader announcements: the demo's narration, or elsewhere a summary of appends each second. */
-  import { formatNarration } from '../../features/demo/demo-text.ts';
+  import { toDemoNarration } from '#core/lab-api/views/story-views.ts';
+  import { formatNarration } from '../../features/story/format-narration.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { useLabWindow } from '../lab-window.svelte.ts';
 
@@ -12,8 +13,8 @@
     if (labWindow.isDemoShown) {
       const view = demo.view;
       if (view === null) return '';
-      const { headline, explanation } = formatNarration(view, text);
-      return `${headline} ${explanation}`;
+      const { headline, body } = formatNarration(toDemoNarration(view), text);
+      return `${headline} ${body}`;
     }
     return announcer.bursts
       .map(({ partition, appends, markers }) => {

@@ -10,17 +10,15 @@
   interface Props {
     /** Oldest first. */
     readonly entries: readonly EpochHistoryEntry[];
-    /** Minimum number of rows. Placeholders fill the rest, so that the layout does not shift during the demo. */
-    readonly minEntries?: number;
     /** Available height in pixels. A row is at most 30 px high. */
     readonly height?: number | undefined;
     readonly isSelected?: (entry: EpochHistoryEntry) => boolean;
     readonly onOpen: (entry: EpochHistoryEntry) => void;
   }
 
-  const { entries, minEntries = 1, height, isSelected = () => false, onOpen }: Props = $props();
+  const { entries, height, isSelected = () => false, onOpen }: Props = $props();
   const text = useText();
-  const rows = $derived(layoutEpochHistory(entries, minEntries));
+  const rows = $derived(layoutEpochHistory(entries));
   const rowHeight = $derived(height === undefined ? 26 : getEpochRowHeight(rows.length, height));
 
   function formatCause(entry: EpochHistoryEntry): string {
@@ -71,10 +69,6 @@
           <span class="cause truncate" title={formatCause(row.entry)}>{formatCause(row.entry)}</span>
           {@render holderList(row.holders)}
         </button>
-      {:else if row.kind === 'placeholder'}
-        <div class="row upcoming" aria-hidden="true">
-          <span class="step"><span class="tick"></span></span>
-        </div>
       {:else if row.kind === 'fold'}
         <div class="row fold">
           <span class="step"></span
@@ -175,11 +169,6 @@
     border-color: var(--status-rejected);
     background: var(--bg-2);
     color: var(--status-rejected);
-  }
-  .upcoming .tick {
-    height: 0;
-    border-top: 1.5px dashed var(--line-strong);
-    background: none;
   }
   .fold {
     color: var(--text-3);

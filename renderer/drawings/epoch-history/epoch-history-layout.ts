@@ -1,4 +1,4 @@
-/** Row layout of the epoch history: entries, placeholders and collapsed ranges. */
+/** Row layout of the epoch history: entries and collapsed ranges. */
 import type { EpochHistoryEntry } from '#core/lab-api/views/lab-views.ts';
 
 /** A process that holds an epoch. It is stale if a newer epoch exists. */
@@ -15,7 +15,6 @@ export type EpochHistoryRow =
       readonly isCurrent: boolean;
       readonly holders: readonly EpochHolder[];
     }
-  | { readonly kind: 'placeholder'; readonly key: string }
   /** A collapsed range of entries. */
   | { readonly kind: 'fold'; readonly key: string; readonly count: number }
   /** The collapsed history of an earlier producer ID. */
@@ -39,17 +38,10 @@ const OLDEST_ENTRIES_KEPT = 2;
  */
 export function layoutEpochHistory(
   entries: readonly EpochHistoryEntry[],
-  minRows: number,
 ): EpochHistoryRow[] {
   const producerId = entries.at(-1)?.producerId;
   const currentEntries = entries.filter((entry) => entry.producerId === producerId);
-  const rows: EpochHistoryRow[] = [];
-  for (let missing = minRows; missing > currentEntries.length; missing--) {
-    rows.push({ kind: 'placeholder', key: `placeholder${missing}` });
-  }
-  rows.push(...collapseEntries(currentEntries));
-  rows.push(...collapseEarlierProducerIds(entries, producerId));
-  return rows;
+  return [...collapseEntries(currentEntries), ...collapseEarlierProducerIds(entries, producerId)];
 }
 
 function collapseEntries(entries: readonly EpochHistoryEntry[]): EpochHistoryRow[] {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { toDemoNarration } from '#core/lab-api/views/story-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { formatFailure } from '../../i18n/format-errors.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
@@ -8,10 +9,11 @@
   import Progress from '../../ui/Progress.svelte';
   import Stepper from '../../ui/Stepper.svelte';
   import TermText from '../../ui/terms/TermText.svelte';
+  import { formatNarration } from '../story/format-narration.ts';
   import DemoActions from './DemoActions.svelte';
   import DemoNavigation from './DemoNavigation.svelte';
   import DemoScene from './DemoScene.svelte';
-  import { formatNarration, formatSteps } from './demo-text.ts';
+  import { formatSteps, STEP_COUNT_MAX } from './demo-steps.ts';
   import PredictQuestion from './PredictQuestion.svelte';
   import SwitchProtocolDialog from './SwitchProtocolDialog.svelte';
 
@@ -28,19 +30,20 @@
 </script>
 
 {#if view}
-  {@const { headline, explanation } = formatNarration(view, text)}
+  {@const { headline, body } = formatNarration(toDemoNarration(view), text)}
   <section class={['demo', { first: view.situation === 'ready' }]} aria-label={text.t('demo.title')}>
     <div class="row">
       <h1><TermText text={headline} /></h1>
       <DemoActions {view} />
     </div>
     <div class="row">
-      <p><TermText text={explanation} /></p>
+      <p><TermText text={body} /></p>
       <DemoNavigation />
     </div>
     <Stepper
       name={text.t('demo.stepper')}
       steps={formatSteps(demo.live.value ?? view, text)}
+      slotCount={STEP_COUNT_MAX}
       current={demo.shownStep}
       reachable={demo.step}
       onStep={(step) => void demo.show(step)}

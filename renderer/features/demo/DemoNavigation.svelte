@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The demo's secondary controls: automatic play, Back and Start over. */
+  /** The demo's secondary controls: automatic play, the course's protocol, Back and Start over. */
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import Play from '@lucide/svelte/icons/play';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
@@ -8,6 +8,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import IconButton from '../../ui/controls/IconButton.svelte';
+  import CourseProtocolButton from './CourseProtocolButton.svelte';
 
   const { demo, slider } = useLabWindow();
   const text = useText();
@@ -26,6 +27,7 @@
       {text.t(demo.isPlaying ? 'demo.stop' : demo.hasStarted ? 'demo.continuePlaying' : 'demo.play')}
     </Button>
   {/if}
+  <CourseProtocolButton />
   {#if demo.hasStarted}
     <Button
       kind="quiet"

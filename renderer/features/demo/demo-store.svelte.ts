@@ -6,6 +6,7 @@ import {
   isInProgress,
 } from '#core/lab-api/views/demo-views.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import { type Scene, toDemoFigure } from '#core/lab-api/views/story-views.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
@@ -74,13 +75,20 @@ export class DemoStore {
     return this.#dependencies.cursor.shown === null ? this.live.value : this.past.value;
   }
 
-  /** The partitions and the transaction that belong to `view`. */
-  readonly scene = $derived.by(() => {
-    const { labStore, transactions } = this.#dependencies;
-    const values = this.view?.values;
+  /** The producers, the coordinator's state and the partitions that belong to `view`. */
+  readonly scene: Extract<Scene, { diagram: 'fencing' }> = $derived.by(() => {
+    const { labStore, transactions, session, source } = this.#dependencies;
+    const { view } = this;
+    const transactionalId = view?.values.transactionalId ?? '';
     return {
-      lanes: labStore.lanes.value.filter(({ topic }) => topic === values?.topic),
-      transaction: values === undefined ? null : transactions.find(values.transactionalId),
+      diagram: 'fencing',
+      atMs: source.pastState?.atMs ?? session.lab?.nowMs ?? 0,
+      transactionalId,
+      transactionVersion: session.lab?.transactionVersion ?? 0,
+      producers: Object.values(view?.processes ?? {}).flatMap((id) => labStore.findProcess(id ?? '') ?? []),
+      transaction: transactions.find(transactionalId),
+      lanes: labStore.lanes.value.filter(({ topic }) => topic === view?.values.topic),
+      incoming: (view && toDemoFigure(view).incoming) ?? null,
     };
   });
 

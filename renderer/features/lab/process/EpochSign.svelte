@@ -27,7 +27,7 @@
     color: var(--status-rejected);
   }
   svg {
-    width: min(1em, 100%);
+    width: min(28px, 80%);
     stroke: currentColor;
     stroke-width: 2.4;
   }

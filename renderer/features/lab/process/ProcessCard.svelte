@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A producer process: its identity, client and coordinator state, output and controls. */
+  /** A producer process: its identity, epoch, latest transaction, output and controls. */
 
   import { toProcessLabel } from '#core/lab-api/process-id.ts';
   import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
@@ -7,15 +7,12 @@
   import { formatSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Chip from '../../../ui/Chip.svelte';
-  import KeyValueList from '../../../ui/KeyValueList.svelte';
-  import type { KeyValueRow } from '../../../ui/key-value-row.ts';
-  import TermText from '../../../ui/terms/TermText.svelte';
   import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
   import { formatExit } from '../inspector/process-details.ts';
+  import EpochLine from './EpochLine.svelte';
   import ProcessActions from './ProcessActions.svelte';
   import ProcessOutput from './ProcessOutput.svelte';
-  import ProducerStateComparison from './ProducerStateComparison.svelte';
-  import { describeProcessState } from './producer-state-labels.ts';
+  import { compareEpoch, describeOutcome, describeProcessState } from './producer-state-labels.ts';
 
   interface Props {
     readonly process: ProcessView;
@@ -24,11 +21,10 @@
     readonly lineCount: number;
     readonly isCompact: boolean;
     /** Text shown instead of the output before the process starts. */
-    readonly note?: string | undefined;
-    readonly settingRows?: readonly KeyValueRow[];
+    readonly note: string;
   }
 
-  const { process, nowMs, lineCount, isCompact, note, settingRows = [] }: Props = $props();
+  const { process, nowMs, lineCount, isCompact, note }: Props = $props();
   const labWindow = useLabWindow();
   const { selection } = labWindow;
   const text = useText();
@@ -36,7 +32,7 @@
     selection.current?.kind === 'process' && selection.current.process === process.id,
   );
   const label = $derived(toProcessLabel(process.id));
-  const { transactionalId } = $derived(process.settings);
+  const outcome = $derived(describeOutcome(process, text.t));
   const isStarted = $derived(process.state !== 'notStarted');
   const { glyph, label: stateLabel } = $derived(describeProcessState(process, text.t));
   const secondsInState = $derived(formatSeconds(nowMs - process.sinceMs));
@@ -77,19 +73,15 @@
     <Chip {glyph} label={chipLabel} />
   </header>
   {#if isStarted}
-    <p class="ids truncate">
-      <b
-        ><TermText
-          text={text.t('process.pid', { pid: process.clientState?.producerId ?? text.t('process.noValue') })}
-        /></b
-      >
-      <span title={transactionalId}>
-        {transactionalId === null
-          ? text.t('process.noTransactionalId')
-          : `transactional.id=${transactionalId}`}
-      </span>
-    </p>
-    <ProducerStateComparison {process} />
+    <EpochLine
+      epoch={process.clientState?.epoch}
+      producerId={process.clientState?.producerId}
+      isStale={compareEpoch(process) === 'stale'}
+    >
+      {#if outcome}
+        <Chip {...outcome} isFlat />
+      {/if}
+    </EpochLine>
     <ProcessOutput
       label={text.t('process.output', { id: label })}
       lines={process.output}
@@ -111,12 +103,7 @@
       {/if}
     </div>
   {:else}
-    <div class="waiting">
-      {#if note}
-        <p>{note}</p>
-      {/if}
-      <KeyValueList rows={settingRows} isDense />
-    </div>
+    <p class="waiting">{note}</p>
   {/if}
 </section>
 
@@ -132,7 +119,6 @@
     border-radius: var(--r-3);
     background: var(--bg-2);
     box-shadow: var(--shadow-1);
-    container-type: inline-size;
   }
   .compact {
     min-height: 146px;
@@ -145,6 +131,7 @@
     justify-content: space-between;
     height: 38px;
     padding: 0 8px 0 10px;
+    border-bottom: 1px solid var(--line);
   }
   .compact header {
     height: 34px;
@@ -185,16 +172,6 @@
     color: var(--text-3);
     font: var(--fs-micro) / 1.15 var(--font-mono);
     white-space: nowrap;
-  }
-  .ids {
-    flex: none;
-    padding: 2px 10px 4px;
-    color: var(--text-2);
-    font: var(--fs-micro) / 1.2 var(--font-mono);
-  }
-  .ids b {
-    color: var(--text-1);
-    font-weight: var(--fw-strong);
   }
   .controls {
     display: flex;
@@ -253,16 +230,8 @@
     text-underline-offset: 2px;
   }
   .waiting {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
-    gap: 10px;
-    justify-content: center;
+    margin: auto 0;
     padding: 0 12px 12px;
     color: var(--text-2);
-  }
-  .compact .waiting {
-    gap: 6px;
-    padding-bottom: 8px;
   }
 </style>

@@ -115,7 +115,6 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr) 44px minmax(0, 1fr) 44px minmax(0, 1fr);
     padding: 12px 12px 0;
-    font-size: 1.75rem;
   }
   .stage .cards {
     padding: 0;
@@ -165,7 +164,6 @@
     .cards {
       grid-template-columns: minmax(0, 1fr) 20px minmax(0, 1fr) 20px minmax(0, 1fr);
       padding-inline: 4px;
-      font-size: var(--fs-title);
     }
     .card {
       align-content: start;

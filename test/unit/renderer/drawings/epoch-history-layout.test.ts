@@ -18,11 +18,9 @@ function createEntry(epoch: number, options: Partial<EpochHistoryEntry> = {}): E
 }
 
 describe('the epoch history layout', () => {
-  it('lists epochs newest first, below placeholders for future epochs', () => {
-    const rows = layoutEpochHistory([createEntry(0), createEntry(1)], 4);
+  it('lists epochs newest first', () => {
+    const rows = layoutEpochHistory([createEntry(0), createEntry(1)]);
     expect(rows.map((row) => (row.kind === 'epochEntry' ? row.entry.epoch : row.kind))).toEqual([
-      'placeholder',
-      'placeholder',
       1,
       0,
     ]);
@@ -31,7 +29,6 @@ describe('the epoch history layout', () => {
   it('marks a process that holds an older epoch as stale', () => {
     const rows = layoutEpochHistory(
       [createEntry(0, { holders: ['A'] }), createEntry(1, { holders: ['B'] })],
-      1,
     );
     expect(rows.flatMap((row) => (row.kind === 'epochEntry' ? row.holders : []))).toEqual([
       { process: 'B', isStale: false },
@@ -43,7 +40,6 @@ describe('the epoch history layout', () => {
     const createRows = (count: number) =>
       layoutEpochHistory(
         Array.from({ length: count }, (_, epoch) => createEntry(epoch)),
-        1,
       );
     expect(createRows(9).every((row) => row.kind === 'epochEntry')).toBe(true);
     expect(createRows(33).map((row) => (row.kind === 'fold' ? `fold ${row.count}` : row.kind))).toEqual([
@@ -61,7 +57,7 @@ describe('the epoch history layout', () => {
     const entries = Array.from({ length: 20 }, (_, epoch) =>
       createEntry(epoch, epoch === 8 ? { holders: ['A'] } : {}),
     );
-    const rows = layoutEpochHistory(entries, 1);
+    const rows = layoutEpochHistory(entries);
     expect(rows.filter((row) => row.kind === 'fold').map((row) => row.kind === 'fold' && row.count)).toEqual([
       7, 6,
     ]);
@@ -71,7 +67,6 @@ describe('the epoch history layout', () => {
   it('collapses an earlier producer ID into one row with the processes that still use it', () => {
     const rows = layoutEpochHistory(
       [createEntry(0), createEntry(1, { holders: ['A'] }), createEntry(0, { producerId: 1001 })],
-      1,
     );
     expect(rows.at(-1)).toEqual({
       kind: 'earlier',
@@ -83,7 +78,7 @@ describe('the epoch history layout', () => {
   });
 
   it('has no rows for an empty history', () => {
-    expect(layoutEpochHistory([], 0)).toEqual([]);
+    expect(layoutEpochHistory([])).toEqual([]);
   });
 
   it('keeps the row height between 18 and 30 pixels', () => {

@@ -1,9 +1,5 @@
-import {
-  type DemoSituation,
-  type DemoStep,
-  type DemoView,
-  toTextParams,
-} from '#core/lab-api/views/demo-views.ts';
+/** The steps of the demo's progress bar. */
+import type { DemoSituation, DemoStep, DemoView } from '#core/lab-api/views/demo-views.ts';
 import type { MessageKey } from '../../i18n/en.ts';
 import type { Translator } from '../../i18n/use-text.svelte.ts';
 
@@ -36,24 +32,9 @@ const PAUSE_PATH: readonly Omit<DemoStep, 'seq'>[] = [
   { situation: 'zombie', producer: 'A' },
   { situation: 'rejected', producer: 'A' },
 ];
-const STEP_LABELS_BEFORE_CHOICE = [
-  'demo.step.open',
-  'demo.step.choice',
-  'demo.step.abort',
-  'demo.step.outcome',
-] as const;
 
-/** Returns the headline and explanation in the window's language. */
-export function formatNarration(
-  { situation, sentences, values }: DemoView,
-  text: Translator,
-): { readonly headline: string; readonly explanation: string } {
-  const params = toTextParams(values);
-  return {
-    headline: text.t(`demo.headline.${situation}`, params),
-    explanation: sentences.map((sentence) => text.t(`demo.sentence.${sentence}`, params)).join(' '),
-  };
-}
+/** The number of steps on the longer path. The progress bar has room for them from the start, so that no step moves. */
+export const STEP_COUNT_MAX = 1 + PAUSE_PATH.length;
 
 /** Returns the labels of the progress bar: the steps taken after `ready`, followed by the steps expected next. */
 export function formatSteps({ steps, actions, values }: DemoView, text: Translator): readonly string[] {
@@ -61,10 +42,8 @@ export function formatSteps({ steps, actions, values }: DemoView, text: Translat
     text.t(STEP_LABELS[situation] ?? 'demo.step.interrupted', { producer });
   const taken = steps.slice(1).map(format);
   const last = steps.at(-1);
-  if (last?.situation === 'ready' || last?.situation === 'open') {
-    const expected = STEP_LABELS_BEFORE_CHOICE.slice(last.situation === 'open' ? 1 : 0);
-    return [...taken, ...expected.map((key) => text.t(key, { producer: 'A' }))];
-  }
+  if (last?.situation === 'ready') return [format({ situation: 'open', producer: 'A' }), text.t('demo.step.choice')];
+  if (last?.situation === 'open') return [...taken, text.t('demo.step.choice')];
   // Expect the pause path while a producer is paused or still has an old epoch, and otherwise the kill path.
   const path = last?.situation === 'paused' || values.staleProducer !== undefined ? PAUSE_PATH : KILL_PATH;
   const reached = last?.situation === 'exited' ? 'killed' : last?.situation;
