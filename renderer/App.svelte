@@ -14,12 +14,12 @@
   import InspectTabs from './app/shell/InspectTabs.svelte';
   import LiveRegions from './app/shell/LiveRegions.svelte';
   import NavigationRail from './app/shell/NavigationRail.svelte';
-  import PointerRing from './app/shell/PointerRing.svelte';
   import ResizeHandle from './app/shell/ResizeHandle.svelte';
   import ShortcutsDialog from './app/shell/ShortcutsDialog.svelte';
   import TitleBar from './app/shell/TitleBar.svelte';
   import FaultBanner from './features/faults/FaultBanner.svelte';
   import { FEATURES } from './features/index.ts';
+  import Presenter from './features/presenter/Presenter.svelte';
   import AboutDialog from './features/settings/AboutDialog.svelte';
   import BrokerCountDialog from './features/settings/BrokerCountDialog.svelte';
   import ResetDialog from './features/settings/ResetDialog.svelte';
@@ -50,6 +50,8 @@
   );
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
   const timelineHeight = $derived(layout.getTimelineHeight(labWindow.area));
+  /** The window stays mounted below the presenter view, so that its screen keeps its state and follows the cursor. */
+  const isCovered = $derived(labWindow.presented !== null);
 
   let main: HTMLElement;
 
@@ -97,9 +99,7 @@
 
 <div
   class={['app', { narrow: layout.isNarrow }]}
-  style:zoom={layout.zoom}
-  style:width="{layout.width / layout.zoom}px"
-  style:height="{layout.height / layout.zoom}px"
+  inert={isCovered}
   style:--w-rail="{layout.railWidth}px"
   style:--w-inspector="{selection.current && !layout.isNarrow ? inspectorWidth : 0}px"
   style:--h-timeline="{timelineHeight}px"
@@ -131,7 +131,6 @@
         label={text.t('panel.resizeTimeline')}
         side="bottom"
         size={timelineHeight}
-        zoom={layout.zoom}
         onResize={(height) => layout.dragTimeline(labWindow.area, height)}
         onReset={() => settings.setSize('timelineHeight', labWindow.area, undefined)}
       />
@@ -140,7 +139,7 @@
       <Overlay />
     {/each}
   </main>
-  {#if selection.current}
+  {#if selection.current && !isCovered}
     <aside
       class="inspector"
       aria-label={text.t('inspector.title')}
@@ -153,7 +152,6 @@
         label={text.t('panel.resizeInspector')}
         side="left"
         size={inspectorWidth}
-        zoom={layout.zoom}
         onResize={(width) => layout.dragInspector(labWindow.area, width)}
         onReset={() => settings.setSize('inspectorWidth', labWindow.area, undefined)}
       />
@@ -169,6 +167,9 @@
     {/if}
   </div>
 </div>
+{#if isCovered}
+  <Presenter {features} />
+{/if}
 <CommandPalette {features} />
 {#if panels.isConnectOpen}
   <ConnectDialog />
@@ -191,9 +192,6 @@
   {/each}
 </div>
 <LiveRegions />
-{#if layout.isPresenting}
-  <PointerRing />
-{/if}
 
 <style>
   .app {
@@ -202,7 +200,11 @@
       "title title title" var(--h-titlebar)
       "rail stage inspector" minmax(0, 1fr)
       "rail timeline timeline" auto / var(--w-rail) minmax(0, 1fr) var(--w-inspector);
+    height: 100vh;
     background: var(--bg-0);
+  }
+  .app[inert] {
+    visibility: hidden;
   }
   .title {
     grid-area: title;

@@ -160,7 +160,6 @@ export const appEn = {
   'keys.regions': 'focus the next region of the window',
   'keys.timeline': 'collapse or expand the timeline',
   'keys.events': 'show the timeline as an event list',
-  'keys.presenter': 'toggle presenter mode',
   'keys.lane': 'show the partition’s records',
   'keys.momentBefore': 'go back one moment in the history',
   'keys.momentAfter': 'go forward one moment',

@@ -161,7 +161,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'keys.regions': '창의 다음 영역으로 포커스 이동',
   'keys.timeline': '타임라인 접기 또는 펼치기',
   'keys.events': '타임라인을 이벤트 목록으로 보기',
-  'keys.presenter': '발표 모드',
   'keys.lane': '파티션의 레코드를 표로 보기',
   'keys.momentBefore': '이전 시점으로 되감기',
   'keys.momentAfter': '다음 시점으로 이동',

@@ -3,6 +3,7 @@ import { isSamePartition, type TopicPartition } from '#core/base/topic-partition
 import type { CommandTarget } from '#core/lab-api/kafka-commands.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
+import type { StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { ScenariosStore } from '../features/course/scenarios-store.svelte.ts';
 import { DemoStore } from '../features/demo/demo-store.svelte.ts';
@@ -46,11 +47,7 @@ export class LabWindow {
   readonly toasts = new ToastsStore();
   readonly announcer = new Announcer();
   readonly panels = new PanelsStore();
-  readonly layout: LayoutStore = new LayoutStore(
-    this.settings,
-    () => this.cursor.isPast && !this.isDemoShown && !this.isLessonShown,
-    () => this.lacksTimeline,
-  );
+  readonly layout: LayoutStore = new LayoutStore(this.settings, () => this.lacksTimeline);
   readonly session = new LabSession(this.ticker);
   /** The view before the page was reloaded. Null in a new window. */
   readonly savedView = loadView();
@@ -68,6 +65,8 @@ export class LabWindow {
   readonly slider: SliderStore = new SliderStore(this);
   readonly inspected: SelectedBatchStore = new SelectedBatchStore(this);
   readonly diagnostics: DiagnosticsStore;
+  /** Whether the presenter view covers the screens that have a story. */
+  isPresenting = $state(this.savedView?.isPresenting ?? false);
   /** Undefined in a new window until `resume` or the user chooses one. */
   #area: Area | undefined = $state(this.savedView?.area);
   /** The tab that was shown when the user left Inspect. */
@@ -202,6 +201,29 @@ export class LabWindow {
 
   get isLessonShown(): boolean {
     return this.workspace === 'scenario' && this.scenarios.shown !== null && !this.trace.isOpen;
+  }
+
+  /** The subject of the presenter view, or null if it is closed or the current screen has no story. */
+  get presented(): StorySubject | 'replay' | null {
+    return this.isPresenting ? this.#findStorySubject() : null;
+  }
+
+  /** Opens or closes the presenter view. A screen without a story is left for the demo or the snapshot's replay. */
+  togglePresenting(): void {
+    this.isPresenting = !this.isPresenting;
+    if (!this.isPresenting) return;
+    this.selection.clear();
+    if (this.#findStorySubject() !== null) return;
+    if (this.source.kind === 'snapshot' && !this.lacksTimeline) this.goTo('demo');
+    else this.openLab('demo');
+  }
+
+  #findStorySubject(): StorySubject | 'replay' | null {
+    const { workspace, source, session } = this;
+    if (session.lab === null || this.trace.isOpen) return null;
+    if (source.kind === 'snapshot') return this.area === 'demo' && !this.lacksTimeline ? 'replay' : null;
+    if (source.kind === 'run') return this.isLessonShown ? 'lesson' : null;
+    return (workspace === 'demo' || workspace === 'sandbox') && !session.isReadOnly ? workspace : null;
   }
 
   /** True while a lesson on screen waits for the user's prediction. */
@@ -341,7 +363,7 @@ export class LabWindow {
   saveView(): void {
     const area = this.#area;
     if (area === undefined) return;
-    saveView({ area, source: this.source.openedId });
+    saveView({ area, source: this.source.openedId, isPresenting: this.isPresenting });
     if (area === 'start' || area === 'settings') return;
     // If this fails, the next launch only opens an earlier area, which is not worth an error message.
     untrack(() => this.session.call('lab.updateWindowSettings', { area }).catch(() => undefined));

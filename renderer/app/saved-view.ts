@@ -1,10 +1,11 @@
-/** Keeps the current area and source across a page reload, in the history entry. A new window has none. */
+/** Keeps the current area, source and presenter view across a page reload, in the history entry. A new window has none. */
 import * as v from 'valibot';
 import { type Area, parseArea } from './areas.ts';
 
 const STORED_VIEW = v.object({
   area: v.string(),
   source: v.optional(v.string()),
+  isPresenting: v.optional(v.boolean()),
   /** Written by versions in which the demo and the sandbox shared the area `lab`. */
   isSandbox: v.optional(v.boolean()),
 });
@@ -12,6 +13,7 @@ const STORED_VIEW = v.object({
 interface SavedView {
   readonly area: Area;
   readonly source?: string | undefined;
+  readonly isPresenting?: boolean | undefined;
 }
 
 let isReloading = false;
@@ -24,7 +26,8 @@ export function loadView(): SavedView | null {
     ['lab', stored.isSandbox ? 'sandbox' : 'demo'],
     ['scenarios', 'course'],
   ]);
-  return { area: parseArea(renamed.get(stored.area) ?? stored.area) ?? 'start', source: stored.source };
+  const { source, isPresenting } = stored;
+  return { area: parseArea(renamed.get(stored.area) ?? stored.area) ?? 'start', source, isPresenting };
 }
 
 /** Saves the view to restore after a reload; after null, the page loads like a new window. */

@@ -9,6 +9,7 @@ import { createFaultsFeature } from './faults/feature.ts';
 import { createGroupsFeature } from './groups/feature.ts';
 import { createLabFeature } from './lab/feature.ts';
 import { createLogsFeature } from './logs/feature.ts';
+import { createPresenterFeature } from './presenter/feature.ts';
 import { createReplayFeature } from './replay/feature.ts';
 import { createRequestsFeature } from './requests/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
@@ -22,6 +23,7 @@ import { createTransactionsFeature } from './transactions/feature.ts';
 /** All features, in the order of the palette and the shortcuts dialog. If two shortcuts apply, the earlier one runs. */
 export const FEATURES: readonly FeatureFactory[] = [
   createNavigationFeature,
+  createPresenterFeature,
   createDemoFeature,
   createReplayFeature,
   createLabFeature,

@@ -15,6 +15,7 @@ import { groupsEn } from '../features/groups/en.ts';
 import { imagesEn } from '../features/images/en.ts';
 import { labEn } from '../features/lab/en.ts';
 import { logsEn } from '../features/logs/en.ts';
+import { presenterEn } from '../features/presenter/en.ts';
 import { replayEn } from '../features/replay/en.ts';
 import { requestsEn } from '../features/requests/en.ts';
 import { clientsEn } from '../features/sandbox/clients/en.ts';
@@ -52,6 +53,7 @@ export const en = {
   ...labEn,
   ...logsEn,
   ...clientsEn,
+  ...presenterEn,
   ...producerDiagramEn,
   ...replayPageEn,
   ...replicaEn,

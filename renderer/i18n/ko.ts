@@ -15,6 +15,7 @@ import { groupsKo } from '../features/groups/ko.ts';
 import { imagesKo } from '../features/images/ko.ts';
 import { labKo } from '../features/lab/ko.ts';
 import { logsKo } from '../features/logs/ko.ts';
+import { presenterKo } from '../features/presenter/ko.ts';
 import { replayKo } from '../features/replay/ko.ts';
 import { requestsKo } from '../features/requests/ko.ts';
 import { clientsKo } from '../features/sandbox/clients/ko.ts';
@@ -53,6 +54,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...labKo,
   ...logsKo,
   ...clientsKo,
+  ...presenterKo,
   ...producerDiagramKo,
   ...replayPageKo,
   ...replicaKo,

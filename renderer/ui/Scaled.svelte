@@ -9,14 +9,13 @@
     /** The size that the content needs, in CSS pixels before scaling. */
     readonly width: number;
     readonly height: number;
-    readonly scaleMax?: number;
     readonly children: Snippet;
   }
 
-  const { width, height, scaleMax = Infinity, children }: Props = $props();
+  const { width, height, children }: Props = $props();
   let outerWidth = $state(0);
   let outerHeight = $state(0);
-  const scale = $derived(Math.max(1, Math.min(scaleMax, outerWidth / width, outerHeight / height)));
+  const scale = $derived(Math.max(1, Math.min(outerWidth / width, outerHeight / height)));
 </script>
 
 <div class="outer" bind:clientWidth={outerWidth} bind:clientHeight={outerHeight}>
@@ -37,6 +36,7 @@
     flex-direction: column;
     width: calc(100% / var(--scale));
     height: calc(100% / var(--scale));
+    text-rendering: geometricPrecision;
     transform: scale(var(--scale));
     transform-origin: 0 0;
   }

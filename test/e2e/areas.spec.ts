@@ -114,20 +114,14 @@ test('Settings applies changes at once, and the navigation rail always fits', { 
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   for (const name of ['EN', '한국어']) {
     await main.getByRole('radio', { name, exact: true }).click();
-    for (const isPresenting of [false, true]) {
-      await main.getByRole('switch').setChecked(isPresenting);
-      await expect(page.getByRole('banner').getByRole('button', { pressed: true })).toHaveCount(
-        Number(isPresenting),
+    const overflowing = await page
+      .locator('nav[data-region], nav[data-region] button')
+      .evaluateAll((elements) =>
+        elements
+          .filter((each) => each.scrollHeight > each.clientHeight || each.scrollWidth > each.clientWidth)
+          .map((each) => each.textContent),
       );
-      const overflowing = await page
-        .locator('nav[data-region], nav[data-region] button')
-        .evaluateAll((elements) =>
-          elements
-            .filter((each) => each.scrollHeight > each.clientHeight || each.scrollWidth > each.clientWidth)
-            .map((each) => each.textContent),
-        );
-      expect(overflowing).toEqual([]);
-    }
+    expect(overflowing).toEqual([]);
   }
   await expectNoViolations(page, 'Settings');
 });

@@ -19,6 +19,7 @@ async function pressThrough(ui: LabPage, key: string, steps: readonly string[]):
 test('kill: the transaction stays open until the restart aborts it', async ({ page, lab }) => {
   const { ui, narration } = await openDemo(page, lab.url);
   await ui.step('Start producer A').click();
+  await expect(narration).toContainText('In the course (TV1), commits leave it unchanged.');
   await ui.step('Kill A').click();
   await expect(narration).toContainText('A was killed. Its transaction stays open.');
   await expect(narration).toContainText('read_committed waits at offset 5');
@@ -29,6 +30,8 @@ test('kill: the transaction stays open until the restart aborts it', async ({ pa
   await expect(narration).toContainText(
     'A holds PID 0, epoch 3. The read_committed consumer is now at offset 8.',
   );
+  await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText(/epoch 3\s+PID 0/);
+  await expect(new ProcessCard(page, 'A').region).toContainText('last transaction aborted');
 
   await page.reload();
   await narration.getByRole('button', { name: /^Back/ }).click();
@@ -81,7 +84,7 @@ test('follows the buttons on the process card and confirms a protocol switch', {
   await expect(tv1).toBeChecked();
 });
 
-test('can be presented at 1280x720 with a remote, in both languages, under a protocol chosen in the sandbox', {
+test('fits 1280x720 and follows a remote, in both languages, under a protocol chosen in the sandbox', {
   tag: '@long',
 }, async ({ page, lab }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -93,12 +96,6 @@ test('can be presented at 1280x720 with a remote, in both languages, under a pro
   await expect(narration).toContainText('EndTxn v4 left the epoch at 2.');
   await expect(ui.lane('demo-orders-1')).toBeInViewport({ ratio: 0.99 });
 
-  await ui.button('Present').click();
-  const ring = page.locator('[data-pointer-ring]');
-  await page.mouse.move(600, 400);
-  await expect(ring).toBeVisible();
-  await page.mouse.move(-50, -50);
-  await expect(ring).toBeHidden();
   await pressThrough(ui, 'PageDown', DEMO_BUTTONS.slice(4));
   await expect(ui.inspector).toContainText('INVALID_PRODUCER_EPOCH');
   await expect(ui.lane('demo-orders-1')).toBeInViewport({ ratio: 0.99 });

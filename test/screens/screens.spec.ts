@@ -48,19 +48,22 @@ async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   await expect(headline).toContainText(choose('committed exactly once', '한 번만 커밋'));
 
   await guide.press('Try pausing A', 'Pause A', 'Start producer B', 'Let B write and commit');
-  await guide.press('Resume A', 'Let A send', 'Inspect the rejection');
-  await expect(page.getByRole('complementary')).toContainText('INVALID_PRODUCER_EPOCH');
+  await guide.press('Resume A', 'Let A send');
+  await expect(guide.find('button', 'Inspect the rejection')).toBeEnabled();
   await draw('fencing');
+  await guide.press('Inspect the rejection');
+  await expect(page.getByRole('complementary')).toContainText('INVALID_PRODUCER_EPOCH');
 
   await page
     .getByRole('main')
     .getByRole('button', { name: guide.label('Back'), exact: true })
     .click();
   await expect(headline).toContainText(choose('zombie', '좀비'));
-  await guide.press('Start over');
+  await guide.press('More actions', 'Start over');
   await expect(guide.find('button', 'Start producer A')).toBeEnabled();
-  await guide.find('radio', 'TV1').click();
-  await expect(guide.find('radio', 'TV1')).toBeChecked();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: guide.label('Run as in the course') }).click();
+  await expect(page.getByRole('radio', { name: 'TV1' })).toBeChecked();
   await expect(guide.find('button', 'Start producer A')).toBeEnabled();
   await page.keyboard.press('PageDown');
   await expect(guide.find('button', 'Kill A')).toBeEnabled();

@@ -6,12 +6,11 @@
     readonly side: 'left' | 'bottom';
     /** Current size in pixels. */
     readonly size: number;
-    readonly zoom: number;
     readonly onResize: (size: number) => void;
     readonly onReset: () => void;
   }
 
-  const { label, side, size, zoom, onResize, onReset }: Props = $props();
+  const { label, side, size, onResize, onReset }: Props = $props();
   const KEY_STEP_PX = 16;
   let start: { readonly position: number; readonly size: number } | null = $state.raw(null);
 
@@ -23,7 +22,7 @@
   }
 
   function onPointerMove(event: PointerEvent): void {
-    if (start !== null) onResize(start.size + (start.position - getPosition(event)) / zoom);
+    if (start !== null) onResize(start.size + start.position - getPosition(event));
   }
 
   function onKeyDown(event: KeyboardEvent): void {

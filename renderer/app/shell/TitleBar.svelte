@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The title bar: the source and its state, command palette, transaction version, export, presenter mode, language and settings. */
+  /** The title bar: the source and its state, command palette, transaction version, export, presenter view, language and settings. */
 
   import Download from '@lucide/svelte/icons/download';
   import Presentation from '@lucide/svelte/icons/presentation';
@@ -17,7 +17,7 @@
   import { useLabWindow } from '../lab-window.svelte.ts';
 
   const labWindow = useLabWindow();
-  const { session, source, panels, layout } = labWindow;
+  const { session, source, panels } = labWindow;
   const text = useText();
   const lab = $derived(session.lab);
   const isStart = $derived(labWindow.area === 'start');
@@ -49,8 +49,8 @@
     <Button
       size="small"
       icon={Presentation}
-      isPressed={layout.isPresenting}
-      onclick={() => layout.togglePresenting()}
+      isPressed={labWindow.isPresenting}
+      onclick={() => labWindow.togglePresenting()}
     >
       {text.t('demo.present')}
     </Button>

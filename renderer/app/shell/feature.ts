@@ -1,7 +1,6 @@
 import House from '@lucide/svelte/icons/house';
 import Keyboard from '@lucide/svelte/icons/keyboard';
 import Languages from '@lucide/svelte/icons/languages';
-import Presentation from '@lucide/svelte/icons/presentation';
 import SunMoon from '@lucide/svelte/icons/sun-moon';
 import { getAreaKey, RAIL_ENTRIES } from '../areas.ts';
 import type { FeatureFactory } from '../feature.ts';
@@ -39,7 +38,7 @@ export const createNavigationFeature: FeatureFactory = (labWindow) => {
 
 /** Registers the window's own commands, shortcuts and notifications. */
 export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
-  const { session, settings, layout, selection, panels, toasts, announcer } = labWindow;
+  const { session, settings, selection, panels, toasts, announcer } = labWindow;
   const showShortcuts = () => (panels.isShortcutsOpen = true);
   const toggleLanguage = () => settings.setLanguage(settings.language === 'en' ? 'ko' : 'en');
 
@@ -52,7 +51,6 @@ export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
         toasts.add({ glyph: 'waiting', title: t('toast.exposed', { address }) });
     },
     commands: () => [
-      { title: t('demo.present'), hint: 'P', icon: Presentation, run: () => layout.togglePresenting() },
       { title: t('palette.theme'), icon: SunMoon, run: () => settings.toggleTheme() },
       { title: t('palette.language'), icon: Languages, run: toggleLanguage },
       { title: t('palette.keys'), hint: '?', icon: Keyboard, run: showShortcuts },
@@ -68,7 +66,6 @@ export const createShellFeature: FeatureFactory = (labWindow, { t }) => {
         keys: { F6: ({ shiftKey }) => cycleRegions(shiftKey ? -1 : 1) },
         isGlobal: true,
       },
-      { description: 'keys.presenter', keys: { P: () => layout.togglePresenting() } },
       { description: 'keys.help', keys: { '?': showShortcuts } },
     ],
   };

@@ -11,45 +11,32 @@ const TIMELINE_HEIGHTS = { compact: 168, normal: 200, roomy: 240 };
 const NARROW_WIDTH_PX = 1100;
 const TIMELINE_FOLDED_HEIGHT = 32;
 const TIMELINE_SHARE_MAX = 0.5;
-const PRESENTER_ZOOM_MAX = 1.5;
-/** The smallest layout that holds the whole demo in presenter mode, in CSS pixels. */
-const PRESENTER_LAYOUT = { width: 1200, height: 680 };
 
-/** Derives panel sizes, density and zoom from the window size and the user's settings. */
+/** Derives panel sizes and density from the window size and the user's settings. */
 export class LayoutStore {
   width = $state(innerWidth);
   height = $state(innerHeight);
-  isPresenting = $state(false);
   /** Whether a transaction trace is shown. It has its own time axis, so the timeline collapses. */
   isTraceShown = $state(false);
 
   readonly #settings: SettingsStore;
   readonly #lacksTimeline: () => boolean;
-  /** Presenter mode hides the timeline unless it is the only way back to the present. */
-  readonly #needsSlider: () => boolean;
 
-  constructor(settings: SettingsStore, needsSlider: () => boolean, lacksTimeline: () => boolean) {
+  constructor(settings: SettingsStore, lacksTimeline: () => boolean) {
     this.#lacksTimeline = lacksTimeline;
-    this.#needsSlider = needsSlider;
     this.#settings = settings;
   }
 
-  /** The zoom factor: in presenter mode, the largest at which the demo fits the window; otherwise 1. */
-  readonly zoom = $derived.by(() => {
-    if (!this.isPresenting) return 1;
-    const { width, height } = PRESENTER_LAYOUT;
-    return Math.max(1, Math.min(PRESENTER_ZOOM_MAX, this.width / width, this.height / height));
-  });
-  readonly isNarrow = $derived(this.width / this.zoom < NARROW_WIDTH_PX);
+  readonly isNarrow = $derived(this.width < NARROW_WIDTH_PX);
 
   readonly density: Density = $derived.by(() => {
-    const height = this.height / this.zoom;
+    const { height } = this;
     if (height < 860 || this.isNarrow) return 'compact';
-    return height > 1000 && this.width / this.zoom >= 1600 ? 'roomy' : 'normal';
+    return height > 1000 && this.width >= 1600 ? 'roomy' : 'normal';
   });
 
   readonly laneSize = $derived(this.density === 'roomy' ? 'large' : this.density);
-  readonly railWidth = $derived(this.isNarrow ? 56 : this.width / this.zoom <= 1360 ? 72 : 76);
+  readonly railWidth = $derived(this.isNarrow ? 56 : this.width <= 1360 ? 72 : 76);
 
   /** Returns the inspector's width in pixels. */
   getInspectorWidth(area: Area): number {
@@ -58,22 +45,13 @@ export class LayoutStore {
 
   /** Returns the timeline's height in pixels, including its header. */
   getTimelineHeight(area: Area): number {
-    if (area === 'start' || (this.isPresenting && !this.#needsSlider())) return 0;
+    if (area === 'start') return 0;
     if (this.isTimelineFolded) return TIMELINE_FOLDED_HEIGHT;
     return this.#settings.getSize('timelineHeight', area) ?? TIMELINE_HEIGHTS[this.density];
   }
 
   get isTimelineFolded(): boolean {
-    return (
-      this.isPresenting ||
-      this.isTraceShown ||
-      this.#lacksTimeline() ||
-      (this.#settings.isTimelineFolded ?? true)
-    );
-  }
-
-  togglePresenting(): void {
-    this.isPresenting = !this.isPresenting;
+    return this.isTraceShown || this.#lacksTimeline() || (this.#settings.isTimelineFolded ?? true);
   }
 
   dragInspector(area: Area, width: number): void {
@@ -82,7 +60,7 @@ export class LayoutStore {
   }
 
   dragTimeline(area: Area, height: number): void {
-    const max = (this.height / this.zoom) * TIMELINE_SHARE_MAX;
+    const max = this.height * TIMELINE_SHARE_MAX;
     this.#settings.setSize(
       'timelineHeight',
       area,
@@ -91,7 +69,7 @@ export class LayoutStore {
   }
 
   #getDefaultInspectorWidth(area: Area): number {
-    const width = this.width / this.zoom;
+    const { width } = this;
     // Field trees and hex views need more room than other details.
     if (area === 'requests') return Math.min(INSPECTOR_WIDTH.max, Math.round(width * 0.3));
     if (width <= 1360) return 288;

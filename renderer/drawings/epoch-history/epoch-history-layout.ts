@@ -36,9 +36,7 @@ const OLDEST_ENTRIES_KEPT = 2;
  *
  * @param entries The epoch history, oldest first.
  */
-export function layoutEpochHistory(
-  entries: readonly EpochHistoryEntry[],
-): EpochHistoryRow[] {
+export function layoutEpochHistory(entries: readonly EpochHistoryEntry[]): EpochHistoryRow[] {
   const producerId = entries.at(-1)?.producerId;
   const currentEntries = entries.filter((entry) => entry.producerId === producerId);
   return [...collapseEntries(currentEntries), ...collapseEarlierProducerIds(entries, producerId)];

@@ -165,7 +165,7 @@ function drawWaitingRange(
   ];
   const labels = [
     context.t('lane.waitsAt', { offset: blockingLso }),
-    `LSO ${blockingLso}`,
+    context.isStage ? context.t('glyph.waiting') : `LSO ${blockingLso}`,
     String(blockingLso),
   ];
   const text = findFittingLabel(labels, w - 14, { size: LABEL_FONT_SIZE });

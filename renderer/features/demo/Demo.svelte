@@ -19,7 +19,7 @@
 
   /** The fencing demo: narration, actions and progress above the producers and partitions. */
 
-  const { demo, panels, layout, selection } = useLabWindow();
+  const { demo, panels, selection } = useLabWindow();
   const text = useText();
   const view = $derived(demo.view);
 
@@ -54,7 +54,7 @@
   {/if}
   <div class="stage">
     <DemoScene {view} />
-    {#if ['zombie', 'rejected'].includes(view.situation) && !layout.isPresenting && !selection.current}
+    {#if ['zombie', 'rejected'].includes(view.situation) && !selection.current}
       <div class="question"><PredictQuestion values={view.values} /></div>
     {/if}
   </div>

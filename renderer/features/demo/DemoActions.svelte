@@ -20,7 +20,8 @@
     readonly run?: () => Promise<void>;
   }
 
-  const { view }: { readonly view: DemoView } = $props();
+  /** `isQuiet` gives no action the emphasis of a primary button. */
+  const { view, isQuiet = false }: { readonly view: DemoView; readonly isQuiet?: boolean } = $props();
   const { demo, session } = useLabWindow();
   const text = useText();
   const ICONS: { readonly [Kind in DemoAction['kind']]: Icon } = {
@@ -63,7 +64,7 @@
   <!-- Keyed by position, so that keyboard focus survives a step. -->
   {#each choices as { label, icon, run }, index (index)}
     <Button
-      kind={run === undefined || view.situation === 'open' ? 'primary' : 'normal'}
+      kind={!isQuiet && (run === undefined || view.situation === 'open') ? 'primary' : 'normal'}
       {icon}
       keyHint={run === undefined ? 'Space' : undefined}
       data-primary={run === undefined ? '' : undefined}

@@ -50,17 +50,25 @@
 
 <div class="scene" bind:clientHeight={height}>
   <div class="cards">
-    <ProcessCard process={a} nowMs={ticker.nowMs} {lineCount} {isCompact} note={text.t('demo.placeholderA')} />
+    <ProcessCard
+      process={a}
+      nowMs={ticker.nowMs}
+      {lineCount}
+      {isCompact}
+      note={text.t('demo.placeholderA')}
+    />
     <EpochSign process={a} />
     <CoordinatorPanel historyHeight={epochHistoryHeight} />
     <EpochSign process={b} />
-    <ProcessCard process={b} nowMs={ticker.nowMs} {lineCount} {isCompact} note={text.t('demo.placeholderB')} />
+    <ProcessCard
+      process={b}
+      nowMs={ticker.nowMs}
+      {lineCount}
+      {isCompact}
+      note={text.t('demo.placeholderB')}
+    />
   </div>
-  <Panel
-    title={topic}
-    known={labStore.lanes.known}
-    isFilled
-  >
+  <Panel title={topic} known={labStore.lanes.known} isFilled>
     {#snippet tools()}
       <LegendList {lanes} />
       <ImageMenu name="partitions" />

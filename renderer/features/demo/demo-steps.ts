@@ -42,7 +42,8 @@ export function formatSteps({ steps, actions, values }: DemoView, text: Translat
     text.t(STEP_LABELS[situation] ?? 'demo.step.interrupted', { producer });
   const taken = steps.slice(1).map(format);
   const last = steps.at(-1);
-  if (last?.situation === 'ready') return [format({ situation: 'open', producer: 'A' }), text.t('demo.step.choice')];
+  if (last?.situation === 'ready')
+    return [format({ situation: 'open', producer: 'A' }), text.t('demo.step.choice')];
   if (last?.situation === 'open') return [...taken, text.t('demo.step.choice')];
   // Expect the pause path while a producer is paused or still has an old epoch, and otherwise the kill path.
   const path = last?.situation === 'paused' || values.staleProducer !== undefined ? PAUSE_PATH : KILL_PATH;

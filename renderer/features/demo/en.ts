@@ -40,7 +40,8 @@ export const demoEn = {
   'demo.switch.confirm': 'Switch and restart',
   'demo.placeholderA': 'Producer A starts in step 1 as a real OS process.',
   'demo.placeholderB': 'Producer B can take over the transactional.id if producer A is paused.',
-  'demo.noCoordinatorState': 'The coordinator has no state for this transactional.id until producer A starts.',
+  'demo.noCoordinatorState':
+    'The coordinator has no state for this transactional.id until producer A starts.',
   'demo.runAsInCourse': 'Run as in the course (TV1)',
   'demo.question': 'What will the broker do with {producer}’s batch?',
   'demo.question.append': 'Append the batch to the log',

@@ -124,7 +124,8 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.switch.confirm': '바꾸고 다시 시작',
   'demo.placeholderA': '프로듀서 A는 1단계에서 실제 OS 프로세스로 시작됩니다.',
   'demo.placeholderB': 'A가 일시 정지되면 프로듀서 B가 같은 transactional.id를 이어받을 수 있습니다.',
-  'demo.noCoordinatorState': '프로듀서 A를 시작하기 전에는 코디네이터에 이 transactional.id의 상태가 없습니다.',
+  'demo.noCoordinatorState':
+    '프로듀서 A를 시작하기 전에는 코디네이터에 이 transactional.id의 상태가 없습니다.',
   'demo.runAsInCourse': '강의처럼 실행(TV1)',
   'demo.question': '브로커는 {producer}의 배치를 어떻게 처리할까요?',
   'demo.question.append': '배치를 로그에 추가한다',

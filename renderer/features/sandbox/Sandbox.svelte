@@ -9,12 +9,9 @@
   import Dialog from '../../ui/overlays/Dialog.svelte';
   import Panel from '../../ui/Panel.svelte';
   import BrokerControls from '../faults/BrokerControls.svelte';
-  import FaultControls from '../faults/FaultControls.svelte';
   import RejectedWriteList from '../lab/inspector/RejectedWriteList.svelte';
   import BrokerCountDialog from '../settings/BrokerCountDialog.svelte';
-  import ClientList from './ClientList.svelte';
-  import ExternalClientPanel from './clients/ExternalClientPanel.svelte';
-  import ProcessPanel from './ProcessPanel.svelte';
+  import ClientColumn from './ClientColumn.svelte';
   import ProducerDialog from './producer/ProducerDialog.svelte';
   import RecipeGuide from './recipes/RecipeGuide.svelte';
   import RecipeList from './recipes/RecipeList.svelte';
@@ -58,26 +55,7 @@
 <KnownContent known={(labStore.processes.isLoaded ? labStore.sandboxTopics : labStore.processes).known}>
   <StatusHeader />
   <div class="columns">
-    <div class="column">
-      <ClientList />
-      {#if sandbox.process}
-        {#key sandbox.clientId}
-          <ProcessPanel process={sandbox.process} />
-        {/key}
-      {:else if sandbox.external}
-        {@const client = sandbox.external}
-        <Panel title={client.clientId} subtitle={text.t('sandbox.external')} isFilled isPadded>
-          <div class="column">
-            <ExternalClientPanel {client} />
-            <FaultControls
-              isProducer={client.role !== 'consumer'}
-              clientId={client.clientId}
-              isTransactional={client.transactionalId !== null}
-            />
-          </div>
-        </Panel>
-      {/if}
-    </div>
+    <ClientColumn />
     <div class="column">
       <SandboxTabs />
       {#if labStore.rejectedWithoutLane.value.length > 0}

@@ -6,17 +6,15 @@
   interface Props {
     readonly name: string;
     readonly help: string;
-    /** Element ID of a control that has no label of its own. */
-    readonly controlId?: string;
     readonly children: Snippet;
   }
 
-  const { name, help, controlId, children }: Props = $props();
+  const { name, help, children }: Props = $props();
 </script>
 
 <div class="row">
   <div>
-    <label for={controlId}>{name}</label>
+    {name}
     <p><TermText text={help} /></p>
   </div>
   <div>{@render children()}</div>

@@ -6,16 +6,14 @@
   import CommandBlock from '../../ui/CommandBlock.svelte';
   import Button from '../../ui/controls/Button.svelte';
   import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
-  import Switch from '../../ui/controls/Switch.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
   import LanguageControl from './LanguageControl.svelte';
   import SettingRow from './SettingRow.svelte';
 
   const THEMES = ['system', 'light', 'dark'] as const;
-  const { session, settings, layout, panels, diagnostics } = useLabWindow();
+  const { session, settings, panels, diagnostics } = useLabWindow();
   const { t } = useText();
-  const presenterId = $props.id();
 </script>
 
 <ScreenHeader title={t('area.settings')} />
@@ -29,9 +27,6 @@
         value={settings.theme}
         onChange={(theme) => settings.setTheme(theme)}
       />
-    </SettingRow>
-    <SettingRow name={t('settings.presenter')} help={t('settings.presenter.help')} controlId={presenterId}>
-      <Switch id={presenterId} isOn={layout.isPresenting} onToggle={() => layout.togglePresenting()} />
     </SettingRow>
     <SettingRow name={t('keys.title')} help={t('settings.shortcuts.help')}>
       <Button onclick={() => (panels.isShortcutsOpen = true)}>{t('settings.shortcuts.show')}</Button>

@@ -8,9 +8,6 @@ export const settingsEn = {
   'settings.theme.system': 'System',
   'settings.theme.light': 'Light',
   'settings.theme.dark': 'Dark',
-  'settings.presenter': 'Presenter mode',
-  'settings.presenter.help':
-    'Enlarges the content, hides the timeline and highlights the pointer. Press P to turn it on or off.',
   'settings.shortcuts.help': 'Press ? on any screen to list the keyboard shortcuts.',
   'settings.shortcuts.show': 'Show shortcuts',
   'settings.bootstrap.help': 'Connect your own Kafka client to this address.',

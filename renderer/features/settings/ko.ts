@@ -10,9 +10,6 @@ export const settingsKo: Record<keyof typeof settingsEn, string> = {
   'settings.theme.system': '시스템',
   'settings.theme.light': '라이트',
   'settings.theme.dark': '다크',
-  'settings.presenter': '발표 모드',
-  'settings.presenter.help':
-    '내용을 확대하고 타임라인을 숨기며 포인터를 강조합니다. P 키로 켜고 끌 수 있습니다.',
   'settings.shortcuts.help': '어느 화면에서든 ? 키를 누르면 단축키 목록이 열립니다.',
   'settings.shortcuts.show': '단축키 보기',
   'settings.bootstrap.help': '직접 만든 Kafka 클라이언트를 이 주소로 연결할 수 있습니다.',

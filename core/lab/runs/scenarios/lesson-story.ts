@@ -22,9 +22,11 @@ export function toLessonStory({ lesson, text }: Scenario, run: ScenarioRunView):
   });
   const findPosition = (step: string, panel: string | null) =>
     run.positions.findLast((each) => each.step === step && each.panel === panel)?.untilSeq;
+  // The replica diagram needs the full width, so its panels take turns.
+  const isCompared = run.panels.length <= PANELS_MAX && lesson.diagram !== 'replicas';
   const toFigure = (step: string): FigureSpec => {
     const panels = run.panels
-      .filter(({ steps }) => run.panels.length <= PANELS_MAX || steps.length === 0 || steps.includes(step))
+      .filter(({ steps }) => isCompared || steps.length === 0 || steps.includes(step))
       .slice(0, PANELS_MAX)
       .map(({ id, clientIds, topics }) => ({
         title: translate((messages) => messages.panels?.[id]?.title ?? ''),

@@ -91,9 +91,12 @@
 
 <style>
   .lane {
+    --cell-height: 2.75rem;
     display: grid;
     grid-column: 3 / -1;
-    grid-template: 1fr [replaced] auto [epoch] auto [cell] 2.75rem [flag] auto 1fr / var(--shared-columns);
+    grid-template: 1fr [replaced] auto [epoch] auto [cell] var(--cell-height) [flag] auto 1fr / var(
+        --shared-columns
+      );
     padding-block: 1px;
   }
   .epoch {
@@ -198,5 +201,12 @@
     align-self: end;
     padding-inline: 14px;
     contain: inline-size;
+  }
+  /* A stage has room for three brokers only without the leader epochs. The summary has the current one. */
+  :global([data-stage]) .epoch {
+    display: none;
+  }
+  :global([data-stage]) .lane {
+    --cell-height: 2.5rem;
   }
 </style>

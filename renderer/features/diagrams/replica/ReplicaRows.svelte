@@ -44,7 +44,7 @@
     {@const kind = loss.isTruncated ? 'truncated' : 'pending'}
     <p class="loss">
       <b><Glyph name="fails" size={14} /> {t(`replica.loss.${kind}`, params)}</b>
-      {t(`replica.loss.${kind}.detail`, params)}
+      <span>{t(`replica.loss.${kind}.detail`, params)}</span>
     </p>
   {/if}
 {/snippet}
@@ -264,5 +264,8 @@
     display: block;
     color: var(--result-fails);
     font-size: var(--fs-lead);
+  }
+  :global([data-stage]) .loss > span {
+    display: none;
   }
 </style>

@@ -102,7 +102,7 @@
         <b style:color="var(--{GLYPH_COLOURS[glyph]})"
           ><Glyph name={glyph} size={14} /> {text.t(`sequence.outcome.${log.outcome.kind}`, params)}</b
         >
-        {text.t(`sequence.outcome.${log.outcome.kind}.detail`, params)}
+        <span>{text.t(`sequence.outcome.${log.outcome.kind}.detail`, params)}</span>
       </div>
     {/if}
   {/each}
@@ -186,5 +186,12 @@
   }
   .compact .outcome b {
     font-size: var(--fs-base);
+  }
+  /* On a stage the records need this room. The leader's lifeline names a single partition. */
+  :global([data-stage]) :is(.outcome span, .logs:not(.compact) .partition) {
+    display: none;
+  }
+  :global([data-stage]) .outcome b {
+    font-size: var(--fs-lead);
   }
 </style>

@@ -150,4 +150,8 @@
     background: var(--status-committed-tint);
     color: var(--result-holds);
   }
+  /* A stage has no room for a table without rows. */
+  :global([data-stage]) .state:not(:has(b)) {
+    display: none;
+  }
 </style>

@@ -117,7 +117,7 @@
     padding: 12px 12px 0;
   }
   .stage .cards {
-    padding: 0;
+    padding: 8px 0 0;
   }
   .card {
     display: grid;

@@ -18,7 +18,7 @@
     readonly scene: Scene;
     /** `stage` enlarges the figure to the available room and omits details that an audience cannot use. */
     readonly size?: 'normal' | 'stage';
-    /** The items of a sequence diagram after this event are shaded. */
+    /** The items of a sequence diagram after this event are shaded, unless panels with their own positions are compared. */
     readonly highlightAfterSeq?: number | null;
     readonly selected?: RecordTarget | null;
     readonly onSelect?: (target: RecordTarget) => void;
@@ -70,6 +70,7 @@
     class={[size, { stacked: isStacked }]}
     aria-label={text.t(NAMES[scene.diagram])}
     data-image
+    data-stage={isStage ? '' : undefined}
     bind:clientWidth={width}
   >
     {#if scene.diagram === 'fencing'}
@@ -90,7 +91,13 @@
                   <LaneStack {lanes} size={laneSize} {cellCount} {isSelected} {onSelect} />
                 {/if}
               {:else}
-                <PanelDiagram {scene} {index} {highlightAfterSeq} {onSelect} {onSelectRequest} />
+                <PanelDiagram
+                  {scene}
+                  {index}
+                  highlightAfterSeq={panels.length === 1 ? highlightAfterSeq : null}
+                  {onSelect}
+                  {onSelectRequest}
+                />
               {/if}
             </div>
           {/each}

@@ -43,7 +43,7 @@
     {/if}
   </InspectorSection>
   {#if labWindow.source.isBuiltIn || transaction.epochHistory.some(({ cause }) => cause !== 'unknown')}
-    <InspectorSection title={text.t('demo.epochHistory')}>
+    <InspectorSection title={text.t('epochHistory.name')}>
       {#snippet tools()}
         <ImageMenu name="epochs" />
       {/snippet}

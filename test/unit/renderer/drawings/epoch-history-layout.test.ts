@@ -20,16 +20,11 @@ function createEntry(epoch: number, options: Partial<EpochHistoryEntry> = {}): E
 describe('the epoch history layout', () => {
   it('lists epochs newest first', () => {
     const rows = layoutEpochHistory([createEntry(0), createEntry(1)]);
-    expect(rows.map((row) => (row.kind === 'epochEntry' ? row.entry.epoch : row.kind))).toEqual([
-      1,
-      0,
-    ]);
+    expect(rows.map((row) => (row.kind === 'epochEntry' ? row.entry.epoch : row.kind))).toEqual([1, 0]);
   });
 
   it('marks a process that holds an older epoch as stale', () => {
-    const rows = layoutEpochHistory(
-      [createEntry(0, { holders: ['A'] }), createEntry(1, { holders: ['B'] })],
-    );
+    const rows = layoutEpochHistory([createEntry(0, { holders: ['A'] }), createEntry(1, { holders: ['B'] })]);
     expect(rows.flatMap((row) => (row.kind === 'epochEntry' ? row.holders : []))).toEqual([
       { process: 'B', isStale: false },
       { process: 'A', isStale: true },
@@ -38,9 +33,7 @@ describe('the epoch history layout', () => {
 
   it('shows up to nine epochs and collapses the middle of a longer history', () => {
     const createRows = (count: number) =>
-      layoutEpochHistory(
-        Array.from({ length: count }, (_, epoch) => createEntry(epoch)),
-      );
+      layoutEpochHistory(Array.from({ length: count }, (_, epoch) => createEntry(epoch)));
     expect(createRows(9).every((row) => row.kind === 'epochEntry')).toBe(true);
     expect(createRows(33).map((row) => (row.kind === 'fold' ? `fold ${row.count}` : row.kind))).toEqual([
       'epochEntry',
@@ -65,9 +58,11 @@ describe('the epoch history layout', () => {
   });
 
   it('collapses an earlier producer ID into one row with the processes that still use it', () => {
-    const rows = layoutEpochHistory(
-      [createEntry(0), createEntry(1, { holders: ['A'] }), createEntry(0, { producerId: 1001 })],
-    );
+    const rows = layoutEpochHistory([
+      createEntry(0),
+      createEntry(1, { holders: ['A'] }),
+      createEntry(0, { producerId: 1001 }),
+    ]);
     expect(rows.at(-1)).toEqual({
       kind: 'earlier',
       key: 'earlier1000',

@@ -17,6 +17,7 @@ const FRESH = {
   situation: 'ready',
   values: { topic: 'demo-orders', transactionalId: 'demo-order-service', lso: 2 },
 };
+const FRESH_RERUN = { ...FRESH, values: { ...FRESH.values, transactionalId: 'demo-order-service-2' } };
 let data: string;
 let running: RunningLab;
 let lab: Lab;
@@ -78,8 +79,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
     const views = await Promise.all([lab.demo.act(START), lab.demo.reset()]);
     isDone = true;
     await reading;
-    const fresh = { ...FRESH, values: { ...FRESH.values, transactionalId: 'demo-order-service-2' } };
-    expect(views).toMatchObject([fresh, fresh]);
+    expect(views).toMatchObject([FRESH_RERUN, FRESH_RERUN]);
   });
 
   it('starts clean when the whole lab is reset during a step', async () => {
@@ -88,7 +88,7 @@ describe('a run of the demo', { timeout: 120_000 }, () => {
       lab.demo.act({ kind: 'restart', producer: 'A' }),
       lab.reset({ includeProgress: false }),
     ]);
-    expect(await lab.demo.describe()).toMatchObject(FRESH);
+    expect(await lab.demo.describe()).toMatchObject(FRESH_RERUN);
     expect(lab.processes.all()).toEqual([]);
   });
 

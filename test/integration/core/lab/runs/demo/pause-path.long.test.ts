@@ -150,7 +150,10 @@ describe.each<TransactionVersion>([1, 2])(
     it('gives the same result in a second run', async () => {
       await client.call('demo.reset', null);
       const { osPid: _osPid, producerId: _producerId, ...values } = view.values;
-      expect((await playDemo(running.lab, 'pause')).values).toMatchObject(values);
+      expect((await playDemo(running.lab, 'pause')).values).toMatchObject({
+        ...values,
+        transactionalId: 'demo-order-service-2',
+      });
     });
 
     it('shows no data from the first run during the second', async () => {
@@ -163,7 +166,7 @@ describe.each<TransactionVersion>([1, 2])(
       expect(lanes[0]?.consumers.map(({ deliveredCount }) => deliveredCount)).toEqual([6, 8]);
       const transactions = (await client.call('transactions.list', {})).value ?? [];
       const epochHistory = transactions.find(
-        (transaction) => transaction.transactionalId === 'demo-order-service',
+        (transaction) => transaction.transactionalId === 'demo-order-service-2',
       )?.epochHistory;
       expect(new Set(epochHistory?.map(({ process }) => process))).toEqual(
         new Set(Object.values((await running.lab.demo.describe()).processes)),
@@ -176,7 +179,7 @@ describe.each<TransactionVersion>([1, 2])(
       );
       expect(plain).toHaveLength(2);
       const ids = shown.flatMap((item) => (item.kind === 'state' ? [item.transactionalId] : []));
-      expect(new Set(ids)).toEqual(new Set(['demo-order-service']));
+      expect(new Set(ids)).toEqual(new Set(['demo-order-service-2']));
     });
   },
 );

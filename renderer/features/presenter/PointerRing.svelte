@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Highlights the pointer in presenter mode. */
+  /** Highlights the pointer in the presenter view. */
   let position = $state.raw<{ readonly x: number; readonly y: number } | null>(null);
 </script>
 

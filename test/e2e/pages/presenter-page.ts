@@ -1,0 +1,116 @@
+import { expect, type Locator, type Page, test } from '@playwright/test';
+
+const SCREENS = [
+  { width: 1280, height: 720, colorScheme: 'light' },
+  { width: 1920, height: 1080, colorScheme: 'dark' },
+] as const;
+/** The smallest text that the back row can read, in pixels. */
+const TEXT_SIZE_MIN = 18;
+
+/** Runs in the page. Returns the texts of the headline and the figure that are too small, and any text that is cut off. */
+function findIllegibleText(main: Element, sizeMin: number): string[] {
+  const figure = main.querySelector('figure');
+  if (figure === null) return ['there is no figure'];
+  const scale = figure.getBoundingClientRect().width / figure.offsetWidth;
+  const isClippedBy = (box: DOMRect, ancestor: Element): boolean => {
+    if (ancestor !== main && getComputedStyle(ancestor).overflow === 'visible') return false;
+    const { left, right, top, bottom } = ancestor.getBoundingClientRect();
+    // A text's box is taller than its letters.
+    const slack = box.height / 4;
+    return (
+      box.left < left - 1 || box.right > right + 1 || box.top < top - slack || box.bottom > bottom + slack
+    );
+  };
+  const problems: string[] = [];
+  const walker = document.createTreeWalker(main, NodeFilter.SHOW_TEXT);
+  for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+    const text = node.textContent?.trim();
+    const element = node.parentElement;
+    // A sequence diagram hides its earlier rows, and says so.
+    if (!text || !element || element.closest('.sr-only, title, [data-covered]')) continue;
+    const size =
+      Number.parseFloat(getComputedStyle(element).fontSize) * (figure.contains(element) ? scale : 1);
+    if (size < sizeMin && !element.closest('footer')) problems.push(`"${text}" has ${size.toFixed(1)} px`);
+    const range = document.createRange();
+    range.selectNode(node);
+    const box = range.getBoundingClientRect();
+    for (
+      let ancestor: Element | null = element;
+      ancestor && main.contains(ancestor);
+      ancestor = ancestor.parentElement
+    )
+      if (box.width > 0 && isClippedBy(box, ancestor)) problems.push(`"${text}" is clipped`);
+  }
+  return [...new Set(problems)];
+}
+
+/** Page object for the presenter view, in either language. */
+export class PresenterPage {
+  readonly main: Locator;
+  readonly headline: Locator;
+  readonly #page: Page;
+  #pictureCount = 0;
+
+  constructor(page: Page) {
+    this.#page = page;
+    this.main = page.getByRole('main', { name: /^(Presenter view|발표 화면)$/ });
+    this.headline = this.main.getByRole('heading', { level: 1 });
+  }
+
+  async open(): Promise<void> {
+    await this.#page.keyboard.press('p');
+    await expect(this.main.getByRole('figure')).toBeVisible();
+  }
+
+  /** Switches the language with the command palette. */
+  async toggleLanguage(): Promise<void> {
+    const html = this.#page.locator('html');
+    const isEnglish = (await html.getAttribute('lang')) === 'en';
+    await this.#page.keyboard.press('ControlOrMeta+k');
+    const name = isEnglish ? '한국어로 바꾸기' : 'Switch to English';
+    await this.#page.getByRole('combobox').fill(name);
+    await this.#page.getByRole('option', { name }).first().click();
+    await expect(html).toHaveAttribute('lang', isEnglish ? 'ko' : 'en');
+    await expect(this.#page.getByRole('dialog')).toBeHidden();
+  }
+
+  /** Presses a key of a presentation remote and waits for the next slide. */
+  async press(key: 'PageDown' | 'PageUp'): Promise<void> {
+    const slide = this.main.locator('header, figure');
+    const before = await slide.allTextContents();
+    await this.#page.keyboard.press(key);
+    await expect.poll(() => slide.allTextContents()).not.toEqual(before);
+  }
+
+  /** Checks the slide on each screen. With `PRESENTER_PICTURES=1` it also saves pictures in the test's output folder. */
+  async expectLegible(): Promise<void> {
+    for (const { colorScheme, ...size } of SCREENS) {
+      await this.#page.setViewportSize(size);
+      await this.#page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      await expect
+        .configure({ soft: true })
+        .poll(() => this.main.evaluate(findIllegibleText, TEXT_SIZE_MIN), {
+          message: `${await this.headline.textContent()} at ${size.width} px`,
+        })
+        .toEqual([]);
+      if (process.env['PRESENTER_PICTURES'])
+        await this.#page.screenshot({ path: test.info().outputPath(`${this.#pictureCount++}.png`) });
+    }
+  }
+
+  /** Checks each slide in English, from the end of the story that is on screen to the other, and then back in Korean. */
+  async expectLegibleStory(): Promise<void> {
+    const counter = await this.main.getByText(/^Step \d+ of \d+$/).textContent();
+    const [first, count = 0] = counter?.match(/\d+/g)?.map(Number) ?? [];
+    const keys = ['PageDown', 'PageUp'] as const;
+    expect(count).toBeGreaterThan(1);
+    for (const key of first === 1 ? keys : keys.toReversed()) {
+      await this.expectLegible();
+      for (let step = 1; step < count; step++) {
+        await this.press(key);
+        await this.expectLegible();
+      }
+      await this.toggleLanguage();
+    }
+  }
+}

@@ -1,0 +1,131 @@
+import { fileURLToPath } from 'node:url';
+import { expect, type Page } from '@playwright/test';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { DEMO_BUTTONS, LabPage } from './pages/lab-page.ts';
+import { LessonPage } from './pages/lesson-page.ts';
+import { PresenterPage } from './pages/presenter-page.ts';
+
+const REPLAY = fileURLToPath(new URL('../fixtures/snapshots/fencing-replay.fence', import.meta.url));
+const PATHS = {
+  pause: DEMO_BUTTONS,
+  kill: ['Start producer A', 'Kill A', 'Restart A', 'Let A write and commit', 'Inspect the ABORT marker'],
+};
+
+async function openLab(page: Page, url: string) {
+  const ui = new LabPage(page);
+  await ui.open(url);
+  return { ui, presenter: new PresenterPage(page) };
+}
+
+for (const [path, buttons] of Object.entries(PATHS)) {
+  test(`every step of the ${path} path is legible from the back row`, { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
+    const { ui, presenter } = await openLab(page, lab.url);
+    await presenter.open();
+    for (const name of buttons) {
+      await expect(ui.step(name)).toBeEnabled();
+      await presenter.expectLegible();
+      if (name !== buttons.at(-1)) await ui.step(name).click();
+    }
+    const a = page.getByRole('region', { name: 'Producer A' });
+    await expect(a).toContainText(path === 'pause' ? /epoch 1.*fenced.*aborted/s : /epoch 4.*committed/s);
+    await expect(page.getByRole('region', { name: 'Coordinator' })).toContainText('epoch 4');
+    await expect(page.getByRole('img', { name: /epoch differs/ })).toHaveCount(path === 'pause' ? 1 : 0);
+    await expectNoViolations(page, 'dark');
+    await page.emulateMedia({ colorScheme: 'light' });
+    await expectNoViolations(page, 'light');
+
+    await presenter.toggleLanguage();
+    await presenter.expectLegible();
+    for (const _ of buttons.slice(1)) {
+      await presenter.press('PageUp');
+      await presenter.expectLegible();
+    }
+  });
+}
+
+test('allows improvising, survives a reload and closes with Esc', { tag: '@long' }, async ({ page, lab }) => {
+  const { ui, presenter } = await openLab(page, lab.url);
+  const improvise = async (name: string) => {
+    await ui.button('More actions').click();
+    await page.getByLabel('More actions').getByRole('button', { name }).click();
+  };
+  await ui.goTo('Logs');
+  await ui.button('Present').click();
+  const ring = page.locator('[data-pointer-ring]');
+  await expect(ui.step('Start producer A')).toBeEnabled();
+  await page.mouse.move(600, 400);
+  await expect(ring).toBeVisible();
+  await page.mouse.move(-50, -50);
+  await expect(ring).toBeHidden();
+
+  await page.keyboard.press('Space');
+  await expect(presenter.main).toContainText('The first commit raised the epoch to 1');
+  await improvise('Pause');
+  await expect(presenter.headline).toContainText('A is paused');
+  await improvise('Skip to the timeout');
+  await expect(presenter.headline).toContainText('timed out');
+  await improvise('Resume');
+  await expect(presenter.headline).toContainText('zombie');
+
+  await page.reload();
+  await expect(presenter.headline).toContainText('zombie');
+  await ui.button('Details').click();
+  await expect(page.getByRole('complementary')).toContainText('What will the broker do');
+  await ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ }).click();
+  await expect(ui.inspector).toContainText('ABORT');
+  await page.keyboard.press('Escape');
+  await expect(ui.inspector).toBeHidden();
+  await page.context().grantPermissions(['clipboard-write']);
+  await ui.button('Copy image').click();
+  await expect(page.getByText('The image was copied.')).toBeVisible();
+
+  await improvise('Run as in the course (TV1)');
+  await ui.button('Switch and restart').click();
+  await expect(presenter.main.getByRole('figure')).toContainText('demo-order-service-2');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(presenter.main).toBeHidden();
+  await expect(page.getByRole('radio', { name: 'TV1' })).toBeChecked();
+});
+
+for (const lesson of ['at-least-once', 'linger', 'acks-and-leader-failure']) {
+  test(`every step of the lesson ${lesson} is legible from the back row`, { tag: '@long' }, async ({
+    page,
+    lab,
+  }) => {
+    const { presenter } = await openLab(page, lab.url);
+    await new LessonPage(page).start(lesson);
+    await presenter.open();
+    await presenter.expectLegibleStory();
+  });
+}
+
+test('every step of a replay is legible from the back row', { tag: '@long' }, async ({ page, lab }) => {
+  const { presenter } = await openLab(page, lab.url);
+  await page.locator('input[type="file"]').setInputFiles(REPLAY);
+  await expect(page.getByRole('banner')).toContainText('fencing-replay');
+  await presenter.open();
+  await expect(presenter.headline).toContainText('rejected');
+  await presenter.expectLegibleStory();
+});
+
+test('presents the sandbox while its controls stay available', { tag: '@long' }, async ({ page, lab }) => {
+  const { ui, presenter } = await openLab(page, lab.url);
+  await ui.openSandbox();
+  await ui.button('Present').click();
+  await expect(presenter.headline).toHaveText('Nothing has happened yet.');
+  const a = await ui.addProducer();
+  await a.press('Begin');
+  await a.press('Send');
+  await expect(presenter.main.getByRole('gridcell', { name: /open/ }).first()).toBeVisible();
+  await a.press('Kill');
+  await expect(presenter.headline).toHaveText('Producer A was killed.');
+  await presenter.press('PageUp');
+  await expect(a.button('Kill')).toBeDisabled();
+  await presenter.press('PageDown');
+  await expect(a.button('Restart')).toBeEnabled();
+});
