@@ -8,6 +8,7 @@ import { Scope } from '#core/base/scope.ts';
 import { SerialQueue } from '#core/base/serial-queue.ts';
 import { requireOwnDirectory } from '#core/broker/directory-ownership.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
+import type { SnapshotCopy } from '#core/lab/sandbox/copy/snapshot-copy.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { StateStore } from '#core/lab/state-store.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
@@ -29,21 +30,25 @@ interface RunningLabOptions {
    * with.
    */
   readonly brokerCount: BrokerCount | undefined;
-  startLab(options: Pick<LabOptions, 'brokerCount' | 'previous' | 'restart' | 'diskReserve'>): Promise<Lab>;
+  startLab(
+    options: Pick<LabOptions, 'brokerCount' | 'copy' | 'previous' | 'restart' | 'diskReserve'>,
+  ): Promise<Lab>;
   /** Rejects with the listen error if a port that a switch from `from` to `to` brokers needs is unavailable. */
   checkPorts(from: BrokerCount, to: BrokerCount): Promise<void>;
   onStopped(): void;
 }
 
 /**
- * A lab on this machine, and its windows. Changing the number of brokers replaces the `Lab`; the windows stay
- * connected.
+ * A lab on this machine, and its windows. Changing the number of brokers or continuing from a log snapshot replaces the
+ * `Lab`; the windows stay connected.
  */
 export class RunningLab {
   readonly #options: RunningLabOptions;
   readonly #windows = new Scope();
   readonly #queue = new SerialQueue();
   #lab: Lab | undefined;
+  /** The broker count of the user's data, to which the lab returns from a copy. */
+  #brokerCount: BrokerCount = 1;
   #stopped: Promise<void> | undefined;
 
   /**
@@ -83,6 +88,7 @@ export class RunningLab {
   readonly stop = (): Promise<void> => {
     this.#stopped ??= this.#queue.enqueue(() =>
       this.lab.stop().finally(() => {
+        this.lab.copy?.remove();
         this.#windows.close();
         this.#options.onStopped();
       }),
@@ -91,26 +97,29 @@ export class RunningLab {
   };
 
   /**
-   * Starts a lab with `brokerCount` brokers. If that fails, starts one with `fallback` brokers that reports
-   * the reason.
+   * Starts a lab with `brokerCount` brokers, on `copy` if it is given. If that fails, starts one with `fallback` brokers that
+   * reports the reason.
    */
-  async #launch(brokerCount: BrokerCount, fallback: BrokerCount): Promise<void> {
+  async #launch(brokerCount: BrokerCount, fallback: BrokerCount, copy?: SnapshotCopy): Promise<void> {
     try {
-      this.#lab = await this.#startLab(brokerCount);
+      this.#lab = await this.#startLab(brokerCount, copy);
     } catch (error) {
-      if (fallback === brokerCount) throw error;
+      copy?.remove();
+      if (fallback === brokerCount && copy === undefined) throw error;
       this.#lab = await this.#startLab(fallback);
       this.#lab.brokerFallback = { brokerCount, reason: describeLaunchFailure(error) };
     }
+    if (this.#lab.copy === undefined) this.#brokerCount = this.#lab.brokerCount;
   }
 
-  async #startLab(brokerCount: BrokerCount): Promise<Lab> {
+  async #startLab(brokerCount: BrokerCount, copy?: SnapshotCopy): Promise<Lab> {
     const { disk, directory } = this.#options;
-    requireOwnDirectory(disk, Lab.getClusterDirectory(disk, directory, brokerCount));
+    requireOwnDirectory(disk, copy?.path ?? Lab.getClusterDirectory(disk, directory, brokerCount));
     const diskReserve = new DiskReserve(disk, directory);
     const start = () =>
       this.#options.startLab({
         brokerCount,
+        copy,
         previous: this.#lab,
         restart: (next) => this.#restart(next),
         diskReserve,
@@ -125,19 +134,23 @@ export class RunningLab {
     return lab;
   }
 
-  #restart(brokerCount: BrokerCount): Promise<void> {
+  #restart(target: BrokerCount | SnapshotCopy | null): Promise<void> {
     return this.#queue.enqueue(async () => {
       const previous = this.lab;
-      if (this.#stopped !== undefined || previous.brokerCount === brokerCount) return;
+      const copy = typeof target === 'number' ? undefined : (target ?? undefined);
+      const brokerCount = typeof target === 'number' ? target : copy ? 1 : this.#brokerCount;
+      if (this.#stopped !== undefined) return copy?.remove();
+      if (previous.brokerCount === brokerCount && previous.copy === copy) return;
       await this.#options.checkPorts(previous.brokerCount, brokerCount).catch((error: unknown) => {
         throw labError('FAILED', describeLaunchFailure(error));
       });
       const { bus } = previous.remote.selected;
       // After a failed shutdown, the next start of those brokers runs log recovery.
       await previous.stop().catch(() => undefined);
-      await this.#launch(brokerCount, previous.brokerCount);
+      previous.copy?.remove();
+      await this.#launch(brokerCount, this.#brokerCount, copy);
       const { disk, directory } = this.#options;
-      new StateStore(disk, directory, LAUNCH_SETTINGS).tryWrite(BROKER_COUNT_KEY, this.lab.brokerCount);
+      new StateStore(disk, directory, LAUNCH_SETTINGS).tryWrite(BROKER_COUNT_KEY, this.#brokerCount);
       // The windows are still subscribed to the previous lab's events.
       bus.publish('lab.reset', { startedAtMs: this.lab.startedAtMs });
     });

@@ -80,7 +80,10 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
 
 async function startWithProcesses(
   options: StartLabOptions,
-  launch: Pick<LabOptions, 'platform' | 'directory' | 'brokerCount' | 'previous' | 'restart' | 'diskReserve'>,
+  launch: Pick<
+    LabOptions,
+    'platform' | 'directory' | 'brokerCount' | 'copy' | 'previous' | 'restart' | 'diskReserve'
+  >,
 ): Promise<Lab> {
   const launcher = new ProcessHost();
   const scanWorker = new ProcessScanWorker();

@@ -9,9 +9,7 @@ import {
   type InferOutput,
   literal,
   maxLength,
-  maxValue,
   minLength,
-  minValue,
   null_,
   nullable,
   number,
@@ -38,6 +36,7 @@ import type {
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
+import { commitMode, consumerFields, producerSettings, rate, recordTemplate } from './client-schemas.ts';
 import {
   integerBetween,
   OFFSET_MAX,
@@ -97,37 +96,12 @@ const processRef = object({ process: pipe(string(), minLength(1), maxLength(16))
 const brokerRef = nullable(object({ nodeId }));
 const transactionVersion = object({ transactionVersion: union([literal(0), literal(1), literal(2)]) });
 
-const recordText = pipe(string(), maxLength(65_536));
-const recordTemplate = object({
-  key: nullable(recordText),
-  value: recordText,
-  headers: pipe(array(object({ key: recordText, value: recordText })), maxLength(100), readonly()),
-});
 /** Without a template, the producer generates sample orders. */
 const records = { count: integerBetween(1, 10_000), template: optional(recordTemplate) };
-const rate = pipe(number(), minValue(0), maxValue(1000));
 const partitionCount = integerBetween(1, 1000);
 
-const producerSettings = object({
-  name: pipe(string(), maxLength(200)),
-  transactionalId: nullable(transactionalId),
-  topic,
-  recordsPerTransaction: integerBetween(1, 10_000),
-  transactionsPerSecond: rate,
-  template: optional(recordTemplate),
-  transactionTimeoutMs: integerBetween(1, 900_000),
-  config: record(string(), string()),
-  profile: optional(picklist(['2.x', '3.x', '4.x'])),
-  acceptsWarnings: optional(boolean()),
-  release: optional(pipe(string(), maxLength(20))),
-});
-
-const commitMode = picklist(['auto', 'manual']);
 const consumerInput = object({
-  topic,
-  groupId: pipe(string(), minLength(1), maxLength(200)),
-  isolation: picklist(['read_committed', 'read_uncommitted']),
-  commitMode,
+  ...consumerFields,
   /** The output of a processor (consume-process-produce); null for a consumer. */
   output: nullable(object({ topic, transactionalId: nullable(transactionalId) })),
 });

@@ -5,6 +5,7 @@ export type LabErrorCode =
   | 'BAD_INPUT'
   | 'BROKER_DOWN'
   | 'CANCELLED'
+  | 'CANNOT_CONTINUE'
   | 'CANNOT_READ'
   | 'COMMAND_UNAVAILABLE'
   | 'CONFIG'

@@ -6,6 +6,7 @@ import {
   literal,
   maxLength,
   minLength,
+  null_,
   nullable,
   object,
   optional,
@@ -23,12 +24,14 @@ import {
   OFFSET_MAX,
   partitionNumber,
   presentSourceRef,
+  sourceId,
   sourceRef,
   topic,
   transactionalId,
 } from './common-schemas.ts';
 import { STORY_TEXT } from './story-schema.ts';
 import {
+  type CopyPlanView,
   EXPORT_FORMATS,
   type ExportedFileView,
   SNAPSHOT_ARCHIVE_PARTS,
@@ -127,6 +130,16 @@ export const snapshotContract = {
   'snapshots.open': command(
     object({ path: nullable(path), upload: nullable(name) }),
   ).returns<SnapshotArchiveView>(),
+
+  /** Returns the contents that `snapshots.startCopy` would copy, or fails with the reason why it cannot. */
+  'snapshots.planCopy': query(object({ source: sourceId })).returns<CopyPlanView>(),
+  /**
+   * Restarts the lab on a temporary copy of an opened snapshot, with its clients stopped. The lab is unchanged if the call
+   * fails or is cancelled.
+   */
+  'snapshots.startCopy': command(object({ source: sourceId })).returns<null>(),
+  /** Deletes the copy and restarts the lab on the user's data. */
+  'snapshots.discardCopy': command(null_()).returns<null>(),
 
   /** Traces the transaction of a record or transactional ID and reports missing data. Cancellable. */
   'trace.read': query(

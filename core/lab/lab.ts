@@ -36,6 +36,7 @@ import type { LabContext } from './runs/lab-context.ts';
 import type { Scenario } from './runs/scenarios/scenario.ts';
 import { ScenarioRunner } from './runs/scenarios/scenario-runner.ts';
 import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
+import type { SnapshotCopy } from './sandbox/copy/snapshot-copy.ts';
 import { createFaultInjector } from './sandbox/create-fault-injector.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
 import { Workspaces } from './sandbox/workspaces.ts';
@@ -74,8 +75,10 @@ export interface LabOptions {
   readonly port: number;
   /** Defaults to 1. */
   readonly brokerCount?: BrokerCount | undefined;
-  /** Replaces this lab with one that has another number of brokers. */
-  readonly restart?: (brokerCount: BrokerCount) => Promise<void>;
+  /** The logs to run on instead of those in `directory`. The host removes them. */
+  readonly copy?: SnapshotCopy | undefined;
+  /** Replaces this lab with one that has another number of brokers, runs on a copy or, given null, on the user's data again. */
+  readonly restart?: (target: BrokerCount | SnapshotCopy | null) => Promise<void>;
   /** The stopped lab that this one replaces. */
   readonly previous?: Lab | undefined;
   /** Disk space that a reset may use, because deleting topics must first write to the disk. */
@@ -111,7 +114,9 @@ export class Lab implements LabContext {
   readonly state: StateStore;
   readonly cluster: Cluster;
   readonly brokerCount: BrokerCount;
-  /** Absent if the host cannot change the number of brokers. */
+  readonly copy: LabOptions['copy'];
+  readonly createClusterDirectory: LabOptions['createClusterDirectory'];
+  /** Absent if the host cannot replace the lab. */
   readonly restart: LabOptions['restart'];
   readonly startTemporaryLab: LabContext['startTemporaryLab'];
   readonly bus: EventBus;
@@ -165,8 +170,14 @@ export class Lab implements LabContext {
    * @throws The error of `EmbeddedCluster.start` if a port is in use or the directory is unusable.
    */
   static async start(options: LabOptions): Promise<Lab> {
-    const { platform, port, brokerCount = 1, transactionVersion } = options;
-    const { directory, release } = claimClusterDirectory(platform.disk, options.directory, brokerCount);
+    const { platform, port, brokerCount = 1, copy } = options;
+    const transactionVersion = copy ? undefined : options.transactionVersion;
+    const { directory, release } = claimClusterDirectory(
+      platform.disk,
+      options.directory,
+      brokerCount,
+      copy?.path,
+    );
     const bus = new EventBus(platform.clock);
     const frames = new FrameStore(options.frameBytesMax);
     const journal = new Journal(bus, {
@@ -193,6 +204,7 @@ export class Lab implements LabContext {
     lab.scope.add(release);
     try {
       await lab.workspaces.clear('demo');
+      for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);
     } catch (error) {
       await lab.stop();
       throw error;
@@ -214,6 +226,8 @@ export class Lab implements LabContext {
     this.clock = clock;
     this.directory = directory;
     this.brokerCount = options.brokerCount ?? 1;
+    this.copy = options.copy;
+    this.createClusterDirectory = createClusterDirectory;
     this.restart = options.restart;
     this.dataFallback = options.previous?.dataFallback ?? null;
     this.state = (local ?? options.previous)?.state ?? new StateStore(disk, directory);
@@ -253,18 +267,7 @@ export class Lab implements LabContext {
         this.workspaces.admit(workspace, settings);
       },
     });
-    const namePrefix = local && `${SHARED_NAME_PREFIX}${platform.random.nextBytes(3).toString('hex')}-`;
-    const { processes, state } = this;
-    const keepsDemoTopic = this.remote.createDemoTopicCheck(cluster);
-    this.workspaces = new Workspaces({
-      cluster,
-      processes,
-      history,
-      state,
-      namePrefix,
-      keepsDemoTopic,
-      onChange: () => this.stateReporter.request(),
-    });
+    this.workspaces = this.#createWorkspaces();
     this.#consumers = ISOLATION_LEVELS.map(
       (level) => new LabConsumer(level, { platform: clientPlatform, bus, cluster }),
     );
@@ -279,6 +282,20 @@ export class Lab implements LabContext {
     this.experiments = new ExperimentRunner(this, machine);
     this.#subscribe();
     this.stateReporter = new StateReporter(this);
+  }
+
+  #createWorkspaces(): Workspaces {
+    const { platform, cluster, processes, history, copy } = this;
+    return new Workspaces({
+      cluster,
+      processes,
+      history,
+      // A snapshot of this lab has the same topic IDs, so its copy must not see the user's claims.
+      state: copy && !this.#local ? new StateStore(platform.disk, copy.path) : this.state,
+      namePrefix: this.#local && `${SHARED_NAME_PREFIX}${platform.random.nextBytes(3).toString('hex')}-`,
+      keepsDemoTopic: this.remote.createDemoTopicCheck(cluster),
+      onChange: () => this.stateReporter.request(),
+    });
   }
 
   #createRemoteLab(options: LabOptions, cluster: Cluster, bus: EventBus): Lab {

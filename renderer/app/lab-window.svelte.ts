@@ -88,6 +88,7 @@ export class LabWindow {
   /** Opens a new window in the area that the user left last, or in Logs if a path was given. Call it once connected. */
   resume(): void {
     const { lab } = this.session;
+    if (lab?.snapshotCopy) this.#area ??= 'sandbox';
     this.#area ??= lab?.launchSourceId ? 'logs' : (parseArea(lab?.windowSettings.area) ?? 'start');
   }
 

@@ -19,6 +19,7 @@ import { presenterEn } from '../features/presenter/en.ts';
 import { replayEn } from '../features/replay/en.ts';
 import { requestsEn } from '../features/requests/en.ts';
 import { clientsEn } from '../features/sandbox/clients/en.ts';
+import { copyEn } from '../features/sandbox/copy/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
 import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
@@ -54,6 +55,7 @@ export const en = {
   ...logsEn,
   ...clientsEn,
   ...presenterEn,
+  ...copyEn,
   ...producerDiagramEn,
   ...replayPageEn,
   ...replicaEn,

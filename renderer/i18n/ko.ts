@@ -19,6 +19,7 @@ import { presenterKo } from '../features/presenter/ko.ts';
 import { replayKo } from '../features/replay/ko.ts';
 import { requestsKo } from '../features/requests/ko.ts';
 import { clientsKo } from '../features/sandbox/clients/ko.ts';
+import { copyKo } from '../features/sandbox/copy/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
 import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
@@ -55,6 +56,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...logsKo,
   ...clientsKo,
   ...presenterKo,
+  ...copyKo,
   ...producerDiagramKo,
   ...replayPageKo,
   ...replicaKo,

@@ -105,6 +105,8 @@ export type LabView = {
   } | null;
   /** Set if the lab runs with another number of brokers because `brokerCount` brokers could not start. */
   readonly brokerFallback: { readonly brokerCount: BrokerCount; readonly reason: Message } | null;
+  /** Set while the lab runs on a temporary copy of a log snapshot instead of the user's data. */
+  readonly snapshotCopy: SnapshotCopyView | null;
   readonly corruptSettings: CorruptSettingsView | null;
   /** Set while the broker cannot write to a `directory`. `reason` includes a remedy. */
   readonly storageFailure: { readonly directory: string; readonly reason: Message } | null;
@@ -187,6 +189,13 @@ export type ProducerSettings = {
   readonly acceptsWarnings?: boolean | undefined;
   /** Whether the process reports its records and batches. Defaults to true; measurements turn it off. */
   readonly reportsBatches?: boolean | undefined;
+};
+
+/** The file name of a copied log snapshot, and its author's title and description, which may be empty. */
+export type SnapshotCopyView = {
+  readonly name: string;
+  readonly title: string;
+  readonly description: string;
 };
 
 /** A producer's ID, epoch and transaction state, as held by either the client or the broker. */

@@ -241,6 +241,13 @@ export type SnapshotArchiveView = {
   readonly decided: readonly PreparedTransactionView[];
 };
 
+/** The names of the topics and clients with which the sandbox would continue from a snapshot. */
+export type CopyPlanView = {
+  readonly topics: readonly string[];
+  readonly clients: readonly string[];
+  readonly omittedClients: number;
+};
+
 /** Returns whether a snapshot was taken from a running cluster rather than from a directory. */
 export function isFromRunningCluster({ point }: Pick<SnapshotArchiveView, 'point'>): boolean {
   return point === 'turn' || point === 'fetched';

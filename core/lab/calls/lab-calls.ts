@@ -1,6 +1,8 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { CAPABILITIES, type LabView, type SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import { WINDOW_SETTINGS } from '#core/lab-api/window-settings.ts';
 import type { Lab } from '../lab.ts';
@@ -27,11 +29,9 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'source' | '
       (await lab.getSource(ref)).state?.describeOwnership() ?? { topics: [], transactionalIds: [] },
     'lab.reset': (options) => lab.reset(options),
     'lab.setBrokerCount': ({ brokerCount }) => {
-      // The new lab would not continue a run.
-      lab.scenarios.assertIdle();
-      lab.experiments.assertIdle();
+      if (lab.copy) throw labError('ILLEGAL_STATE', labMessage('lab.copy.oneBroker'), 'hint.discardCopy');
       requireControl();
-      return requireNonNull(lab.restart, "the host's restart function")(brokerCount);
+      return requireRestart(lab)(brokerCount);
     },
     'lab.updateWindowSettings': (changes) => {
       lab.state.write(WINDOW_SETTINGS_KEY, {
@@ -44,6 +44,14 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'source' | '
       return toLabView(lab);
     },
   };
+}
+
+/** Returns the function that replaces the lab. @throws {LabError} While a run is in progress. */
+export function requireRestart(lab: Lab): NonNullable<Lab['restart']> {
+  // The new lab would not continue a run.
+  lab.scenarios.assertIdle();
+  lab.experiments.assertIdle();
+  return requireNonNull(lab.restart, "the host's restart function");
 }
 
 async function describeSource(lab: Lab, { source, at: wanted }: SourceRef): Promise<SourceStateView> {
@@ -92,6 +100,7 @@ function toLabView(lab: Lab): LabView {
     logDirectory: files === undefined || logs.path === lab.directory ? null : logs.path,
     dataFallback: lab.dataFallback,
     brokerFallback: lab.brokerFallback,
+    snapshotCopy: lab.copy?.view ?? null,
     storageFailure: control?.storageFailure() ?? null,
     corruptSettings: lab.state.corruption,
     windowSettings,

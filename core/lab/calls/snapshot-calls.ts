@@ -1,7 +1,13 @@
+import type { TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
+import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { toSnapshotError } from '../export/snapshot-service.ts';
 import type { Lab } from '../lab.ts';
+import { planCopy } from '../sandbox/copy/plan-copy.ts';
+import { type SnapshotCopy, writeCopy } from '../sandbox/copy/snapshot-copy.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
+import { requireRestart } from './lab-calls.ts';
 
 /** @throws {LabError} If the host cannot read or write archives. */
 export function requireSnapshots({ snapshots }: Lab): NonNullable<Lab['snapshots']> {
@@ -23,9 +29,35 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
     'snapshots.uploadChunk': ({ upload, position, base64 }) => ({
       receivedBytes: getService().transfers.appendChunk(upload, position, Buffer.from(base64, 'base64')),
     }),
+    'snapshots.planCopy': async ({ source }) => {
+      const { state, clients, omittedClients } = await planCopy(lab.platform.disk, lab.opened.get(source));
+      const topics = state.topics.map(({ name }) => name).filter((name) => !isInternalTopic(name));
+      return { topics, clients: clients.map(({ name }) => name), omittedClients };
+    },
+    'snapshots.startCopy': async ({ source }, control) => {
+      const restart = requireRestart(lab);
+      await restart(await createCopy(lab, source, control));
+    },
+    'snapshots.discardCopy': () => requireRestart(lab)(null),
     'snapshots.open': (input, control) => {
       const open = () => getService().open({ ...input, control });
       return input.path === null ? open() : lab.recentPaths.track(input.path, open);
     },
   };
+}
+
+function createCopy(lab: Lab, source: string, control: TaskControl | undefined): Promise<SnapshotCopy> {
+  const { platform } = lab;
+  return requireSnapshots(lab)
+    .jobs.run(control, async (task) => {
+      const plan = await planCopy(platform.disk, lab.opened.get(source));
+      const { title = '', description = '' } =
+        (await (await lab.getSource({ source })).readStory(undefined, task)) ?? {};
+      const directory = lab.createClusterDirectory();
+      await writeCopy(platform, plan, directory, task);
+      return { ...directory, clients: plan.clients, view: { name: plan.archive.name, title, description } };
+    })
+    .catch((error: unknown) => {
+      throw toSnapshotError(error, (reason) => labMessage('lab.copy.failed', { reason }));
+    });
 }

@@ -3,6 +3,7 @@
    * Status banners: a lost connection, a failed refresh, an unfinished cleanup, an uncaught error, an unwritable disk, a fallback at
    * start-up or corrupt settings.
    */
+  import CopyBanner from '../../features/sandbox/copy/CopyBanner.svelte';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import ErrorBlock from '../../ui/ErrorBlock.svelte';
@@ -69,6 +70,9 @@
     text={text.t('remoteLab.keptTopic.body', { bootstrap })}
     onClose={() => (dismissedKeptTopic = topic)}
   />
+{/if}
+{#if session.lab?.snapshotCopy}
+  <CopyBanner copy={session.lab.snapshotCopy} />
 {/if}
 {#if session.lab?.storageFailure}
   {@const { directory, reason } = session.lab.storageFailure}

@@ -8,6 +8,8 @@ export class PanelsStore {
   isShortcutsOpen = $state(false);
   isAboutOpen = $state(false);
   isResetOpen = $state(false);
+  /** Whether the dialog that continues from the selected log snapshot is open. */
+  isContinueOpen = $state(false);
   isBrokerCountOpen = $state(false);
   /** Whether the confirmation for writing to a remote cluster is open. */
   isEnablingWrites = $state(false);

@@ -2,6 +2,7 @@ import FlaskConical from '@lucide/svelte/icons/flask-conical';
 import Plus from '@lucide/svelte/icons/plus';
 import type { FeatureFactory } from '../../app/feature.ts';
 import LabScreen from '../lab/LabScreen.svelte';
+import ContinueDialog from './copy/ContinueDialog.svelte';
 import { RecipeStore, setRecipes } from './recipes/recipe-store.svelte.ts';
 import { SandboxStore, setSandbox } from './sandbox-store.svelte.ts';
 
@@ -23,6 +24,7 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
       screen: { component: LabScreen },
       whyUnavailable: () => (labWindow.source.openedId === undefined ? undefined : t('source.needsCluster')),
     },
+    overlays: [ContinueDialog],
     views: [
       { view: sandbox.externalClients, invalidatedBy: ['connection', 'frame', 'fault', 'topic', 'txn'] },
       {
@@ -37,7 +39,18 @@ export const createSandboxFeature: FeatureFactory = (labWindow, { t }) => {
     onLoaded(isFirstLoad) {
       if (isFirstLoad) recipes.startPending();
     },
-    commands: () => [{ title: t('lab.addProducer'), hint: t('area.sandbox'), icon: Plus, run: addProducer }],
+    commands: () => [
+      { title: t('lab.addProducer'), hint: t('area.sandbox'), icon: Plus, run: addProducer },
+      ...(labWindow.source.kind === 'snapshot'
+        ? [
+            {
+              title: t('copy.action'),
+              icon: FlaskConical,
+              run: () => (labWindow.panels.isContinueOpen = true),
+            },
+          ]
+        : []),
+    ],
     shortcuts: [
       {
         description: 'keys.newProducer',

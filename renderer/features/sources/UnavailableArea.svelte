@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** Replaces an area that the selected source cannot provide. */
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  /** Replaces an area that the selected source cannot provide. */
+  import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Panel from '../../ui/Panel.svelte';
   import ScreenHeader from '../../ui/ScreenHeader.svelte';
@@ -21,5 +22,9 @@
       label: t('source.useLab'),
       onSelect: () => void labWindow.attempt(() => source.selectCluster('lab')),
     }}
-  />
+  >
+    {#if source.kind === 'snapshot'}
+      <Button onclick={() => (labWindow.panels.isContinueOpen = true)}>{t('copy.action')}</Button>
+    {/if}
+  </EmptyState>
 </Panel>

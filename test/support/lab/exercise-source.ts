@@ -14,7 +14,12 @@ type SourceCallName = Exclude<
   {
     [N in CallName]: N extends `opened.${string}` ? N : 'source' extends keyof InputOf<N> ? N : never;
   }[CallName],
-  'opened.open' | 'opened.openUpload' | 'opened.openSample' | 'opened.close' | `diagrams.${string}`
+  | 'opened.open'
+  | 'opened.openUpload'
+  | 'opened.openSample'
+  | 'opened.close'
+  | 'snapshots.startCopy'
+  | `diagrams.${string}`
 >;
 
 /** The outcome of `exerciseSource`. */
@@ -223,6 +228,7 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
   'snapshots.export': ({ source, exercise }) => [
     { ...selectAll(source), scenario: null, path: exercise.createOutputPath('fence') },
   ],
+  'snapshots.planCopy': ({ source }) => [{ source }],
   'snapshots.save': ({ exercise, partitions }) =>
     partitions.flatMap(({ ref, view }) => [
       { ...ref, path: exercise.createOutputPath('zip'), part: { kind: 'partition' as const } },

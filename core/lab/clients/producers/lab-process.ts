@@ -157,6 +157,13 @@ export class LabProcess implements ProcessListener {
     return { ready };
   }
 
+  /** Publishes the settings of a process that is not launched, and marks it as dead. */
+  announceStopped(): void {
+    this.#publishSettings({ isLaunch: true });
+    this.#transitionTo('dead');
+    this.#print('settings restored from a log snapshot; not started');
+  }
+
   /** Discards the state of the previous OS process, if there was one. */
   #prepareLaunch(): void {
     this.#state = 'starting';

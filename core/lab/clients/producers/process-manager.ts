@@ -11,7 +11,7 @@ import type { ProcessLauncher } from './launcher.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 /** The maximum number of running processes. Each uses about 50 MB of memory. */
-const LIVE_PROCESSES_MAX = 24;
+export const LIVE_PROCESSES_MAX = 24;
 
 /** Dependencies of {@link ProcessManager}. */
 export interface ProcessManagerOptions {
@@ -88,20 +88,30 @@ export class ProcessManager {
    * @throws {LabError} TOO_MANY_PROCESSES, PROCESS_NOT_STARTED, or the error thrown by `admit`.
    */
   async start(settings: ProducerSettings, { workspace }: StartOptions): Promise<StartedProcess> {
-    const { clock, bus, connection, findFrame, admit } = this.#options;
     this.#checkCapacity();
-    admit(workspace, settings);
+    this.#options.admit(workspace, settings);
+    const process = this.#register(settings, workspace);
+    try {
+      return await this.#launch(process);
+    } catch (error) {
+      this.#unregister(process.id);
+      throw error;
+    }
+  }
+
+  /** Lists a sandbox client without running it. `restart` runs it. */
+  addStopped(settings: ProducerSettings): void {
+    this.#register(settings, 'sandbox').announceStopped();
+  }
+
+  #register(settings: ProducerSettings, workspace: Workspace): LabProcess {
+    const { clock, bus, connection, findFrame } = this.#options;
     const id = this.#nextId(workspace);
     const clientId = this.#findFreeClientId(`${settings.name}-${toProcessLabel(id)}`);
     const process = new LabProcess({ id, workspace, clientId, connection, settings, clock, bus, findFrame });
     this.#processes.set(id, process);
     this.#idByClientId.set(clientId, id);
-    try {
-      return await this.#launch(process);
-    } catch (error) {
-      this.#unregister(id);
-      throw error;
-    }
+    return process;
   }
 
   /**

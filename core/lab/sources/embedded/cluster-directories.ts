@@ -25,16 +25,17 @@ export function getClusterDirectory(disk: Disk, dataDirectory: string, brokerCou
 }
 
 /**
- * Like `getClusterDirectory`. If the result is a sibling, the data directory is locked until `release` is called, because the
+ * Like `getClusterDirectory`. If the brokers run elsewhere, the data directory is locked until `release` is called, because the
  * lab keeps its settings there.
+ * @param directory Replaces the result of `getClusterDirectory`.
  * @throws {LogDirectoryError} If another lab or broker uses the data directory.
  */
 export function claimClusterDirectory(
   disk: Disk,
   dataDirectory: string,
   brokerCount: BrokerCount,
+  directory = getClusterDirectory(disk, dataDirectory, brokerCount),
 ): { readonly directory: string; release(): void } {
-  const directory = getClusterDirectory(disk, dataDirectory, brokerCount);
   const lock = directory === dataDirectory ? undefined : lockDirectory(disk, dataDirectory);
   return { directory, release: () => lock?.release() };
 }

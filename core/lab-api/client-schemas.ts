@@ -1,0 +1,55 @@
+/** Schemas of the settings of the lab's clients, which come from the window or from a log snapshot. */
+import {
+  array,
+  boolean,
+  maxLength,
+  maxValue,
+  minLength,
+  minValue,
+  nullable,
+  number,
+  object,
+  optional,
+  picklist,
+  pipe,
+  readonly,
+  record,
+  string,
+} from 'valibot';
+import { integerBetween, topic, transactionalId } from './common-schemas.ts';
+
+const recordText = pipe(string(), maxLength(65_536));
+/** A `RecordTemplate`. */
+export const recordTemplate = object({
+  key: nullable(recordText),
+  value: recordText,
+  headers: pipe(array(object({ key: recordText, value: recordText })), maxLength(100), readonly()),
+});
+/** Transactions or sends per second in auto mode. */
+export const rate = pipe(number(), minValue(0), maxValue(1000));
+
+/** `ProducerSettings` without `consumer`. */
+export const producerSettings = object({
+  name: pipe(string(), maxLength(200)),
+  transactionalId: nullable(transactionalId),
+  topic,
+  recordsPerTransaction: integerBetween(1, 10_000),
+  transactionsPerSecond: rate,
+  template: optional(recordTemplate),
+  transactionTimeoutMs: integerBetween(1, 900_000),
+  config: record(string(), string()),
+  profile: optional(picklist(['2.x', '3.x', '4.x'])),
+  acceptsWarnings: optional(boolean()),
+  release: optional(pipe(string(), maxLength(20))),
+});
+
+export const commitMode = picklist(['auto', 'manual']);
+/** The fields of `ConsumerSettings` that the user chooses. */
+export const consumerFields = {
+  topic,
+  groupId: pipe(string(), minLength(1), maxLength(200)),
+  isolation: picklist(['read_committed', 'read_uncommitted']),
+  commitMode,
+};
+/** A `ConsumerSettings`. */
+export const consumerSettings = object({ ...consumerFields, role: picklist(['consumer', 'processor']) });

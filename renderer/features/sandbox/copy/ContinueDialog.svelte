@@ -1,0 +1,84 @@
+<script lang="ts">
+  /** Lists the contents of a snapshot's copy and the effect on the lab, or the reason why there can be no copy. */
+  import { BackgroundJob } from '../../../app/connection/background-job.svelte.ts';
+  import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
+  import JobProgressBar from '../../../app/connection/JobProgressBar.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatFailureDetails } from '../../../i18n/format-errors.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import ErrorBlock from '../../../ui/ErrorBlock.svelte';
+  import Dialog from '../../../ui/overlays/Dialog.svelte';
+
+  const { panels, session, source } = useLabWindow();
+  const text = useText();
+  const { t } = text;
+  const getInput = () => ({ source: source.openedId ?? '' });
+  const plan = new InputQuery(() => session.call('snapshots.planCopy', getInput()));
+  const job = new BackgroundJob();
+  const failure = $derived(plan.failure ?? job.failure);
+  const current = $derived(session.lab?.snapshotCopy);
+
+  $effect(() => {
+    if (!panels.isContinueOpen) return;
+    void plan.run();
+    return () => {
+      job.cancel();
+      job.clearResult();
+      plan.result = plan.failure = null;
+    };
+  });
+
+  /** On success the lab notifies every window, and each reloads. */
+  const start = () => job.run((control) => session.call('snapshots.startCopy', getInput(), control));
+</script>
+
+<Dialog
+  bind:isOpen={panels.isContinueOpen}
+  title={t('copy.action')}
+  description={failure ? undefined : t('copy.description', { name: source.view?.archive?.name ?? '' })}
+>
+  {#if failure}
+    <ErrorBlock title={t('copy.impossible')} {...formatFailureDetails(failure, text)} />
+  {:else if plan.result}
+    {@const { topics, clients, omittedClients } = plan.result}
+    <ul>
+      <li>
+        {t('copy.topics')}
+        <p class="mono">{topics.join(', ') || t('word.none')}</p>
+      </li>
+      <li>
+        {t(clients.length > 0 ? 'copy.clients' : 'copy.noClients')}
+        <p class="mono">{clients.join(', ')}</p>
+        {#if omittedClients > 0}
+          <p>{t('copy.omittedClients', { count: omittedClients })}</p>
+        {/if}
+      </li>
+      <li>{t('copy.transactions')}</li>
+      <li><b>{current ? t('copy.replaces', { name: current.name }) : t('copy.lab')}</b></li>
+    </ul>
+    <JobProgressBar {job} label={t('copy.copying')} />
+  {:else}
+    <p role="status">{t('ui.loading')}</p>
+  {/if}
+  {#snippet actions()}
+    <Button onclick={() => (panels.isContinueOpen = false)}>{t('action.cancel')}</Button>
+    <Button kind="primary" disabled={!plan.result} isBusy={job.isRunning} onclick={() => void start()}>
+      {t('copy.confirm')}
+    </Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  ul {
+    display: grid;
+    gap: 10px;
+    margin-bottom: 10px;
+    padding-left: 18px;
+    list-style: disc;
+    overflow-wrap: anywhere;
+  }
+  p {
+    color: var(--text-2);
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  /** A bar that is shown while the lab runs on a copy of a log snapshot, with the way back to the user's lab. */
+  import type { SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Dialog from '../../../ui/overlays/Dialog.svelte';
+
+  const { copy }: { readonly copy: SnapshotCopyView } = $props();
+  const labWindow = useLabWindow();
+  const { t } = useText();
+  let isDescribing = $state(false);
+  let isConfirming = $state(false);
+  let isLeaving = $state(false);
+
+  async function leave(): Promise<void> {
+    isLeaving = true;
+    // On success the lab notifies every window, and each reloads.
+    isLeaving = await labWindow.attempt(() => labWindow.session.call('snapshots.discardCopy', null));
+  }
+</script>
+
+<section aria-label={t('copy.banner', { name: copy.name })}>
+  <b class="truncate">{t('copy.banner', { name: copy.name })}</b>
+  <span class="space truncate">{t('copy.banner.hint')}</span>
+  {#if copy.description}
+    <Button size="small" onclick={() => (isDescribing = true)}>{t('copy.showDescription')}</Button>
+  {/if}
+  <Button size="small" onclick={() => (isConfirming = true)}>{t('copy.leave')}</Button>
+</section>
+<Dialog bind:isOpen={isDescribing} title={copy.title || copy.name}>
+  <p class="prose">{copy.description}</p>
+</Dialog>
+<Dialog bind:isOpen={isConfirming} title={t('copy.leave')}>
+  <p>{t('copy.replaces', { name: copy.name })}</p>
+  {#snippet actions()}
+    <Button disabled={isLeaving} onclick={() => (isConfirming = false)}>{t('action.cancel')}</Button>
+    <Button kind="danger" isBusy={isLeaving} onclick={() => void leave()}>{t('copy.leave.confirm')}</Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  section {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 10px;
+    padding: 3px 12px;
+    border-bottom: 1px solid var(--line);
+    background: var(--accent-tint);
+  }
+  p {
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
+  }
+</style>

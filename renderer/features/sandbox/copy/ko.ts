@@ -1,0 +1,26 @@
+import type { copyEn } from './en.ts';
+
+/** Korean text for continuing from a log snapshot. */
+export const copyKo: Record<keyof typeof copyEn, string> = {
+  'copy.action': '샌드박스에서 이어 하기',
+  'copy.description':
+    '{name}의 임시 복사본으로 샌드박스를 시작합니다. 브로커는 1대이며 원본 파일은 바뀌지 않습니다.',
+  'copy.topics': '토픽(레코드, 마커, 커밋된 오프셋 포함):',
+  'copy.clients': '클라이언트(재시작하기 전에는 실행되지 않음):',
+  'copy.noClients': '스냅샷에 클라이언트 설정이 없습니다. 클라이언트는 직접 추가할 수 있습니다.',
+  'copy.omittedClients':
+    '토픽이 없거나, 설정이 잘못되었거나, 프로세스 수 제한을 넘는 클라이언트 {count}개는 제외합니다.',
+  'copy.transactions':
+    '진행 중인 트랜잭션은 타임아웃을 처음부터 다시 재며, 타임아웃이 지나거나 프로듀서를 재시작할 때까지 열려 있습니다. 주입한 장애는 복원하지 않습니다.',
+  'copy.lab':
+    '내 실습 환경의 토픽은 그대로 남고 언제든 돌아갈 수 있습니다. 실행 중인 클라이언트는 종료되고, 타임라인은 지워지며, 열어 둔 파일은 닫힙니다.',
+  'copy.replaces': '지금 사용 중인 {name} 복사본에서 바꾼 내용은 사라집니다.',
+  'copy.confirm': '복사본으로 이어 하기',
+  'copy.impossible': '이 스냅샷은 샌드박스에서 이어 할 수 없습니다.',
+  'copy.copying': '로그 복사 중',
+  'copy.banner': '{name}의 임시 복사본',
+  'copy.banner.hint': '바꾼 내용을 남기려면 종료하기 전에 로그 스냅샷으로 내보내세요.',
+  'copy.showDescription': '설명',
+  'copy.leave': '내 실습 환경으로 돌아가기',
+  'copy.leave.confirm': '버리고 돌아가기',
+};

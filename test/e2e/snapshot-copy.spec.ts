@@ -1,0 +1,66 @@
+import { expect } from '@playwright/test';
+import { startLab } from '#core/host/start-lab.ts';
+import { LabClient } from '#core/lab-api/client.ts';
+import { createTransportPair } from '../support/lab/transport-pair.ts';
+import { expectNoViolations } from './accessibility.ts';
+import { test as base } from './lab-fixture.ts';
+import { LabPage, ProcessCard } from './pages/lab-page.ts';
+
+/** Starts the lab with a snapshot that has one producer and its open transaction. */
+const test = base.extend({
+  paths: async ({ brokerCount: _ }, use, testInfo) => {
+    const path = testInfo.outputPath('exercise.fence');
+    const running = await startLab({ port: 0 });
+    const [windowEnd, labEnd] = createTransportPair();
+    running.serveWindow(labEnd);
+    const client = new LabClient(windowEnd);
+    const { id: process } = await client.call('producers.start', {
+      name: 'till',
+      topic: 'orders',
+      transactionalId: 'till-1',
+      recordsPerTransaction: 1,
+      transactionsPerSecond: 0,
+      transactionTimeoutMs: 600_000,
+      config: {},
+    });
+    await expect(() => client.call('producers.begin', { process })).toPass();
+    await client.call('producers.send', { process, count: 3 });
+    await client.call('producers.flush', { process });
+    const selection = { topics: [], transactionalIds: [], fromMs: null, toMs: null };
+    const story = { title: 'Blocked LSO', description: 'Why does the consumer wait?', notes: [] };
+    await client.call('snapshots.export', { ...selection, path, scenario: null, story });
+    await running.stop();
+    await use([path]);
+  },
+});
+
+test('continues from a snapshot in the sandbox and returns to the lab', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  const dialog = page.getByRole('dialog');
+  const banner = page.getByRole('region', { name: 'Temporary copy of exercise.fence' });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(lab.url);
+  await ui.button('Continue in the sandbox').first().click();
+  await expect(dialog).toContainText(/orders.+till.+Your lab keeps its topics/s);
+  await expectNoViolations(page, 'confirmation');
+  await ui.button('Continue on a copy').click();
+
+  await expect(ui.status).toContainText('Producer A is not running');
+  await expect(page.getByText('until the transaction times out')).toBeVisible();
+  await banner.getByRole('button', { name: 'Description' }).click();
+  await expect(dialog).toContainText('Why does the consumer wait?');
+  await page.keyboard.press('Escape');
+  await ui.selectClient('A');
+  await new ProcessCard(page, 'A').press('Restart');
+  await expect(page.getByRole('gridcell', { name: /ABORT/ }).first()).toBeVisible();
+
+  await banner.getByRole('button', { name: 'Return to my lab' }).click();
+  await Promise.all([page.waitForEvent('load'), ui.button('Discard and return').click()]);
+  await ui.goTo('Sandbox');
+  await expect(ui.button('Add producer')).toBeVisible();
+  await expect(ui.clients).toHaveCount(0);
+  await expect(banner).toBeHidden();
+});

@@ -1,0 +1,211 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { type StartLabOptions, startLab } from '#core/host/start-lab.ts';
+import { LabClient } from '#core/lab-api/client.ts';
+import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { createTransportPair } from '../../../support/lab/transport-pair.ts';
+import {
+  type Entries,
+  getLines,
+  readEntries,
+  setLines,
+  writeEntries,
+} from '../../../support/snapshot/edit-archive.ts';
+
+const YEAR_MS = 365 * 24 * 3600 * 1000;
+const WAIT = { timeout: 60_000 };
+const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
+const PRODUCER = {
+  name: 'till',
+  topic: 'orders',
+  transactionalId: 'till-1',
+  recordsPerTransaction: 1,
+  transactionsPerSecond: 0,
+  transactionTimeoutMs: 600_000,
+  config: { 'linger.ms': '7' },
+};
+const folder = mkdtempSync(join(tmpdir(), 'snapshot-copy-'));
+const exercise = join(folder, 'exercise.fence');
+const withoutLogs = join(folder, 'without-logs.fence');
+
+async function connect(options: StartLabOptions = {}) {
+  const running = await startLab({ port: 0, ...options });
+  const [windowEnd, labEnd] = createTransportPair();
+  running.serveWindow(labEnd);
+  const client = new LabClient(windowEnd);
+  const open = async (path: string) => ({
+    source: (await client.call('snapshots.open', { path, upload: null })).archiveId,
+  });
+  const listStatuses = async () => {
+    const { value } = await client.call('lanes.list', { topics: ['orders'], recordsMax: 100 });
+    return value[0]?.batches.map(({ marker, verdict }) => marker?.type ?? verdict);
+  };
+  const waitForCommand = (command: string) =>
+    vi.waitFor(async () => {
+      const { value } = await client.call('producers.list', {});
+      expect(value[0]?.availableCommands).toContain(command);
+    }, WAIT);
+  return { running, client, open, listStatuses, waitForCommand };
+}
+
+async function start(options?: StartLabOptions) {
+  const connected = await connect(options);
+  onTestFinished(connected.running.stop);
+  return connected;
+}
+
+async function forge(edit: (entries: Entries) => void): Promise<string> {
+  const entries = await readEntries(exercise);
+  edit(entries);
+  const path = join(folder, 'forged.fence');
+  writeEntries(path, entries);
+  return path;
+}
+
+function editClusterFile(entries: Entries, edit: (state: { topics: object[] }) => object): void {
+  const name = 'logs/fencepost.json';
+  entries.set(name, Buffer.from(JSON.stringify(edit(JSON.parse(String(entries.get(name)))))));
+}
+
+/** Exports three brokers with an aborted and an open transaction. */
+beforeAll(async () => {
+  const { running, client, listStatuses, waitForCommand } = await connect({
+    brokerCount: 3,
+    transactionVersion: 1,
+  });
+  const replication = { replicationFactor: 3, minIsr: 2 };
+  await client.call('topics.create', { topic: 'orders', partitions: 1, replication });
+  const { id: process } = await client.call('producers.start', PRODUCER);
+  for (const aborts of [true, false]) {
+    await waitForCommand('begin');
+    await client.call('producers.begin', { process });
+    await client.call('producers.send', { process, count: 1 });
+    await client.call('producers.flush', { process });
+    if (aborts) await client.call('producers.abort', { process });
+  }
+  expect(await listStatuses()).toEqual(['aborted', 'ABORT', 'open']);
+  await client.call('snapshots.export', { ...EVERYTHING, path: exercise });
+  await client.call('snapshots.export', { ...EVERYTHING, path: withoutLogs, parts: ['timeline'] });
+  await running.stop();
+}, 120_000);
+
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+test('continues on a copy with stopped clients, and returns to the unchanged lab', async () => {
+  const bytes = readFileSync(exercise);
+  const { running, client, open, listStatuses, waitForCommand } = await start({ brokerCount: 3 });
+  await client.call('topics.create', { topic: 'orders', partitions: 1 });
+  await running.lab.writeSeedRecords('orders', [{ partition: 0, key: 'mine', value: 'v' }]);
+  const source = await open(exercise);
+  expect(await client.call('snapshots.planCopy', source)).toEqual({
+    topics: ['orders'],
+    clients: ['till'],
+    omittedClients: 0,
+  });
+
+  await client.call('snapshots.startCopy', source);
+  const { snapshotCopy, brokers, transactionVersion, logDirectory } = await client.call('lab.describe', null);
+  expect([snapshotCopy?.name, brokers.length, transactionVersion]).toEqual(['exercise.fence', 1, 1]);
+  expect(await listStatuses()).toEqual(['aborted', 'ABORT', 'open']);
+  const { value: clients } = await client.call('producers.list', {});
+  expect(clients).toMatchObject([{ state: 'dead', osPid: null, settings: PRODUCER }]);
+  await expect(client.call('lab.setBrokerCount', { brokerCount: 3 })).rejects.toThrow('runs on one broker');
+
+  await client.call('broker.crash', null);
+  await client.call('broker.start', null);
+  const process = clients[0]?.id ?? '';
+  await client.call('producers.restart', { process });
+  await waitForCommand('begin');
+  await client.call('producers.begin', { process });
+  await client.call('producers.send', { process, count: 1 });
+  await client.call('producers.commit', { process });
+  await expect
+    .poll(listStatuses, WAIT)
+    .toEqual(['aborted', 'ABORT', 'aborted', 'ABORT', 'committed', 'COMMIT']);
+
+  await client.call('snapshots.discardCopy', null);
+  expect(await client.call('lab.describe', null)).toMatchObject({
+    snapshotCopy: null,
+    brokers: { length: 3 },
+  });
+  await expect.poll(listStatuses, WAIT).toEqual(['plain']);
+  expect([typeof logDirectory, existsSync(logDirectory ?? '')]).toEqual(['string', false]);
+  expect(readFileSync(exercise)).toEqual(bytes);
+}, 120_000);
+
+test('keeps the records and the open transaction of a year-old snapshot', async () => {
+  const platform = createNodePlatform();
+  const nowMs = () => Date.now() + YEAR_MS;
+  vi.spyOn(platform.clock, 'nowMs').mockImplementation(nowMs);
+  const { running, client, open, listStatuses } = await start({ platform });
+  const startedAtMs = nowMs();
+  await client.call('snapshots.startCopy', await open(exercise));
+  const transaction = running.lab.cluster.metadata.transaction('till-1');
+  expect(transaction?.state).toBe('Ongoing');
+  expect(transaction?.startedAtMs).toBeGreaterThanOrEqual(startedAtMs);
+  expect(await listStatuses()).toEqual(['aborted', 'ABORT', 'open']);
+  const directory = running.lab.copy?.path ?? '';
+  await running.stop();
+  expect(existsSync(directory)).toBe(false);
+});
+
+test('restores no setting that names a file or a host, and no invalid client', async () => {
+  const hostile = { 'bootstrap.servers': 'evil:9092', 'ssl.keystore.location': '/etc/passwd' };
+  const path = await forge((entries) => {
+    editClusterFile(entries, (state) => ({
+      ...state,
+      brokerConfigs: hostile,
+      brokerDefaultConfigs: hostile,
+    }));
+    const events = getLines(entries, 'timeline.ndjson').map((line) => JSON.parse(line));
+    const configured = events.find(({ type }) => type === 'process.configured');
+    const forged = [
+      { config: { ...hostile, acks: 'all' } },
+      { topic: '__transaction_state' },
+      { transactionsPerSecond: 1e9 },
+    ].map((changes, i) => ({
+      ...configured,
+      seq: events.at(-1).seq + i + 1,
+      data: { ...configured.data, process: `X${i}`, ...changes },
+    }));
+    setLines(
+      entries,
+      'timeline.ndjson',
+      [...events, ...forged].map((event) => JSON.stringify(event)),
+    );
+  });
+  const { running, client, open } = await start();
+  const source = await open(path);
+  expect(await client.call('snapshots.planCopy', source)).toMatchObject({ omittedClients: 2 });
+  await client.call('snapshots.startCopy', source);
+  const { value: clients } = await client.call('producers.list', {});
+  expect(clients.map(({ settings }) => settings.config)).toEqual([PRODUCER.config, { acks: 'all' }]);
+  expect(readFileSync(`${running.lab.copy?.path}/fencepost.json`, 'utf8')).not.toMatch(/evil|passwd/);
+});
+
+test('gives the reason why it cannot continue, and leaves the lab running after that or a cancel', async () => {
+  const { running, client, open } = await start();
+  const { lab } = running;
+  const editTopics = (changes: object) => (entries: Entries) =>
+    editClusterFile(entries, (state) => ({
+      ...state,
+      topics: state.topics.map((topic, i) => ({ ...topic, ...(i === 0 && changes) })),
+    }));
+  const cases = [
+    [(entries: Entries) => void entries.delete('logs/fencepost.json'), 'Fencepost’s own brokers'],
+    [editTopics({ name: '../orders' }), 'corrupt or incomplete'],
+    [editTopics({ leaderEpochs: Array(2001).fill(0) }), 'more than 2000 partitions'],
+    [editTopics({ configs: { 'segment.bytes': 'many' } }), 'could not start on the copy'],
+  ] as const;
+  for (const [edit, reason] of cases)
+    await expect(client.call('snapshots.startCopy', await open(await forge(edit)))).rejects.toThrow(reason);
+  await expect(client.call('snapshots.planCopy', await open(withoutLogs))).rejects.toThrow('no logs');
+
+  const abort = new AbortController();
+  const control = { signal: abort.signal, onProgress: () => abort.abort() };
+  await expect(client.call('snapshots.startCopy', await open(exercise), control)).rejects.toThrow(/cancel/i);
+  await lab.snapshots?.jobs.close();
+  expect([running.lab === lab, lab.isStopped]).toEqual([true, false]);
+});
