@@ -87,6 +87,9 @@
         isFilled
       >
         {#snippet tools()}
+          <Button kind="quiet" size="small" onclick={() => (labWindow.panels.isContinueOpen = true)}>
+            {t('copy.action')}
+          </Button>
           <ImageMenu name="replay" getTarget={() => figure?.querySelector('figure') ?? undefined} />
         {/snippet}
         {#if shown}
