@@ -6,6 +6,7 @@
 import { getBrokerDirectory, LAB_SETTINGS } from '#core/base/broker-directory.ts';
 import type { Disk } from '#core/base/disk.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { readTopicId } from '#core/format/partition-metadata.ts';
 import { type ClusterState, readClusterState } from '#core/log/directory/cluster-file.ts';
 import { toLogDirectoryError } from '#core/log/directory/log-directory.ts';
 import { ForeignDirectoryError } from '#core/log/directory/log-directory-error.ts';
@@ -15,7 +16,6 @@ import {
   readMetaProperties,
 } from '#core/log/directory/meta-properties.ts';
 import { hasRecords, holdsPartition } from '#core/log/directory/partition-directory.ts';
-import { readTopicId } from '#core/log/directory/partition-metadata.ts';
 import { requireSingleBroker } from './controller/cluster-directory.ts';
 
 /**

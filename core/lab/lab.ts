@@ -16,7 +16,13 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import { createExternalProcessId } from '#core/lab-api/process-id.ts';
 import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
-import type { BrokerCount, LabView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
+import type {
+  BrokerCount,
+  LabView,
+  ProducerSettings,
+  SnapshotCopyView,
+  TransactionVersion,
+} from '#core/lab-api/views/lab-views.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
 import {
@@ -36,7 +42,6 @@ import type { LabContext } from './runs/lab-context.ts';
 import type { Scenario } from './runs/scenarios/scenario.ts';
 import { ScenarioRunner } from './runs/scenarios/scenario-runner.ts';
 import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
-import type { SnapshotCopy } from './sandbox/copy/snapshot-copy.ts';
 import { createFaultInjector } from './sandbox/create-fault-injector.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
 import { Workspaces } from './sandbox/workspaces.ts';
@@ -47,6 +52,8 @@ import {
   readBrokerCount,
 } from './sources/embedded/cluster-directories.ts';
 import { EmbeddedCluster } from './sources/embedded/embedded-cluster.ts';
+import { planCopy } from './sources/embedded/plan-copy.ts';
+import { writeCopy } from './sources/embedded/write-copy.ts';
 import { LogSourceRegistry } from './sources/files/log-source-registry.ts';
 import { RecentPaths } from './sources/files/recent-paths.ts';
 import { FrameStore, IDLE_FRAMES_MAX } from './sources/frames/frame-store.ts';
@@ -60,6 +67,12 @@ import type { Source } from './sources/source.ts';
 import { StateReporter } from './sources/state-reporter.ts';
 import { StateStore } from './state-store.ts';
 import { LaneViews } from './views/lane-views.ts';
+
+/** A temporary data directory for one broker, and the clients to list in the sandbox. */
+export interface SnapshotCopy extends TemporaryDirectory {
+  readonly view: SnapshotCopyView;
+  readonly clients: readonly ProducerSettings[];
+}
 
 /** The host services and settings with which a lab starts. */
 export interface LabOptions {
@@ -164,6 +177,10 @@ export class Lab implements LabContext {
   static readonly readBrokerCount = readBrokerCount;
   /** Returns the directory in which a number of brokers run: the data directory or its sibling. */
   static readonly getClusterDirectory = getClusterDirectory;
+  /** Selects the parts of a log snapshot that a lab can continue from. */
+  static readonly planCopy = planCopy;
+  /** Writes those parts to a data directory. */
+  static readonly writeCopy = writeCopy;
 
   /**
    * Starts the brokers and the lab.

@@ -8,6 +8,7 @@ import { Scope } from '#core/base/scope.ts';
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import type { EventBus } from '#core/events/event-bus.ts';
+import { writeTopicId } from '#core/format/partition-metadata.ts';
 import { KafkaError } from '#core/protocol/kafka-error.ts';
 import { LogCleaner } from './cleaner/log-cleaner.ts';
 import {
@@ -22,7 +23,6 @@ import type { OpenedDirectory } from './directory/log-directory.ts';
 import { markCleanShutdown, openDirectory } from './directory/log-directory.ts';
 import { META_PROPERTIES_FILE, type MetaProperties } from './directory/meta-properties.ts';
 import { holdsPartition, removePartitionFiles } from './directory/partition-directory.ts';
-import { writeTopicId } from './directory/partition-metadata.ts';
 import type { DynamicLogConfig, LogConfig, LogManagerConfig, LogSettings } from './log-config.ts';
 import type { LogEnvironment } from './log-state.ts';
 import { PartitionLog } from './partition-log.ts';

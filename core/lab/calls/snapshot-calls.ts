@@ -3,9 +3,7 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { toSnapshotError } from '../export/snapshot-service.ts';
-import type { Lab } from '../lab.ts';
-import { planCopy } from '../sandbox/copy/plan-copy.ts';
-import { type SnapshotCopy, writeCopy } from '../sandbox/copy/snapshot-copy.ts';
+import { Lab, type SnapshotCopy } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
 import { requireRestart } from './lab-calls.ts';
 
@@ -30,7 +28,10 @@ export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
       receivedBytes: getService().transfers.appendChunk(upload, position, Buffer.from(base64, 'base64')),
     }),
     'snapshots.planCopy': async ({ source }) => {
-      const { state, clients, omittedClients } = await planCopy(lab.platform.disk, lab.opened.get(source));
+      const { state, clients, omittedClients } = await Lab.planCopy(
+        lab.platform.disk,
+        lab.opened.get(source),
+      );
       const topics = state.topics.map(({ name }) => name).filter((name) => !isInternalTopic(name));
       return { topics, clients: clients.map(({ name }) => name), omittedClients };
     },
@@ -50,11 +51,11 @@ function createCopy(lab: Lab, source: string, control: TaskControl | undefined):
   const { platform } = lab;
   return requireSnapshots(lab)
     .jobs.run(control, async (task) => {
-      const plan = await planCopy(platform.disk, lab.opened.get(source));
+      const plan = await Lab.planCopy(platform.disk, lab.opened.get(source));
       const { title = '', description = '' } =
         (await (await lab.getSource({ source })).readStory(undefined, task)) ?? {};
       const directory = lab.createClusterDirectory();
-      await writeCopy(platform, plan, directory, task);
+      await Lab.writeCopy(platform, plan, directory, task);
       return { ...directory, clients: plan.clients, view: { name: plan.archive.name, title, description } };
     })
     .catch((error: unknown) => {

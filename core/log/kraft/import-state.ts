@@ -10,6 +10,7 @@ import { GROUP_CONFIG } from '#core/config/broker/group-config.ts';
 import { TOPIC_CONFIG } from '#core/config/broker/topic-config.ts';
 import { type ConfigTable, parseConfig } from '#core/config/definition/config-def.ts';
 import { ConfigException } from '#core/config/definition/config-exception.ts';
+import { readTopicId } from '#core/format/partition-metadata.ts';
 import {
   type ClusterState,
   EMPTY_CLUSTER_STATE,
@@ -18,7 +19,6 @@ import {
 } from '../directory/cluster-file.ts';
 import { readMetaProperties } from '../directory/meta-properties.ts';
 import { holdsPartition } from '../directory/partition-directory.ts';
-import { readTopicId } from '../directory/partition-metadata.ts';
 import { type MetadataImage, readKraftMetadata } from './metadata-log.ts';
 
 /** Kafka writes no record for a feature at level 0. */

@@ -13,6 +13,7 @@ import {
   type SegmentFileName,
   segmentFileName,
 } from '#core/format/file-names.ts';
+import { readTopicId } from '#core/format/partition-metadata.ts';
 import { getProducerEntryPosition } from '#core/format/producer-snapshot.ts';
 import { baseName } from '#core/inspect/read/partition-files.ts';
 import { SegmentScanner, SMALL_CHUNK_SIZE } from '#core/inspect/scan/segment-scanner.ts';
@@ -25,7 +26,6 @@ import {
   META_PROPERTIES_FILE,
   readMetaProperties,
 } from '#core/log/directory/meta-properties.ts';
-import { readTopicId } from '#core/log/directory/partition-metadata.ts';
 import type { LogCapture } from '#core/log/log-capture.ts';
 import { DecodeError } from '#core/protocol/byte-reader.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';

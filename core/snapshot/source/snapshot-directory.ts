@@ -15,6 +15,7 @@ import {
   parseSegmentFileName,
   SWAP_SUFFIX,
 } from '#core/format/file-names.ts';
+import { formatPartitionMetadata, readTopicId } from '#core/format/partition-metadata.ts';
 import { findSourcePartitions } from '#core/inspect/cluster-copies.ts';
 import { findLogDirectories } from '#core/inspect/read/nested-log-directory.ts';
 import { baseName, type PartitionFiles, sumSegmentBytes } from '#core/inspect/read/partition-files.ts';
@@ -29,7 +30,6 @@ import {
   readClusterId,
   readMetaProperties,
 } from '#core/log/directory/meta-properties.ts';
-import { formatPartitionMetadata, readTopicId } from '#core/log/directory/partition-metadata.ts';
 import { importClusterState } from '#core/log/kraft/import-state.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { parseEpochCheckpoint } from '#core/protocol/stored/text-files.ts';

@@ -12,6 +12,7 @@ import {
   parseSegmentFileName,
   segmentFileName,
 } from '#core/format/file-names.ts';
+import { formatPartitionMetadata } from '#core/format/partition-metadata.ts';
 import type { PreparedTransactionView, SnapshotPartitionView } from '#core/lab-api/views/snapshot-views.ts';
 import { formatCheckpoint } from '#core/log/directory/checkpoint-file.ts';
 import { CLEAN_SHUTDOWN_FILE, CLEAN_SHUTDOWN_TEXT } from '#core/log/directory/log-directory.ts';
@@ -20,7 +21,6 @@ import {
   META_PROPERTIES_FILE,
   type MetaProperties,
 } from '#core/log/directory/meta-properties.ts';
-import { formatPartitionMetadata } from '#core/log/directory/partition-metadata.ts';
 import type { LogCapture, SegmentCapture } from '#core/log/log-capture.ts';
 import type { LiveLogs } from './captured-logs.ts';
 import { createCheckpointFiles, createClusterFile, tryReadClusterState } from './directory-files.ts';

@@ -1,8 +1,8 @@
 import { groupBy } from '#core/base/group-by.ts';
 import { parsePartitionName } from '#core/base/topic-partition.ts';
+import { readTopicId } from '#core/format/partition-metadata.ts';
 import { ClusterFile, NO_LEADER_EPOCH, readClusterState } from '#core/log/directory/cluster-file.ts';
 import { readMetaProperties, writeMetaProperties } from '#core/log/directory/meta-properties.ts';
-import { readTopicId } from '#core/log/directory/partition-metadata.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';

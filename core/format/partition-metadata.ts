@@ -4,8 +4,8 @@
  */
 
 import type { Disk } from '#core/base/disk.ts';
-import { PARTITION_METADATA_FILE } from '#core/format/file-names.ts';
 import { parsePartitionMetadata } from '#core/protocol/stored/text-files.ts';
+import { PARTITION_METADATA_FILE } from './file-names.ts';
 
 /** Returns the topic ID in Kafka's base64 format, or undefined if the file is missing or malformed. */
 export function readTopicId(disk: Disk, directory: string): string | undefined {

@@ -18,7 +18,7 @@ import { isInternalTopic } from '#core/protocol/internal-topics.ts';
 import { tryReadClusterState } from '#core/snapshot/source/directory-files.ts';
 import { isMetadataTopic } from '#core/snapshot/source/snapshot-directory.ts';
 import { LIVE_PROCESSES_MAX } from '../../clients/producers/process-manager.ts';
-import type { DirectoryLogSource } from '../../sources/files/directory-log-source.ts';
+import type { DirectoryLogSource } from '../files/directory-log-source.ts';
 
 /** The contents of a copy. */
 export interface CopyPlan {

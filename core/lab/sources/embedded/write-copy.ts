@@ -9,23 +9,16 @@ import type { Platform } from '#core/base/platform.ts';
 import { type Task, TaskCancelledError } from '#core/base/task.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { PARTITION_METADATA_FILE, parseSegmentFileName } from '#core/format/file-names.ts';
+import { formatPartitionMetadata } from '#core/format/partition-metadata.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ProducerSettings, SnapshotCopyView } from '#core/lab-api/views/lab-views.ts';
 import { LOG_START_CHECKPOINT } from '#core/log/directory/checkpoint-file.ts';
 import { CLUSTER_FILE, formatClusterState } from '#core/log/directory/cluster-file.ts';
 import { generateMetaProperties, writeMetaProperties } from '#core/log/directory/meta-properties.ts';
-import { formatPartitionMetadata } from '#core/log/directory/partition-metadata.ts';
 import { readPrefix, sumSizeBytes } from '#core/snapshot/source/log-snapshot.ts';
 import type { TemporaryDirectory } from '../../runs/temporary-lab.ts';
-import { recoverCopy } from '../../sources/embedded/recover-copy.ts';
 import type { CopyPlan } from './plan-copy.ts';
-
-/** A temporary data directory for one broker, and the clients to list in the sandbox. */
-export interface SnapshotCopy extends TemporaryDirectory {
-  readonly view: SnapshotCopyView;
-  readonly clients: readonly ProducerSettings[];
-}
+import { recoverCopy } from './recover-copy.ts';
 
 /**
  * Fills the empty `directory`, and checks that a broker starts on it. The directory is removed on failure.
