@@ -13,7 +13,7 @@ export const LAYERS = {
   'core/coordinator': protocolAndBelow,
   'core/faults': protocolAndBelow,
   'core/snapshot': [...protocolAndBelow, 'core/format', 'core/log', 'core/inspect', 'core/lab-api'],
-  'core/broker': [...protocolAndBelow, 'core/log', 'core/coordinator'],
+  'core/broker': [...protocolAndBelow, 'core/format', 'core/log', 'core/coordinator'],
   'core/client': protocolAndBelow,
   'core/lab-api': ['core/base', 'core/protocol', 'core/events'],
   'core/platform': ['core/base'],
