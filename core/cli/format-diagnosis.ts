@@ -19,13 +19,16 @@ const toLinkJson = (link: EvidenceLink) => ({ ...link, label: link.label.text })
 const toSkippedJson = ({ codes, reason }: SkippedChecks) => ({ codes, reason: reason.text });
 
 /** Returns the `explanation` field of `doctor --error --json`. */
-export function toExplanationJson({ error, transactionalIds, causes }: ErrorExplanationView) {
+export function toExplanationJson({ error, clientError, transactionalIds, causes }: ErrorExplanationView) {
   const { code, exception, description, hint } = ERRORS[error];
   return {
     error,
     code,
     exception,
-    message: `${description} ${hint}`,
+    clientError,
+    message: clientError
+      ? diagnosisMessage(`diagnosis.client.${clientError}.description`).text
+      : `${description} ${hint}`,
     transactionalIds,
     causes: causes.map(({ title, observation, advice, evidence, ...cause }) => ({
       ...cause,
@@ -75,12 +78,21 @@ export function formatDiagnosisText({ findings, skipped, unobservable }: Diagnos
 }
 
 /** Formats an error's description and the status of each of its causes. */
-export function formatExplanationText({ error, transactionalIds, causes }: ErrorExplanationView): string {
+export function formatExplanationText({
+  error,
+  clientError,
+  transactionalIds,
+  causes,
+}: ErrorExplanationView): string {
   const { code, exception, description, hint } = ERRORS[error];
+  const summary = clientError
+    ? [
+        `${diagnosisMessage(`diagnosis.client.${clientError}`).text} (${diagnosisMessage('diagnosis.client').text})`,
+        `  ${diagnosisMessage(`diagnosis.client.${clientError}.description`).text}`,
+      ]
+    : [`${error} (error code ${code}, ${exception})`, `  ${description}`, `  ${hint}`];
   return [
-    `${error} (error code ${code}, ${exception})`,
-    `  ${description}`,
-    `  ${hint}`,
+    ...summary,
     ...(transactionalIds.length > 0 ? [`  Transactional ID: ${transactionalIds.join(', ')}`] : []),
     ...causes.flatMap((cause) => [
       '',

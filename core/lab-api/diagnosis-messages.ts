@@ -152,6 +152,23 @@ export const diagnosisMessage = defineMessages({
   'diagnosis.cause.unreachable.advice':
     'Check that every address in advertised.listeners is reachable from the client, that security.protocol matches, and that the producer does not send faster than the brokers accept.',
 
+  'diagnosis.client': 'raised by the client',
+  'diagnosis.client.delivery-timeout': 'Delivery timeout',
+  'diagnosis.client.delivery-timeout.description':
+    'The producer received no acknowledgement within delivery.timeout.ms (message.timeout.ms in librdkafka) and stopped retrying. If the batch had been sent, it may still be stored.',
+  'diagnosis.client.metadata-timeout': 'Metadata timeout',
+  'diagnosis.client.metadata-timeout.description':
+    'send() received no metadata for the topic or partition within max.block.ms. The record was not sent.',
+  'diagnosis.client.buffer-exhausted': 'Producer buffer full',
+  'diagnosis.client.buffer-exhausted.description':
+    'buffer.memory stayed full for max.block.ms, because earlier batches were still waiting. The record was not sent.',
+  'diagnosis.client.call-timeout': 'Client call timeout',
+  'diagnosis.client.call-timeout.description':
+    'A blocking call exceeded its time limit, which is max.block.ms for the transaction methods of the Java producer. The operation may still complete, so retry the same call.',
+  'diagnosis.client.commit-failed': 'Offset commit failed',
+  'diagnosis.client.commit-failed.description':
+    'The consumer no longer belongs to the current generation of its group, so another member may own its partitions. Check whether the time between polls exceeds max.poll.interval.ms.',
+
   'diagnosis.reason.noSource': 'No source was examined.',
   'diagnosis.reason.noRecords':
     'No record of {transactionalId} was found in __transaction_state. The ID may belong to another broker or cluster, or its records were compacted or not read.',

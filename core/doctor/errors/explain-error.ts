@@ -110,13 +110,13 @@ function checkSubjects(
 export function explainError(text: string, evidence?: Evidence): ErrorExplanationView | null {
   const parsed = parseErrorText(text);
   if (parsed === undefined) return null;
-  const { error, transactionalId } = parsed;
+  const { error, clientError, transactionalId } = parsed;
   const labelled = transactionalId === undefined ? undefined : [transactionalId];
   if (evidence === undefined) {
     const causes = listCauses(error, () => [
       createResult('unknown', diagnosisMessage('diagnosis.reason.noSource')),
     ]);
-    return { error, transactionalIds: labelled ?? [], causes };
+    return { error, clientError, transactionalIds: labelled ?? [], causes };
   }
   const transactionalIds = labelled ?? findNamedIds(text, evidence);
   const subjects = listSubjects(evidence, parsed, transactionalIds);
@@ -124,6 +124,7 @@ export function explainError(text: string, evidence?: Evidence): ErrorExplanatio
   const causes = listCauses(error, (cause) => checkSubjects(evidence, cause, fromBroker));
   return {
     error,
+    clientError,
     transactionalIds,
     causes: fromBroker.length < subjects.length ? [INJECTED, ...causes] : causes,
   };

@@ -1,16 +1,26 @@
 /** Recognises a Kafka error in a stack trace, a log excerpt, a name or a code. */
-import { ERROR_TEXT_MAX } from '#core/lab-api/views/diagnosis-views.ts';
+import { type ClientErrorId, ERROR_TEXT_MAX } from '#core/lab-api/views/diagnosis-views.ts';
 import { ERRORS, type ErrorName, findErrorName } from '#core/protocol/errors.ts';
 
 /** The error in a text, and the producer or topic that the text names. */
 export interface ParsedError {
   readonly error: ErrorName;
+  readonly clientError: ClientErrorId | undefined;
   readonly transactionalId: string | undefined;
   readonly producer: { readonly producerId: number; readonly producerEpoch: number } | undefined;
   readonly topic: string | undefined;
 }
 
-/** Messages of the Java client and librdkafka that can appear without a known name, and errors that only clients define. */
+/** Errors that only clients define, each with the broker error that has the same causes. */
+const CLIENT_ERRORS: readonly (readonly [RegExp, ErrorName, ClientErrorId])[] = [
+  [/Expiring \d+ record|Message timed out|_MSG_TIMED_OUT\b/g, 'REQUEST_TIMED_OUT', 'delivery-timeout'],
+  [/not present in metadata/g, 'REQUEST_TIMED_OUT', 'metadata-timeout'],
+  [/BufferExhausted/g, 'REQUEST_TIMED_OUT', 'buffer-exhausted'],
+  [/Timeout (?:of \d+ms )?expired|(?:\b|_)_TIMED_OUT\b/g, 'REQUEST_TIMED_OUT', 'call-timeout'],
+  [/CommitFailedException/g, 'UNKNOWN_MEMBER_ID', 'commit-failed'],
+];
+
+/** Messages of the Java client and librdkafka that can appear without a known name. */
 const PHRASES: readonly (readonly [RegExp, ErrorName])[] = [
   [
     /fenced by (?:a newer|another producer)|newer producer with the same|(?:\b|_)_FENCED\b/gi,
@@ -24,11 +34,7 @@ const PHRASES: readonly (readonly [RegExp, ErrorName])[] = [
   [/encountered an error with the transaction/gi, 'TRANSACTION_ABORTABLE'],
   [/message size too large|larger than the max message size|MSG_SIZE_TOO_LARGE/gi, 'MESSAGE_TOO_LARGE'],
   [/(?:not enough|fewer) in-sync replicas/gi, 'NOT_ENOUGH_REPLICAS'],
-  [
-    /Expiring \d+ record|not present in metadata|Message timed out|_TIMED_OUT\b|BufferExhausted/g,
-    'REQUEST_TIMED_OUT',
-  ],
-  [/CommitFailedException/g, 'UNKNOWN_MEMBER_ID'],
+  ...CLIENT_ERRORS.map(([pattern, error]) => [pattern, error] as const),
 ];
 
 /** Reduces the spellings of Java, librdkafka, Python and Go clients to one form. */
@@ -88,5 +94,6 @@ export function parseErrorText(fullText: string): ParsedError | undefined {
   const [producerId, epoch] = findLast(/\(producerId=(\d+), epoch=(\d+)\)/g);
   const [topic] = findLast(/Topic ([\w.-]{1,249}) not present|record\(s\) for ([\w.-]{1,249})-\d+:/g);
   const producer = epoch ? { producerId: Number(producerId), producerEpoch: Number(epoch) } : undefined;
-  return { error, transactionalId, producer, topic };
+  const clientError = CLIENT_ERRORS.find(([pattern, name]) => name === error && text.match(pattern))?.[2];
+  return { error, clientError, transactionalId, producer, topic };
 }

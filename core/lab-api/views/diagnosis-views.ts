@@ -92,9 +92,19 @@ export type CauseView = DiagnosisDetail & {
   readonly advice?: Message | undefined;
 };
 
+/** An error that a client raises itself, and that has no code in the protocol. */
+export type ClientErrorId =
+  | 'delivery-timeout'
+  | 'metadata-timeout'
+  | 'buffer-exhausted'
+  | 'call-timeout'
+  | 'commit-failed';
+
 /** The explanation of a pasted error. */
 export type ErrorExplanationView = {
+  /** For a client error, the broker error that has the same causes. */
   readonly error: ErrorName;
+  readonly clientError: ClientErrorId | undefined;
   /** The transactional IDs that the text names. If there are none, the causes concern any producer of the source. */
   readonly transactionalIds: readonly string[];
   /** Ordered by status. Empty if Doctor has no check for the error. */

@@ -153,6 +153,23 @@ export const diagnosisMessagesKo: Translation<typeof diagnosisMessage> = {
   'diagnosis.cause.unreachable.advice':
     '클라이언트에서 advertised.listeners의 모든 주소에 접속할 수 있는지, security.protocol이 맞는지, 브로커가 처리하는 속도보다 빠르게 보내고 있지 않은지 확인하세요.',
 
+  'diagnosis.client': '클라이언트가 낸 오류',
+  'diagnosis.client.delivery-timeout': '전송 시간 초과',
+  'diagnosis.client.delivery-timeout.description':
+    'delivery.timeout.ms(librdkafka에서는 message.timeout.ms) 안에 ACK를 받지 못해 프로듀서가 재시도를 멈췄습니다. 이미 보낸 배치라면 저장되었을 수도 있습니다.',
+  'diagnosis.client.metadata-timeout': '메타데이터 대기 시간 초과',
+  'diagnosis.client.metadata-timeout.description':
+    'send()가 max.block.ms 안에 토픽이나 파티션의 메타데이터를 받지 못했습니다. 레코드는 전송되지 않았습니다.',
+  'diagnosis.client.buffer-exhausted': '프로듀서 버퍼 부족',
+  'diagnosis.client.buffer-exhausted.description':
+    '앞선 배치가 밀려 max.block.ms 동안 buffer.memory에 빈 공간이 생기지 않았습니다. 레코드는 전송되지 않았습니다.',
+  'diagnosis.client.call-timeout': '클라이언트 호출 시간 초과',
+  'diagnosis.client.call-timeout.description':
+    '블로킹 호출이 제한 시간(Java 프로듀서의 트랜잭션 메서드는 max.block.ms)을 넘겼습니다. 작업이 뒤늦게 끝날 수 있으므로 같은 호출을 재시도하세요.',
+  'diagnosis.client.commit-failed': '오프셋 커밋 실패',
+  'diagnosis.client.commit-failed.description':
+    '컨슈머가 그룹의 현재 세대에 속해 있지 않아 파티션이 다른 멤버에게 넘어갔을 수 있습니다. poll 간격이 max.poll.interval.ms를 넘는지 확인하세요.',
+
   'diagnosis.reason.noSource': '검사한 소스가 없습니다.',
   'diagnosis.reason.noRecords':
     '__transaction_state에서 {transactionalId}의 레코드를 찾지 못했습니다. 다른 브로커나 클러스터의 ID이거나, 레코드가 컴팩션되었거나 읽은 범위 밖에 있을 수 있습니다.',

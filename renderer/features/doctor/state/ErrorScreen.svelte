@@ -51,11 +51,21 @@
     text={text.format(diagnosisMessage('diagnosis.unknownError'))}
   />
 {:else if explanation}
-  {@const { error, transactionalIds, causes } = explanation}
+  {@const { error, clientError, transactionalIds, causes } = explanation}
   {@const { code, exception } = ERRORS[error]}
-  <Panel title={error} subtitle={text.t('findings.error.code', { code, exception })} isFilled>
+  <Panel
+    title={clientError ? text.format(diagnosisMessage(`diagnosis.client.${clientError}`)) : error}
+    subtitle={clientError
+      ? text.format(diagnosisMessage('diagnosis.client'))
+      : text.t('findings.error.code', { code, exception })}
+    isFilled
+  >
     <div class="summary">
-      <p>{text.format(kafkaMessage(error, 'description'))} {text.format(kafkaMessage(error, 'hint'))}</p>
+      {#if clientError}
+        <p>{text.format(diagnosisMessage(`diagnosis.client.${clientError}.description`))}</p>
+      {:else}
+        <p>{text.format(kafkaMessage(error, 'description'))} {text.format(kafkaMessage(error, 'hint'))}</p>
+      {/if}
       <p class="faint">
         {#if causes.length === 0}
           {text.format(diagnosisMessage('diagnosis.noCauses'))}

@@ -44,5 +44,19 @@ it('reads the producer and the topic from the messages of the Java client', () =
   ).toMatchObject({ transactionalId: 'pay tx', producer: { producerId: 7, producerEpoch: 0 } });
   expect(
     parseErrorText('[Producer transactionalId=null] Expiring 3 record(s) for pay-eu-12:120000 ms has passed'),
-  ).toEqual({ error: 'REQUEST_TIMED_OUT', topic: 'pay-eu' });
+  ).toEqual({ error: 'REQUEST_TIMED_OUT', clientError: 'delivery-timeout', topic: 'pay-eu' });
+});
+
+it.each([
+  ['TimeoutException: Expiring 1 record(s) for a-0:120000 ms has passed', 'delivery-timeout'],
+  ['KafkaError{code=_MSG_TIMED_OUT,val=-192}', 'delivery-timeout'],
+  ['TimeoutException: Topic a not present in metadata after 60000 ms.', 'metadata-timeout'],
+  ['BufferExhaustedException: Failed to allocate 16384 bytes', 'buffer-exhausted'],
+  ['TimeoutException: Timeout expired after 60000ms while awaiting InitProducerId', 'call-timeout'],
+  ['KafkaError{code=_TIMED_OUT,val=-185}', 'call-timeout'],
+  ['org.apache.kafka.clients.consumer.CommitFailedException: x', 'commit-failed'],
+  ['REQUEST_TIMED_OUT', undefined],
+  ['Expiring 1 record(s)\nCaused by: ProducerFencedException', undefined],
+])('reads %j as the client error %s', (text, clientError) => {
+  expect(parseErrorText(text)).toMatchObject({ clientError });
 });
