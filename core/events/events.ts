@@ -711,6 +711,8 @@ const DIRECT_EVENTS = {
       state: PROCESS_STATE,
       exitCode: nullable(integer),
       signal: nullable(name),
+      /** True if the process ended although the lab did not kill it. */
+      isUnexpected: optional(flag),
       /** The exception that caused the `fenced` state. */
       exception: optional(name),
     },

@@ -360,6 +360,7 @@ export class LabProcess implements ProcessListener {
     this.#options.bus.publish('process.stateChanged', {
       process: this.id,
       state,
+      ...(this.unexpectedExit && { isUnexpected: true }),
       exitCode: this.#exit?.code ?? null,
       signal: this.#exit?.signal ?? null,
       exception: state === 'fenced' ? this.#fatalException : undefined,

@@ -1,6 +1,5 @@
 import { assert, unreachable } from '#core/base/assert.ts';
-import type { ProcessInstance } from '#core/history/entry.ts';
-import { PRESENT } from '#core/history/timeline.ts';
+import { PRESENT, type Seq, Timeline } from '#core/history/timeline.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import type { DemoAction, DemoRole } from '#core/lab-api/views/demo-views.ts';
 import type { PartitionedRecord } from '../../clients/lab-clients.ts';
@@ -46,12 +45,17 @@ export const ZOMBIE_ORDERS: readonly PartitionedRecord[] = [
 /** Every record that the demo can write. */
 export const ALL_ORDERS = [...SEED_ORDERS, ...FIRST_ORDERS, ...OPEN_ORDERS, ...ZOMBIE_ORDERS];
 
+/** The state of the commands that the demo last gave to a producer. */
+interface StepProgress {
+  readonly isBusy: boolean;
+  /** The exception that ended them, and the OS process that it concerns. */
+  readonly failure?: { readonly exception: string; readonly osPid: number | null } | undefined;
+}
+
 interface DemoProducer {
   readonly role: DemoRole;
   readonly process: LabProcess;
-  isBusy: boolean;
-  /** The exception that ended its last step, and the OS process that it concerns. */
-  failure?: { readonly exception: string; readonly instance: ProcessInstance | undefined };
+  readonly progress: Timeline<StepProgress>;
 }
 
 /** One run of the demo: its topic, transactional ID and producers. Performs actions and reports the observed state. */
@@ -65,6 +69,8 @@ export class DemoRun {
   readonly #isRerun: boolean;
   readonly #scope: DemoScope;
   readonly #poller: DemoPoller | undefined;
+  /** The poller's results, which a remote cluster's history does not contain. */
+  readonly #polled = new Timeline<ReturnType<DemoPoller['observe']>>();
   readonly #producers: DemoProducer[] = [];
   /** Distinguishes the run's topic from a later one of the same name. */
   #topicId: string | undefined;
@@ -96,23 +102,33 @@ export class DemoRun {
     return this.#findProducer(role)?.process;
   }
 
-  /** Returns the current state of the run. */
-  observe(): DemoObservation {
+  /** Returns the state of the run at a position. */
+  observe(at: Seq = PRESENT): DemoObservation {
     const { topic, transactionalId } = this;
-    const log = this.run.lab.cluster.metadata.partitions(topic)[0];
-    this.#topicId ??= log?.topicId;
+    const { history, cluster } = this.run.lab;
+    const isPresent = at === PRESENT;
+    const partition = { topic, partition: 0 };
+    const [current] = cluster.metadata.partitions(topic);
+    this.#topicId ??= current?.topicId;
+    const log = isPresent ? current : history.cluster.findPartition(partition, at);
+    const topicId = isPresent ? current?.topicId : history.cluster.findTopic(topic, at)?.id;
+    if (isPresent && this.#poller !== undefined) {
+      this.#polled.set(history.last, this.#poller.observe());
+      this.#polled.trim(history.first);
+    }
     return {
       topic,
       transactionalId,
-      consumerPosition: this.run.lab.history.deliveries.find({ topic, partition: 0 }, 'read_committed')
-        ?.position,
-      log: log?.topicId === this.#topicId ? log : undefined,
-      coordinator: this.run.lab.cluster.metadata.transaction(transactionalId),
-      producers: this.#producers.map((producer) => this.#observeProducer(producer)),
-      ...observeRun(this.run.lab.history, this.#scope, PRESENT),
+      consumerPosition: history.deliveries.find(partition, 'read_committed', at)?.position,
+      log: topicId === this.#topicId ? log : undefined,
+      coordinator: isPresent
+        ? cluster.metadata.transaction(transactionalId)
+        : history.cluster.transactionalIds.get(transactionalId, at),
+      producers: this.#producers.flatMap((producer) => this.#observeProducer(producer, at) ?? []),
+      ...observeRun(history, this.#scope, at),
       isRerun: this.#isRerun,
-      mustAwaitTimeout: this.run.lab.cluster.control === undefined,
-      ...this.#poller?.observe(),
+      mustAwaitTimeout: cluster.control === undefined,
+      ...this.#polled.at(at),
     };
   }
 
@@ -161,7 +177,7 @@ export class DemoRun {
       config: { 'linger.ms': '20' },
     };
     const { process, ready } = await this.run.startProducer(settings, 'demo');
-    const producer = { role, process, isBusy: false };
+    const producer = { role, process, progress: new Timeline<StepProgress>() };
     this.#roles.set(process.id, role);
     this.#producers.push(producer);
     this.#track(producer, role === 'A' ? ready.then(() => this.#leaveOpen(process)) : ready);
@@ -182,40 +198,45 @@ export class DemoRun {
   }
 
   /** Marks a producer as busy until `step` settles. A failure becomes part of the observed state. */
-  #track(producer: DemoProducer, step: Promise<unknown>): void {
-    producer.isBusy = true;
-    void step
-      .catch((error: unknown) => {
+  #track({ process, progress }: DemoProducer, step: Promise<unknown>): void {
+    const { bus } = this.run.lab;
+    const update = (value: StepProgress): void => {
+      progress.set(bus.seq + 1, value);
+      bus.publish('demo.changed', {});
+    };
+    const { osPid } = process;
+    update({ isBusy: true });
+    void step.then(
+      () => update({ isBusy: false }),
+      (error: unknown) => {
         const exception =
           error instanceof LabError ? (error.failure.exception ?? error.failure.code) : String(error);
-        producer.failure = {
-          exception,
-          instance: this.run.lab.history.clients.findInstance(producer.process.id),
-        };
-      })
-      .then(() => {
-        producer.isBusy = false;
-        this.run.lab.bus.publish('demo.changed', {});
-      });
+        update({ isBusy: false, failure: { exception, osPid } });
+      },
+    );
   }
 
   #findProducer(role: DemoRole): DemoProducer | undefined {
     return this.#producers.find((producer) => producer.role === role);
   }
 
-  #observeProducer({ role, process, isBusy, failure }: DemoProducer): ObservedProducer {
+  #observeProducer({ role, process, progress }: DemoProducer, at: Seq): ObservedProducer | undefined {
     const { history } = this.run.lab;
-    const { id, state, reportedState } = process;
-    const epoch = reportedState?.producerEpoch ?? -1;
+    const recorded = history.processes.find(process.id, at);
+    if (recorded === undefined) return undefined;
+    const { change, reported, osPid } = recorded;
+    const { isBusy = false, failure } = progress.at(at) ?? {};
+    const state = change?.state ?? 'starting';
+    const epoch = reported?.producerEpoch ?? -1;
     return {
       role,
       state,
       isBusy,
-      exception: failure?.instance === history.clients.findInstance(id) ? failure?.exception : undefined,
-      osPid: process.osPid ?? undefined,
-      unexpectedExit: process.unexpectedExit ?? undefined,
+      exception: failure?.osPid === osPid ? failure.exception : undefined,
+      osPid: osPid ?? undefined,
+      unexpectedExit: change?.isUnexpected ? { code: change.exitCode, signal: change.signal } : undefined,
       epoch: state === 'starting' || epoch < 0 ? undefined : epoch,
-      ...observeResponses(history, this.#scope, id, PRESENT),
+      ...observeResponses(history, this.#scope, process.id, at),
     };
   }
 }

@@ -1,4 +1,4 @@
-import type { Seq } from '#core/history/timeline.ts';
+import { PRESENT, type Seq } from '#core/history/timeline.ts';
 import { LabError, labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import {
@@ -39,12 +39,14 @@ export class Demo {
     return this.#runner.enqueue(async () => this.#capture(this.#demoRun ?? (await this.#startRun())));
   }
 
-  /** Returns the view of the step that was in progress at a position. @throws {LabError} NO_HISTORY if there is no run. */
+  /** Returns the view at a position, with the steps up to the one then in progress. @throws {LabError} NO_HISTORY if there is no run. */
   getEarlierView(at: Seq): DemoView {
     const views = this.#stepViews;
     const view = views.find(({ steps }) => steps.some(({ seq }) => seq >= at)) ?? views.at(-1);
-    if (view === undefined) throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
-    return view;
+    if (view === undefined || this.#demoRun === undefined)
+      throw labError('NO_HISTORY', labMessage('lab.noHistory'), 'hint.showPresent');
+    // A step's own view remains available after its position has left the history.
+    return view.steps.at(-1)?.seq === at ? view : toView(this.#demoRun, at, view.steps);
   }
 
   /** Returns the steps of the current run. Undefined for another subject and, unless the demo is requested, before its first action. */
@@ -116,16 +118,8 @@ export class Demo {
   #capture(demoRun: DemoRun): DemoView {
     this.#lab.stateReporter.flush();
     this.#lab.watch(demoRun.topic);
-    const narration = narrate(demoRun.observe());
-    const { situation, values, actions } = narration;
-    const steps = this.#stepViews.at(-1)?.steps ?? [];
-    const current = {
-      ...narration,
-      startedAtMs: demoRun.startedAtMs,
-      processes: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
-      pendingKeys: actions.some(({ kind }) => kind === 'send') ? ZOMBIE_ORDERS.map(({ key }) => key) : [],
-      steps,
-    };
+    const current = toView(demoRun, PRESENT, this.#stepViews.at(-1)?.steps ?? []);
+    const { situation, values, steps } = current;
     if (isInProgress(situation)) return current;
     const view = {
       ...current,
@@ -134,6 +128,19 @@ export class Demo {
     this.#stepViews = [...this.#stepViews.slice(0, view.steps.length - 1), view];
     return view;
   }
+}
+
+function toView(demoRun: DemoRun, at: Seq, steps: readonly DemoStep[]): DemoView {
+  const narration = narrate(demoRun.observe(at));
+  return {
+    ...narration,
+    startedAtMs: demoRun.startedAtMs,
+    processes: { A: demoRun.findProcess('A')?.id ?? null, B: demoRun.findProcess('B')?.id ?? null },
+    pendingKeys: narration.actions.some(({ kind }) => kind === 'send')
+      ? ZOMBIE_ORDERS.map(({ key }) => key)
+      : [],
+    steps,
+  };
 }
 
 function moveToStep(steps: readonly DemoStep[], step: DemoStep): readonly DemoStep[] {

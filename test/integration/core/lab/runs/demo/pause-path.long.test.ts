@@ -10,7 +10,7 @@ import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
 import { toProcessLabel } from '#core/lab-api/process-id.ts';
-import type { DemoView } from '#core/lab-api/views/demo-views.ts';
+import { type DemoView, isInProgress } from '#core/lab-api/views/demo-views.ts';
 import type { LaneView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
 import { playDemo } from '../../../../../support/lab/demo-driver.ts';
@@ -52,6 +52,21 @@ describe.each<TransactionVersion>([1, 2])(
     it('returns the view of each step at its position', async () => {
       for (const { situation, seq } of view.steps)
         expect((await client.call('demo.describe', { at: seq })).value.situation).toBe(situation);
+    });
+
+    it('describes only what had happened at a position inside a step', async () => {
+      const situations = new Set<string>();
+      for (let at = view.steps[0]?.seq ?? 0; at <= (view.steps.at(-1)?.seq ?? 0); at++) {
+        const { situation, values } = (await client.call('demo.describe', { at })).value;
+        const [lane] = (await client.call('lanes.list', { at, topics: ['demo-orders'], recordsMax: 100 }))
+          .value;
+        const lastOffset = lane?.batches.at(-1)?.lastOffset ?? -1;
+        for (const offset of [values.openLast, values.abortOffset, values.commitOffset])
+          expect(offset ?? -1, `${situation} at ${at}`).toBeLessThanOrEqual(lastOffset);
+        if (situation === 'rejected') expect(lane?.rejectedWrites).toHaveLength(1);
+        if (!isInProgress(situation)) situations.add(situation);
+      }
+      expect([...situations]).toEqual(view.steps.map(({ situation }) => situation));
     });
 
     it('shows transaction statuses, the rejected write and both consumers', async () => {
