@@ -114,8 +114,15 @@
   }
   /* Leaves room for the broker count. */
   @media (max-width: 1099px) {
-    .wordmark span {
+    .wordmark span,
+    .search kbd {
       display: none;
+    }
+    .bar {
+      gap: 6px;
+    }
+    .search {
+      min-width: 80px;
     }
   }
 </style>

@@ -105,17 +105,13 @@
 {/if}
 
 <style>
+  /* One column, so that a row stays under the pointer when the inspector opens during a double click. */
   .chapters {
     display: grid;
     flex: 1;
-    grid-auto-rows: minmax(0, 14fr) auto;
-    grid-template: minmax(0, 8fr) / minmax(0, 1fr) minmax(0, 1fr);
+    grid-auto-rows: max-content;
     gap: var(--gutter);
     min-height: 0;
-  }
-
-  /* The last chapter has one claim, and a row of its own. */
-  .chapters > :global(:nth-child(5)) {
-    grid-column: 1 / -1;
+    overflow-y: auto;
   }
 </style>
