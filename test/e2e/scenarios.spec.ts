@@ -98,7 +98,7 @@ test("search runs a claim's second scenario, and Next continues the course", { t
   const ui = new LabPage(page);
   await ui.open(lab.url);
   await ui.goTo('Course');
-  await expect(ui.inspector.getByRole('button', { name: 'Start with claim C01' })).toBeEnabled();
+  await expect(ui.button('Start with claim C01')).toBeEnabled();
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').fill('killed');
   await page.getByRole('option', { name: /killed mid-transaction/ }).click();

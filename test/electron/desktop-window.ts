@@ -192,7 +192,13 @@ export class Desktop {
     this.#apps.push(app);
     const page = await app.firstWindow();
     const window = new DesktopWindow(app, page);
-    await window.labPage.passStartScreen();
+    // Arguments can open a source or a dialog in place of the start screen.
+    if (options.args === undefined) await window.labPage.passStartScreen();
+    else
+      await window.page
+        .getByRole('main', { includeHidden: true })
+        .getByRole('heading', { level: 1, includeHidden: true })
+        .waitFor({ state: 'attached' });
     return window;
   }
 

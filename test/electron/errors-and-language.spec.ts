@@ -126,9 +126,9 @@ test("the menu and native dialogs follow the window's language", { tag: '@long' 
   await expect
     .poll(async () => (await window.readDialogOptions())?.['title'])
     .toBe('Kafka 파일이나 로그 스냅샷을 읽기 전용으로 열기');
-  await page.getByRole('navigation').getByRole('button', { name: '스냅샷' }).click();
+  await page.getByRole('banner').getByRole('button', { name: '내보내기' }).click();
   await window.stubSaveDialog(null);
-  await page.getByRole('button', { name: '스냅샷 내보내기' }).click();
+  await page.getByRole('button', { name: '파일 저장' }).click();
   await expect
     .poll(() => window.readDialogOptions())
     .toMatchObject({

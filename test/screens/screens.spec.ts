@@ -157,6 +157,7 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
     await expect(guide.find('menuitem', label)).toBeVisible();
   await guide.find('menuitem', 'Open the sample logs').click();
   await expect(page.getByRole('button', { name: 'orders-2', exact: true })).toBeVisible();
+  await expect(guide.find('tab', 'Logs')).toHaveAttribute('aria-selected', 'true');
   await guide.goTo('Inspect', 'Doctor');
   const finding = guide.find('article', 'Blocked LSO');
   await expect(finding).toContainText(/orders-2.*tx-open|tx-open.*orders-2/);

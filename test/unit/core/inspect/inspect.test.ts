@@ -58,7 +58,7 @@ describe('the path to inspect', () => {
 
   test.each([
     ['a path that is not there', '/nowhere/at/all', 'does not exist'],
-    ['a folder without partitions', LOG_DIRS, 'contains no partitions'],
+    ['a folder without partitions', import.meta.dirname, 'contains no partitions'],
     ['a file that is not a log', `${LOG_DIRS}/README.md`, 'README.md is not a Kafka log file'],
   ])('is rejected with the reason if it is %s', async (_, path, reason) => {
     await expect(inspectAll(path)).rejects.toThrow(reason);

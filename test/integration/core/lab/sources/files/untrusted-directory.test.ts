@@ -92,7 +92,7 @@ function formatOutcomes({ responses, failures }: ExerciseResult, name: CallName)
 
 /** Returns the failures other than those of queries for a lab's recorded state, which a directory does not have. */
 function listUnexpected(failures: ExerciseResult['failures']): ExerciseResult['failures'] {
-  return failures.filter(({ failure }) => failure.code !== 'NO_HISTORY');
+  return failures.filter(({ failure }) => !['NO_HISTORY', 'CANNOT_CONTINUE'].includes(failure.code));
 }
 
 it('responds to every call on an intact directory', async () => {
