@@ -68,7 +68,11 @@ test('finds a lesson by its Korean term and shows its panels as tabs in a narrow
   await page.getByRole('searchbox', { name: 'Search scenarios' }).fill('적어도 한 번');
   await expect(page.getByRole('option', { name: /C01/ })).toBeHidden();
   await expectNoViolations(page, 'search');
-  await page.getByRole('option', { name: /C17/ }).dblclick();
+  await page.getByRole('option', { name: /C17/ }).click();
+  await ui.inspector
+    .getByRole('button', { name: /^Run C17/ })
+    .first()
+    .click();
   await new LessonPage(page).skipToResult();
   const { title: name } = text.en.panels.lostRequest;
   const panel = page.getByRole('region', { name, exact: true });

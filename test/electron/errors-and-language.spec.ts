@@ -77,7 +77,8 @@ test('shows a localised error for a path that cannot be opened and stays usable'
       ] as const) {
         await window.stubOpenDialog(desktop.path(name));
         await window.clickMenuItem('open-file');
-        await expect(page.getByRole('alert')).toContainText(expected);
+        await expect(dialog).toContainText(expected);
+        await dismiss();
       }
     });
   }

@@ -122,6 +122,7 @@
       gap: 6px;
     }
     .search {
+      flex-basis: 80px;
       min-width: 80px;
     }
   }
