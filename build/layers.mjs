@@ -17,6 +17,7 @@ export const LAYERS = {
   'core/client': protocolAndBelow,
   'core/lab-api': ['core/base', 'core/protocol', 'core/events'],
   'core/platform': ['core/base'],
+  'core/sim': ['core/base'],
   'core/doctor': ['core/base', 'core/protocol', 'core/format', 'core/inspect', 'core/lab-api'],
   'core/lab': [
     ...protocolAndBelow,

@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util';
 import { startLab } from '#core/host/start-lab.ts';
 import { serveWindow } from '#core/lab/serve-window.ts';
 import { LabClient } from '#core/lab-api/client.ts';
-import { SeededRandom } from '../support/fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { claimDirectory } from '../support/lab/claim-directory.ts';
 import { createTransportPair } from '../support/lab/transport-pair.ts';
 import { buildTestBatch } from '../support/log-harness.ts';

@@ -11,7 +11,7 @@ import { readBatchPage } from '#core/inspect/pages/read-page.ts';
 import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
-import { SeededRandom } from '../support/fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { writeLargeSegment } from './large-segment.ts';
 
 /** Size of the benchmark segment, which consists of 16 KiB batches. */

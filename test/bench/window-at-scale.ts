@@ -9,7 +9,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Locator, Page } from '@playwright/test';
-import { SeededRandom } from '../support/fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { type LargeSegment, writeLargeSegment } from './large-segment.ts';
 import { type BenchLab, withBenchLab } from './window/bench-lab.ts';
 import { watchMemory } from './window/memory-watch.ts';

@@ -20,8 +20,8 @@ import { SegmentScanner } from '#core/inspect/scan/segment-scanner.ts';
 import { encodeProducerSnapshot } from '#core/log/producer-state/producer-snapshot.ts';
 import { ProducerStateEntry } from '#core/log/producer-state/producer-state-entry.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { BufferFile } from '../support/fakes/buffer-file.ts';
-import { SeededRandom } from '../support/fakes/seeded-random.ts';
 import { buildTestBatch, buildTestMarker } from '../support/log-harness.ts';
 
 const IS_EXHAUSTIVE = process.env['CORRUPTION_EXHAUSTIVE'] === '1';

@@ -5,7 +5,7 @@ import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
-import type { SimClock } from '../support/fakes/sim-clock.ts';
+import type { SimClock } from '#core/sim/sim-clock.ts';
 import { getBroker } from '../support/lab/embedded-broker.ts';
 import { SimLab } from '../support/lab/sim-lab.ts';
 

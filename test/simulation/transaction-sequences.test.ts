@@ -6,11 +6,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Network, NetworkSocket } from '#core/base/network.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { ReplayHarness } from '../support/broker/replay-harness.ts';
 import { playScript } from '../support/client/script-player.ts';
 import type { TransactionSequence } from '../support/client/transaction-scripts.ts';
 import { TIMEOUT_CHECK_MS, TRANSACTION_SCRIPTS } from '../support/client/transaction-scripts.ts';
-import { SeededRandom } from '../support/fakes/seeded-random.ts';
 import { ExchangeTap } from '../support/protocol/exchange-tap.ts';
 
 const RECORDED: { readonly [version: string]: { readonly [script: string]: TransactionSequence } } =

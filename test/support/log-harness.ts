@@ -16,8 +16,8 @@ import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { buildMarkerBatch } from '#core/protocol/records/control-record.ts';
-import { SeededRandom } from './fakes/seeded-random.ts';
-import { SimClock } from './fakes/sim-clock.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 /** The default start time of the clock and the default record timestamp. */
 export const START_MS = 1_700_000_000_000;

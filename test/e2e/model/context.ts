@@ -1,4 +1,4 @@
-import type { SeededRandom } from '../../support/fakes/seeded-random.ts';
+import type { SeededRandom } from '#core/sim/seeded-random.ts';
 import type { LabPage } from '../pages/lab-page.ts';
 import type { Ledger } from './ledger.ts';
 import type { ReferenceClient } from './reference-client.ts';

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { SimClock } from '../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { FaultyNetwork } from './faulty-network.ts';
 import { SimProcess } from './sim-process.ts';
 import { SimRandom } from './sim-random.ts';

@@ -4,8 +4,8 @@ import type { TransactionVersion } from '#core/broker/settings/finalized-feature
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { Interceptor, PASS } from '#core/protocol/interceptor.ts';
+import { SimDisk } from '#core/sim/sim-disk.ts';
 import { FailingDisk } from '../../support/fakes/failing-disk.ts';
-import { SimDisk } from '../../support/fakes/sim-disk.ts';
 import type { Environment } from './environment.ts';
 import { ReplicaChecker } from './replica-checker.ts';
 import { Violation } from './violation.ts';

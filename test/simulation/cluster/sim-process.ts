@@ -1,6 +1,6 @@
 import type { Cancel, Clock } from '#core/base/clock.ts';
 import { Scope } from '#core/base/scope.ts';
-import type { SimClock } from '../../support/fakes/sim-clock.ts';
+import type { SimClock } from '#core/sim/sim-clock.ts';
 import type { SimRandom } from './sim-random.ts';
 
 /** The simulated clock stands still while code runs. Occasional jumps stand in for CPU time, so that a `Task` yields. */

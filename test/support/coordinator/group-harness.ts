@@ -19,8 +19,8 @@ import { EventBus } from '#core/events/event-bus.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { CONSUMER_OFFSETS } from '#core/protocol/internal-topics.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import { SeededRandom } from '../fakes/seeded-random.ts';
-import { SimClock } from '../fakes/sim-clock.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { FakeTopicImage } from './fake-topic-image.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
 

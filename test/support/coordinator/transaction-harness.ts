@@ -16,7 +16,7 @@ import type { ErrorName } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
-import { SimClock } from '../fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { InMemoryCoordinatorLog } from './in-memory-coordinator-log.ts';
 
 /** A `MarkerChannel` that records markers and can be made to reject them. */

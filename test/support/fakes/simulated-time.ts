@@ -1,7 +1,7 @@
 /** Drives a simulated clock for code that uses the real file system. */
 import { setImmediate } from 'node:timers/promises';
 import { loadXxh3 } from '#core/base/xxh3.ts';
-import type { SimClock } from './sim-clock.ts';
+import type { SimClock } from '#core/sim/sim-clock.ts';
 
 // Compiling WebAssembly takes real time, which must not advance the simulated clock while a broker starts.
 await loadXxh3();

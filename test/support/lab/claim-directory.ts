@@ -6,7 +6,7 @@ import { readMetaProperties, writeMetaProperties } from '#core/log/directory/met
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { CLUSTER_METADATA } from '#core/protocol/internal-topics.ts';
 import { randomUuid } from '#core/protocol/uuid.ts';
-import { SeededRandom } from '../fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 
 /** Rewrites the metadata of a prepared log directory as if the lab had created its topics, so that a lab accepts it. */
 export function claimDirectory(directory: string): void {

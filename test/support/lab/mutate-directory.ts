@@ -7,7 +7,7 @@ import { CODEC, compress, decompress } from '#core/protocol/compression/compress
 import * as layout from '#core/protocol/records/batch-layout.ts';
 import { crc32, crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
-import { SeededRandom } from '../fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 
 const FIXTURES = fileURLToPath(new URL('../../fixtures', import.meta.url));
 const TEMPLATES = [

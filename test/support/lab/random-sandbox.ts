@@ -4,7 +4,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
-import { SeededRandom } from '../fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { createProducerSettings } from './running-lab.ts';
 import type { SimLab } from './sim-lab.ts';
 

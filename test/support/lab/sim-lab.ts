@@ -14,9 +14,9 @@ import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { SeededRandom } from '../fakes/seeded-random.ts';
-import { SimClock } from '../fakes/sim-clock.ts';
-import { SimNetwork } from '../fakes/sim-network.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
+import { SimNetwork } from '#core/sim/sim-network.ts';
 import { advanceUntilSettled } from '../fakes/simulated-time.ts';
 import { WorkerLauncher } from './worker-launcher.ts';
 

@@ -19,11 +19,11 @@ import { IncrementalAlterConfigs } from '#core/protocol/messages/44-incremental-
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { ApiDefinition, EncodableRequest } from '#core/protocol/schema/api.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
+import { SimNetwork } from '#core/sim/sim-network.ts';
 import { buildProduceRequest, TestClient } from '../../../support/broker/broker-harness.ts';
 import { FailingDisk } from '../../../support/fakes/failing-disk.ts';
-import { SeededRandom } from '../../../support/fakes/seeded-random.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
-import { SimNetwork } from '../../../support/fakes/sim-network.ts';
 import { advanceUntilSettled } from '../../../support/fakes/simulated-time.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };

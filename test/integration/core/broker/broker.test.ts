@@ -10,13 +10,13 @@ import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
 import { ApiVersions } from '#core/protocol/messages/18-api-versions.ts';
 import { InitProducerId } from '#core/protocol/messages/22-init-producer-id.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import {
   BrokerHarness,
   buildValueBatch,
   createTopic,
   produceTo,
 } from '../../../support/broker/broker-harness.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
 
 let harness: BrokerHarness;
 afterEach(() => harness.end());

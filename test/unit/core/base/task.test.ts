@@ -1,7 +1,7 @@
 import { getEventListeners } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { Task, TaskCancelledError, type TaskProgress, withEitherSignal } from '#core/base/task.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 describe('task progress', () => {
   it('raises the total when more bytes are read than expected', async () => {

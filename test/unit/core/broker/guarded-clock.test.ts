@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { GuardedClock } from '#core/broker/guarded-clock.ts';
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 test('emits an event when a timer task throws and still runs later tasks', async () => {
   const clock = new SimClock();

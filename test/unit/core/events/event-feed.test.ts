@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { EventBus } from '#core/events/event-bus.ts';
 import { type EventBatch, EventFeed } from '#core/events/event-feed.ts';
 import { Journal } from '#core/events/journal.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 let clock: SimClock;
 let bus: EventBus;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import { Journal } from '#core/events/journal.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 function publish(bus: EventBus, count: number): void {
   for (let i = 0; i < count; i++) bus.publish('connection.closed', { connection: i });

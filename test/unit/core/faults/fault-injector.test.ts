@@ -10,7 +10,7 @@ import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import { Interceptor, PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import { Fetch } from '#core/protocol/messages/01-fetch.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 const RULE: FaultRule = { match: {}, action: { kind: 'loseRequest' } };
 const EXCHANGE = {

@@ -9,7 +9,7 @@ import { findPartitions } from '#core/inspect/read/partition-files.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
 
 const RECORD_COUNT = 100_000;

@@ -10,7 +10,7 @@ import { type ScanStep, SegmentScanner } from '#core/inspect/scan/segment-scanne
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { buildTestBatch } from '../../../support/log-harness.ts';
 
 const MB = 1024 * 1024;

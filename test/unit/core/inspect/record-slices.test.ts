@@ -11,7 +11,7 @@ import { createLiveReader } from '#core/lab/sources/embedded/live-partition-read
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { CODEC } from '#core/protocol/compression/compression.ts';
 import { RecordBatch } from '#core/protocol/records/record-batch.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { append, buildTestBatch, createOrders, LogHarness } from '../../../support/log-harness.ts';
 
 const RECORD_COUNT = 100_000;

@@ -9,7 +9,7 @@ import type { CallName, LabHandlers, OutputOf } from '#core/lab-api/contract.ts'
 import { createLabFailure, LabError, labError } from '#core/lab-api/lab-error.ts';
 import { serveLab } from '#core/lab-api/server.ts';
 import type { LabView } from '#core/lab-api/views/lab-views.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { createTransportPair } from '../../../support/lab/transport-pair.ts';
 
 function setUp(handlers: Partial<LabHandlers>) {

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { repeat, sleep } from '#core/base/clock.ts';
 import { NodeClock } from '#core/platform/node/node-clock.ts';
 import { NodeRandom } from '#core/platform/node/node-random.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 describe('SimClock', () => {
   it('runs timers by time, then by order of scheduling, with microtasks in between', async () => {

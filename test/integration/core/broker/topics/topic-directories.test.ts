@@ -4,6 +4,7 @@ import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { errorCode } from '#core/protocol/errors.ts';
 import { Metadata } from '#core/protocol/messages/03-metadata.ts';
 import { CreateTopics } from '#core/protocol/messages/19-create-topics.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import {
   BrokerHarness,
   type BrokerHarnessOptions,
@@ -12,7 +13,6 @@ import {
   produceTo,
 } from '../../../../support/broker/broker-harness.ts';
 import { FailingDisk } from '../../../../support/fakes/failing-disk.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 const ORDERS = { topic: 'orders', partition: 0 };
 let harness: BrokerHarness;

@@ -4,8 +4,8 @@ import type { Reservation } from '#core/broker/memory/reservations.ts';
 import { Connection, type FrameHandler } from '#core/broker/network/connection.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { toFrame } from '#core/protocol/frame.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
-import { SimNetwork } from '../../../../support/fakes/sim-network.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
+import { SimNetwork } from '#core/sim/sim-network.ts';
 
 const MIB = 1024 * 1024;
 const CHUNK_BYTES = 65536;

@@ -4,8 +4,8 @@ import { MemoryPool } from '#core/broker/memory/memory-pool.ts';
 import type { ResponseAction } from '#core/broker/network/connection.ts';
 import { Connection } from '#core/broker/network/connection.ts';
 import { EventBus } from '#core/events/event-bus.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
-import { SimNetwork } from '../../../../support/fakes/sim-network.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
+import { SimNetwork } from '#core/sim/sim-network.ts';
 
 const MAX = 1_000_000;
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Purgatory } from '#core/broker/replica/purgatory.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 function startWait(keys: readonly string[], bytes: number, timeoutMs = 1000) {
   const clock = new SimClock();

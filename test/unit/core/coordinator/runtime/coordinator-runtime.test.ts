@@ -11,8 +11,8 @@ import type {
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import { EventBus } from '#core/events/event-bus.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { InMemoryCoordinatorLog } from '../../../../support/coordinator/in-memory-coordinator-log.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 const TOPIC = '__sums';
 const TOPIC_PARTITION = { topic: TOPIC, partition: 0 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CoordinatorTimer } from '#core/coordinator/runtime/coordinator-timer.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 test('runs a task once, and replaces or cancels it by key', async () => {
   const clock = new SimClock();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { JobRegistry } from '#core/lab/export/job-registry.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 function createRegistry(): JobRegistry {
   const clock = new SimClock();

@@ -7,8 +7,8 @@ import type { PartitionLog } from '#core/log/partition-log.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { buildBatch } from '#core/protocol/records/batch-builder.ts';
 import { iterateBatches, readRecords } from '#core/protocol/records/batch-reader.ts';
+import { SimDisk } from '#core/sim/sim-disk.ts';
 import { FailingDisk } from '../../../../support/fakes/failing-disk.ts';
-import { SimDisk } from '../../../../support/fakes/sim-disk.ts';
 import { advanceUntilSettled, runUntilIdle } from '../../../../support/fakes/simulated-time.ts';
 import {
   append,

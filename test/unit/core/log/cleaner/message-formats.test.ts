@@ -5,7 +5,7 @@ import type { PartitionLog } from '#core/log/partition-log.ts';
 import { CODECS } from '#core/protocol/compression/compression.ts';
 import { buildBatchAsync } from '#core/protocol/records/batch-builder.ts';
 import { readRecordsAsync, recordTimestamp } from '#core/protocol/records/batch-reader.ts';
-import { SeededRandom } from '../../../../support/fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import {
   append,
   buildTestBatch,

@@ -7,7 +7,7 @@ import { EventBus } from '#core/events/event-bus.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { LogManager } from '#core/log/log-manager.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
-import { SeededRandom } from '../../../../support/fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import {
   append,
   appendMarker,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { createLogSweep } from '#core/log/scheduling/log-sweep.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 /** A clock that advances 1 ms each time it is read. */
 class BusyClock extends SimClock {

@@ -6,6 +6,7 @@ import { KAFKA_4_TV2 as variant } from '#core/lab/runs/scenarios/scenario.ts';
 import { ScenarioRun } from '#core/lab/runs/scenarios/scenario-run.ts';
 import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioResult, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { rateMatch } from '../../../../../renderer/features/course/course-search.ts';
 import { formatHeadline } from '../../../../../renderer/features/course/lesson/lesson-headline.ts';
 import {
@@ -15,7 +16,6 @@ import {
   selectSharedSettings,
 } from '../../../../../renderer/features/course/lesson/lesson-pages.ts';
 import { createTranslator } from '../../../../../renderer/i18n/messages.svelte.ts';
-import { SimClock } from '../../../../support/fakes/sim-clock.ts';
 
 /** Omits the scenario's own headline for edited runs, so that the default one is tested. */
 const { observation: _, ...messages } = scenario.text.en;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseOffsetReset } from '#core/client/consumer/fetch/position-initializer.ts';
-import { SimClock } from '../../../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 const clock = new SimClock(1_700_000_000_000);
 

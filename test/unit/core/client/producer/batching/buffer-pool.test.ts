@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { BufferMemoryNotice } from '#core/client/client-observer.ts';
 import { BufferPool } from '#core/client/producer/batching/buffer-pool.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { trackPromise } from '../../../../../support/client/client-harness.ts';
-import { SimClock } from '../../../../../support/fakes/sim-clock.ts';
 
 describe('the buffer pool', () => {
   test('serves waiters in FIFO order, before new allocations', async () => {

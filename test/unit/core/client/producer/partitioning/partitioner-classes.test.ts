@@ -11,9 +11,9 @@ import {
   RoundRobinPartitioner,
   UniformStickyPartitioner,
 } from '#core/client/producer/partitioning/partitioner-classes.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { ClientHarness, type HarnessProducerOptions } from '../../../../../support/client/client-harness.ts';
 import { createTopicInfo } from '../../../../../support/client/topic-info.ts';
-import { SeededRandom } from '../../../../../support/fakes/seeded-random.ts';
 
 const PACKAGE = 'org.apache.kafka.clients.producer.';
 

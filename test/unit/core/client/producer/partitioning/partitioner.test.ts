@@ -4,8 +4,8 @@ import {
   murmur2,
   partitionForKey,
 } from '#core/client/producer/partitioning/partitioner.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { createTopicInfo } from '../../../../../support/client/topic-info.ts';
-import { SeededRandom } from '../../../../../support/fakes/seeded-random.ts';
 
 /** Key, murmur2 hash, and partition for 3, 6, 10 and 12 partitions. The first six keys are from Kafka's `UtilsTest`. */
 const VECTORS: readonly [string, number, readonly number[]][] = [

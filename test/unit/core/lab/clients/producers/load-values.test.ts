@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LoadValues } from '#core/lab/clients/producers/load-values.ts';
-import { SeededRandom } from '../../../../../support/fakes/seeded-random.ts';
+import { SeededRandom } from '#core/sim/seeded-random.ts';
 
 const random = new SeededRandom(3);
 

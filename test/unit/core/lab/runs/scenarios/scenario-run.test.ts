@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { Task, TaskCancelledError } from '#core/base/task.ts';
 import { ScenarioFailure, ScenarioRun } from '#core/lab/runs/scenarios/scenario-run.ts';
 import type { ScenarioCheckView } from '#core/lab-api/views/scenario-views.ts';
-import { SimClock } from '../../../../../support/fakes/sim-clock.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 
 const SCENARIO = {
   id: 'told',

@@ -18,10 +18,10 @@ import { NodeDisk } from '#core/platform/node/node-disk.ts';
 import { ATTRIBUTES, LENGTH, RECORD_COUNT } from '#core/protocol/records/batch-layout.ts';
 import { crc32c } from '#core/protocol/records/checksum.ts';
 import { BATCH_HEADER_SIZE, BATCH_LOG_OVERHEAD } from '#core/protocol/records/record-batch.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
 import { exportRecords } from '#core/snapshot/save/export-records.ts';
 import { captureDirectory } from '#core/snapshot/source/captured-logs.ts';
 import { summarizePartition } from '#core/snapshot/summary/summarize-partition.ts';
-import { SimClock } from '../../../../../support/fakes/sim-clock.ts';
 import {
   append,
   appendMarker,

@@ -38,7 +38,7 @@ class Inode {
 
 /**
  * An in-memory file system with absolute POSIX paths. As in a journaling file system, creating, renaming, truncating and removing
- * are durable at once, but written bytes are durable only after an fsync. Wrap it in `FailingDisk` for I/O errors.
+ * are durable at once, but written bytes are durable only after an fsync.
  */
 export class SimDisk implements Disk {
   readonly #clock: Clock;

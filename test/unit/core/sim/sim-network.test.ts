@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { NetworkSocket } from '#core/base/network.ts';
-import { SimClock } from '../../../support/fakes/sim-clock.ts';
-import { SimNetwork } from '../../../support/fakes/sim-network.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
+import { SimNetwork } from '#core/sim/sim-network.ts';
 
 async function openConnection() {
   const clock = new SimClock();
