@@ -1,0 +1,37 @@
+/** The chapters and lessons of the course. IDs must not change: saved progress and links refer to them. */
+
+/** The chapters, in order. */
+export const CHAPTER_IDS = [
+  'partitioning',
+  'batching',
+  'delivery',
+  'transactions',
+  'fencing',
+  'replication',
+] as const;
+
+/** One of `CHAPTER_IDS`. */
+export type ChapterId = (typeof CHAPTER_IDS)[number];
+
+/** The lessons of each chapter, in order. */
+export const CHAPTER_LESSONS = {
+  partitioning: ['partitions-and-offsets', 'record-keys', 'adding-partitions', 'keyless-records'],
+  batching: ['batch-size', 'linger-time', 'full-buffer', 'compression'],
+  delivery: [
+    'lost-records',
+    'duplicates',
+    'idempotence',
+    'ordering',
+    'idempotence-settings',
+    'producer-restart',
+  ],
+  transactions: ['atomic-writes', 'transaction-protocol', 'read-committed', 'exactly-once'],
+  fencing: ['crashed-producer', 'zombie-producer'],
+  replication: ['leader-failure', 'min-insync-replicas'],
+} as const satisfies { readonly [C in ChapterId]: readonly string[] };
+
+/** One of `LESSON_IDS`. */
+export type LessonId = (typeof CHAPTER_LESSONS)[ChapterId][number];
+
+/** All lessons, in course order. */
+export const LESSON_IDS: readonly LessonId[] = CHAPTER_IDS.flatMap((chapter) => CHAPTER_LESSONS[chapter]);
