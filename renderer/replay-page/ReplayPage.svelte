@@ -6,11 +6,12 @@
   import type { Bilingual } from '#core/lab-api/views/story-views.ts';
   import { runShortcut } from '../app/keyboard-shortcuts.ts';
   import { createStepKeys } from '../app/step-keys.ts';
+  import { listLanes } from '../features/story/step-notes.ts';
   import { formatOffsets } from '../i18n/format-units.ts';
   import { setText, type Translate } from '../i18n/use-text.svelte.ts';
   import Button from '../ui/controls/Button.svelte';
   import StepView from './StepView.svelte';
-  import { getLaneEnd, listLanes } from './step-contents.ts';
+  import { getLaneEnd } from './step-contents.ts';
 
   interface Props {
     readonly replay: Replay;
@@ -47,7 +48,7 @@
       replay.isPartial && t('page.omitted.partial'),
       replay.omittedSteps > 0 && t('page.omitted.steps', { count: replay.omittedSteps }),
       replay.omittedPartitions > 0 && t('page.omitted.partitions', { count: replay.omittedPartitions }),
-      ...(step ? listLanes(step.scene) : []).map((lane) => {
+      ...listLanes(step?.scene).map((lane) => {
         const { fromOffset, logStartOffset, logEndOffset } = lane;
         const end = getLaneEnd(lane);
         if (fromOffset <= logStartOffset && end >= logEndOffset) return false;

@@ -6,9 +6,10 @@
   import type { RecordTarget } from '../drawings/record-target.ts';
   import SceneFigure from '../features/story/figure/SceneFigure.svelte';
   import { formatNarration } from '../features/story/format-narration.ts';
+  import { listLanes, listNotes } from '../features/story/step-notes.ts';
   import { useText } from '../i18n/use-text.svelte.ts';
   import RecordDetails from './RecordDetails.svelte';
-  import { listLanes, listNotes, listTerms } from './step-contents.ts';
+  import { listTerms } from './step-contents.ts';
 
   interface Props {
     readonly replay: Replay;
@@ -32,7 +33,7 @@
         },
   );
   const lanes = $derived(listLanes(scene));
-  const notes = $derived(listNotes(replay, index));
+  const notes = $derived(listNotes(replay, index, scene));
   /** The selection outlasts the step, so that the reader can watch a record's status change. */
   const details = $derived(selected && findDetails(selected));
 

@@ -4,6 +4,7 @@ import { expect } from '@playwright/test';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { PresenterPage } from './pages/presenter-page.ts';
 
 const resolve = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
@@ -35,6 +36,29 @@ test('opens a log snapshot on its replay and steps through it', async ({ page, l
     ]);
     await ui.button('Next').click();
     await expect(notes).toContainText('Imagine a long GC pause');
+  });
+
+  await test.step('does not narrate the end of a step at a position inside it', async () => {
+    const paused = /A is paused/;
+    await page.getByRole('slider').press('ArrowLeft');
+    await expect(headline).toHaveText(/^Partway through step/);
+    await page.getByRole('button', { name: paused }).click();
+    await expect(headline).toHaveText(paused);
+  });
+
+  await test.step('presents the same step with the same notes', async () => {
+    await ui.button('Present').click();
+    await ui.button('Details').click();
+    const presenter = new PresenterPage(page);
+    await expect(presenter.headline).toContainText('A is paused');
+    await expect(presenter.main).toContainText('Imagine a long GC pause');
+    await expect(presenter.main).toContainText('This record is aborted later');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('shows a note that the reader adds', async () => {
+    await ui.addNote('Add a note at this position', 'Who aborts it?');
+    await expect(notes).toContainText('Who aborts it?');
   });
 
   await test.step('shows the same position in the other areas', async () => {

@@ -13,5 +13,4 @@ export const presenterEn = {
   'presenter.empty': 'Nothing has happened yet.',
   'presenter.empty.sandbox': 'Add a producer and send a record. Each write and fault becomes a step.',
   'keys.presenter': 'open or close the presenter view',
-  'keys.presenterSteps': 'next or previous step in the presenter view',
 } as const;

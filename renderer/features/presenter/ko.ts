@@ -16,5 +16,4 @@ export const presenterKo: Record<keyof typeof presenterEn, string> = {
   'presenter.empty.sandbox':
     '프로듀서를 추가하고 레코드를 보내 보세요. 쓰기와 장애가 하나씩 단계로 추가됩니다.',
   'keys.presenter': '발표 화면 열기 또는 닫기',
-  'keys.presenterSteps': '발표 화면의 다음 또는 이전 단계',
 };

@@ -3,7 +3,6 @@
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
-  import { untrack } from 'svelte';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -19,7 +18,7 @@
   import StepNotes from './StepNotes.svelte';
 
   const labWindow = useLabWindow();
-  const { source, selection, session } = labWindow;
+  const { source, selection } = labWindow;
   const replay = useReplay();
   const text = useText();
   const { t } = text;
@@ -27,19 +26,13 @@
   const story = $derived(replay.story.value);
   const shown = $derived(replay.shown.value);
   const shownIndex = $derived(shown?.index ?? index);
-  const step = $derived(steps[shownIndex]);
-  const isLast = $derived(index === steps.length - 1);
+  const step = $derived(shown?.step ?? steps[index]);
+  const isLast = $derived(replay.nextIndex === steps.length);
   const selected = $derived.by(() => {
     const { current } = selection;
     return current?.kind === 'batch' || current?.kind === 'rejectedWrite' ? current : null;
   });
   let figure: HTMLElement | undefined = $state();
-
-  $effect(() => {
-    if (source.id !== undefined && session.isOpen)
-      untrack(() => void replay.story.reload().then(() => replay.shown.reload()));
-    return () => replay.shown.clear();
-  });
 </script>
 
 <header>
@@ -53,8 +46,10 @@
     {@const { headline, body } = formatNarration(step.narration, text)}
     <section class="narration" aria-label={t('replay.narration')}>
       <div aria-live="polite">
-        <h2><TermText text={headline} /></h2>
-        <p><TermText text={body} /></p>
+        <h2>
+          <TermText text={shown?.isPartway ? t('replay.partway', { step: shownIndex + 1 }) : headline} />
+        </h2>
+        <p><TermText text={shown?.isPartway ? t('replay.partway.body', { headline }) : body} /></p>
       </div>
       <nav aria-label={t('replay.steps')}>
         <Button icon={ChevronLeft} disabled={index === 0} onclick={() => void replay.show(index - 1)}>
@@ -64,17 +59,15 @@
           kind="primary"
           icon={isLast ? RotateCcw : ChevronRight}
           data-primary
-          disabled={steps.length === 1}
-          onclick={() => void replay.show(isLast ? 0 : index + 1)}
+          disabled={isLast && index === 0}
+          onclick={() => void replay.show(isLast ? 0 : replay.nextIndex)}
         >
           {t(isLast ? 'replay.restart' : 'replay.next')}
         </Button>
       </nav>
     </section>
   {/if}
-  {#if story}
-    <StepNotes {story} index={shownIndex} scene={shown?.scene} />
-  {/if}
+  <StepNotes />
   {#if step}
     <div class="columns">
       <div class="steps">
@@ -96,7 +89,7 @@
           <div class="figure" bind:this={figure}>
             <SceneFigure
               scene={shown.scene}
-              highlightAfterSeq={steps.findLast(({ seq }) => seq < step.seq)?.seq ?? null}
+              highlightAfterSeq={shown.previousSeq}
               {selected}
               onSelect={(target) => selection.select(target)}
               onSelectRequest={(frame) => labWindow.selectFrame(frame)}

@@ -1,44 +1,24 @@
 <script lang="ts">
-  /** The author's notes on a step's positions and on the records that it draws. The last step lists every record's note. */
+  /** The notes of the step on screen, including those that are not exported yet. */
   import StickyNote from '@lucide/svelte/icons/sticky-note';
-  import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
-  import { findStepIndex, type Note, type Scene, type Story } from '#core/lab-api/views/story-views.ts';
+  import { partitionName } from '#core/base/topic-partition.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
+  import { findBatch, listNotes, type RecordNote } from '../story/step-notes.ts';
+  import { useReplay } from './replay-store.svelte.ts';
 
-  type RecordNote = Exclude<Note, { seq: number }>;
-
-  interface Props {
-    readonly story: Story;
-    /** −1 if the story has no steps. */
-    readonly index: number;
-    readonly scene: Scene | undefined;
-  }
-
-  const { story, index, scene }: Props = $props();
   const labWindow = useLabWindow();
+  const { draft } = labWindow.snapshots;
+  const replay = useReplay();
   const { t } = useText();
-  const lanes = $derived.by(() => {
-    if (scene?.diagram === 'fencing') return scene.lanes;
-    return scene?.diagram === 'lanes' ? scene.panels.flatMap(({ view }) => view) : [];
-  });
+  const shown = $derived(replay.shown.value);
   const notes = $derived(
-    story.notes.filter((note) =>
-      'seq' in note
-        ? findStepIndex(story, note.seq) === index
-        : index === story.steps.length - 1 || findBatch(note),
-    ),
+    listNotes({ notes: draft.text.notes, steps: replay.steps }, shown?.index ?? replay.index, shown?.scene),
   );
-
-  function findBatch(note: RecordNote) {
-    return lanes
-      .find((lane) => isSamePartition(lane, note))
-      ?.batches.find(({ baseOffset, lastOffset }) => baseOffset <= note.offset && note.offset <= lastOffset);
-  }
 
   function open(note: RecordNote): void {
     const { topic, partition, offset } = note;
-    const baseOffset = findBatch(note)?.baseOffset;
+    const baseOffset = findBatch(shown?.scene, note)?.baseOffset;
     if (baseOffset === undefined) void labWindow.openOffset({ topic, partition }, offset);
     else labWindow.selection.select({ kind: 'batch', topic, partition, baseOffset, offset });
   }
@@ -71,14 +51,16 @@
   }
   li {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
+    gap: 0 8px;
     min-height: 24px;
   }
   li > :global(:is(svg, button)) {
     flex: none;
   }
   p {
+    flex: 1 24ch;
     white-space: pre-wrap;
     overflow-wrap: anywhere;
     user-select: text;

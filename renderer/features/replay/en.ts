@@ -6,11 +6,14 @@ export const replayEn = {
   'replay.next': 'Next',
   'replay.restart': 'Replay from the start',
   'replay.partial': 'Some steps of the original run are not included.',
+  'replay.partway': 'Partway through step {step}',
+  'replay.partway.body':
+    'The diagram shows the position on the timeline. At the end of this step: {headline}',
   'replay.notes': 'Author’s notes',
   'replay.record': '{partition}, offset {offset}',
   'replay.empty': 'Nothing to replay',
   'replay.empty.noHistory': 'This log snapshot has no recorded events.',
   'replay.empty.noSteps': 'The recorded events include no write, fault or process change to narrate.',
   'replay.openLogs': 'Open Logs',
-  'keys.replay': 'next and previous step of a replay',
+  'keys.replay': 'next and previous step of a replay or a presentation',
 };

@@ -3,24 +3,22 @@ import { createStepKeys } from '../../app/step-keys.ts';
 import ReplayScreen from './ReplayScreen.svelte';
 import { ReplayStore, setReplay } from './replay-store.svelte.ts';
 
-/** Registers the replay of a log snapshot, which takes the place of the demo. */
+/** Registers the replay of a log snapshot, which takes the place of the demo, and the keys that step through any story. */
 export const createReplayFeature: FeatureFactory = (labWindow) => {
   const replay = setReplay(new ReplayStore(labWindow));
-  const isShown = () =>
-    labWindow.area === 'demo' && labWindow.source.kind === 'snapshot' && !labWindow.trace.isOpen;
   const stepKeys = createStepKeys({
     description: 'keys.replay',
-    isActive: isShown,
-    next: () => replay.show(replay.index + 1),
+    isActive: () => replay.isActive,
+    next: () => replay.show(replay.nextIndex),
     back: () => replay.show(replay.index - 1),
   });
 
   return {
-    screenOverride: () => (isShown() ? { component: ReplayScreen } : undefined),
-    cursorFollowers: () => (isShown() ? [replay.shown] : []),
-    onSourceChanged() {
-      replay.story.clear();
-      replay.shown.clear();
+    screenOverride: () => (replay.isScreenShown ? { component: ReplayScreen } : undefined),
+    cursorFollowers: () => (replay.isActive ? [replay.shown] : []),
+    onSourceChanged: () => replay.clear(),
+    onEvents() {
+      if (replay.isActive && labWindow.source.isLive) replay.story.invalidate();
     },
     shortcuts: [stepKeys.shortcut],
     interceptInput(event) {

@@ -1,14 +1,29 @@
-import { createContext } from 'svelte';
-import { findStepIndex, type Scene, type Story } from '#core/lab-api/views/story-views.ts';
+import { createContext, untrack } from 'svelte';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import { findStepIndex, type Scene, type Story, type StoryStep } from '#core/lab-api/views/story-views.ts';
 import type { Position } from '../../app/connection/cursor.svelte.ts';
-import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
+import { createAdaptiveView, type LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import { listSlides } from '../presenter/slides.ts';
 
-/** The story of the selected log snapshot. Its steps are positions of the window's cursor, and the end shows the last step. */
+/** A step and its scene, which load together so that the text always describes the figure. */
+interface ShownStep {
+  readonly index: number;
+  readonly step: StoryStep;
+  readonly scene: Scene;
+  /** The end of the previous step, after which changes are highlighted. */
+  readonly previousSeq: number | null;
+  /** True if the scene is of a position before the step's end, where its narration may not be true yet. */
+  readonly isPartway: boolean;
+}
+
+/**
+ * The story on screen: a log snapshot's or, in the presenter view, also a lesson's or the sandbox's. Its steps are positions of the
+ * window's cursor. Create it during component initialisation.
+ */
 export class ReplayStore {
   readonly story: LiveView<Story | null>;
-  /** The step on screen and its scene, which load together so that the text always describes the figure. */
-  readonly shown: SourceView<{ readonly index: number; readonly scene: Scene } | null>;
+  readonly shown: SourceView<ShownStep | null>;
   /** Distinguishes steps that have the same position. */
   #requestedIndex = $state(0);
   readonly #labWindow: LabWindow;
@@ -16,25 +31,39 @@ export class ReplayStore {
   constructor(labWindow: LabWindow) {
     const { session, source } = labWindow;
     this.#labWindow = labWindow;
-    this.story = new LiveView<Story | null>(null, async () =>
-      source.kind === 'snapshot' ? session.call('story.read', { source: source.id }) : null,
+    this.story = createAdaptiveView(source, async (ref) =>
+      this.isActive
+        ? session.call('story.read', { source: ref.source, subject: source.isLive ? 'sandbox' : undefined })
+        : null,
     );
-    this.shown = new SourceView(source, null, async (ref) => {
-      const index = this.#findIndex(ref.at ?? null);
-      const step = this.steps[index];
-      if (step === undefined || source.kind !== 'snapshot') return null;
-      const at = ref.at ?? step.seq;
-      // Compared panels have their own positions only at the end of a step.
-      const panels = step.figure.panels.map((panel) => (at === step.seq ? panel : { ...panel, at }));
-      return {
-        index,
-        scene: await session.call('story.scene', { ...ref, at, figure: { ...step.figure, panels } }),
-      };
+    this.shown = new SourceView(source, null, (ref) => this.#readStep(ref));
+    $effect(() => {
+      if (!this.isActive || !session.isOpen) return;
+      void source.id;
+      untrack(() => void this.story.reload());
+      return () => this.clear();
+    });
+    $effect(() => {
+      void this.steps;
+      if (this.story.isLoaded) untrack(() => void this.shown.reload());
     });
   }
 
-  get steps(): Story['steps'] {
-    return this.story.value?.steps ?? [];
+  /** Whether the replay screen or the presenter view shows the story. The demo has its own steps. */
+  readonly isActive: boolean = $derived.by(() => {
+    const { presented } = this.#labWindow;
+    return this.isScreenShown || (presented !== null && presented !== 'demo');
+  });
+
+  readonly steps: readonly StoryStep[] = $derived.by(() => {
+    const steps = this.story.value?.steps ?? [];
+    return this.#labWindow.isPresenting ? listSlides(steps) : steps;
+  });
+
+  /** Whether a log snapshot's replay takes the place of the demo. */
+  get isScreenShown(): boolean {
+    const { area, source, trace } = this.#labWindow;
+    return area === 'demo' && source.kind === 'snapshot' && !trace.isOpen;
   }
 
   /** The index of the step that was requested last, or −1 if there are none. */
@@ -42,23 +71,55 @@ export class ReplayStore {
     return this.#findIndex(this.#labWindow.cursor.target);
   }
 
+  /** The index to which Next moves. From inside a step, that is the step itself. */
+  get nextIndex(): number {
+    return this.#isPartway(this.#labWindow.cursor.target) ? this.index : this.index + 1;
+  }
+
   /** Moves the cursor to a step, if it exists. */
   async show(index: number): Promise<void> {
-    const { cursor, selection, slider } = this.#labWindow;
+    const { cursor, selection, slider, source } = this.#labWindow;
     const step = this.steps[index];
     if (step === undefined) return;
     this.#requestedIndex = index;
     slider.pause();
     selection.clear();
-    await cursor.moveTo(index === this.steps.length - 1 ? null : step.seq);
+    // The last step is the present, where the sandbox accepts commands. A lesson's history continues after its last step.
+    await cursor.moveTo(index === this.steps.length - 1 && source.kind !== 'run' ? null : step.seq);
     if (this.shown.value?.index !== this.index) await this.shown.reload();
   }
 
+  clear(): void {
+    this.story.clear();
+    this.shown.clear();
+  }
+
+  async #readStep(ref: SourceRef): Promise<ShownStep | null> {
+    const { session, source } = this.#labWindow;
+    const index = this.#findIndex(ref.at ?? null);
+    const step = this.steps[index];
+    if (step === undefined) return null;
+    const isPartway = this.#isPartway(ref.at ?? null);
+    const previousSeq = this.steps.findLast(({ seq }) => seq < step.seq)?.seq ?? null;
+    const at = isPartway || (source.isLive && ref.at === undefined) ? ref.at : step.seq;
+    // The pending batch and the positions of compared panels apply only at the end of a step.
+    const figure = isPartway
+      ? { ...step.figure, incoming: undefined, panels: step.figure.panels.map((panel) => ({ ...panel, at })) }
+      : step.figure;
+    const scene = await session.call('story.scene', { ...ref, at, figure });
+    return { index, step, scene, previousSeq, isPartway };
+  }
+
+  /** The presenter view has no timeline, so it shows only whole steps. */
+  #isPartway(position: Position): boolean {
+    const end = this.steps[this.#findIndex(position)]?.seq ?? 0;
+    return !this.#labWindow.isPresenting && position !== null && position < end;
+  }
+
   #findIndex(position: Position): number {
-    if (position === null) return this.steps.length - 1;
     return this.steps[this.#requestedIndex]?.seq === position
       ? this.#requestedIndex
-      : findStepIndex(this, position);
+      : findStepIndex(this, position ?? Infinity);
   }
 }
 

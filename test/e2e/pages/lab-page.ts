@@ -129,6 +129,15 @@ export class LabPage {
     await expect(this.button('Add producer')).toBeVisible();
   }
 
+  /** Writes a note in the dialog that a button opens. */
+  async addNote(button: string, text: string): Promise<void> {
+    await this.button(button).click();
+    const field = this.page.getByRole('dialog', { name: 'Note' }).getByRole('textbox');
+    await field.fill(text);
+    await field.press('Escape');
+    await expect(field).toHaveCount(0);
+  }
+
   /** Returns the broker address in the title bar. */
   async readBootstrap(): Promise<string> {
     const address = this.page.getByRole('banner').getByText(/^127\.0\.0\.1:\d+$/);

@@ -1,0 +1,36 @@
+/** Finds the notes that belong to a step, for the window and the replay page alike. */
+import { isSamePartition } from '#core/base/topic-partition.ts';
+import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+import { findStepIndex, type Note, type Scene, type StoryStep } from '#core/lab-api/views/story-views.ts';
+
+/** A note that is pinned to a record. */
+export type RecordNote = Exclude<Note, { seq: number }>;
+
+/** Returns the lanes that a scene draws. */
+export function listLanes(scene: Scene | undefined): readonly LaneView[] {
+  if (scene?.diagram === 'fencing') return scene.lanes;
+  return scene?.diagram === 'lanes' ? scene.panels.flatMap(({ view }) => view) : [];
+}
+
+/** Returns the batch with a note's record, if the scene draws it. */
+export function findBatch(scene: Scene | undefined, note: RecordNote) {
+  return listLanes(scene)
+    .flatMap((lane) => (isSamePartition(lane, note) ? lane.batches : []))
+    .find(({ baseOffset, lastOffset }) => baseOffset <= note.offset && note.offset <= lastOffset);
+}
+
+/**
+ * Returns the notes on a step's positions and on the records that it draws. The last step has every record's note.
+ * @param index −1 if there are no steps, which returns all notes.
+ */
+export function listNotes(
+  { notes, steps }: { readonly notes: readonly Note[]; readonly steps: readonly Pick<StoryStep, 'seq'>[] },
+  index: number,
+  scene: Scene | undefined,
+): readonly Note[] {
+  return notes.filter((note) =>
+    'seq' in note
+      ? steps[findStepIndex({ steps }, note.seq)]?.seq === steps[index]?.seq
+      : index === steps.length - 1 || findBatch(scene, note),
+  );
+}
