@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { FIGURE_BYTES_MAX, LANES_MAX } from '#core/lab/export/write-replay.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
-import { listLanes } from '../../renderer/replay-page/step-contents.ts';
-import { ReplayLab } from '../support/lab/replay-lab.ts';
+import { listLanes } from '../../renderer/features/story/step-notes.ts';
+import { EVERYTHING, ReplayLab } from '../support/lab/replay-lab.ts';
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
 import { buildTestBatch, fixturePath, START_MS } from '../support/log-harness.ts';
 import { readReplayPage } from '../support/snapshot/replay-page.ts';
@@ -47,6 +47,32 @@ test('keeps markup as text, and omits what is redacted or not selected', async (
   expect(redacted.text).not.toMatch(/SECRET|alert/);
   expect(redacted.lanes.map(({ logEndOffset }) => logEndOffset)).toEqual([1, 2]);
   expect(await driver.calls['opened.list'](null)).toMatchObject({ value: [] });
+});
+
+test('reports the notes that it omits', async () => {
+  const { sandbox, driver } = await startSandbox();
+  const notes = [{ text: 'Elsewhere', topic: 'hidden', partition: 0, offset: 0 }];
+  const expectReport = async () => {
+    const { checks } = await driver.calls['snapshots.export']({
+      ...EVERYTHING,
+      topics: ['payments'],
+      story: { title: '', description: '', notes },
+      format: 'html',
+      path: null,
+    });
+    expect(checks).toContainEqual({ check: 'notesOmitted', outcome: 'note', params: { count: 1 } });
+  };
+  const producer = await sandbox.startProducer({});
+  await expectReport();
+  await sandbox.send(producer, 'order');
+  await expectReport();
+});
+
+test('marks the page of a redacted log snapshot as redacted', async () => {
+  const { sandbox, driver } = await startSandbox();
+  await sandbox.send(await sandbox.startProducer({}), 'order');
+  const redacted = await driver.open(await driver.export({ redact: true }));
+  expect((await exportPage(driver, redacted)).isRedacted).toBe(true);
 });
 
 test('keeps the latest steps that fit, and counts the others', async () => {
@@ -124,7 +150,7 @@ test('leaves an existing file unchanged if the export is cancelled', async () =>
   writeFileSync(path, 'earlier');
   const abort = new AbortController();
   const exporting = driver.calls['snapshots.export'](
-    { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null, format: 'html', path },
+    { ...EVERYTHING, format: 'html', path },
     { signal: abort.signal, onProgress: ({ phase }) => phase === 'read' && abort.abort() },
   );
   await expect(exporting).rejects.toMatchObject({ failure: { code: 'CANCELLED' } });

@@ -186,14 +186,18 @@ export class SnapshotService {
    * without steps are read in place, because they can be very large.
    */
   async #writePage(prepared: PreparedExport, path: string): Promise<readonly SnapshotCheck[]> {
-    const { selected, options, task } = prepared;
+    const { source, selected, options, task } = prepared;
     const { platform, clock, installation } = this.#lab;
     const page = await installation.readReplayPage();
-    const isRedacted = options.redact === true;
+    const isRedacted = options.redact === true || source.checks.some(({ check }) => check === 'redacted');
     const origin = { writtenBy: this.#host.writtenBy, createdAtMs: clock.nowMs(), isRedacted };
+    const noteCount = prepared.story.notes.length;
     const write = (getSource: ReplayContents['getSource'], story: Story | null) =>
-      writeReplay({ disk: platform.disk, path, task }, { ...origin, page, getSource, story, selected });
-    if (prepared.story.steps.length === 0 && !isRedacted)
+      writeReplay(
+        { disk: platform.disk, path, task },
+        { ...origin, page, getSource, story, selected, noteCount },
+      );
+    if (prepared.story.steps.length === 0 && !options.redact)
       return write(() => this.#lab.getSource({ source: options.source }), prepared.story);
     return withPrivateSnapshot(
       { platform, host: this.#host, task },

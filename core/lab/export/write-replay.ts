@@ -28,6 +28,8 @@ export interface ReplayContents extends Pick<Replay, 'writtenBy' | 'createdAtMs'
   /** Returns the source at a position, or by default in the present. */
   readonly getSource: (at?: Seq) => Promise<Source>;
   readonly story: Story | null;
+  /** The number of notes that the author wrote, some of which `story` may already lack. */
+  readonly noteCount: number;
   /** The logs to draw if the story has no steps. */
   readonly selected: ResolvedSelection;
 }
@@ -38,7 +40,7 @@ export interface ReplayContents extends Pick<Replay, 'writtenBy' | 'createdAtMs'
  */
 export async function writeReplay(
   { disk, path, task }: { readonly disk: Disk; readonly path: string; readonly task: Task },
-  { page, getSource, story, selected, ...origin }: ReplayContents,
+  { page, getSource, story, noteCount, selected, ...origin }: ReplayContents,
 ): Promise<readonly SnapshotCheck[]> {
   task.beginPhase('read');
   const { title = '', description = '', notes = [], steps = [], isPartial = false } = story ?? {};
@@ -64,9 +66,11 @@ export async function writeReplay(
     steps: logs === null ? drawn.toReversed() : [logs.step],
   };
   await writeFile(disk, path, { chunks: fillPage(page, replay), kind: 'html', task });
+  const omittedNotes = noteCount - replay.notes.length;
   const checks: (SnapshotCheck | false)[] = [
     steps.length === 0 && { check: 'noSteps', outcome: 'note', params: {} },
     omittedSteps > 0 && { check: 'stepsOmitted', outcome: 'note', params: { count: omittedSteps } },
+    omittedNotes > 0 && { check: 'notesOmitted', outcome: 'note', params: { count: omittedNotes } },
     omittedPartitions > 0 && {
       check: 'partitionsOmitted',
       outcome: 'note',

@@ -17,7 +17,8 @@ import { readReplayPage } from '../snapshot/replay-page.ts';
 import { exploreSandbox } from './random-sandbox.ts';
 import { SimLab } from './sim-lab.ts';
 
-const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
+/** The input of an export that selects the whole source. */
+export const EVERYTHING = { topics: [], transactionalIds: [], fromMs: null, toMs: null, scenario: null };
 const NO_TEXT = { title: '', description: '', notes: [] };
 
 function formatInBothLanguages(narration: Narration) {
