@@ -32,13 +32,13 @@ export const DEMO_TEXT = {
   'demo.sentence.newRun':
     'This run has an empty topic and a new transactional.id, {transactionalId}, and therefore a new PID.',
   'demo.sentence.firstCommitRaisedEpoch':
-    'The first commit raised the epoch to {commitEpoch}, as every commit does in Kafka 4.0 and later (TV2). In the course (TV1), commits leave it unchanged.',
+    'The first commit raised the epoch to {commitEpoch}, as every commit does in Kafka 4.0 and later (TV2). Under TV1, which older courses teach, commits leave it unchanged.',
   'demo.sentence.takeoverRaisedEpoch':
-    'The epoch rose twice: to {abortEpoch} to abort the open transaction, then to {epoch} for {producer}. The course describes only the second rise.',
+    'The epoch rose twice: to {abortEpoch} to abort the open transaction, then to {epoch} for {producer}. Kafka courses often describe only the second rise.',
   'demo.sentence.initRaisedEpoch':
     'initTransactions() raised the epoch to {epoch}, as it does whenever a producer starts with an existing transactional.id.',
   'demo.sentence.timeoutRaisedEpoch':
-    'The coordinator raised the epoch to {abortEpoch} for the abort, so the old epoch can no longer commit. The course does not describe this rise.',
+    'The coordinator raised the epoch to {abortEpoch} for the abort, so the old epoch can no longer commit.',
   'demo.sentence.earlierCommit': 'The COMMIT marker at offset {commitOffset} ended the previous transaction.',
   'demo.sentence.noMarker': 'Offsets {openFirst}–{openLast} have no marker yet.',
   'demo.sentence.consumerWaits':

@@ -19,7 +19,7 @@ async function pressThrough(ui: LabPage, key: string, steps: readonly string[]):
 test('kill: the transaction stays open until the restart aborts it', async ({ page, lab }) => {
   const { ui, narration } = await openDemo(page, lab.url);
   await ui.step('Start producer A').click();
-  await expect(narration).toContainText('In the course (TV1), commits leave it unchanged.');
+  await expect(narration).toContainText('Under TV1, which older courses teach, commits leave it unchanged.');
   await ui.step('Kill A').click();
   await expect(narration).toContainText('A was killed. Its transaction stays open.');
   await expect(narration).toContainText('read_committed waits at offset 5');

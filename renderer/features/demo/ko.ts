@@ -33,13 +33,13 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.sentence.newRun':
     '이번 실행은 토픽을 비우고 새 transactional.id({transactionalId})로 시작하므로 PID도 새로 받습니다.',
   'demo.sentence.firstCommitRaisedEpoch':
-    '첫 커밋으로 에포크가 {commitEpoch:으로/로} 올랐습니다. Kafka 4.0부터(TV2)는 커밋할 때마다 오르고, 강의에서 다루는 TV1에서는 커밋해도 그대로입니다.',
+    '첫 커밋으로 에포크가 {commitEpoch:으로/로} 올랐습니다. Kafka 4.0부터(TV2)는 커밋할 때마다 오르고, 기존 강의에서 다루는 TV1에서는 커밋해도 그대로입니다.',
   'demo.sentence.takeoverRaisedEpoch':
-    '에포크가 두 번 올랐습니다. 열린 트랜잭션을 중단하면서 {abortEpoch:으로/로}, {producer}를 초기화하면서 {epoch:으로/로} 올랐습니다. 강의에서는 두 번째만 설명합니다.',
+    '에포크가 두 번 올랐습니다. 열린 트랜잭션을 중단하면서 {abortEpoch:으로/로}, {producer}를 초기화하면서 {epoch:으로/로} 올랐습니다. Kafka 강의에서는 흔히 두 번째만 설명합니다.',
   'demo.sentence.initRaisedEpoch':
     'initTransactions()로 에포크가 {epoch:으로/로} 올랐습니다. 같은 transactional.id로 프로듀서를 시작할 때마다 오릅니다.',
   'demo.sentence.timeoutRaisedEpoch':
-    '코디네이터가 트랜잭션을 중단하면서 에포크를 {abortEpoch:으로/로} 올렸으므로 이전 에포크로는 커밋할 수 없습니다. 강의에서는 다루지 않는 경우입니다.',
+    '코디네이터가 트랜잭션을 중단하면서 에포크를 {abortEpoch:으로/로} 올렸으므로 이전 에포크로는 커밋할 수 없습니다.',
   'demo.sentence.earlierCommit': '이전 트랜잭션은 오프셋 {commitOffset}의 COMMIT 마커로 끝났습니다.',
   'demo.sentence.noMarker': '오프셋 {openFirst}–{openLast}의 레코드는 아직 커밋되지도 중단되지도 않았습니다.',
   'demo.sentence.consumerWaits':
