@@ -29,7 +29,7 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
-import { STORY_TEXT } from './story-schema.ts';
+import { DRAFT, STORY_TEXT } from './story-schema.ts';
 import {
   type CopyPlanView,
   EXPORT_FORMATS,
@@ -39,7 +39,7 @@ import {
   type SnapshotPlanView,
   type TransferChunk,
 } from './views/snapshot-views.ts';
-import { STORY_SUBJECTS } from './views/story-views.ts';
+import { type Draft, STORY_SUBJECTS } from './views/story-views.ts';
 import type { TransactionTraceView } from './views/trace-views.ts';
 
 /** 256 KiB as base64. */
@@ -64,6 +64,11 @@ const json = unknown() as unknown as GenericSchema<unknown, Json>;
 
 /** The `snapshots.*` and `trace.*` calls of `labContract`. */
 export const snapshotContract = {
+  /** Returns the text that the user has written for exports, of every source. */
+  'snapshots.listDrafts': query(null_()).returns<readonly Draft[]>(),
+  /** Stores a draft durably, in place of the one with its key. */
+  'snapshots.saveDraft': command(DRAFT).returns<null>(),
+  'snapshots.deleteDraft': command(object({ key: DRAFT.entries.key })).returns<null>(),
   /** Returns the contents, sizes and checks of a planned snapshot without writing it. */
   'snapshots.plan': query(object(selection)).returns<SnapshotPlanView>(),
   /** Writes and verifies a snapshot of a source, and responds when done. */

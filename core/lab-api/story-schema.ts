@@ -95,6 +95,9 @@ export const STORY_TEXT = {
   ),
 };
 
+/** The schema of `Draft`. */
+export const DRAFT = v.object({ ...STORY_TEXT, key: text, editedAtMs: integer, isExported: flag });
+
 /** The schema of `Story`. */
 export const STORY: Field<Story> = struct({
   ...STORY_TEXT,

@@ -57,7 +57,7 @@ export class LabWindow {
   readonly transactions = new TransactionsStore(this.session, this.source);
   readonly logs = new LogsStore(this.session, this.source);
   readonly offsetSummary = new OffsetSummaryStore(this.session, this.source);
-  readonly snapshots = new SnapshotsStore(this.session, this.source);
+  readonly snapshots: SnapshotsStore = new SnapshotsStore(this);
   readonly trace = new TraceStore(this.session, this.source);
   readonly opener: SourceOpener = new SourceOpener(this);
   readonly demo: DemoStore = new DemoStore(this);

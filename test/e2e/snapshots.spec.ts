@@ -80,12 +80,6 @@ test(
     const ui = new LabPage(page);
     const dialog = new ExportDialog(page);
     const notes = dialog.root.getByRole('region', { name: 'Notes' });
-    const addNote = async (button: string, text: string): Promise<void> => {
-      await ui.button(button).click();
-      await page.getByRole('dialog', { name: 'Note' }).getByRole('textbox').fill(text);
-      await page.keyboard.press('Escape');
-      await expect(page.getByRole('dialog')).toHaveCount(0);
-    };
     const expectNotes = (texts: readonly string[]) =>
       expect
         .poll(() =>
@@ -98,12 +92,14 @@ test(
     await ui.step('Start producer A').click();
     await expect(ui.step('Pause A')).toBeEnabled();
 
-    await test.step('pin notes to a position and a record, and reload', async () => {
-      await addNote('Add a note at this position', 'A is mid-transaction');
+    await test.step('pin notes to a position and a record, and reload without the browser’s storage', async () => {
+      await ui.addNote('Add a note at this position', 'A is mid-transaction');
       await ui.goTo('Logs');
       await page.getByRole('row', { name: /open/ }).first().click();
-      await addNote('Add note', 'Not committed');
+      await ui.addNote('Add note', 'Not committed');
       await expect(ui.inspector).toContainText('Not committed');
+      // Each launch in a browser has a new origin.
+      await page.evaluate(() => localStorage.clear());
       await page.reload();
       await dialog.open();
       await expectNotes(['A is mid-transaction', 'Not committed']);
@@ -131,7 +127,7 @@ test(
 
     await test.step("the opened file has its own notes, and the lab's unexported ones stay readable", async () => {
       await page.getByRole('row', { name: /o-18/ }).first().click();
-      await addNote('Add note', 'Written later');
+      await ui.addNote('Add note', 'Written later');
       await page.locator('input[type="file"]').setInputFiles(file);
       await expect(page.getByRole('banner')).toContainText('redacted');
       await dialog.open();
@@ -141,6 +137,26 @@ test(
     });
   },
 );
+
+test('does not pin the notes of one run of the demo to the next', { tag: '@long' }, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const dialog = new ExportDialog(page);
+  const notes = dialog.root.getByRole('region', { name: 'Notes' });
+  await ui.open(lab.url);
+  await ui.openSandbox();
+  await ui.addNote('Add a note at this position', 'About the sandbox');
+  await ui.goTo('Demo');
+  await ui.step('Start producer A').click();
+  await expect(ui.step('Pause A')).toBeEnabled();
+  await ui.addNote('Add a note at this position', 'About the first run');
+  await ui.lane('demo-orders-0').getByRole('gridcell', { name: /open/ }).first().click();
+  await ui.addNote('Add note', 'About its record');
+  await ui.button('Start over').click();
+  await expect(ui.step('Start producer A')).toBeEnabled();
+  await dialog.open();
+  await expect(notes.getByRole('textbox')).toHaveValue('About the sandbox');
+  await expect(notes).toContainText(/2 notes.*About the first run.*About its record/s);
+});
 
 test('the transaction trace leads from an aborted record to the bytes of its ABORT marker', {
   tag: '@long',

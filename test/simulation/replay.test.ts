@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
+import { RECENT_DRAFTS_MAX } from '#core/lab/export/drafts.ts';
 import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
 import { ReplayLab } from '../support/lab/replay-lab.ts';
 import { SequenceLab } from '../support/lab/sequence-lab.ts';
@@ -208,6 +209,24 @@ describe('an export', () => {
     const second = await driver.open(await driver.export({ ...first, parts: ['logs'] }));
     expect(await driver.read(second)).toMatchObject({ ...TEXT, steps: [] });
   });
+});
+
+test('keeps recent drafts, and older ones with unexported notes until they are deleted', async () => {
+  const { calls } = await ReplayLab.start();
+  const save = (key: string, isExported: boolean) =>
+    calls['snapshots.saveDraft']({
+      ...TEXT,
+      notes: [{ text: 'Note', seq: 1 }],
+      key,
+      editedAtMs: 0,
+      isExported,
+    });
+  const listOlder = async () => (await calls['snapshots.listDrafts'](null)).slice(RECENT_DRAFTS_MAX);
+  await save('unexported', false);
+  for (let count = 0; count <= RECENT_DRAFTS_MAX; count++) await save(String(count), true);
+  expect(await listOlder()).toMatchObject([{ key: 'unexported' }]);
+  await calls['snapshots.deleteDraft']({ key: 'unexported' });
+  expect(await listOlder()).toEqual([]);
 });
 
 describe("the sandbox's story", () => {

@@ -101,6 +101,15 @@ export type StoryText = {
   readonly notes: readonly Note[];
 };
 
+/** An author's text for a source, which the lab stores until it is exported. */
+export type Draft = StoryText & {
+  /** Identifies the source or run. The window chooses it. */
+  readonly key: string;
+  readonly editedAtMs: number;
+  /** Whether a file holds all of it. */
+  readonly isExported: boolean;
+};
+
 /** A narrated walk through a source's history. */
 export type Story = StoryText & {
   readonly subject: StorySubject;
@@ -135,6 +144,11 @@ export type Scene = {
   | ({ readonly diagram: 'producer' } & ScenePanels<ProducerDiagramView | null>)
   | ({ readonly diagram: 'replicas' } & ScenePanels<ReplicaDiagramView | null>)
 );
+
+/** Returns true if deleting a draft would lose notes. */
+export function hasUnexportedNotes({ notes, isExported }: Draft): boolean {
+  return !isExported && notes.length > 0;
+}
 
 /** Returns the narration of a state of the demo. */
 export function toDemoNarration({ situation, sentences, values }: DemoNarration): Narration {

@@ -2,6 +2,7 @@ import type { TaskControl } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { isInternalTopic } from '#core/protocol/internal-topics.ts';
+import { deleteDraft, listDrafts, saveDraft } from '../export/drafts.ts';
 import { toSnapshotError } from '../export/snapshot-service.ts';
 import { Lab, type SnapshotCopy } from '../lab.ts';
 import type { NamespaceHandlers } from './handler-support.ts';
@@ -17,6 +18,9 @@ export function requireSnapshots({ snapshots }: Lab): NonNullable<Lab['snapshots
 export function createSnapshotCalls(lab: Lab): NamespaceHandlers<'snapshots'> {
   const getService = () => requireSnapshots(lab);
   return {
+    'snapshots.listDrafts': () => listDrafts(lab.state),
+    'snapshots.saveDraft': (draft) => saveDraft(lab.state, draft),
+    'snapshots.deleteDraft': ({ key }) => deleteDraft(lab.state, key),
     'snapshots.plan': ({ source, ...selection }) => getService().plan(selection, source),
     'snapshots.export': ({ path, scenario, story, source, format, redact, ...selection }, control) =>
       getService().export(selection, { path, control, scenario, story, source, format, redact }),

@@ -175,7 +175,8 @@ export const snapshotsEn = {
   'notes.undo': 'Undo',
   'notes.pin.record': '{partition}, offset {offset}',
   'notes.pin.start': 'Before the first recorded event',
-  'notes.unsaved': 'Notes cannot be stored in this window. Export them before you reload or close it.',
+  'notes.unsaved':
+    'Notes cannot be saved in the data folder. Export them before you reload or close the window.',
   'notes.unexported':
     '{count, plural, one {# note} other {# notes}} of another source or an earlier run, never exported ({time})',
   'notes.discard': 'Delete these notes',

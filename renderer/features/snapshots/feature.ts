@@ -15,6 +15,7 @@ export const createSnapshotsFeature: FeatureFactory = (labWindow, { t }) => {
     views: [
       { view: snapshots.plan, followsSource: true, invalidatedBy: ['topic', 'broker'] },
       { view: snapshots.story, followsSource: true },
+      { view: draft.all },
       { view: draft.original, followsSource: true },
     ],
     onSourceChanged: () => snapshots.clear(),

@@ -170,7 +170,7 @@ export const snapshotsKo: Record<keyof typeof snapshotsEn, string> = {
   'notes.undo': '되돌리기',
   'notes.pin.record': '{partition}, 오프셋 {offset}',
   'notes.pin.start': '기록된 첫 이벤트 이전',
-  'notes.unsaved': '이 창에는 메모를 저장할 수 없습니다. 새로 고치거나 닫기 전에 내보내세요.',
+  'notes.unsaved': '데이터 폴더에 메모를 저장할 수 없습니다. 창을 새로 고치거나 닫기 전에 내보내세요.',
   'notes.unexported': '다른 소스나 이전 실행에서 쓰고 내보내지 않은 메모 {count, number}개({time})',
   'notes.discard': '이 메모 모두 삭제',
   'notes.discard.confirm': '영구 삭제',

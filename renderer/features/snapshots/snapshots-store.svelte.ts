@@ -14,6 +14,7 @@ import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { downloadFile } from './file-transfer.ts';
 import { DraftStore } from './notes/draft-store.svelte.ts';
@@ -76,14 +77,15 @@ export class SnapshotsStore {
   readonly #session: LabSession;
   readonly #source: SourceStore;
 
-  constructor(session: LabSession, source: SourceStore) {
+  constructor(labWindow: LabWindow) {
+    const { session, source } = labWindow;
     this.#session = session;
     this.#source = source;
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
     this.story = new LiveView<Story | null>(null, async () =>
       this.#isPlanning ? session.call('story.read', { source: source.id, subject: this.subject }) : null,
     );
-    this.draft = new DraftStore(session, source);
+    this.draft = new DraftStore(labWindow);
   }
 
   /** Whether the source has recorded events that an export can include. */
@@ -183,7 +185,7 @@ export class SnapshotsStore {
    */
   async export(name: string, run: ScenarioRunView | null): Promise<ExportedFileView | null> {
     this.draft.finishEditing();
-    const { key, text } = this.draft;
+    const { current, text } = this.draft;
     const input = {
       ...this.#buildSelection(),
       format: this.format,
@@ -202,7 +204,7 @@ export class SnapshotsStore {
       (control) => this.#session.call('snapshots.export', { ...input, path }, control),
       name,
     );
-    if (written?.checks.every(({ check }) => check !== 'notesOmitted')) this.draft.markExported(key, text);
+    if (written?.checks.every(({ check }) => check !== 'notesOmitted')) this.draft.markExported(current);
     if (input.source === this.#source.id) this.exportedFile = written;
     return written;
   }

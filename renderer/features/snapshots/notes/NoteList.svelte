@@ -27,7 +27,7 @@
 
   /** The first press only requests confirmation. */
   function discard(key: string): void {
-    if (keyToDiscard === key) draft.discard(key);
+    if (keyToDiscard === key) void labWindow.attempt(() => draft.discard(key));
     keyToDiscard = key;
   }
 
@@ -63,7 +63,7 @@
   {#if draft.isUnsaved}
     <ErrorBlock isBar title={t('notes.unsaved')} />
   {/if}
-  {#each draft.unexported as [key, { notes, editedAtMs }] (key)}
+  {#each draft.unexported as { key, notes, editedAtMs } (key)}
     <details>
       <summary>{t('notes.unexported', { count: notes.length, time: formatDateTime(editedAtMs) })}</summary>
       {#each notes as { text }}

@@ -1,113 +1,78 @@
-import * as v from 'valibot';
-import { STORY_LIMITS, type StoryText } from '#core/lab-api/views/story-views.ts';
-import type { LabSession } from '../../../app/connection/lab-session.svelte.ts';
+import { SvelteSet } from 'svelte/reactivity';
+import {
+  type Draft,
+  hasUnexportedNotes,
+  STORY_LIMITS,
+  type StoryText,
+} from '#core/lab-api/views/story-views.ts';
 import { LiveView } from '../../../app/connection/live-view.svelte.ts';
-import type { SourceStore } from '../../sources/source-store.svelte.ts';
+import type { LabWindow } from '../../../app/lab-window.svelte.ts';
 import { getPinKey, type NotePin, putNote } from './note-pin.ts';
 
-/** Each draft is an item of its own, so that two windows cannot overwrite each other's drafts of different sources. */
-const KEY_PREFIX = 'fencepost.draft ';
-/** How long a draft is kept if it has no unexported notes. */
-const RETENTION_MS = 30 * 24 * 60 * 60 * 1000;
 const NO_TEXT: StoryText = { title: '', description: '', notes: [] };
 
-const STORED_DRAFT = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({
-    title: v.string(),
-    description: v.string(),
-    notes: v.array(
-      v.union([
-        v.object({ text: v.string(), seq: v.number() }),
-        v.object({ text: v.string(), topic: v.string(), partition: v.number(), offset: v.number() }),
-      ]),
-    ),
-    editedAtMs: v.number(),
-    isExported: v.boolean(),
-  }),
-);
-
-/** The author's text for one source. */
-interface Draft extends StoryText {
-  readonly editedAtMs: number;
-  /** Whether a file holds all of it. */
-  readonly isExported: boolean;
-}
-
-function hasUnexportedNotes({ notes, isExported }: Draft): boolean {
-  return !isExported && notes.length > 0;
-}
-
-function loadDrafts(): ReadonlyMap<string, Draft> {
-  try {
-    const items = Object.entries(localStorage).filter(([key]) => key.startsWith(KEY_PREFIX));
-    return new Map(
-      items.flatMap(([key, item]) => {
-        const result = v.safeParse(STORED_DRAFT, item);
-        return result.success ? [[key, result.output]] : [];
-      }),
-    );
-  } catch {
-    // localStorage is disabled.
-    return new Map();
-  }
-}
-
 /**
- * The title, description and notes that the user writes for each source, in localStorage. A draft outlives its source, so that a
- * reset of the lab or a new run of a lesson does not discard notes that were never exported.
+ * The title, description and notes that the user writes for each source, which the lab stores. A draft outlives its source, so that a
+ * reset of the lab or a new run does not discard notes that were never exported.
  */
 export class DraftStore {
+  /** The drafts of all sources. An edit appears here at once. */
+  readonly all: LiveView<readonly Draft[]>;
   /** The text that an opened log snapshot contains, from which its draft starts. */
   readonly original: LiveView<StoryText>;
   /** The note that the note dialog edits, or null while it is closed. */
   editedPin: NotePin | null = $state.raw(null);
-  /** True if the last change could not be stored, and would be lost in a reload. */
-  isUnsaved = $state(false);
-  #drafts = $state.raw(loadDrafts());
-  readonly #session: LabSession;
-  readonly #source: SourceStore;
+  /** The keys of the drafts whose last change could not be stored. */
+  readonly #unsavedKeys = new SvelteSet<string>();
+  readonly #labWindow: LabWindow;
 
-  constructor(session: LabSession, source: SourceStore) {
-    this.#session = session;
-    this.#source = source;
+  constructor(labWindow: LabWindow) {
+    const { session, source } = labWindow;
+    this.#labWindow = labWindow;
+    this.all = new LiveView<readonly Draft[]>([], async () => {
+      const unsaved = this.all.value.filter(({ key }) => this.#unsavedKeys.has(key));
+      await Promise.all(unsaved.map((draft) => this.#save(draft)));
+      return this.isUnsaved ? this.all.value : session.call('snapshots.listDrafts', null);
+    });
     this.original = new LiveView(NO_TEXT, async () => {
       const story =
         source.openedId === undefined ? null : await session.call('story.read', { source: source.id });
       return story ?? NO_TEXT;
     });
-    for (const [key, draft] of this.#drafts)
-      if (!hasUnexportedNotes(draft) && Date.now() - draft.editedAtMs > RETENTION_MS) this.discard(key);
-    addEventListener('storage', () => (this.#drafts = loadDrafts()));
+    // Another window may have edited them.
+    addEventListener('focus', () => session.isOpen && this.all.reload());
   }
 
-  /** The key of the selected source. Positions are valid for one run of the lab, whereas files can be opened again. */
-  get key(): string {
-    const { view, kind, id } = this.#source;
-    if (view?.archive) return `${KEY_PREFIX}${view.archive.createdAtMs} ${view.archive.sizeBytes}`;
-    return `${KEY_PREFIX}${view?.path ?? `${kind} ${this.#session.lab?.startedAtMs} ${id ?? ''}`}`;
+  /** True if a change would be lost in a reload. */
+  get isUnsaved(): boolean {
+    return this.#unsavedKeys.size > 0;
   }
 
   /** The text of the selected source. A note that is being edited can be blank. */
   get text(): StoryText {
-    const { title, description, notes } = this.#drafts.get(this.key) ?? this.original.value;
-    return { title, description, notes };
+    const { title, description, notes } = this.#read(this.#sourceKey);
+    return { title, description, notes: [...notes, ...this.#read(this.#demoKey).notes] };
   }
 
-  /** The drafts of other sources that have notes which were never exported, by key. */
-  get unexported(): readonly (readonly [string, Draft])[] {
-    return [...this.#drafts].filter(([key, draft]) => key !== this.key && hasUnexportedNotes(draft));
+  /** The drafts that make up `text`. */
+  get current(): readonly Draft[] {
+    return this.all.value.filter(({ key }) => key === this.#sourceKey || key === this.#demoKey);
   }
 
-  /** Whether a note can be added. Before a snapshot's own notes are loaded, a new draft would hide them. */
+  /** The drafts of other sources and earlier runs that have notes which were never exported. */
+  get unexported(): readonly Draft[] {
+    const { current } = this;
+    return this.all.value.filter((draft) => !current.includes(draft) && hasUnexportedNotes(draft));
+  }
+
+  /** Whether a note can be added. Before the existing notes are loaded, a new draft would hide them. */
   get canAddNote(): boolean {
-    return this.original.isLoaded && this.text.notes.length < STORY_LIMITS.notes;
+    return this.all.isLoaded && this.original.isLoaded && this.text.notes.length < STORY_LIMITS.notes;
   }
 
   /** Whether a note can be added to the position on screen. */
   get canPinPosition(): boolean {
-    return this.canAddNote && Boolean(this.#source.state.value?.range);
+    return this.canAddNote && Boolean(this.#labWindow.source.state.value?.range);
   }
 
   /** Returns the text of the note with this pin, if there is one. */
@@ -115,53 +80,89 @@ export class DraftStore {
     return this.text.notes.find((note) => getPinKey(note) === getPinKey(pin))?.text;
   }
 
-  update(changes: Partial<StoryText>): void {
-    this.#store(this.key, { ...this.text, ...changes, editedAtMs: Date.now(), isExported: false });
+  /** Changes a draft, by default the selected source's. */
+  update(changes: Partial<StoryText>, key = this.#sourceKey): void {
+    const { title, description, notes } = { ...this.#read(key), ...changes };
+    this.#store({ key, title, description, notes, editedAtMs: Date.now(), isExported: false });
   }
 
   setNote(pin: NotePin, text: string): void {
-    this.update({ notes: putNote(this.text.notes, { ...pin, text }) });
+    const key = this.#chooseKey(pin);
+    this.update({ notes: putNote(this.#read(key).notes, { ...pin, text }) }, key);
   }
 
   deleteNote(pin: NotePin): void {
-    this.update({ notes: this.text.notes.filter((note) => getPinKey(note) !== getPinKey(pin)) });
+    const key = this.#chooseKey(pin);
+    this.update({ notes: this.#read(key).notes.filter((note) => getPinKey(note) !== getPinKey(pin)) }, key);
   }
 
   /** Opens the note dialog for the position on screen. @throws {LabError} If the position cannot be read. */
   async editNoteAtPosition(): Promise<void> {
-    const { source, at } = this.#source.ref;
-    const seq = at ?? (await this.#session.call('source.describe', { source })).range?.last;
+    const { source, at } = this.#labWindow.source.ref;
+    const seq = at ?? (await this.#labWindow.session.call('source.describe', { source })).range?.last;
     if (seq !== undefined) this.editedPin = { seq };
   }
 
   /** Ends the editing of notes, and deletes those that were left blank. */
   finishEditing(): void {
     this.editedPin = null;
-    const notes = this.text.notes.filter(({ text }) => text.trim() !== '');
-    if (notes.length < this.text.notes.length) this.update({ notes });
+    for (const note of this.text.notes) if (note.text.trim() === '') this.deleteNote(note);
   }
 
-  /** Records that a file holds a source's text, unless the text has been edited since. */
-  markExported(key: string, { notes }: StoryText): void {
-    const draft = this.#drafts.get(key);
-    if (draft?.notes === notes) this.#store(key, { ...draft, isExported: true });
+  /** Records that a file holds these drafts, except those that have been edited since. */
+  markExported(drafts: readonly Draft[]): void {
+    for (const draft of drafts)
+      if (this.#find(draft.key)?.editedAtMs === draft.editedAtMs) this.#store({ ...draft, isExported: true });
   }
 
-  discard(key: string): void {
-    this.#store(key, undefined);
+  /** Deletes a draft. A log snapshot then has its own text again. */
+  async discard(key: string): Promise<void> {
+    await this.#labWindow.session.call('snapshots.deleteDraft', { key });
+    this.#unsavedKeys.delete(key);
+    await this.all.reload();
   }
 
-  #store(key: string, draft: Draft | undefined): void {
-    const drafts = new Map(this.#drafts);
-    if (draft === undefined) drafts.delete(key);
-    else drafts.set(key, draft);
-    this.#drafts = drafts;
-    try {
-      if (draft === undefined) localStorage.removeItem(key);
-      else localStorage.setItem(key, JSON.stringify(draft));
-      this.isUnsaved = false;
-    } catch {
-      this.isUnsaved = true;
-    }
+  /** Positions are valid for one run of the lab, whereas files can be opened again. */
+  get #sourceKey(): string {
+    const { view, kind, id } = this.#labWindow.source;
+    if (view?.archive) return `${view.archive.createdAtMs} ${view.archive.sizeBytes}`;
+    return view?.path ?? `${kind} ${this.#labWindow.session.lab?.startedAtMs} ${id ?? ''}`;
+  }
+
+  /** Each run of the demo has its own notes, because the next run reuses its topic name and offsets. */
+  get #demoKey(): string {
+    return `${this.#sourceKey} demo ${this.#labWindow.demo.live.value?.startedAtMs}`;
+  }
+
+  /** Returns the key of the draft that has a note, or else of the one to which it is added. */
+  #chooseKey(pin: NotePin): string {
+    const { demo, source, workspace } = this.#labWindow;
+    const owner = this.current.find(({ notes }) => notes.some((note) => getPinKey(note) === getPinKey(pin)));
+    const isOfDemo =
+      'seq' in pin
+        ? workspace === 'demo' || (workspace === null && demo.hasStarted)
+        : pin.topic === demo.live.value?.values.topic;
+    return owner?.key ?? (source.kind === 'lab' && isOfDemo ? this.#demoKey : this.#sourceKey);
+  }
+
+  #find(key: string): Draft | undefined {
+    return this.all.value.find((draft) => draft.key === key);
+  }
+
+  #read(key: string): StoryText {
+    return this.#find(key) ?? (key === this.#sourceKey ? this.original.value : NO_TEXT);
+  }
+
+  #store(draft: Draft): void {
+    const others = this.all.value.filter(({ key }) => key !== draft.key);
+    this.all.replace({ status: 'fulfilled', value: [draft, ...others] });
+    void this.#save(draft);
+  }
+
+  async #save(draft: Draft): Promise<void> {
+    await this.#labWindow.session.call('snapshots.saveDraft', draft).then(
+      () => this.#unsavedKeys.delete(draft.key),
+      () => this.#unsavedKeys.add(draft.key),
+    );
   }
 }
