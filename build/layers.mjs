@@ -18,6 +18,7 @@ export const LAYERS = {
   'core/lab-api': ['core/base', 'core/protocol', 'core/events'],
   'core/platform': ['core/base'],
   'core/sim': ['core/base'],
+  'core/checks': ['core/base', 'core/protocol', 'core/lab-api'],
   'core/doctor': ['core/base', 'core/protocol', 'core/format', 'core/inspect', 'core/lab-api'],
   'core/lab': [
     ...protocolAndBelow,

@@ -4,16 +4,16 @@ import { sleep } from '#core/base/clock.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import { partitionName } from '#core/base/topic-partition.ts';
 import { loadXxh3 } from '#core/base/xxh3.ts';
+import { checkFinalState } from '#core/checks/check-clients.ts';
+import { ClientHistory } from '#core/checks/client-history.ts';
+import { readStoredRecords, type StoredRecord } from '#core/checks/stored-records.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
 import { History as Model } from '#core/history/history.ts';
-import { checkFinalState } from './checkers.ts';
 import { Environment } from './environment.ts';
 import { injectFaults } from './faults.ts';
-import { History } from './history.ts';
 import { checkHistory } from './history-checker.ts';
 import { SimClient } from './sim-client.ts';
 import { type ClusterShape, getBrokerName, SimCluster } from './sim-cluster.ts';
-import { readStoredRecords, type StoredRecord } from './stored-records.ts';
 import { Violation } from './violation.ts';
 import {
   type ClientContext,
@@ -82,7 +82,7 @@ class Simulation {
   readonly counts = new Map<string, number>();
   readonly #environment: Environment;
   readonly #cluster: SimCluster;
-  readonly #history = new History();
+  readonly #history = new ClientHistory();
   readonly #model = new Model((clientId) => clientId);
   /** The context of the clients that create the topics and read the final offsets. No fault targets them. */
   readonly #observer: ClientContext;
@@ -132,9 +132,10 @@ class Simulation {
     await this.#stopProducers(producers);
     const { records, offsets } = await this.#awaitQuiescence(consumer);
     cluster.checkReplicas();
-    checkFinalState({ history, records, offsets, reloadTimesMs: cluster.reloadTimesMs }).forEach(
-      environment.fail,
-    );
+    const topics = { unsafe: UNSAFE_TOPIC, idempotent: 'events', input: 'orders' };
+    const state = { history, records, offsets, topics, reloadTimesMs: cluster.reloadTimesMs };
+    for (const { checker, message } of checkFinalState(state))
+      environment.fail(new Violation(checker, message));
     const truth = {
       sends: history.sends,
       records: [...records, ...(await this.#readWhenStable([UNSAFE_TOPIC]))],
@@ -232,7 +233,9 @@ class Simulation {
             new Set(replicas.flatMap((log) => [log.lastStableOffset, log.logEndOffset])).size === 1,
         ),
     );
-    return partitions.flatMap((replicas) => replicas.slice(0, 1).flatMap(readStoredRecords));
+    return partitions.flatMap((replicas) =>
+      replicas.slice(0, 1).flatMap((log) => readStoredRecords(log.topicPartition, log.batchesFrom(0))),
+    );
   }
 
   #waitUntil(failure: string, isMet: () => boolean | Promise<boolean>): Promise<void> {

@@ -1,14 +1,7 @@
+import type { ClientCheckerName } from '#core/checks/check-clients.ts';
+
 /** The name of a checker. See docs/simulation.md. */
-export type CheckerName =
-  | 'durability'
-  | 'idempotence'
-  | 'atomicity'
-  | 'isolation'
-  | 'offsets'
-  | 'replicas'
-  | 'history'
-  | 'progress'
-  | 'errors';
+export type CheckerName = ClientCheckerName | 'replicas' | 'history' | 'progress' | 'errors';
 
 /** A guarantee that did not hold in a simulation. */
 export class Violation extends Error {

@@ -27,7 +27,7 @@ export interface Read extends TopicPartition {
 }
 
 /** Everything that the clients of one run sent and received, in order. Times are simulated wall-clock times. */
-export class History {
+export class ClientHistory {
   readonly sends: Send[] = [];
   readonly transactions: Transaction[] = [];
   readonly reads: Read[] = [];

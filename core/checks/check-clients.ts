@@ -2,20 +2,20 @@
 
 import { groupBy } from '#core/base/group-by.ts';
 import { partitionName, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { History, Send } from './history.ts';
+import type { ClientHistory, Send } from './client-history.ts';
 import type { StoredRecord } from './stored-records.ts';
-import { type CheckerName, Violation } from './violation.ts';
-import { UNSAFE_TOPIC } from './workloads.ts';
 
 /** The result of a run. */
 export interface FinalState {
-  readonly history: History;
+  readonly history: ClientHistory;
   /** The records of all application topics, in offset order per partition. */
   readonly records: readonly StoredRecord[];
   /** The processors' committed offsets, by partition name. */
   readonly offsets: ReadonlyMap<string, number>;
   /** The times at which a replica reloaded its producer state, after a restart or a truncation. */
   readonly reloadTimesMs: readonly number[];
+  /** The topics that are written without guarantees, written with idempotence but no transactions, and read by the processors. */
+  readonly topics: { readonly unsafe: string; readonly idempotent: string; readonly input: string };
 }
 
 /** Yields a description of each violation. `copies` holds the stored records by value. */
@@ -27,14 +27,17 @@ const CHECKERS = {
   atomicity: checkAtomicity,
   isolation: checkIsolation,
   offsets: checkOffsets,
-} satisfies { readonly [name in CheckerName]?: Checker };
+} satisfies Record<string, Checker>;
+
+/** The name of a checker. See docs/simulation.md. */
+export type ClientCheckerName = keyof typeof CHECKERS;
 
 /** Returns the first violation that each checker finds. */
-export function checkFinalState(state: FinalState): Violation[] {
+export function checkFinalState(state: FinalState): { checker: ClientCheckerName; message: string }[] {
   const copies = groupBy(state.records, ({ value }) => value);
   return Object.entries(CHECKERS).flatMap(([name, check]) => {
     const [first] = check(state, copies);
-    return first === undefined ? [] : [new Violation(name as CheckerName, first)];
+    return first === undefined ? [] : [{ checker: name as ClientCheckerName, message: first }];
   });
 }
 
@@ -42,9 +45,9 @@ export function checkFinalState(state: FinalState): Violation[] {
  * Every acknowledged record is stored at its acknowledged offset (INV-02, INV-03). Kafka does not promise this after an unclean
  * election, or if `min.insync.replicas` replicas lose unsynced data, so the faults cause neither.
  */
-function* checkDurability(...[{ history }, copies]: Parameters<Checker>): Iterable<string> {
+function* checkDurability(...[{ history, topics }, copies]: Parameters<Checker>): Iterable<string> {
   for (const { ack, ...send } of history.sends) {
-    if (ack === undefined || send.topic === UNSAFE_TOPIC) continue;
+    if (ack === undefined || send.topic === topics.unsafe) continue;
     const isStored = copies
       .get(send.value)
       ?.some(
@@ -61,7 +64,7 @@ function* checkDurability(...[{ history }, copies]: Parameters<Checker>): Iterab
  * retry of an earlier batch with OUT_OF_ORDER_SEQUENCE_NUMBER. A non-transactional producer then resends its batches with a new epoch.
  */
 function* checkIdempotence(
-  ...[{ history, records, reloadTimesMs }, copies]: Parameters<Checker>
+  ...[{ history, records, reloadTimesMs, topics }, copies]: Parameters<Checker>
 ): Iterable<string> {
   const indexes = new Map(history.sends.map(({ value }, index) => [value, index]));
   const lastIndexes = new Map<string, number>();
@@ -79,7 +82,11 @@ function* checkIdempotence(
         yield `${formatRecord(record)} follows a record that was sent later`;
       lastIndexes.set(stream, index);
     } else if (
-      !(record.topic === 'events' && record.producerEpoch > earlier.producerEpoch && spansReload(send))
+      !(
+        record.topic === topics.idempotent &&
+        record.producerEpoch > earlier.producerEpoch &&
+        spansReload(send)
+      )
     ) {
       yield `${formatRecord(record)} duplicates offset ${earlier.offset}`;
     }
@@ -117,12 +124,14 @@ function* checkIsolation(...[{ history, records }]: Parameters<Checker>): Iterab
 }
 
 /** Each committed input below the group's committed offset has exactly one committed output. No other input has one (INV-10). */
-function* checkOffsets(...[{ history, records, offsets }, copies]: Parameters<Checker>): Iterable<string> {
+function* checkOffsets(
+  ...[{ history, records, offsets, topics }, copies]: Parameters<Checker>
+): Iterable<string> {
   const outputs = groupBy(
     history.sends.filter(({ value }) => copies.get(value)?.some(({ isCommitted }) => isCommitted)),
     ({ input }) => input,
   );
-  for (const input of records.filter(({ topic }) => topic === 'orders')) {
+  for (const input of records.filter(({ topic }) => topic === topics.input)) {
     const offset = offsets.get(partitionName(input)) ?? 0;
     const expected = input.isCommitted && input.offset < offset ? 1 : 0;
     const count = outputs.get(input.value)?.length ?? 0;
