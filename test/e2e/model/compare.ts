@@ -151,6 +151,7 @@ function predictLane(ledger: Ledger, partition: LedgerPartition) {
       const { label, isolation, offsets } = consumer;
       const offset = offsets[partition.index] ?? 0;
       const progress = `committed offset ${offset}, lag ${highWatermark - offset}`;
+      if (consumer.state === 'dead') return `${name}, Consumer ${label}, not assigned, ${progress}`;
       // A pause or an outage can interrupt a rebalance, so the assignment is known only while the consumer polls.
       return ledger.isPolling(consumer)
         ? `${name}, Consumer ${label}, ${isolation}, ${progress}${offset < highWatermark ? waiting : ''}`
