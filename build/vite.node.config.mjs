@@ -10,6 +10,7 @@ export const NODE_ENTRIES = {
   cli: 'core/cli/main.ts',
   main: 'electron/main.ts',
   preload: 'electron/preload.ts',
+  example: 'core/host/example-process.ts',
   producer: 'core/host/producer-process.ts',
   watchdog: 'core/host/watchdog-process.ts',
   scan: 'core/host/scan-process.ts',

@@ -15,6 +15,7 @@ const isBundle = !existsSync(join(moduleDirectory, 'entries.ts'));
 
 /** Source file of each entry point, relative to this directory. */
 const SOURCES = {
+  example: 'example-process.ts',
   producer: 'producer-process.ts',
   watchdog: 'watchdog-process.ts',
   scan: 'scan-process.ts',
