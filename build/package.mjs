@@ -3,6 +3,7 @@
  *
  *   npm run package           the installers
  *   npm run package -- dir    only the named electron-builder targets; `dir` is the unpacked application
+ *   npm run package -- cli    an npm tarball of the command line, for any system
  *
  * Packages the Electron in ELECTRON_OVERRIDE_DIST_PATH, or else downloads the pinned version.
  */
@@ -12,6 +13,7 @@ import path from 'node:path';
 import { createPackageConfig } from './electron-builder.mjs';
 import { findElectron } from './lib/electron.mjs';
 import { ROOT } from './lib/install.mjs';
+import { packCli } from './lib/pack-cli.mjs';
 
 function fail(message) {
   console.error(`\nPackaging failed: ${message}`);
@@ -36,12 +38,18 @@ async function selectElectron() {
 const built = spawnSync(process.execPath, ['build/build.mjs', '--if-stale'], { cwd: ROOT, stdio: 'inherit' });
 if (built.status !== 0) fail('the build failed.');
 
+const targets = process.argv.slice(2).filter((target) => target !== 'cli');
+if (process.argv.includes('cli')) {
+  console.log(await packCli().catch((error) => fail(error.message)));
+  if (targets.length === 0) process.exit(0);
+}
+
 const { build, Platform } = await import('electron-builder');
 let unpacked;
 try {
   await build({
     projectDir: ROOT,
-    targets: Platform.current().createTarget(process.argv.slice(2)),
+    targets: Platform.current().createTarget(targets),
     publish: 'never',
     config: {
       ...createPackageConfig(await selectElectron()),
