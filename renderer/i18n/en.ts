@@ -28,6 +28,7 @@ import { storyEn } from '../features/story/en.ts';
 import { timelineEn } from '../features/timeline/en.ts';
 import { traceEn } from '../features/trace/en.ts';
 import { transactionsEn } from '../features/transactions/en.ts';
+import { verifyEn } from '../features/verify/en.ts';
 import { replayPageEn } from '../replay-page/en.ts';
 import { uiEn } from '../ui/en.ts';
 import { termsEn } from '../ui/terms/en.ts';
@@ -67,6 +68,7 @@ export const en = {
   ...timelineEn,
   ...traceEn,
   ...transactionsEn,
+  ...verifyEn,
 } as const;
 
 /** Name of a message. */

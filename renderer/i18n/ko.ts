@@ -28,6 +28,7 @@ import { storyKo } from '../features/story/ko.ts';
 import { timelineKo } from '../features/timeline/ko.ts';
 import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
+import { verifyKo } from '../features/verify/ko.ts';
 import { replayPageKo } from '../replay-page/ko.ts';
 import { uiKo } from '../ui/ko.ts';
 import { termsKo } from '../ui/terms/ko.ts';
@@ -68,4 +69,5 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...timelineKo,
   ...traceKo,
   ...transactionsKo,
+  ...verifyKo,
 };
