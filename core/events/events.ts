@@ -119,6 +119,10 @@ const DIRECT_EVENTS = {
   ),
 
   'connection.opened': event({ connection: integer, remoteAddress: name }, 'A client connected.'),
+  'connection.identified': event(
+    { connection: integer, clientId: name, osPid: integer },
+    'The OS process of an external client was found.',
+  ),
   'connection.closed': event({ connection: integer }, 'A connection was closed.'),
   'connection.rejected': event(
     { connection: integer, reason: freeText },

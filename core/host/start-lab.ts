@@ -11,6 +11,7 @@ import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
+import { findSocketOwners } from '#core/platform/node/socket-owners.ts';
 import {
   createTemporaryDirectory,
   removeStaleTemporaryDirectories,
@@ -99,6 +100,7 @@ async function startWithProcesses(
         launcher,
         scenarios: CATALOGUE,
         scanWorker,
+        findSocketOwners,
         createClusterDirectory() {
           const path = createTemporaryDirectory('broker');
           return { path, remove: () => removeTemporaryDirectory(path) };

@@ -25,6 +25,7 @@ import type {
 } from '#core/lab-api/views/lab-views.ts';
 import { isLabConsumer, isUserVisibleEvent } from './clients/consumers/consumer-client-id.ts';
 import { ISOLATION_LEVELS, LabConsumer } from './clients/consumers/lab-consumer.ts';
+import { identifyClients, type SocketOwnerLookup } from './clients/identify-clients.ts';
 import {
   createProcessConnection,
   createTopic,
@@ -107,6 +108,8 @@ export interface LabOptions {
   readonly snapshotPlatform?: SnapshotPlatform;
   /** Runs long scans. If omitted, they run on this thread and yield periodically. */
   readonly scanWorker?: ScanWorker;
+  /** If omitted, the OS processes of external clients are unknown. */
+  readonly findSocketOwners?: SocketOwnerLookup;
   /** A description of the host, reported with experiment results. */
   readonly machine: MachineView;
   readonly installation: Installation;
@@ -219,6 +222,7 @@ export class Lab implements LabContext {
       .finally(unsubscribe);
     const lab = new Lab(options, { bus, journal, frames, cluster });
     lab.scope.add(release);
+    if (options.findSocketOwners) lab.scope.add(identifyClients(lab, options.findSocketOwners));
     try {
       await lab.workspaces.clear('demo');
       for (const settings of copy?.clients ?? []) lab.processes.addStopped(settings);

@@ -6,6 +6,7 @@ import type { Clients } from './clients.ts';
 /** At the limit, the oldest disconnected client is evicted; if all are connected, a new client is not listed. */
 const CLIENTS_MAX = 50;
 const TOPICS_MAX = 20;
+const COMMIT_APIS = ['OffsetCommit', 'TxnOffsetCommit'];
 
 type Role = 'producer' | 'consumer' | 'processor';
 
@@ -30,6 +31,9 @@ export interface ExternalClient {
   readonly transactionalId: string | null;
   readonly groupId: string | null;
   readonly topics: readonly string[];
+  readonly osPid: number | null;
+  /** The API with which it last committed offsets. */
+  readonly commitApi: string | null;
 }
 
 const UNOBSERVED = {
@@ -40,6 +44,8 @@ const UNOBSERVED = {
   transactionalId: null,
   groupId: null,
   topics: [],
+  osPid: null,
+  commitApi: null,
 } as const;
 
 /** Collects the clients outside the lab from their requests, by client.id. */
@@ -65,6 +71,7 @@ export class ExternalClients {
     else if (type === 'fault.applied') this.#getOrAdd(seq, data.clientId);
     else if (type === 'recording.skipped') this.#onSkipped(event);
     else if (type === 'connection.opened') this.#connections.set(data.connection, { nodeId });
+    else if (type === 'connection.identified') this.#onIdentified(event);
     else if (type === 'connection.closed') this.#disconnect(seq, data.connection);
     else if (type === 'broker.stopped') {
       for (const [connection, open] of this.#connections)
@@ -91,6 +98,7 @@ export class ExternalClients {
     if (open) open.clientId = client.clientId;
     const { software, assigned } = 'apiKey' in data ? data : {};
     const role = ROLE_BY_API.get(data.api);
+    const commitApi = COMMIT_APIS.find((api) => api === data.api);
     const { producer } = client;
     // An idempotent producer bumps its epoch locally, without InitProducerId (KIP-360), so requests count too.
     const isNewer =
@@ -99,15 +107,22 @@ export class ExternalClients {
     const used = data.partitions.flatMap((name) => parsePartitionName(name)?.topic ?? []);
     this.#update(seq, client, {
       ...(open && { isConnected: true }),
+      ...(commitApi && { commitApi }),
       ...(software && { software }),
       ...(held && { producer: { producerId: held.producerId, epoch: held.producerEpoch } }),
+      // A consumer that assigns its own partitions names its group only when it commits.
+      ...((role ?? commitApi) && { groupId: data.groupId ?? client.groupId }),
       ...(role && {
         role: (client.role ?? role) === role ? role : 'processor',
-        groupId: data.groupId ?? client.groupId,
         transactionalId: data.transactionalId ?? client.transactionalId,
         topics: [...new Set([...client.topics, ...used])].slice(0, TOPICS_MAX),
       }),
     });
+  }
+
+  #onIdentified({ seq, data }: LabEvent<'connection.identified'>): void {
+    const client = this.#byId.get(data.clientId);
+    if (client !== undefined) this.#update(seq, client, { osPid: data.osPid });
   }
 
   #onSkipped({ seq, data }: LabEvent<'recording.skipped'>): void {

@@ -65,9 +65,18 @@ export type FencingView = {
   readonly by: string | null;
 };
 
-/** A client outside the lab, as observed in its requests. Instances that share a client.id are one entry. */
+/**
+ * A client outside the lab, as observed in its requests. Instances that share a client.id are one entry. So are the only producer and
+ * the only consumer of an OS process, under the producer's client.id.
+ */
 export type ExternalClientView = {
   readonly clientId: string;
+  /** The client.id of the consumer in the same OS process, if this entry includes one. */
+  readonly consumerClientId: string | null;
+  /** The OS process of its latest identified connection; null if unknown. */
+  readonly osPid: number | null;
+  /** The request that commits its offsets. Null without a group, and until a transactional client has sent one. */
+  readonly offsetCommit: { readonly api: string; readonly clientId: string } | null;
   /** Null if it has neither produced nor consumed, like an admin client. */
   readonly role: ClientRole | null;
   /** The library name and version from ApiVersions v3 or later (KIP-511); null if the client sent none. */

@@ -3,7 +3,7 @@ import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { Lab } from '../lab.ts';
 import { rejectInternalTopic } from '../sandbox/sandbox-topics.ts';
-import { listExternalClients } from '../views/process-views.ts';
+import { listExternalClients } from '../views/external-client-views.ts';
 import { type NamespaceHandlers, withSequence } from './handler-support.ts';
 import { startProcess } from './producer-calls.ts';
 

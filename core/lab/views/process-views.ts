@@ -1,8 +1,6 @@
 /** The views of the lab's processes and of external clients. */
 import { unreachable } from '#core/base/assert.ts';
 import { listOutput, type Process } from '#core/history/handlers/processes.ts';
-import { createExternalProcessId } from '#core/lab-api/process-id.ts';
-import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessState, ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { LabState } from '../sources/lab-state.ts';
 import { toConsumptionView } from './consumer-views.ts';
@@ -51,17 +49,6 @@ export function toProcessView(process: Process, labState: LabState): ProcessView
     availableCommands: listCommands(process, state),
     ...describeCoordinator(process, labState),
   };
-}
-
-/** Returns the clients outside the lab, in order of appearance. */
-export function listExternalClients({ history, at }: LabState): readonly ExternalClientView[] {
-  const { externalClients, epochs } = history;
-  return externalClients.list(at).map((client) => {
-    const { clientId, producer } = client;
-    const own = producer && epochs.findFencing(producer.producerId, producer.epoch, at);
-    const fencing = own ?? epochs.findFencingBy(createExternalProcessId(clientId), at) ?? null;
-    return { ...client, fencing, isFenced: Boolean(own) };
-  });
 }
 
 function describeCoordinator(

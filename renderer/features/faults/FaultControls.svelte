@@ -1,24 +1,27 @@
 <script lang="ts">
   /** The one-click faults of a client, and the button that opens the fault editor. */
+  import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
   import type { FaultChoicesView } from '#core/lab-api/views/fault-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import FaultDialog from './FaultDialog.svelte';
-  import { findPreset, PRESETS } from './fault-rules.ts';
+  import { findPreset, holdsOffsetCommit, PRESETS } from './fault-rules.ts';
   import { useFaultToggle } from './fault-toggle.ts';
   import { useFaults } from './feature.ts';
 
   interface Props {
     readonly clientId: string;
     readonly isTransactional: boolean;
-    /** False for a consumer, to which no one-click fault applies. */
+    /** False for a consumer, to which the Produce and EndTxn faults do not apply. */
     readonly isProducer: boolean;
+    /** Omit it unless the client is an external member of a group. */
+    readonly offsetCommit?: ExternalClientView['offsetCommit'] | undefined;
     /** False with acks=0. */
     readonly expectsAcks?: boolean;
   }
 
-  const { clientId, isTransactional, isProducer, expectsAcks = true }: Props = $props();
+  const { clientId, isTransactional, isProducer, offsetCommit, expectsAcks = true }: Props = $props();
   const labWindow = useLabWindow();
   const { session } = labWindow;
   const { t } = useText();
@@ -56,6 +59,21 @@
         {t(`fault.preset.${preset.kind}`)}
       </Button>
     {/each}
+    {#if offsetCommit !== undefined}
+      {@const active = faults.value.rules.find(
+        (fault) => fault.rule.match.clientId === offsetCommit?.clientId && holdsOffsetCommit(fault),
+      )}
+      <Button
+        size="small"
+        name="offsetCommit"
+        isPressed={active !== undefined}
+        disabled={offsetCommit === null}
+        title={offsetCommit ? t('fault.hint.offsetCommit', offsetCommit) : t('fault.hint.noOffsetCommit')}
+        onclick={() => offsetCommit && toggle({ match: offsetCommit, action: { kind: 'hold' } }, active?.id)}
+      >
+        {t('fault.preset.offsetCommit')}
+      </Button>
+    {/if}
     <Button size="small" kind="quiet" aria-haspopup="dialog" onclick={() => labWindow.attempt(openEditor)}>
       {t('fault.more')}
     </Button>
@@ -93,5 +111,8 @@
     flex: 1;
     grid-template-columns: repeat(auto-fit, minmax(7.5rem, 1fr));
     gap: 6px;
+  }
+  div > :global([name="offsetCommit"]) {
+    min-width: fit-content;
   }
 </style>

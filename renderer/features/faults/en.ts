@@ -5,8 +5,13 @@ export const faultsEn = {
   'fault.preset.loseResponse': 'Lose next ACK',
   'fault.preset.loseRequest': 'Lose next request',
   'fault.preset.hold': 'Hold next EndTxn',
+  'fault.preset.offsetCommit': 'Hold next offset commit',
   'fault.preset.replication': 'Hold replication',
   'fault.preset.marker': 'Hold marker',
+  'fault.hint.offsetCommit':
+    'The next {api} request waits. Kill your application and drop the request to simulate a crash just before it.',
+  'fault.hint.noOffsetCommit':
+    'Available after the first offset commit, which shows whether the application commits offsets in its transaction.',
   'fault.hint.replication':
     'Followers receive no Fetch responses, in any topic, until you press this button again.',
   'fault.hint.marker':
@@ -21,6 +26,7 @@ export const faultsEn = {
   'fault.pending.loseResponse': 'The next ACK to {client} will be lost.',
   'fault.pending.loseRequest': 'The next Produce request from {client} will be lost.',
   'fault.pending.hold': 'The next EndTxn request from {client} will be held.',
+  'fault.pending.offsetCommit': 'The next offset commit from {client} will be held.',
   'fault.banner': 'Active faults',
   'fault.count': '{count, plural, one {# active fault} other {# active faults}}',
   'fault.clear': 'Clear fault',

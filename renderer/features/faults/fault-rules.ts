@@ -16,14 +16,27 @@ export const PRESETS = [
 ] as const;
 
 /** Returns the one-click fault that a rule is equivalent to, if any. */
-export function findPreset({
-  rule: { match, action, when },
-  phase,
-}: Fault): (typeof PRESETS)[number] | undefined {
+export function findPreset(fault: Fault): (typeof PRESETS)[number] | undefined {
+  const { match, action } = fault.rule;
+  return isOneClick(fault)
+    ? PRESETS.find(({ kind, api }) => kind === action.kind && api === match.api)
+    : undefined;
+}
+
+/** Returns whether a rule holds one client's next offset commit, inside or outside a transaction. */
+export function holdsOffsetCommit(fault: Fault): boolean {
+  const { match, action } = fault.rule;
+  return (
+    isOneClick(fault) &&
+    action.kind === 'hold' &&
+    (match.api === 'OffsetCommit' || match.api === 'TxnOffsetCommit')
+  );
+}
+
+function isOneClick({ rule: { match, action, when }, phase }: Fault): boolean {
   const isForOneClient = match.clientId !== undefined && (match.topic ?? match.transactionalId) === undefined;
   const holdsResponse = action.kind === 'hold' && phase === 'response';
-  if (!isForOneClient || holdsResponse || (when?.kind ?? 'once') !== 'once') return undefined;
-  return PRESETS.find(({ kind, api }) => kind === action.kind && api === match.api);
+  return isForOneClient && !holdsResponse && (when?.kind ?? 'once') === 'once';
 }
 
 /** The one-click faults for requests between brokers. */
@@ -44,8 +57,8 @@ export function describeFault(fault: Fault, t: Translate): string {
   const { match, action, when = { kind: 'once' } } = fault.rule;
   const hold = findBrokerHold(fault);
   if (hold !== undefined) return t(`fault.pending.${hold}`);
-  const preset = findPreset(fault);
-  if (preset !== undefined) return t(`fault.pending.${preset.kind}`, { client: match.clientId ?? '' });
+  const preset = holdsOffsetCommit(fault) ? 'offsetCommit' : findPreset(fault)?.kind;
+  if (preset !== undefined) return t(`fault.pending.${preset}`, { client: match.clientId ?? '' });
   const conditions = Object.entries({
     'client.id': match.clientId,
     topic: match.topic,

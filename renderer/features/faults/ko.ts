@@ -7,8 +7,13 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'fault.preset.loseResponse': '다음 ACK 유실',
   'fault.preset.loseRequest': '다음 요청 유실',
   'fault.preset.hold': '다음 EndTxn 보류',
+  'fault.preset.offsetCommit': '다음 오프셋 커밋 보류',
   'fault.preset.replication': '복제 보류',
   'fault.preset.marker': '마커 보류',
+  'fault.hint.offsetCommit':
+    '다음 {api} 요청을 보류합니다. 애플리케이션을 강제 종료하고 요청을 버리면 커밋 직전에 죽은 상황이 됩니다.',
+  'fault.hint.noOffsetCommit':
+    '오프셋을 트랜잭션 안에서 커밋하는지 알아야 하므로 첫 오프셋 커밋 이후에 사용할 수 있습니다.',
   'fault.hint.replication': '이 버튼을 다시 누를 때까지 모든 토픽의 팔로워가 Fetch 응답을 받지 못합니다.',
   'fault.hint.marker':
     '이 버튼을 다시 누를 때까지 WriteTxnMarkers 요청을 보류합니다. 이 요청은 트랜잭션을 커밋하거나 중단할 때 전송됩니다.',
@@ -22,6 +27,7 @@ export const faultsKo: Record<keyof typeof faultsEn, string> = {
   'fault.pending.loseResponse': '{client}에 보내는 다음 ACK가 유실됩니다.',
   'fault.pending.loseRequest': '{client}의 다음 Produce 요청이 유실됩니다.',
   'fault.pending.hold': '{client}의 다음 EndTxn 요청이 보류됩니다.',
+  'fault.pending.offsetCommit': '{client}의 다음 오프셋 커밋이 보류됩니다.',
   'fault.banner': '활성 장애',
   'fault.count': '활성 장애 {count}개',
   'fault.clear': '장애 해제',

@@ -26,6 +26,7 @@
         <FaultControls
           isProducer={client.role !== 'consumer'}
           clientId={client.clientId}
+          offsetCommit={client.groupId === null ? undefined : client.offsetCommit}
           isTransactional={client.transactionalId !== null}
         />
       </div>

@@ -61,7 +61,7 @@
     {:else if tab === 'sequence' && session.lacks('brokerEvents')}
       <EmptyState title={text.t('remoteLab.noSequence')} text={text.t('remoteLab.noEvents')} />
     {:else if tab === 'sequence'}
-      <SequenceDiagram {...{ scope: createClientScope(clientId) }} />
+      <SequenceDiagram {...{ scope: createClientScope(clientId, sandbox.external?.consumerClientId) }} />
     {:else if process && process.role !== 'consumer'}
       <ProducerDiagram {...{ scope: createClientScope(clientId) }} />
     {:else}

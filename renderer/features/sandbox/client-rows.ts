@@ -36,16 +36,18 @@ export function toProcessRow(process: ProcessView, t: Translate): ClientRow {
 
 /** Returns the list entry of an external client. */
 export function toExternalRow(
-  { clientId, role, software, isConnected, isFenced, fencing }: ExternalClientView,
+  { clientId, consumerClientId, role, software, isConnected, isFenced, fencing }: ExternalClientView,
   t: Translate,
 ): ClientRow {
   return {
     clientId,
-    name: clientId,
+    name: consumerClientId === null ? clientId : `${consumerClientId} → ${clientId}`,
     badge: '↗',
-    details: [t('sandbox.external'), role && t(`sandbox.role.${role}`), software].filter(
-      (fact) => fact !== null,
-    ),
+    details: [
+      t('sandbox.external'),
+      role && t(consumerClientId === null ? `sandbox.role.${role}` : 'member.application'),
+      software,
+    ].filter((fact) => fact !== null),
     isAlive: isConnected,
     chip:
       isFenced && fencing?.cause === 'newInstance'

@@ -18,9 +18,9 @@ import { type Status, toStatus } from './status/status.ts';
 /** The tabs of the main panel. */
 export const TABS = ['partitions', 'sequence', 'batches', 'replicas'] as const;
 
-/** Returns the diagram scope of one client's live events. */
-export function createClientScope(clientId: string): DiagramScope {
-  return { clientIds: [clientId], topics: [] };
+/** Returns the diagram scope of one client's live events, including those of its application's consumer. */
+export function createClientScope(clientId: string, consumerClientId?: string | null): DiagramScope {
+  return { clientIds: consumerClientId ? [consumerClientId, clientId] : [clientId], topics: [] };
 }
 
 /** The sandbox's selection, unsent records and open dialogs, which are kept while another area is shown. */
@@ -65,8 +65,9 @@ export class SandboxStore {
     const { sandboxProcesses, selectedClientId } = this.#labWindow.labStore;
     const clients = this.listedExternalClients;
     return (
-      clients.find(({ clientId }) => clientId === selectedClientId) ??
-      (sandboxProcesses.length === 0 ? clients[0] : undefined)
+      clients.find(({ clientId, consumerClientId }) =>
+        [clientId, consumerClientId ?? clientId].some((id) => id === selectedClientId),
+      ) ?? (sandboxProcesses.length === 0 ? clients[0] : undefined)
     );
   });
 
