@@ -14,10 +14,9 @@ import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
 import { desktop } from '../../app/connection/desktop.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
-import type { LabWindow } from '../../app/lab-window.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import { downloadFile } from './file-transfer.ts';
-import { DraftStore } from './notes/draft-store.svelte.ts';
+import { type DraftDependencies, DraftStore } from './notes/draft-store.svelte.ts';
 
 const PLAN_INTERVAL_MS = 1000;
 
@@ -77,15 +76,15 @@ export class SnapshotsStore {
   readonly #session: LabSession;
   readonly #source: SourceStore;
 
-  constructor(labWindow: LabWindow) {
-    const { session, source } = labWindow;
+  constructor(dependencies: DraftDependencies) {
+    const { session, source } = dependencies;
     this.#session = session;
     this.#source = source;
     this.plan = new LiveView<SnapshotPlanView | null>(null, () => this.#readPlan(), PLAN_INTERVAL_MS);
     this.story = new LiveView<Story | null>(null, async () =>
       this.#isPlanning ? session.call('story.read', { source: source.id, subject: this.subject }) : null,
     );
-    this.draft = new DraftStore(labWindow);
+    this.draft = new DraftStore(dependencies);
   }
 
   /** Whether the source has recorded events that an export can include. */

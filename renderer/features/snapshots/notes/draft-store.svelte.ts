@@ -5,11 +5,22 @@ import {
   STORY_LIMITS,
   type StoryText,
 } from '#core/lab-api/views/story-views.ts';
+import type { Workspace } from '#core/lab-api/workspace.ts';
+import type { LabSession } from '../../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../../app/connection/live-view.svelte.ts';
-import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import type { DemoStore } from '../../demo/demo-store.svelte.ts';
+import type { SourceStore } from '../../sources/source-store.svelte.ts';
 import { getPinKey, type NotePin, putNote } from './note-pin.ts';
 
 const NO_TEXT: StoryText = { title: '', description: '', notes: [] };
+
+/** The parts of the window that decide to which draft a note belongs. */
+export interface DraftDependencies {
+  readonly session: LabSession;
+  readonly source: SourceStore;
+  readonly demo: DemoStore;
+  readonly workspace: Workspace | null;
+}
 
 /**
  * The title, description and notes that the user writes for each source, which the lab stores. A draft outlives its source, so that a
@@ -24,11 +35,11 @@ export class DraftStore {
   editedPin: NotePin | null = $state.raw(null);
   /** The keys of the drafts whose last change could not be stored. */
   readonly #unsavedKeys = new SvelteSet<string>();
-  readonly #labWindow: LabWindow;
+  readonly #dependencies: DraftDependencies;
 
-  constructor(labWindow: LabWindow) {
-    const { session, source } = labWindow;
-    this.#labWindow = labWindow;
+  constructor(dependencies: DraftDependencies) {
+    const { session, source } = dependencies;
+    this.#dependencies = dependencies;
     this.all = new LiveView<readonly Draft[]>([], async () => {
       const unsaved = this.all.value.filter(({ key }) => this.#unsavedKeys.has(key));
       await Promise.all(unsaved.map((draft) => this.#save(draft)));
@@ -72,7 +83,7 @@ export class DraftStore {
 
   /** Whether a note can be added to the position on screen. */
   get canPinPosition(): boolean {
-    return this.canAddNote && Boolean(this.#labWindow.source.state.value?.range);
+    return this.canAddNote && Boolean(this.#dependencies.source.state.value?.range);
   }
 
   /** Returns the text of the note with this pin, if there is one. */
@@ -98,8 +109,8 @@ export class DraftStore {
 
   /** Opens the note dialog for the position on screen. @throws {LabError} If the position cannot be read. */
   async editNoteAtPosition(): Promise<void> {
-    const { source, at } = this.#labWindow.source.ref;
-    const seq = at ?? (await this.#labWindow.session.call('source.describe', { source })).range?.last;
+    const { source, at } = this.#dependencies.source.ref;
+    const seq = at ?? (await this.#dependencies.session.call('source.describe', { source })).range?.last;
     if (seq !== undefined) this.editedPin = { seq };
   }
 
@@ -117,26 +128,26 @@ export class DraftStore {
 
   /** Deletes a draft. A log snapshot then has its own text again. */
   async discard(key: string): Promise<void> {
-    await this.#labWindow.session.call('snapshots.deleteDraft', { key });
+    await this.#dependencies.session.call('snapshots.deleteDraft', { key });
     this.#unsavedKeys.delete(key);
     await this.all.reload();
   }
 
   /** Positions are valid for one run of the lab, whereas files can be opened again. */
   get #sourceKey(): string {
-    const { view, kind, id } = this.#labWindow.source;
+    const { view, kind, id } = this.#dependencies.source;
     if (view?.archive) return `${view.archive.createdAtMs} ${view.archive.sizeBytes}`;
-    return view?.path ?? `${kind} ${this.#labWindow.session.lab?.startedAtMs} ${id ?? ''}`;
+    return view?.path ?? `${kind} ${this.#dependencies.session.lab?.startedAtMs} ${id ?? ''}`;
   }
 
   /** Each run of the demo has its own notes, because the next run reuses its topic name and offsets. */
   get #demoKey(): string {
-    return `${this.#sourceKey} demo ${this.#labWindow.demo.live.value?.startedAtMs}`;
+    return `${this.#sourceKey} demo ${this.#dependencies.demo.live.value?.startedAtMs}`;
   }
 
   /** Returns the key of the draft that has a note, or else of the one to which it is added. */
   #chooseKey(pin: NotePin): string {
-    const { demo, source, workspace } = this.#labWindow;
+    const { demo, source, workspace } = this.#dependencies;
     const owner = this.current.find(({ notes }) => notes.some((note) => getPinKey(note) === getPinKey(pin)));
     const isOfDemo =
       'seq' in pin
@@ -160,7 +171,7 @@ export class DraftStore {
   }
 
   async #save(draft: Draft): Promise<void> {
-    await this.#labWindow.session.call('snapshots.saveDraft', draft).then(
+    await this.#dependencies.session.call('snapshots.saveDraft', draft).then(
       () => this.#unsavedKeys.delete(draft.key),
       () => this.#unsavedKeys.add(draft.key),
     );
