@@ -1,12 +1,15 @@
 import { setImmediate } from 'node:timers/promises';
 import { SimClock } from '#core/sim/sim-clock.ts';
+import { SimProcess } from '#core/sim/sim-process.ts';
 import { FaultyNetwork } from './faulty-network.ts';
-import { SimProcess } from './sim-process.ts';
 import { SimRandom } from './sim-random.ts';
 import { type CheckerName, Violation } from './violation.ts';
 
 /** Far more than a run needs. The limit detects a loop that never advances the clock. */
 const TICKS_MAX = 1_000_000;
+/** The simulated clock stands still while code runs. Occasional jumps stand in for CPU time, so that a `Task` yields. */
+const STALL_PROBABILITY = 0.005;
+const STALL_MS = 4;
 
 /** The clock, randomness, network and event loop that all processes of one simulation share. */
 export class Environment {
@@ -25,7 +28,15 @@ export class Environment {
   }
 
   createProcess(name: string): SimProcess {
-    return new SimProcess(name, this.clock, this.random);
+    const { clock, random } = this;
+    return new SimProcess(name, {
+      nowMs: () => clock.nowMs(),
+      schedule: (delayMs, task) => clock.schedule(delayMs, task),
+      monotonicMs() {
+        if (random.chance(STALL_PROBABILITY)) clock.stall(STALL_MS);
+        return clock.monotonicMs();
+      },
+    });
   }
 
   /** Adds a line to the trace, prefixed with the simulated time in ms. */

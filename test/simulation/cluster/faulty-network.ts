@@ -2,7 +2,7 @@ import { type Clock, sleep } from '#core/base/clock.ts';
 import type { Network, NetworkSocket } from '#core/base/network.ts';
 import { onAbort } from '#core/base/task.ts';
 import { SimNetwork } from '#core/sim/sim-network.ts';
-import type { SimProcess } from './sim-process.ts';
+import type { SimProcess } from '#core/sim/sim-process.ts';
 import type { SimRandom } from './sim-random.ts';
 
 const LATENCY_MS_MAX = 5;

@@ -1,7 +1,7 @@
 import { IllegalStateError, KafkaError } from '#core/protocol/kafka-error.ts';
+import type { SimProcess } from '#core/sim/sim-process.ts';
 import type { Environment } from './environment.ts';
 import { getBrokerName } from './sim-cluster.ts';
-import type { SimProcess } from './sim-process.ts';
 import type { ClientContext, Workload } from './workloads.ts';
 
 const RESTART_DELAY_MS = 200;
