@@ -36,6 +36,7 @@ import type {
 import type { OffsetGap, OffsetSummaryView } from '#core/inspect/views/summary-views.ts';
 import { FAULT_RULE } from '#core/protocol/fault-rule.ts';
 import { type Call, command, query } from './call.ts';
+import { challengeContract } from './challenge-contract.ts';
 import { commitMode, consumerFields, producerSettings, rate, recordTemplate } from './client-schemas.ts';
 import {
   integerBetween,
@@ -144,6 +145,7 @@ const recordQuery = { offset: integerBetween(0, OFFSET_MAX), bytesMax: integerBe
 
 /** Every RPC call by name, with its input schema and result type. */
 export const labContract = {
+  ...challengeContract,
   ...snapshotContract,
   'app.about': query(noInput).returns<AboutView>(),
   /** Returns the licences of the bundled third-party software, or null if the build has none. */

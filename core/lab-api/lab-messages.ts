@@ -53,6 +53,7 @@ export const labMessage = defineMessages({
     'This examines the files and brokers as they are now, so it is unavailable at an earlier position.',
   'lab.partitionNotRecorded': 'Partition {partition} did not exist or was not recorded at this position.',
   'lab.noHistory': 'No earlier state of this source was recorded.',
+  'lab.invalidGame': 'The program or the moves do not match the challenge "{challenge}". Reload the window.',
   'lab.noDiagram': 'Diagrams are available for the lab and its scenarios, but not for opened files.',
   'lab.scenarioEvicted': 'The scenario caused more requests and events than the lab retains.',
   'lab.scenarioRunning': 'A scenario is already running.',

@@ -1,6 +1,7 @@
 import { appEn } from '../app/en.ts';
 import { drawingsEn } from '../drawings/en.ts';
 import { hexViewEn } from '../drawings/hex-view/en.ts';
+import { challengeEn } from '../features/challenge/en.ts';
 import { scenariosEn } from '../features/course/en.ts';
 import { demoEn } from '../features/demo/en.ts';
 import { diagramsEn } from '../features/diagrams/en.ts';
@@ -39,6 +40,7 @@ export const en = {
   ...uiEn,
   ...drawingsEn,
   ...hexViewEn,
+  ...challengeEn,
   ...demoEn,
   ...diagramsEn,
   ...sequenceEn,

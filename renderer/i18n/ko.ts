@@ -1,6 +1,7 @@
 import { appKo } from '../app/ko.ts';
 import { hexViewKo } from '../drawings/hex-view/ko.ts';
 import { drawingsKo } from '../drawings/ko.ts';
+import { challengeKo } from '../features/challenge/ko.ts';
 import { scenariosKo } from '../features/course/ko.ts';
 import { demoKo } from '../features/demo/ko.ts';
 import { diagramsKo } from '../features/diagrams/ko.ts';
@@ -40,6 +41,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...uiKo,
   ...drawingsKo,
   ...hexViewKo,
+  ...challengeKo,
   ...demoKo,
   ...diagramsKo,
   ...sequenceKo,

@@ -98,6 +98,12 @@
     {#if description}
       <p>{description}</p>
     {/if}
+    {#if replay.program}
+      <details open={index === 0}>
+        <summary>{t('page.program')}</summary>
+        <pre class="mono">{replay.program}</pre>
+      </details>
+    {/if}
   </header>
   <main>
     {#if step}
@@ -163,6 +169,13 @@
     grid-column: 1 / -1;
     color: var(--text-2);
     white-space: pre-line;
+  }
+  details {
+    grid-column: 1 / -1;
+  }
+  pre {
+    margin: 4px 0 0;
+    white-space: pre-wrap;
   }
   main {
     display: flex;

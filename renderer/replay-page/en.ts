@@ -7,6 +7,7 @@ export const replayPageEn = {
     'Producers write records to a Kafka log in transactions. The coordinator lets only one producer use a transactional.id at a time. This is a recording of a real run: press Next.',
   'page.otherLanguage': '한국어',
   'page.darkTheme': 'Dark theme',
+  'page.program': 'Program',
   'page.steps': 'Steps',
   'page.back': 'Back',
   'page.next': 'Next',

@@ -9,6 +9,7 @@ export const replayPageKo: { readonly [K in keyof typeof replayPageEn]: string }
     '프로듀서는 트랜잭션 단위로 Kafka 로그에 레코드를 씁니다. 코디네이터는 transactional.id 하나를 한 번에 한 프로듀서만 쓰게 합니다. 실제 실행을 기록한 것이니 다음 버튼으로 한 단계씩 따라가 보세요.',
   'page.otherLanguage': 'English',
   'page.darkTheme': '어두운 테마',
+  'page.program': '프로그램',
   'page.steps': '단계',
   'page.back': '이전',
   'page.next': '다음',

@@ -13,6 +13,8 @@ export type ReplayStep = {
 export type Replay = StoryText & {
   /** At least one. */
   readonly steps: readonly ReplayStep[];
+  /** The settings and code that ran, if the replay is of a challenge. */
+  readonly program?: string;
   readonly writtenBy: string;
   /** Epoch ms. */
   readonly createdAtMs: number;

@@ -16,8 +16,9 @@ export type EventRange = { readonly fromSeq: number; readonly toSeq: number };
 /**
  * The delivery status of a request or response. A message that fault injection holds is `held`. If the user releases
  * it, the diagram shows it a second time as `released`. If the user drops it, its status changes to `lost`.
+ * In a challenge, a request is `waiting` until the learner moves.
  */
-export type MessageDelivery = 'delivered' | 'delayed' | 'lost' | 'held' | 'released';
+export type MessageDelivery = 'delivered' | 'delayed' | 'lost' | 'held' | 'released' | 'waiting';
 
 /** The loss of a partition's offsets, from `missingFromOffset` upwards, at the event with the sequence number `seq`. */
 export type Truncation = {

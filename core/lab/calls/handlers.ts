@@ -1,6 +1,7 @@
 import type { LabHandlers } from '#core/lab-api/contract.ts';
 import type { Lab } from '../lab.ts';
 import { createAppCalls } from './app-calls.ts';
+import { createChallengeCalls } from './challenge-calls.ts';
 import { createClientCalls } from './client-calls.ts';
 import { createConfigCalls } from './config-calls.ts';
 import { createConnectionCalls } from './connection-calls.ts';
@@ -29,6 +30,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createRemoteCalls(lab),
     ...createFaultCalls(lab),
     ...createRunCalls(lab),
+    ...createChallengeCalls(lab),
     ...createProducerCalls(lab),
     ...createSandboxCalls(lab),
     ...createClientCalls(lab),

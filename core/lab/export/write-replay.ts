@@ -127,7 +127,7 @@ function toInertJson(value: unknown): string {
 }
 
 /** Yields the file step by step, so that the event loop can run in between. */
-function* fillPage(page: string, { steps, ...rest }: Replay): Generator<Buffer, void> {
+export function* fillPage(page: string, { steps, ...rest }: Replay): Generator<Buffer, void> {
   assert(page.includes(DATA_START_TAG), 'the replay page has an element for its data');
   const position = page.indexOf(DATA_START_TAG) + DATA_START_TAG.length;
   yield Buffer.from(`${page.slice(0, position)}${toInertJson(rest).slice(0, -1)},"steps":[`);

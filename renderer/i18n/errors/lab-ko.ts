@@ -52,6 +52,7 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.presentOnly': '파일과 브로커의 현재 상태를 검사하는 기능이라 이전 시점에서는 쓸 수 없습니다.',
   'lab.partitionNotRecorded': '이 시점에는 {partition} 파티션이 없었거나 기록되지 않았습니다.',
   'lab.noHistory': '이 소스에는 이전 상태의 기록이 없습니다.',
+  'lab.invalidGame': '프로그램이나 선택 기록이 도전 과제 "{challenge}"에 맞지 않습니다. 창을 새로 고치세요.',
   'lab.noDiagram': '다이어그램은 실습과 시나리오에서만 볼 수 있고, 파일에서는 볼 수 없습니다.',
   'lab.scenarioEvicted': '시나리오의 요청과 이벤트가 보관 한도를 넘었습니다.',
   'lab.scenarioRunning': '이미 실행 중인 시나리오가 있습니다.',

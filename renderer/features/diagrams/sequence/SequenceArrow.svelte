@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A message between two lifelines. A lost or held message stops halfway, and a released one continues from there. */
+  /** A message between two lifelines. A lost, held or waiting message stops halfway, and a released one continues from there. */
   import Clock from '@lucide/svelte/icons/clock';
   import X from '@lucide/svelte/icons/x';
   import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
@@ -41,7 +41,7 @@
         ><Icon size={isLost ? 22 : 16} strokeWidth={3} aria-hidden="true" />{label.remark}</b
       >
     {/if}
-    {#if !isLost && delivery !== 'held'}
+    {#if !isLost && delivery !== 'held' && delivery !== 'waiting'}
       <span class="line end"></span>
     {/if}
   </span>
@@ -59,7 +59,8 @@
     font-size: var(--fs-dense);
   }
   .lost,
-  .held {
+  .held,
+  .waiting {
     width: min(100%, 19rem);
   }
   .leftward:is(.lost, .held) {

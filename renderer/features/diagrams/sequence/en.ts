@@ -41,6 +41,7 @@ export const sequenceEn = {
   'sequence.marker': '{partition} offset {offset}, epoch\u00a0{producerEpoch}',
   'sequence.delivery.lost': '{what, select, request {Request} ack {ACK} other {Response}} lost',
   'sequence.delivery.held': '{what, select, request {Request} ack {ACK} other {Response}} held',
+  'sequence.delivery.waiting': 'Waiting',
   'sequence.delivery.released': 'Released',
   'sequence.delivery.delayed': 'Delayed',
 

@@ -43,6 +43,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.marker': '{partition} 오프셋 {offset}, 에포크\u00a0{producerEpoch}',
   'sequence.delivery.lost': '{what, select, request {요청} ack {ACK} other {응답}} 유실',
   'sequence.delivery.held': '{what, select, request {요청} ack {ACK} other {응답}} 보류',
+  'sequence.delivery.waiting': '대기 중',
   'sequence.delivery.released': '보류 해제',
   'sequence.delivery.delayed': '지연',
 

@@ -1,0 +1,21 @@
+import { ABORT_WITHOUT_REWIND } from './catalogue/abort-without-rewind.ts';
+import { EARLY_COMMIT } from './catalogue/early-commit.ts';
+import { LATE_END_TXN } from './catalogue/late-end-txn.ts';
+import { LOST_ACK } from './catalogue/lost-ack.ts';
+import { OFFSETS_OUTSIDE_TRANSACTION } from './catalogue/offsets-outside-transaction.ts';
+import { REORDERED_RETRY } from './catalogue/reordered-retry.ts';
+import { UNFENCED_ZOMBIE } from './catalogue/unfenced-zombie.ts';
+import { UNREPLICATED_ACK } from './catalogue/unreplicated-ack.ts';
+import type { Challenge } from './challenge.ts';
+
+/** The challenges in course order. Their IDs are stored with the learner's progress and must not change. */
+export const CHALLENGES: readonly Challenge[] = [
+  LOST_ACK,
+  REORDERED_RETRY,
+  EARLY_COMMIT,
+  OFFSETS_OUTSIDE_TRANSACTION,
+  ABORT_WITHOUT_REWIND,
+  UNFENCED_ZOMBIE,
+  LATE_END_TXN,
+  UNREPLICATED_ACK,
+];

@@ -1,0 +1,57 @@
+import type { Challenge } from '../challenge.ts';
+import { sendAndWait } from '../statements.ts';
+
+/** With acks=1, a leader acknowledges a record that no follower has yet. */
+export const UNREPLICATED_ACK: Challenge = {
+  id: 'unreplicated-ack',
+  chapter: 'replication',
+  settings: [
+    { name: 'acks', scope: 'producer', choices: ['1', '0', 'all'] },
+    { name: 'min.insync.replicas', scope: 'topic', choices: ['1', '2', '3'] },
+  ],
+  statements: [sendAndWait('deposit-1')],
+  isProcessor: false,
+  brokerCount: 3,
+  output: 'deposits',
+  expected: ['deposit-1'],
+  allowsDuplicates: true,
+  goal: 'lost',
+  faults: ['loseRequest', 'loseResponse', 'killBroker'],
+  fewestFaults: 1,
+  text: {
+    en: {
+      title: 'Lose an acknowledged deposit',
+      intro:
+        'The application sends one deposit to a partition with three replicas, and retries until it receives an ACK.',
+      breakGoal: 'Lose deposit-1 although the producer has its ACK.',
+      fixGoal: 'Store deposit-1 at least once, even if a broker fails.',
+      breakHints: [
+        'With acks=1, how many brokers have the record when the ACK is sent?',
+        'Kill the leader at the Produce request. It sends the ACK, but dies before a follower copies the record.',
+      ],
+      fixHints: [
+        'min.insync.replicas does not delay the ACK of an acks=1 write. Which setting makes the leader wait for its followers?',
+        'Set acks to all. Keep min.insync.replicas below 3, so that two brokers can still accept the retry.',
+      ],
+      explanation:
+        'With acks=all, the leader responds only after every in-sync replica has the record. If it fails earlier, the producer retries on the new leader. In production, also set min.insync.replicas=2, so that a leader without in-sync followers rejects writes.',
+    },
+    ko: {
+      title: 'ACK까지 받은 입금 잃기',
+      intro:
+        '애플리케이션이 레플리카가 세 개인 파티션에 입금 한 건을 보내고, ACK를 받을 때까지 재전송합니다.',
+      breakGoal: '프로듀서가 ACK를 받은 deposit-1이 사라지게 하세요.',
+      fixGoal: '브로커 하나가 죽어도 deposit-1을 적어도 한 번 저장하세요.',
+      breakHints: [
+        'acks=1에서 ACK를 보내는 순간, 레코드를 가진 브로커는 몇 대일까요?',
+        'Produce 요청에서 ‘리더 강제 종료’를 고르세요. 리더가 ACK를 보낸 뒤, 팔로워가 복제하기 전에 죽습니다.',
+      ],
+      fixHints: [
+        'acks=1이면 min.insync.replicas를 올려도 ACK는 바로 나갑니다. 리더가 팔로워를 기다리게 하는 설정은 무엇일까요?',
+        'acks를 all로 바꾸세요. 남은 브로커 두 대가 재전송을 받을 수 있도록 min.insync.replicas는 3보다 작게 두세요.',
+      ],
+      explanation:
+        'acks=all이면 리더는 ISR의 모든 레플리카가 레코드를 복제한 뒤에 응답합니다. 그 전에 리더가 죽으면 프로듀서가 새 리더에게 재전송합니다. 운영 환경에서는 ISR에 리더만 남았을 때 쓰기를 거부하도록 min.insync.replicas=2도 함께 설정하세요.',
+    },
+  },
+};

@@ -1,0 +1,66 @@
+import type {
+  AnomalyKind,
+  ChallengeSetting,
+  ChallengeView,
+  Program,
+} from '#core/lab-api/views/challenge-views.ts';
+import type { Statement } from './statements.ts';
+
+/** A program with a flaw, the guarantee that it should keep, and the faults with which the learner attacks it. */
+export interface Challenge extends Omit<ChallengeView, 'statements' | 'program'> {
+  readonly statements: readonly Statement[];
+  /** Defaults to 1. Every broker has a replica of each topic. */
+  readonly brokerCount?: 3;
+  /** The topic to which the program writes. It has one partition. */
+  readonly output: string;
+  /** The values that the output must have in the end, in order. They are also a processor's input. */
+  readonly expected: readonly string[];
+  /** The values that the program must send, but that must never become visible. */
+  readonly aborted?: readonly string[];
+  /** True if the guarantee is at least once instead of exactly once. */
+  readonly allowsDuplicates?: boolean;
+  /** The anomaly that wins part 1. */
+  readonly goal: AnomalyKind;
+}
+
+/** Returns a challenge as plain JSON, with its initial program. */
+export function toChallengeView(challenge: Challenge): ChallengeView {
+  const { id, chapter, text, settings, statements, isProcessor, faults, fewestFaults } = challenge;
+  return {
+    id,
+    chapter,
+    text,
+    settings,
+    isProcessor,
+    faults,
+    fewestFaults,
+    statements: statements.map(({ code, isInCatch }) => ({ code, isInCatch })),
+    program: {
+      settings: Object.fromEntries(settings.map(({ name, choices }) => [name, choices[0]])),
+      steps: statements.map(({ isCommentedOut }, statement) => ({ statement, isEnabled: !isCommentedOut })),
+    },
+  };
+}
+
+/** Returns true if a program has exactly a challenge's statements and settings, with values that it offers. */
+export function isValidProgram({ settings, statements }: Challenge, program: Program): boolean {
+  return (
+    Object.keys(program.settings).length === settings.length &&
+    settings.every(({ name, choices }) => choices.includes(program.settings[name] ?? '')) &&
+    program.steps.length === statements.length &&
+    statements.every((_, index) => program.steps.some(({ statement }) => statement === index))
+  );
+}
+
+/** Returns a program's settings of one scope. */
+export function selectSettings(
+  challenge: Challenge,
+  program: Program,
+  scope: ChallengeSetting['scope'],
+): Program['settings'] {
+  return Object.fromEntries(
+    challenge.settings
+      .filter((setting) => setting.scope === scope)
+      .map(({ name, choices }) => [name, program.settings[name] ?? choices[0]]),
+  );
+}

@@ -1,0 +1,166 @@
+import { assert, requireNonNull } from '#core/base/assert.ts';
+import type { Task } from '#core/base/task.ts';
+import type { Seq } from '#core/history/timeline.ts';
+import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
+import {
+  type FaultMove,
+  GAME_LIMITS,
+  type InstanceView,
+  isFaultMove,
+  type Move,
+  type Program,
+  type WaitingRequestView,
+} from '#core/lab-api/views/challenge-views.ts';
+import type { Challenge } from './challenge.ts';
+import { GameCluster, TICK_MS } from './game-cluster.ts';
+import { Instance } from './instance.ts';
+import { RequestGate } from './request-gate.ts';
+
+/** The labels of the first process and of the one that replaces it during a pause. */
+export const PROCESSES = ['A', 'B'] as const;
+/** The faults that a game allows once, so that `release` and `resume` need no target and two brokers stay alive. */
+const SINGLE_USE: readonly FaultMove[] = ['hold', 'pause', 'killBroker'];
+
+/** A move that was made. */
+export interface PlayedMove {
+  readonly move: Move;
+  /** The request that was waiting, if any. */
+  readonly request: WaitingRequestView | undefined;
+  /** The position before the move. */
+  readonly seq: Seq;
+}
+
+/** Returns true if a fault can be injected into a request to an API. */
+export function isApplicable(fault: FaultMove, api: string): boolean {
+  return fault !== 'reject' || api === 'Produce';
+}
+
+/** A program that runs on the real engine, one move at a time. The same program and moves always give the same history. */
+export class Game {
+  readonly challenge: Challenge;
+  readonly program: Program;
+  readonly cluster: GameCluster;
+  readonly played: PlayedMove[] = [];
+  readonly #gate: RequestGate;
+  /** The latest instance of each process. */
+  readonly #instances = new Map<string, Instance>();
+
+  /**
+   * Starts a cluster and runs the program until its first request waits.
+   * @throws {TaskCancelledError}
+   */
+  static async start(challenge: Challenge, program: Program, task: Task): Promise<Game> {
+    const cluster = new GameCluster(task);
+    await cluster.start(challenge, program);
+    const game = new Game(challenge, program, cluster);
+    game.#launch(PROCESSES[0]);
+    await game.#runToNextMove();
+    return game;
+  }
+
+  private constructor(challenge: Challenge, program: Program, cluster: GameCluster) {
+    this.challenge = challenge;
+    this.program = program;
+    this.cluster = cluster;
+    this.#gate = new RequestGate(cluster);
+  }
+
+  /** The waiting requests. The next move applies to the first. */
+  get waiting(): readonly WaitingRequestView[] {
+    return this.#gate.waiting;
+  }
+
+  get instances(): readonly InstanceView[] {
+    return [...this.#instances.values()].map(({ view }) => view);
+  }
+
+  /** The moves that can be made now, beginning with one that injects no fault. Empty once the game is over. */
+  get legalMoves(): readonly Move[] {
+    if (this.played.length >= GAME_LIMITS.moves) return [];
+    const [request] = this.waiting;
+    const moves: Move[] = request ? ['deliver', ...this.#listFaults(request)] : [];
+    if (this.#gate.faults.held.length > 0) moves.push('release');
+    if (this.instances.some(({ state }) => state === 'paused')) moves.push('resume');
+    return moves;
+  }
+
+  /**
+   * Makes one of `legalMoves`, and runs until a request waits, the program has ended or it makes no progress.
+   * @throws {TaskCancelledError}
+   */
+  async play(move: Move): Promise<void> {
+    assert(this.legalMoves.includes(move), `${move} is a legal move`);
+    const [request] = this.waiting;
+    const { faults } = this.#gate;
+    this.played.push({ move, request, seq: this.cluster.history.last });
+    if (move === 'deliver') this.#gate.admit();
+    else if (move === 'resume') this.#instances.get(PROCESSES[0])?.resume();
+    else if (move === 'release')
+      for (const { exchange } of faults.held) faults.release(exchange.frame, 'released');
+    else await this.#inject(move, requireNonNull(request, 'a waiting request').process);
+    await this.#runToNextMove();
+  }
+
+  #listFaults({ api }: WaitingRequestView): readonly FaultMove[] {
+    const used = this.played.map(({ move }) => move).filter(isFaultMove);
+    if (used.length >= GAME_LIMITS.faults) return [];
+    return this.challenge.faults.filter(
+      (fault) => isApplicable(fault, api) && !(SINGLE_USE.includes(fault) && used.includes(fault)),
+    );
+  }
+
+  async #inject(fault: FaultMove, process: string): Promise<void> {
+    const gate = this.#gate;
+    switch (fault) {
+      case 'reject': {
+        const isTransactional = 'transactional.id' in this.program.settings;
+        gate.admit({
+          kind: 'error',
+          error: isTransactional ? 'TRANSACTION_ABORTABLE' : 'NOT_ENOUGH_REPLICAS',
+        });
+        break;
+      }
+      case 'kill':
+        this.#instances.get(process)?.kill();
+        gate.admit({ kind: 'disconnect' });
+        await this.cluster.clock.advance(TICK_MS);
+        this.#launch(process);
+        break;
+      case 'pause':
+        this.#instances.get(process)?.pause();
+        gate.admit();
+        await this.cluster.clock.advance(TICK_MS);
+        this.#launch(PROCESSES[1]);
+        break;
+      case 'killBroker':
+        await this.#killBeforeReplication();
+        break;
+      default:
+        gate.admit({ kind: fault });
+    }
+  }
+
+  /** Lets the leader handle the waiting request, and kills it before a follower has fetched the result. */
+  async #killBeforeReplication(): Promise<void> {
+    const { cluster } = this;
+    const { faults } = this.#gate;
+    const rule = faults.add(HOLD_REPLICATION);
+    const { nodeId = 1 } = this.#gate.admit();
+    await cluster.clock.advance(TICK_MS);
+    await cluster.settle(cluster.brokers.node(nodeId).kill());
+    faults.dropHeld(nodeId);
+    faults.remove(rule);
+  }
+
+  #launch(process: string): void {
+    this.#instances.set(process, new Instance(process, this));
+  }
+
+  async #runToNextMove(): Promise<void> {
+    await this.cluster.runUntil(
+      () => this.waiting.length > 0 || this.instances.every(({ state }) => state !== 'running'),
+    );
+    // The program continues to the statement at which it blocks, and the brokers finish replicating and writing markers.
+    await this.cluster.clock.advance(TICK_MS);
+  }
+}

@@ -1,0 +1,165 @@
+import type { Network } from '#core/base/network.ts';
+import type { ClientObserver } from '#core/client/client-observer.ts';
+import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
+import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
+import type { ProcessState } from '#core/events/process-state.ts';
+import type { InstanceView, Program } from '#core/lab-api/views/challenge-views.ts';
+import { SimProcess } from '#core/sim/sim-process.ts';
+import { type Challenge, selectSettings } from './challenge.ts';
+import { type GameCluster, toClientId } from './game-cluster.ts';
+import { runProgram } from './run-program.ts';
+
+/** Stands for the process label in a `transactional.id`. */
+export const INSTANCE_PLACEHOLDER = '<instance>';
+
+/** Timeouts are shorter than Kafka's defaults, so that a fault needs little simulated time. */
+const CLIENT_CONFIG = { 'request.timeout.ms': '2000' };
+const PRODUCER_CONFIG = { 'linger.ms': '0', 'transaction.timeout.ms': '10000' };
+const CONSUMER_CONFIG = {
+  'group.id': 'billing',
+  'enable.auto.commit': 'false',
+  'auto.offset.reset': 'earliest',
+  'isolation.level': 'read_committed',
+  'max.poll.records': '1',
+};
+
+/** The parts of a game that its instances share. */
+interface InstanceContext {
+  readonly challenge: Challenge;
+  readonly program: Program;
+  readonly cluster: GameCluster;
+}
+
+/** One run of a program in a simulated process. It publishes the events of a lab process, so that diagrams draw it as one. */
+export class Instance {
+  readonly #context: InstanceContext;
+  readonly #process: SimProcess;
+  #state: InstanceView['state'] = 'running';
+  #statement: number | null = null;
+  #error: string | null = null;
+
+  /** Starts the program in a process with a label such as `A`. */
+  constructor(process: string, context: InstanceContext) {
+    this.#context = context;
+    this.#process = new SimProcess(process, context.cluster.clock);
+    this.#run().then(
+      () => this.#exit(null),
+      (error: Error) =>
+        this.#exit(`${'exception' in error ? error.exception : error.name}: ${error.message}`),
+    );
+  }
+
+  get view(): InstanceView {
+    return {
+      process: this.#process.name,
+      state: this.#state,
+      statement: this.#statement,
+      error: this.#error,
+    };
+  }
+
+  pause(): void {
+    this.#state = 'paused';
+    this.#publishState('paused');
+    this.#process.pause();
+  }
+
+  resume(): void {
+    this.#state = 'running';
+    this.#publishState('running');
+    this.#process.resume();
+  }
+
+  kill(): void {
+    this.#state = 'failed';
+    this.#publishState('dead', 'SIGKILL');
+    this.#process.kill();
+  }
+
+  async #run(): Promise<void> {
+    const { challenge, program, cluster } = this.#context;
+    const clock = this.#process;
+    const { name: process } = clock;
+    const clientId = toClientId(process);
+    const settings = selectSettings(challenge, program, 'producer');
+    const transactionalId = settings['transactional.id']?.replace(INSTANCE_PLACEHOLDER, process) ?? null;
+    cluster.bus.publish('process.started', { process, clientId, osPid: -1, name: process, transactionalId });
+    const platform = { ...cluster.platform, clock, network: attachNetwork(cluster.platform.network, clock) };
+    const common = { ...CLIENT_CONFIG, 'bootstrap.servers': cluster.bootstrap, 'client.id': clientId };
+    const producer = new KafkaProducer({
+      platform,
+      config: {
+        ...common,
+        ...PRODUCER_CONFIG,
+        ...settings,
+        ...(transactionalId && { 'transactional.id': transactionalId }),
+      },
+      observer: this.#createObserver({ process, clientId }),
+    });
+    await runProgram(challenge, program, {
+      clock,
+      producer,
+      consumer: new KafkaConsumer({ platform, config: { ...common, ...CONSUMER_CONFIG } }),
+      send: (value) => producer.send({ topic: challenge.output, value }),
+      onStatement: (statement) => {
+        this.#statement = statement;
+      },
+    });
+  }
+
+  /** Reports request timeouts, which a broker cannot observe. */
+  #createObserver(origin: { readonly process: string; readonly clientId: string }): ClientObserver {
+    const { bus } = this.#context.cluster;
+    return {
+      onResponse({ api, correlationId, nodeId, sizeBytes, errors: [failure] }) {
+        if (sizeBytes === 0 && failure)
+          bus.publish('producer.requestFailed', {
+            ...origin,
+            api,
+            correlationId,
+            nodeId,
+            error: failure.error,
+          });
+      },
+    };
+  }
+
+  #exit(error: string | null): void {
+    this.#state = error === null ? 'finished' : 'failed';
+    this.#error = error;
+    this.#publishState(error === null ? 'dead' : 'fenced');
+    this.#process.kill();
+  }
+
+  #publishState(state: ProcessState, signal: string | null = null): void {
+    this.#context.cluster.bus.publish('process.stateChanged', {
+      process: this.#process.name,
+      state,
+      exitCode: null,
+      signal,
+    });
+  }
+}
+
+/** Returns a network whose outbound sockets deliver their events through a process, and close when it ends. */
+function attachNetwork(network: Network, process: SimProcess): Network {
+  return {
+    listen: (...args) => network.listen(...args),
+    async connect(host, port) {
+      const socket = await network.connect(host, port);
+      process.resources.add(() => socket.destroy());
+      return {
+        localAddress: socket.localAddress,
+        remoteAddress: socket.remoteAddress,
+        onBytes: (listener) => socket.onBytes((chunk) => process.run(() => listener(chunk))),
+        onClose: (listener) => socket.onClose((error) => process.run(() => listener(error))),
+        onDrain: (listener) => socket.onDrain(() => process.run(listener)),
+        write: (chunks) => socket.write(chunks),
+        pause: () => socket.pause(),
+        resume: () => socket.resume(),
+        destroy: () => socket.destroy(),
+        end: () => socket.end(),
+      };
+    },
+  };
+}

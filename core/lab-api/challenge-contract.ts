@@ -1,0 +1,34 @@
+/** The part of the RPC contract that covers challenges. The lab stores no game: each call replays its moves on a new cluster. */
+import * as v from 'valibot';
+import { query } from './call.ts';
+import {
+  type ChallengeView,
+  type FixSearchView,
+  GAME_LIMITS,
+  type GameView,
+  MOVES,
+} from './views/challenge-views.ts';
+
+const game = {
+  challenge: v.string(),
+  program: v.object({
+    settings: v.record(v.string(), v.string()),
+    steps: v.pipe(v.array(v.object({ statement: v.number(), isEnabled: v.boolean() })), v.readonly()),
+  }),
+  moves: v.pipe(v.array(v.picklist(MOVES)), v.maxLength(GAME_LIMITS.moves), v.readonly()),
+};
+
+/** The calls of the `challenges` namespace. */
+export const challengeContract = {
+  'challenges.list': query(v.null_()).returns<readonly ChallengeView[]>(),
+  /** Returns a game after its moves. Cancellable. */
+  'challenges.play': query(v.object(game)).returns<GameView>(),
+  /** Tests an edited program. `moves` are the attack on the initial one, and the caller chooses a unique `searchId`. Cancellable. */
+  'challenges.search': query(v.object({ ...game, searchId: v.string() })).returns<FixSearchView>(),
+  /** Returns the trials so far, or null if the search is not running. */
+  'challenges.searchProgress': query(v.object({ searchId: v.string() })).returns<FixSearchView | null>(),
+  /** Returns a game as a replay page, with its title and goal in `language`. */
+  'challenges.export': query(v.object({ ...game, language: v.picklist(['en', 'ko']) })).returns<{
+    readonly html: string;
+  }>(),
+} as const;

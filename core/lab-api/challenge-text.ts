@@ -1,0 +1,67 @@
+/** The names and effects of moves, and the anomalies, shared by the window and exported replays. */
+import type { AnomalyView } from './views/challenge-views.ts';
+
+const en = {
+  'challenge.move.deliver': 'Deliver',
+  'challenge.move.loseRequest': 'Lose the request',
+  'challenge.move.loseResponse': 'Lose the response',
+  'challenge.move.reject': 'Return an error',
+  'challenge.move.hold': 'Hold the request',
+  'challenge.move.kill': 'Kill the process',
+  'challenge.move.pause': 'Pause the process',
+  'challenge.move.killBroker': 'Kill the leader',
+  'challenge.move.release': 'Release',
+  'challenge.move.resume': 'Resume A',
+  'challenge.effect.deliver': 'The broker receives the request and handles it as usual.',
+  'challenge.effect.loseRequest': 'The request never reaches the broker.',
+  'challenge.effect.loseResponse': 'The broker handles the request, but its response (ACK) never arrives.',
+  'challenge.effect.reject': 'The broker stores nothing and returns an error. The connection stays open.',
+  'challenge.effect.hold':
+    'The request stays in the network until it is released. Meanwhile the client times out.',
+  'challenge.effect.kill': 'The process dies before the request leaves its machine, and then restarts.',
+  'challenge.effect.pause': 'The request is delivered, but A stops running. Instance B starts in its place.',
+  'challenge.effect.killBroker':
+    'The leader handles the request, and dies before a follower has copied the record.',
+  'challenge.effect.release': 'The held request reaches the broker now.',
+  'challenge.effect.resume': 'A continues where it stopped.',
+  'challenge.anomaly.duplicate': '{value} is duplicated, at offsets {offsets}.',
+  'challenge.anomaly.lost': '{value} is missing from the output.',
+  'challenge.anomaly.reordered': '{value} was overtaken by a later record (offsets {offsets}).',
+  'challenge.anomaly.aborted-read': '{value} must not be visible, but is committed at offset {offsets}.',
+} as const;
+
+const ko: Record<keyof typeof en, string> = {
+  'challenge.move.deliver': '전달',
+  'challenge.move.loseRequest': '요청 유실',
+  'challenge.move.loseResponse': '응답 유실',
+  'challenge.move.reject': '오류 응답',
+  'challenge.move.hold': '요청 보류',
+  'challenge.move.kill': '프로세스 강제 종료',
+  'challenge.move.pause': '프로세스 일시 정지',
+  'challenge.move.killBroker': '리더 강제 종료',
+  'challenge.move.release': '보류 해제',
+  'challenge.move.resume': 'A 재개',
+  'challenge.effect.deliver': '브로커가 요청을 받아 평소대로 처리합니다.',
+  'challenge.effect.loseRequest': '요청이 브로커에 도착하지 않습니다.',
+  'challenge.effect.loseResponse': '브로커는 요청을 처리하지만 응답(ACK)이 돌아오지 않습니다.',
+  'challenge.effect.reject': '브로커가 아무것도 저장하지 않고 오류로 응답합니다. 연결은 유지됩니다.',
+  'challenge.effect.hold':
+    '보류를 해제할 때까지 요청이 네트워크에 머뭅니다. 그동안 클라이언트에서는 타임아웃이 납니다.',
+  'challenge.effect.kill': '요청이 나가기 직전에 프로세스가 죽고 다시 시작합니다.',
+  'challenge.effect.pause': '요청은 전달되지만 A가 멈춥니다. 인스턴스 B가 대신 시작합니다.',
+  'challenge.effect.killBroker': '리더가 요청을 처리한 뒤, 팔로워가 레코드를 복제하기 전에 죽습니다.',
+  'challenge.effect.release': '보류했던 요청이 지금 브로커에 도착합니다.',
+  'challenge.effect.resume': 'A가 멈췄던 곳에서 다시 실행됩니다.',
+  'challenge.anomaly.duplicate': '{value} 레코드가 오프셋 {offsets}에 중복 저장됐습니다.',
+  'challenge.anomaly.lost': '{value} 레코드가 출력 토픽에 없습니다.',
+  'challenge.anomaly.reordered': '{value} 레코드보다 뒤의 레코드가 먼저 저장됐습니다(오프셋 {offsets}).',
+  'challenge.anomaly.aborted-read': '보이면 안 되는 {value} 레코드가 오프셋 {offsets}에 커밋됐습니다.',
+};
+
+/** The messages by language. */
+export const CHALLENGE_TEXT = { en, ko };
+
+/** Returns the key and the parameters of an anomaly's message. */
+export function toAnomalyMessage({ kind, value, offsets }: AnomalyView) {
+  return [`challenge.anomaly.${kind}`, { value, offsets: offsets.join(', ') }] as const;
+}

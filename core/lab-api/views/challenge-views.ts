@@ -1,0 +1,151 @@
+/** View types for challenges. A game is identified by its challenge, its program and its list of moves. */
+import type { ChapterId } from '../course-outline.ts';
+import type { SequenceView } from './sequence-views.ts';
+import type { Bilingual } from './story-views.ts';
+import type { Anomaly } from './verify-views.ts';
+
+/** The moves that inject a fault at the waiting request. `CHALLENGE_TEXT` describes each one. */
+export const FAULT_MOVES = [
+  'loseRequest',
+  'loseResponse',
+  'reject',
+  'hold',
+  'kill',
+  'pause',
+  'killBroker',
+] as const;
+export type FaultMove = (typeof FAULT_MOVES)[number];
+
+/** All moves. `release` ends a `hold` and `resume` a `pause`; the others apply to the waiting request. */
+export const MOVES = ['deliver', ...FAULT_MOVES, 'release', 'resume'] as const;
+export type Move = (typeof MOVES)[number];
+
+/** The limits of one game. They end a program that loops, and keep a replay of all moves fast. */
+export const GAME_LIMITS = { moves: 40, faults: 3 } as const;
+
+/** Returns true if a move counts as a fault. */
+export function isFaultMove(move: Move): move is FaultMove {
+  return FAULT_MOVES.some((fault) => fault === move);
+}
+
+/** A way in which the output breaks a guarantee. `aborted-read`: a record is visible although the program aborted it. */
+export type AnomalyKind = Extract<Anomaly, 'duplicate' | 'lost' | 'reordered' | 'aborted-read'>;
+
+/** A broken guarantee, with the record's value and the offsets that show it. */
+export type AnomalyView = {
+  readonly kind: AnomalyKind;
+  readonly value: string;
+  readonly offsets: readonly number[];
+};
+
+/** The parts of a challenge that the learner edits. */
+export type Program = {
+  readonly settings: { readonly [name: string]: string };
+  /** Every statement once, in order. `statement` is an index into `ChallengeView.statements`. */
+  readonly steps: readonly { readonly statement: number; readonly isEnabled: boolean }[];
+};
+
+/** A Kafka config with the values that the learner can choose. The first is its initial value. */
+export type ChallengeSetting = {
+  readonly name: string;
+  readonly scope: 'producer' | 'topic' | 'cluster';
+  readonly choices: readonly [string, ...string[]];
+};
+
+/** A line of Java that the learner can move within its block or comment out. */
+export type StatementView = {
+  readonly code: string;
+  /** True if it is in the `catch` block. */
+  readonly isInCatch?: boolean | undefined;
+};
+
+/** The text of a challenge in one language. */
+export type ChallengeText = {
+  readonly title: string;
+  readonly intro: string;
+  /** The goals of the two parts. */
+  readonly breakGoal: string;
+  readonly fixGoal: string;
+  /** From a nudge to the solution. */
+  readonly breakHints: readonly string[];
+  readonly fixHints: readonly string[];
+  /** The general rule, shown once both parts are solved. */
+  readonly explanation: string;
+};
+
+/** A challenge as the window lists and edits it. */
+export type ChallengeView = {
+  readonly id: string;
+  readonly chapter: ChapterId;
+  readonly text: Bilingual<ChallengeText>;
+  readonly settings: readonly ChallengeSetting[];
+  readonly statements: readonly StatementView[];
+  /** True if the statements run once for each record of an input topic. */
+  readonly isProcessor: boolean;
+  readonly faults: readonly FaultMove[];
+  readonly fewestFaults: number;
+  /** The program to break. */
+  readonly program: Program;
+};
+
+/** A request that waits for a move. */
+export type WaitingRequestView = {
+  readonly frame: number;
+  readonly api: string;
+  /** Its number among the game's requests to that API, from 1. */
+  readonly nth: number;
+  /** The label of the process that sent it. */
+  readonly process: string;
+};
+
+/** The state of one instance of the program. */
+export type InstanceView = {
+  readonly process: string;
+  readonly state: 'running' | 'paused' | 'finished' | 'failed';
+  /** The statement that it is executing, if any. */
+  readonly statement: number | null;
+  /** The exception with which it failed. */
+  readonly error: string | null;
+};
+
+/** A game after its last move. */
+export type GameView = {
+  readonly sequence: SequenceView;
+  /** The position before the last move. Null before the first. */
+  readonly previousSeq: number | null;
+  readonly waiting: WaitingRequestView | null;
+  /** Empty once the game is over. */
+  readonly legalMoves: readonly Move[];
+  readonly instances: readonly InstanceView[];
+  /** The values that a `read_committed` consumer receives from the output topic. */
+  readonly visibleValues: readonly string[];
+  /** A record is reported as lost only once the game is over. */
+  readonly anomalies: readonly AnomalyView[];
+  /** True if an anomaly is the one that part 1 asks for. */
+  readonly isGoalReached: boolean;
+  /** True if the game is over, but the program has not run to its end or has not sent every record. */
+  readonly isIncomplete: boolean;
+};
+
+/** A game that was played automatically. Its moves replay it. */
+export type ChallengeTrial = {
+  readonly moves: readonly Move[];
+  /** `incomplete`: see `GameView.isIncomplete`. */
+  readonly result: 'passed' | 'incomplete' | AnomalyKind;
+};
+
+/** The test of a fix. A trial is null until it has run, and none follows a failed baseline. */
+export type FixSearchView = {
+  readonly status: 'running' | 'passed' | 'failed';
+  /** The game without faults. */
+  readonly baseline: ChallengeTrial | null;
+  /** The learner's moves from part 1. */
+  readonly attack: ChallengeTrial | null;
+  /** Each fault at each request of the baseline. */
+  readonly cells: readonly {
+    readonly api: string;
+    readonly nth: number;
+    readonly fault: FaultMove;
+    readonly trial: ChallengeTrial | null;
+  }[];
+};

@@ -1,0 +1,147 @@
+<script lang="ts">
+  /** A challenge's settings and Java listing, with the line that each process is executing. */
+  import ArrowDown from '@lucide/svelte/icons/arrow-down';
+  import ArrowUp from '@lucide/svelte/icons/arrow-up';
+  import { tick } from 'svelte';
+  import { listProgram } from '#core/lab-api/program-listing.ts';
+  import type { ChallengeView, InstanceView, Program } from '#core/lab-api/views/challenge-views.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import IconButton from '../../ui/controls/IconButton.svelte';
+  import SegmentedControl from '../../ui/controls/SegmentedControl.svelte';
+  import Panel from '../../ui/Panel.svelte';
+
+  interface Props {
+    readonly challenge: ChallengeView;
+    readonly program: Program;
+    readonly instances: readonly InstanceView[];
+    /** Makes the program editable. */
+    readonly onEdit: ((program: Program) => void) | undefined;
+  }
+  type Step = Program['steps'][number];
+
+  const DIRECTIONS = [
+    { by: -1, icon: ArrowUp, label: 'challenge.moveUp' },
+    { by: 1, icon: ArrowDown, label: 'challenge.moveDown' },
+  ] as const;
+
+  const { challenge, program, instances, onEdit }: Props = $props();
+  const { t } = useText();
+  const lines = $derived(listProgram(challenge, program));
+
+  function toggle(step: Step): void {
+    const steps = program.steps.with(program.steps.indexOf(step), { ...step, isEnabled: !step.isEnabled });
+    onEdit?.({ ...program, steps });
+  }
+
+  async function swap(step: Step, other: Step, button: HTMLButtonElement): Promise<void> {
+    const { steps } = program;
+    onEdit?.({ ...program, steps: steps.with(steps.indexOf(step), other).with(steps.indexOf(other), step) });
+    // An element loses the focus when it is moved or disabled.
+    await tick();
+    (button.disabled ? button.closest('li')?.querySelector('input') : button)?.focus();
+  }
+</script>
+
+<Panel
+  title={t('challenge.program')}
+  subtitle={t(onEdit ? 'challenge.editable' : 'challenge.readOnly')}
+  isFilled
+>
+  <dl class="mono">
+    {#each challenge.settings as { name, choices } (name)}
+      {@const value = program.settings[name] ?? choices[0]}
+      <div>
+        <dt>{name}</dt>
+        <dd>
+          {#if onEdit && choices.length > 1}
+            <SegmentedControl
+              label={name}
+              options={choices.map((choice) => ({ value: choice, label: choice }))}
+              {value}
+              isMono
+              onChange={(choice) => onEdit({ ...program, settings: { ...program.settings, [name]: choice } })}
+            />
+          {:else}
+            {value}
+          {/if}
+        </dd>
+      </div>
+    {/each}
+  </dl>
+  <ol class="mono">
+    {#each lines as { code, depth, step }, index (step?.statement ?? `fixed ${index}`)}
+      {@const here = instances.filter(({ statement }) => statement === step?.statement)}
+      <li
+        aria-current={here.length > 0 ? 'step' : undefined}
+        class:muted={!step?.isEnabled}
+        style:--depth={depth}
+      >
+        {#if onEdit && step}
+          <label><input type="checkbox" checked={step.isEnabled} onchange={() => toggle(step)}>{code}</label>
+          {#each program.steps.length > 1 ? DIRECTIONS : [] as { by, icon, label } (by)}
+            {@const other = lines[index + by]?.step}
+            <IconButton
+              {icon}
+              size="small"
+              label={t(label, { code })}
+              disabled={other === undefined}
+              onclick={({ currentTarget }) => other && swap(step, other, currentTarget)}
+            />
+          {/each}
+        {:else}
+          <span>{code}</span>
+          {#if here.length > 0}
+            <b>← {here.map(({ process }) => process).join(', ')}</b>
+          {/if}
+        {/if}
+      </li>
+    {/each}
+  </ol>
+</Panel>
+
+<style>
+  dl,
+  ol {
+    margin: 0;
+    padding: 6px 0;
+    font-size: var(--fs-dense);
+  }
+  dl {
+    display: grid;
+    gap: 4px;
+    border-bottom: 1px solid var(--line-strong);
+  }
+  dl div,
+  li,
+  label {
+    display: flex;
+    align-items: center;
+    min-height: 24px;
+  }
+  dl div {
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 8px;
+    padding: 0 var(--pad-panel);
+  }
+  dt,
+  .muted {
+    color: var(--text-2);
+  }
+  li {
+    padding: 0 6px 0 calc(var(--pad-panel) + var(--depth) * 1.5ch);
+  }
+  li[aria-current] {
+    background: var(--status-open-tint);
+  }
+  label,
+  span {
+    flex: 1;
+    gap: 6px;
+    overflow-wrap: anywhere;
+  }
+  input {
+    flex: none;
+    margin: 0;
+  }
+</style>

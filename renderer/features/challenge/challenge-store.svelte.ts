@@ -1,0 +1,104 @@
+import type {
+  ChallengeTrial,
+  ChallengeView,
+  FixSearchView,
+  Move,
+  Program,
+} from '#core/lab-api/views/challenge-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { saveAs } from '../../ui/save-as.ts';
+import { GameStore } from './game-store.svelte.ts';
+
+const PROGRESS_INTERVAL_MS = 150;
+
+/** The learner's work on one challenge: the attack of part 1, and the edited program and its test of part 2. */
+export class ChallengeStore {
+  readonly challenge: ChallengeView;
+  readonly game: GameStore;
+  part: 'break' | 'fix' = $state('break');
+  readonly hintCounts = $state({ break: 0, fix: 0 });
+  /** The latest moves that reached the goal. They unlock part 2. */
+  attack: readonly Move[] | undefined = $state.raw();
+  program: Program;
+  /** The test of `program`. An edit discards it. */
+  search: FixSearchView | undefined = $state.raw();
+  /** The trial that is open as a replay. */
+  replay: GameStore | undefined = $state.raw();
+  readonly #session: LabSession;
+  #searching: AbortController | undefined;
+
+  constructor(session: LabSession, challenge: ChallengeView) {
+    this.#session = session;
+    this.challenge = challenge;
+    this.program = $state.raw(challenge.program);
+    this.game = new GameStore(session, challenge.id, challenge.program);
+  }
+
+  /** Makes a move, unless the result of the previous one is not shown yet. */
+  async play(move: Move): Promise<void> {
+    const { game } = this;
+    if (game.isBusy) return;
+    await game.show([...game.moves, move]);
+    if (game.view?.isGoalReached) this.attack = game.moves;
+  }
+
+  edit(program: Program): void {
+    this.discardSearch();
+    this.program = program;
+  }
+
+  /** Cancels a running test, and forgets its results. */
+  discardSearch(): void {
+    this.#searching?.abort();
+    this.search = undefined;
+    this.replay = undefined;
+  }
+
+  /** Tests the edited program, and returns true if it passed. */
+  async testFix(): Promise<boolean> {
+    this.discardSearch();
+    this.#searching = new AbortController();
+    const { signal } = this.#searching;
+    const searchId = crypto.randomUUID();
+    this.search = { status: 'running', baseline: null, attack: null, cells: [] };
+    const timer = setInterval(() => void this.#loadProgress(searchId, signal), PROGRESS_INTERVAL_MS);
+    try {
+      const input = {
+        challenge: this.challenge.id,
+        program: this.program,
+        moves: this.attack ?? [],
+        searchId,
+      };
+      const search = await this.#session.call('challenges.search', input, { signal });
+      if (signal.aborted) return false;
+      this.search = search;
+      return search.status === 'passed';
+    } catch (error) {
+      if (signal.aborted) return false;
+      this.discardSearch();
+      throw error;
+    } finally {
+      clearInterval(timer);
+    }
+  }
+
+  async openTrial({ moves }: ChallengeTrial): Promise<void> {
+    const replay = new GameStore(this.#session, this.challenge.id, this.program);
+    await replay.show(moves);
+    if (replay.program === this.program) this.replay = replay;
+  }
+
+  /** Saves the winning attack as a replay page. */
+  async exportAttack(language: 'en' | 'ko'): Promise<void> {
+    const { id, program } = this.challenge;
+    const input = { challenge: id, program, moves: this.attack ?? [], language };
+    const { html } = await this.#session.call('challenges.export', input);
+    saveAs(new Blob([html], { type: 'text/html' }), `challenge-${id}.html`);
+  }
+
+  async #loadProgress(searchId: string, signal: AbortSignal): Promise<void> {
+    // The search's own call reports a lost connection.
+    const progress = await this.#session.call('challenges.searchProgress', { searchId }).catch(() => null);
+    if (progress !== null && !signal.aborted && this.search?.status === 'running') this.search = progress;
+  }
+}

@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { requireNonNull } from '#core/base/assert.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
+import { describeInstallation } from '#core/host/installation.ts';
+import { createChallengeCalls } from '#core/lab/calls/challenge-calls.ts';
+import { isFaultMove } from '#core/lab-api/views/challenge-views.ts';
+import { SimClock } from '#core/sim/sim-clock.ts';
+import { applyEdit, type Edit, SOLUTIONS } from '../support/challenge-solutions.ts';
+
+const calls = createChallengeCalls({ clock: new SimClock(), installation: describeInstallation() });
+const challenges = await calls['challenges.list'](null);
+
+function getSolution(challenge: string) {
+  return requireNonNull(
+    SOLUTIONS.find(({ id }) => id === challenge),
+    `a solution of ${challenge}`,
+  );
+}
+
+function createInput(challenge: string, edit: Edit = {}) {
+  const { program } = requireNonNull(
+    challenges.find(({ id }) => id === challenge),
+    challenge,
+  );
+  return {
+    challenge,
+    program: applyEdit(program, edit),
+    moves: getSolution(challenge).attack,
+    searchId: 'search',
+  };
+}
+
+const search = async (challenge: string, edit?: Edit) =>
+  calls['challenges.search'](createInput(challenge, edit));
+
+describe.each(challenges)('$id', ({ id, fewestFaults }) => {
+  it('is broken with the stated number of faults, and the search finds the same flaw', async () => {
+    const input = createInput(id);
+    const { isGoalReached, anomalies } = await calls['challenges.play'](input);
+    expect(isGoalReached).toBe(true);
+    expect(input.moves.filter(isFaultMove)).toHaveLength(fewestFaults);
+    const { baseline, attack, cells } = await search(id);
+    expect(baseline?.result).toBe('passed');
+    expect(attack?.moves.slice(0, input.moves.length)).toEqual(input.moves);
+    expect(cells.map(({ trial }) => trial?.result)).toContain(anomalies[0]?.kind);
+  });
+
+  it('accepts the intended fix and rejects a plausible one', async () => {
+    const { fix, wrongFix } = getSolution(id);
+    expect((await search(id, fix)).status).toBe('passed');
+    expect(await search(id, wrongFix)).toMatchObject({ status: 'failed', baseline: { result: 'passed' } });
+  });
+});
+
+it('accepts another fix that keeps the guarantee', async () => {
+  const settings = { 'max.in.flight.requests.per.connection': '1' };
+  expect((await search('reordered-retry', { settings })).status).toBe('passed');
+});
+
+it('rejects a fix that omits the aborted transaction', async () => {
+  expect((await search('late-end-txn', { toggle: [3, 4, 5] })).baseline?.result).toBe('incomplete');
+});
+
+it('rejects a fix that cannot write after a broker failure', async () => {
+  const settings = { acks: 'all', 'min.insync.replicas': '3' };
+  expect((await search('unreplicated-ack', { settings })).status).toBe('failed');
+});
+
+it("reports the producer's exception for conflicting settings", async () => {
+  const input = createInput('lost-ack', { settings: { 'enable.idempotence': 'true', acks: '1' } });
+  const { instances } = await calls['challenges.play']({ ...input, moves: [] });
+  expect(instances[0]?.error).toMatch(/^ConfigException: .*acks/);
+});
+
+it('rejects a move or a setting that the challenge does not offer', async () => {
+  const rejection = { failure: { code: 'BAD_INPUT' } };
+  await expect(
+    calls['challenges.play']({ ...createInput('lost-ack'), moves: ['kill'] }),
+  ).rejects.toMatchObject(rejection);
+  await expect(search('lost-ack', { settings: { retries: '9' } })).rejects.toMatchObject(rejection);
+});
+
+it('reports a partly filled grid, and forgets a cancelled search', async () => {
+  const input = createInput('abort-without-rewind');
+  const abort = new AbortController();
+  const searching = calls['challenges.search'](input, { signal: abort.signal });
+  const readCells = async () => (await calls['challenges.searchProgress'](input))?.cells;
+  while (!(await readCells())?.[0]?.trial) await new Promise(setImmediate);
+  expect((await readCells())?.at(-1)?.trial).toBeNull();
+  abort.abort();
+  await expect(searching).rejects.toThrow(TaskCancelledError);
+  expect(await readCells()).toBeUndefined();
+});

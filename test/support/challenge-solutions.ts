@@ -1,0 +1,76 @@
+/** The attacks and fixes that the hints of each challenge describe, and a plausible fix that is wrong. */
+import type { Move, Program } from '#core/lab-api/views/challenge-views.ts';
+
+/** A change to a challenge's initial program. Numbers are indexes of statements. */
+export interface Edit {
+  readonly settings?: Program['settings'];
+  readonly toggle?: readonly number[];
+  readonly moveUp?: number;
+}
+
+interface Solution {
+  readonly id: string;
+  readonly attack: readonly Move[];
+  readonly fix: Edit;
+  readonly wrongFix: Edit;
+}
+
+const deliver = (count: number): Move[] => Array(count).fill('deliver');
+const set = (name: string, value: string): Edit => ({ settings: { [name]: value } });
+const IDEMPOTENCE = set('enable.idempotence', 'true');
+const IN_FLIGHT = 'max.in.flight.requests.per.connection';
+
+export const SOLUTIONS: readonly Solution[] = [
+  { id: 'lost-ack', attack: ['loseResponse', 'deliver'], fix: IDEMPOTENCE, wrongFix: set('retries', '0') },
+  {
+    id: 'reordered-retry',
+    attack: ['deliver', 'reject', ...deliver(2)],
+    fix: IDEMPOTENCE,
+    wrongFix: set(IN_FLIGHT, '2'),
+  },
+  {
+    id: 'early-commit',
+    attack: ['deliver', 'kill', ...deliver(2)],
+    fix: { moveUp: 1 },
+    wrongFix: IDEMPOTENCE,
+  },
+  {
+    id: 'offsets-outside-transaction',
+    attack: [...deliver(2), 'kill', ...deliver(2)],
+    fix: { toggle: [2, 4] },
+    wrongFix: { moveUp: 4 },
+  },
+  {
+    id: 'abort-without-rewind',
+    attack: ['reject', ...deliver(4)],
+    fix: { toggle: [6] },
+    wrongFix: { toggle: [5] },
+  },
+  {
+    id: 'unfenced-zombie',
+    attack: ['pause', ...deliver(3), 'resume', ...deliver(2)],
+    fix: set('transactional.id', 'billing'),
+    wrongFix: set('transaction.timeout.ms', '5000'),
+  },
+  {
+    id: 'late-end-txn',
+    attack: ['deliver', 'hold', ...deliver(2), 'release'],
+    fix: set('transaction.version', '2'),
+    wrongFix: set(IN_FLIGHT, '1'),
+  },
+  {
+    id: 'unreplicated-ack',
+    attack: ['killBroker'],
+    fix: set('acks', 'all'),
+    wrongFix: set('min.insync.replicas', '2'),
+  },
+];
+
+/** Returns an initial program after an edit. */
+export function applyEdit(program: Program, { settings, toggle = [], moveUp }: Edit): Program {
+  const steps = program.steps.map((step) =>
+    toggle.includes(step.statement) ? { ...step, isEnabled: !step.isEnabled } : step,
+  );
+  if (moveUp !== undefined) steps.splice(moveUp - 1, 0, ...steps.splice(moveUp, 1));
+  return { settings: { ...program.settings, ...settings }, steps };
+}
