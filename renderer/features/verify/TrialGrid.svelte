@@ -1,5 +1,12 @@
 <script lang="ts">
   /** The trials of a fault search, by step and fault. Rows and columns are in the order of their first trial. */
+  import Check from '@lucide/svelte/icons/check';
+  import CircleDashed from '@lucide/svelte/icons/circle-dashed';
+  import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
+  import Dot from '@lucide/svelte/icons/dot';
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import Minus from '@lucide/svelte/icons/minus';
+  import X from '@lucide/svelte/icons/x';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
   import { type GridTrial, listCellTrials } from './trial-grid.ts';
@@ -10,14 +17,14 @@
     readonly onSelect: (id: number) => void;
   }
 
-  const SYMBOLS = {
-    failed: '✕',
-    running: '…',
-    inconclusive: '?',
-    pending: '·',
-    passed: '✓',
-    notReached: '–',
-    notTried: '○',
+  const ICONS = {
+    failed: X,
+    running: Ellipsis,
+    inconclusive: CircleQuestionMark,
+    pending: Dot,
+    passed: Check,
+    notReached: Minus,
+    notTried: CircleDashed,
   };
 
   const { trials, selectedId, onSelect }: Props = $props();
@@ -35,6 +42,11 @@
     ),
   );
 </script>
+
+{#snippet icon(status: GridTrial['status'])}
+  {@const StatusIcon = ICONS[status]}
+  <StatusIcon size={14} aria-hidden="true" />
+{/snippet}
 
 <table aria-label={t('trials.title')} {@attach attachRovingTabindex}>
   <thead>
@@ -62,7 +74,11 @@
                 aria-current={cell.some((trial) => trial.id === selectedId)}
                 onclick={() => onSelect(id)}
               >
-                {anomaly ?? SYMBOLS[status]}
+                {#if anomaly}
+                  {anomaly}
+                {:else}
+                  {@render icon(status)}
+                {/if}
               </button>
             {/if}
           </td>
@@ -73,7 +89,7 @@
 </table>
 <p>
   {#each legend as status (status)}
-    <span>{SYMBOLS[status]} {t(`trials.status.${status}`)}</span>
+    <span>{@render icon(status)} {t(`trials.status.${status}`)}</span>
   {/each}
 </p>
 
@@ -102,6 +118,13 @@
     font-weight: var(--fw-normal);
     text-align: left;
   }
+  button,
+  span {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 4px;
+  }
   button {
     width: 100%;
     min-width: 28px;
@@ -110,7 +133,6 @@
     border-radius: var(--r-1);
     background: var(--bg-3);
     color: var(--text-2);
-    text-align: center;
     white-space: nowrap;
   }
   button[aria-current="true"] {
