@@ -79,8 +79,8 @@ export class Game {
     if (this.played.length >= GAME_LIMITS.moves) return [];
     const [request] = this.waiting;
     const moves: Move[] = request ? ['deliver', ...this.#listFaults(request)] : [];
-    if (this.#gate.faults.held.length > 0) moves.push('release');
     if (this.instances.some(({ state }) => state === 'paused')) moves.push('resume');
+    else if (this.#gate.faults.held.length > 0) moves.push('release');
     return moves;
   }
 
@@ -94,10 +94,10 @@ export class Game {
     const { faults } = this.#gate;
     this.played.push({ move, request, seq: this.cluster.history.last });
     if (move === 'deliver') this.#gate.admit();
-    else if (move === 'resume') this.#instances.get(PROCESSES[0])?.resume();
-    else if (move === 'release')
+    else if (move === 'resume' || move === 'release') {
+      if (move === 'resume') this.#instances.get(PROCESSES[0])?.resume();
       for (const { exchange } of faults.held) faults.release(exchange.frame, 'released');
-    else await this.#inject(move, requireNonNull(request, 'a waiting request').process);
+    } else await this.#inject(move, requireNonNull(request, 'a waiting request').process);
     await this.#runToNextMove();
   }
 
@@ -128,7 +128,7 @@ export class Game {
         break;
       case 'pause':
         this.#instances.get(process)?.pause();
-        gate.admit();
+        gate.admit({ kind: 'hold' });
         await this.cluster.clock.advance(TICK_MS);
         this.#launch(PROCESSES[1]);
         break;

@@ -27,8 +27,18 @@ export function judgeGame(
     visibleValues: visible.map(({ value }) => value),
     anomalies,
     isGoalReached: anomalies.some(({ kind }) => kind === goal),
-    isIncomplete: isOver && !(hasFinished && hasSentAll),
+    isIncomplete: isOver && !(hasFinished && hasSentAll && hasCommittedInput(game)),
   };
+}
+
+/** Returns false for a processor that has sent no commit of its last offset, and would repeat its work at the next start. */
+function hasCommittedInput({ challenge: { isProcessor, expected }, cluster }: Game): boolean {
+  return (
+    !isProcessor ||
+    cluster.history
+      .listEntries()
+      .some((entry) => entry.kind === 'offsetCommitted' && entry.offset === expected.length)
+  );
 }
 
 /** Returns the leader's data records. A `read_committed` consumer receives those that are visible. */

@@ -19,11 +19,11 @@ const en = {
   'challenge.effect.hold':
     'The request stays in the network until it is released. Meanwhile the client times out.',
   'challenge.effect.kill': 'The process dies before the request leaves its machine, and then restarts.',
-  'challenge.effect.pause': 'The request is delivered, but A stops running. Instance B starts in its place.',
+  'challenge.effect.pause': 'A stops before the request leaves its machine. Instance B starts in its place.',
   'challenge.effect.killBroker':
     'The leader handles the request, and dies before a follower has copied the record.',
   'challenge.effect.release': 'The held request reaches the broker now.',
-  'challenge.effect.resume': 'A continues where it stopped.',
+  'challenge.effect.resume': 'A continues where it stopped, and its request reaches the broker.',
   'challenge.anomaly.duplicate': '{value} is duplicated, at offsets {offsets}.',
   'challenge.anomaly.lost': '{value} is missing from the output.',
   'challenge.anomaly.reordered': '{value} was overtaken by a later record (offsets {offsets}).',
@@ -48,10 +48,10 @@ const ko: Record<keyof typeof en, string> = {
   'challenge.effect.hold':
     '보류를 해제할 때까지 요청이 네트워크에 머뭅니다. 그동안 클라이언트에서는 타임아웃이 납니다.',
   'challenge.effect.kill': '요청이 나가기 직전에 프로세스가 죽고 다시 시작합니다.',
-  'challenge.effect.pause': '요청은 전달되지만 A가 멈춥니다. 인스턴스 B가 대신 시작합니다.',
+  'challenge.effect.pause': '요청이 나가기 직전에 A가 멈춥니다. 인스턴스 B가 대신 시작합니다.',
   'challenge.effect.killBroker': '리더가 요청을 처리한 뒤, 팔로워가 레코드를 복제하기 전에 죽습니다.',
   'challenge.effect.release': '보류했던 요청이 지금 브로커에 도착합니다.',
-  'challenge.effect.resume': 'A가 멈췄던 곳에서 다시 실행됩니다.',
+  'challenge.effect.resume': 'A가 멈췄던 곳에서 다시 실행되고, 보내려던 요청이 브로커에 도착합니다.',
   'challenge.anomaly.duplicate': '{value} 레코드가 오프셋 {offsets}에 중복 저장됐습니다.',
   'challenge.anomaly.lost': '{value} 레코드가 출력 토픽에 없습니다.',
   'challenge.anomaly.reordered': '{value} 레코드보다 뒤의 레코드가 먼저 저장됐습니다(오프셋 {offsets}).',

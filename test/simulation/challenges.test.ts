@@ -61,6 +61,20 @@ it('rejects a fix that omits the aborted transaction', async () => {
   expect((await search('late-end-txn', { toggle: [3, 4, 5] })).baseline?.result).toBe('incomplete');
 });
 
+it('rejects a zombie that sends its offsets first, because it can be paused before that', async () => {
+  expect((await search('unfenced-zombie', { moveUp: 2 })).status).toBe('failed');
+});
+
+it('stops a program that rewinds forever', async () => {
+  const input = createInput('abort-without-rewind', { toggle: [4, 6] });
+  const { instances } = await calls['challenges.play']({ ...input, moves: ['reject'] });
+  expect(instances[0]?.error).toContain('stopped the loop');
+});
+
+it('rejects a processor that never commits its offsets', async () => {
+  expect((await search('offsets-outside-transaction', { toggle: [4] })).baseline?.result).toBe('incomplete');
+});
+
 it('rejects a fix that cannot write after a broker failure', async () => {
   const settings = { acks: 'all', 'min.insync.replicas': '3' };
   expect((await search('unreplicated-ack', { settings })).status).toBe('failed');

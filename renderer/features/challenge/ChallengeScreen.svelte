@@ -40,12 +40,15 @@
 </script>
 
 <header>
-  <div>
-    <p class="path">{@render path()} / {t('challenge.name')}</p>
-    <h1>{messages.title}</h1>
-    <p class="intro"><TermText text={messages.intro} /></p>
-  </div>
+  <p class="path">{@render path()} / {t('challenge.name')}</p>
+  <h1>{messages.title}</h1>
+  <p class="intro"><TermText text={messages.intro} /></p>
   <div class="button-row">
+    {#if isDone.break}
+      <Button onclick={() => labWindow.attempt(() => store.exportAttack(text.language))}
+        >{t('challenge.export')}</Button
+      >
+    {/if}
     <Button disabled={hintCounts[part] >= hints.length} onclick={() => hintCounts[part]++}>
       {t(hintCounts[part] < hints.length - 1 ? 'challenge.hint' : 'challenge.solution')}
     </Button>
@@ -57,11 +60,6 @@
     {:else}
       <Button disabled={store.program === challenge.program} onclick={() => store.edit(challenge.program)}
         >{t('challenge.revert')}</Button
-      >
-    {/if}
-    {#if isDone.break}
-      <Button onclick={() => labWindow.attempt(() => store.exportAttack(text.language))}
-        >{t('challenge.export')}</Button
       >
     {/if}
   </div>
@@ -134,9 +132,6 @@
     grid-template-columns: 1fr auto;
     align-items: center;
     gap: 0 24px;
-  }
-  header > div:first-child {
-    display: contents;
   }
   header .button-row {
     grid-area: 1 / 2 / 3;

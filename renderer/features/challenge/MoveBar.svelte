@@ -84,6 +84,7 @@
 
 <style>
   section {
+    --h-control: var(--h-control-lg);
     display: grid;
     flex: none;
     align-content: center;

@@ -29,7 +29,8 @@ export const challengeEn = {
   'challenge.noFaultsLeft': 'You have used all {count} faults. Deliver the rest, or undo a move.',
   'challenge.visible': 'A read_committed consumer receives:',
   'challenge.holds': 'No violation so far.',
-  'challenge.incomplete': 'The program did not finish its work.',
+  'challenge.incomplete':
+    'The program did not finish. It must send every record, commit any offsets that it read, and exit normally.',
   'challenge.exception': '{process} exited with an exception:',
   'challenge.broken':
     'You broke it with {count, plural, one {# fault} other {# faults}}. The best is {best}.',

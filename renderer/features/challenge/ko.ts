@@ -30,7 +30,8 @@ export const challengeKo: Record<keyof typeof challengeEn, string> = {
   'challenge.noFaultsLeft': '장애 {count}번을 모두 썼습니다. 남은 요청을 전달하거나 실행을 취소하세요.',
   'challenge.visible': 'read_committed 컨슈머가 받는 레코드:',
   'challenge.holds': '지금까지 위반은 없습니다.',
-  'challenge.incomplete': '프로그램이 할 일을 끝내지 못했습니다.',
+  'challenge.incomplete':
+    '프로그램이 할 일을 끝내지 못했습니다. 레코드를 모두 보내고, 읽은 오프셋이 있으면 커밋한 뒤 정상 종료해야 합니다.',
   'challenge.exception': '{process}가 예외로 종료됐습니다:',
   'challenge.broken': '장애 {count}번으로 보장을 깨뜨렸습니다. 최소 횟수는 {best}번입니다.',
   'challenge.notBroken': '프로그램이 끝났지만 목표를 달성하지 못했습니다.',
