@@ -55,7 +55,20 @@ export const LAYERS = {
     'core/lab-api',
     'core/lab',
   ],
+  'core/verify': [
+    'core/base',
+    'core/protocol',
+    'core/events',
+    'core/history',
+    'core/faults',
+    'core/client',
+    'core/checks',
+    'core/sim',
+    'core/lab-api',
+    'core/lab',
+  ],
   'core/host': [
+    'core/verify',
     'core/base',
     'core/events',
     'core/platform',
@@ -70,6 +83,7 @@ export const LAYERS = {
   ],
   'core/cli': [
     ...protocolAndBelow,
+    'core/verify',
     'core/faults',
     'core/format',
     'core/history',

@@ -7,6 +7,8 @@ const EXAMPLES = [
   'fencepost demo --transaction-version 1',
   'fencepost demo --out fencing.html',
   'fencepost demo --kill --bootstrap kafka:9093 --command-config client.properties',
+  `fencepost verify --input orders:3 --output invoices:3 --value '{"id":"{id}","amount":{n}}' -- node billing.js`,
+  'fencepost verify --replay failure-1.fence -- node billing.js',
   'fencepost inspect ./kafka-logs/orders-0',
   'fencepost dump ./kafka-logs/orders-0/00000000000000000000.log',
   'fencepost doctor --data ./kafka-logs',

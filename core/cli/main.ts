@@ -28,6 +28,7 @@ import type { OpenArguments } from './open-command.ts';
 import type { ScenarioRunArguments } from './scenario-command.ts';
 import { addClusterOptions, selectsCluster } from './source-options.ts';
 import { addTransactions } from './transactions-options.ts';
+import { addVerify } from './verify-options.ts';
 
 const LOG_DIRECTORIES = "log directory, or a folder, .zip or .tar.gz with one cluster's log directories";
 
@@ -60,6 +61,7 @@ function createProgram(): Command {
   addBroker(fencepost);
   addLab(fencepost);
   addDemo(fencepost);
+  addVerify(fencepost, flushAndExit);
   addInspect(fencepost);
   addDump(fencepost);
   addDoctor(fencepost);

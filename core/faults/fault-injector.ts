@@ -40,8 +40,10 @@ export interface FaultInjectorOptions {
   readonly interceptor: Pick<Interceptor, 'onRequest' | 'onResponse'>;
   readonly bus: EventBus;
   readonly topics: TopicNameResolver;
-  /** Selects the clients that no rule applies to. */
-  readonly isExempt?: ((clientId: string | null) => boolean) | undefined;
+  /** Selects the clients or messages that no rule applies to. */
+  readonly isExempt?:
+    | ((clientId: string | null, exchange: Exchange, response?: Message) => boolean)
+    | undefined;
   /** Called before each `fault.applied` event. */
   readonly onApplied?: (exchange: Exchange) => void;
 }
@@ -137,7 +139,7 @@ export class FaultInjector {
     const matching = [...this.#rules.values()].filter(
       (state) => state.phase === phase && matches(state.rule, exchange, topics),
     );
-    if (matching.length === 0 || isExempt?.(clientId)) return PASS;
+    if (matching.length === 0 || isExempt?.(clientId, exchange, response)) return PASS;
     for (const state of matching) state.matchedCount++;
     const due = matching.find(isDue);
     if (due === undefined) return PASS;

@@ -3,9 +3,11 @@
  * itself.
  *
  * The lab writes `+<pid>` and `-<pid>` lines to stdin to add and remove OS processes. When the lab exits for any
- * reason, stdin closes and every listed process is killed.
+ * reason, stdin closes and every listed process is killed. Then the temporary directories in its arguments are removed.
  */
+import { removeTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { splitLines } from './line-splitter.ts';
+import { signalProcessTree } from './process-tree.ts';
 
 const pids = new Set<number>();
 
@@ -17,11 +19,13 @@ splitLines(process.stdin, (line) => {
 process.stdin.on('close', () => {
   for (const pid of pids) {
     try {
-      process.kill(pid, 'SIGKILL');
+      if (pid < 0) signalProcessTree(-pid, 'SIGKILL');
+      else process.kill(pid, 'SIGKILL');
     } catch {
       // The process has already exited.
     }
   }
+  process.argv.slice(2).forEach(removeTemporaryDirectory);
   process.exit(0);
 });
 process.stdin.on('error', () => process.stdin.destroy());

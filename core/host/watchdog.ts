@@ -12,6 +12,12 @@ export class Watchdog {
   #process: ChildProcess | undefined;
   #ready: Promise<void> | undefined;
   #isClosed = false;
+  readonly #directories: readonly string[];
+
+  /** @param directories Temporary directories that the watchdog removes after killing the processes. */
+  constructor(...directories: readonly string[]) {
+    this.#directories = directories;
+  }
 
   /** Starts the watchdog on the first call. Resolves when it is ready, has failed to start or has timed out. */
   async ensureStarted(): Promise<void> {
@@ -19,6 +25,7 @@ export class Watchdog {
     await this.#ready;
   }
 
+  /** As in kill(2), a negative ID stands for a process group. */
   watch(pid: number): void {
     this.#pids.add(pid);
     this.#writeLine(`+${pid}`);
@@ -37,12 +44,16 @@ export class Watchdog {
 
   #start(): void {
     // Detached, so that a signal to the lab's process group does not kill the watchdog.
-    const child = spawn(process.execPath, [...this.#program.execArgv, this.#program.path], {
-      stdio: ['pipe', 'pipe', 'ignore'],
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
-      detached: true,
-      windowsHide: true,
-    });
+    const child = spawn(
+      process.execPath,
+      [...this.#program.execArgv, this.#program.path, ...this.#directories],
+      {
+        stdio: ['pipe', 'pipe', 'ignore'],
+        env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+        detached: true,
+        windowsHide: true,
+      },
+    );
     this.#process = child;
     child.unref();
     unref(child.stdin);

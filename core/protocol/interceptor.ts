@@ -59,6 +59,9 @@ export type ResponseHook = (
 ) => InterceptAction | Promise<InterceptAction>;
 export type ExchangeObserver = (exchange: CompletedExchange) => void;
 
+/** Returns the client ID under which the broker handles and records a request. */
+type ClientAlias = (connection: number, clientId: string | null) => string | null;
+
 interface HookRegistration<H> {
   readonly apiKey: number | undefined;
   readonly hook: H;
@@ -76,6 +79,7 @@ export class Interceptor {
   readonly #responseHooks = new Set<HookRegistration<ResponseHook>>();
   readonly #arrivalObservers = new Set<(exchange: Exchange) => void>();
   readonly #observers = new Set<ExchangeObserver>();
+  #alias: ClientAlias | undefined;
 
   /** True if no hook or observer is registered, which lets the broker take its fast path. */
   get isIdle(): boolean {
@@ -110,6 +114,18 @@ export class Interceptor {
   observeArrival(observer: (exchange: Exchange) => void): Cancel {
     this.#arrivalObservers.add(observer);
     return () => this.#arrivalObservers.delete(observer);
+  }
+
+  /** Renames clients, so that processes that share a `client.id` can be told apart. The captured bytes keep the original. */
+  setClientAlias(alias: ClientAlias): void {
+    this.#alias = alias;
+  }
+
+  /** Returns a request header with its client's alias, if there is one. */
+  applyAlias<Header extends Pick<Exchange, 'clientId'>>(connection: number, header: Header): Header {
+    return this.#alias === undefined
+      ? header
+      : { ...header, clientId: this.#alias(connection, header.clientId) };
   }
 
   /** Runs the request hooks and returns the first action other than `pass`, if any. */

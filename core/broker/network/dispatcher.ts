@@ -197,7 +197,7 @@ export class Dispatcher {
   }
 
   #decode(reader: ByteReader, connection: Connection): DecodedRequest | ResponseAction {
-    const header = readRequestHeader(reader);
+    const header = this.#interceptor.applyAlias(connection.id, readRequestHeader(reader));
     const { apiKey, apiVersion } = header;
     const served = this.#apisByKey.get(apiKey);
     if (served === undefined) return { kind: 'close', reason: `api key ${apiKey} is not served` };

@@ -166,6 +166,11 @@ export class GroupCoordinator {
     return this.#runtime.read(this.partitionFor(groupId), operation);
   }
 
+  /** Lets a member's session timeout elapse now. Does nothing while the coordinator is loading. */
+  expireSession(groupId: string, memberId: string): void {
+    this.#read(groupId, (shard) => shard.expireSession(groupId, memberId));
+  }
+
   /** Handles JoinGroup. Resolves when the member joins a generation or is rejected. */
   join(request: JoinRequest): Promise<JoinGroupResult> {
     const { groupId, memberId, sessionTimeoutMs } = request;

@@ -162,6 +162,14 @@ export class GroupShard implements CoordinatorShard<GroupRecord> {
       this.#rebalance.refreshSession(group, member);
   }
 
+  /** Shortens a member's session timeout to zero, so that it expires in the normal way. */
+  expireSession(groupId: string, memberId: string): void {
+    const group = this.groups.get(groupId);
+    if (!group?.members.has(memberId)) return;
+    if (group.type === 'consumer') this.consumer.timers.scheduleSessionTimeout({ groupId, memberId }, 0);
+    else this.#rebalance.scheduleExpiry(group, memberId, 0);
+  }
+
   /** Cancels the timeouts and fails the pending requests of a deleted group. */
   closeGroup(group: ClassicGroup): void {
     this.#rebalance.closeGroup(group, 'COORDINATOR_NOT_AVAILABLE');

@@ -58,8 +58,9 @@ interface OpenOptions {
   readonly upload: string | null;
 }
 
-/** The author's text for an export, and the part of the lab that it narrates. */
-type AuthoredStory = StoryText & { readonly subject?: StorySubject | undefined };
+/** The author's text for an export, and the part of the lab that it narrates. Any `steps` replace the source's own. */
+type AuthoredStory = StoryText &
+  Partial<Pick<Story, 'steps' | 'isPartial'>> & { readonly subject?: StorySubject | undefined };
 
 /** The inputs of `snapshots.export`, apart from the selection. */
 interface ExportOptions {

@@ -5,7 +5,7 @@ import type { LabContext, TemporaryLab, TemporaryLabOptions } from './lab-contex
  * The configs of a temporary cluster with several brokers. A killed broker is fenced at once, so the session
  * timeout can be long enough that a busy machine never changes an ISR.
  */
-const CLUSTER_CONFIG = {
+export const CLUSTER_CONFIG = {
   'broker.session.timeout.ms': '120000',
   'replica.lag.time.max.ms': '120000',
   'auto.leader.rebalance.enable': 'false',

@@ -51,7 +51,7 @@ export interface ClusterCapabilities {
   /** Hooks that hold, delay, replace or drop requests and responses. */
   readonly faults: Pick<Interceptor, 'onRequest' | 'onResponse'>;
   /** Observers of every client's requests. With this capability, the broker also publishes its events on the lab's bus. */
-  readonly brokerEvents: Pick<Interceptor, 'observe' | 'observeArrival'>;
+  readonly brokerEvents: Pick<Interceptor, 'observe' | 'observeArrival' | 'setClientAlias'>;
   readonly control: BrokerControl;
 }
 
@@ -149,6 +149,8 @@ export interface BrokerControl {
    * @throws {LabError} NOT_ABORTED if the coordinator cannot write its decision.
    */
   skipToTimeout(transactionalId: string): void;
+  /** Lets a group member's session timeout elapse now. The member is removed asynchronously. */
+  skipToSessionTimeout(groupId: string, memberId: string): void;
 }
 
 /** The parameters of a topic to create. */

@@ -12,7 +12,7 @@ const NAME_PATTERN = /^fencepost-[a-z]+-pid(\d+)-\w{6}$/;
 const MARKER_FILE = '.fencepost-temporary';
 
 /** Creates a temporary directory owned by this process and returns its path. It holds only a hidden marker file. */
-export function createTemporaryDirectory(purpose: 'lab' | 'broker' | 'pack' | 'bench'): string {
+export function createTemporaryDirectory(purpose: 'lab' | 'broker' | 'pack' | 'bench' | 'verify'): string {
   const path = mkdtempSync(join(tmpdir(), `fencepost-${purpose}-pid${process.pid}-`));
   ignoreDiskError(() => writeFileSync(join(path, MARKER_FILE), ''));
   return path;

@@ -1,5 +1,6 @@
 import { diskMessagesKo } from '#core/base/disk-messages.ts';
 import { abortMessagesKo } from '#core/lab/transactions/abort-messages.ts';
+import { verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import { directoryMessagesKo } from '#core/log/directory/directory-messages.ts';
 import { connectionMessagesKo } from './connection-ko.ts';
 import { corruptionMessagesKo } from './corruption-ko.ts';
@@ -25,4 +26,5 @@ export const errorsKo: { readonly [key: string]: string } = {
   ...decodeMessagesKo,
   ...diagnosisMessagesKo,
   ...zipMessagesKo,
+  ...verifyMessagesKo,
 };

@@ -134,6 +134,8 @@ export class EmbeddedCluster implements Cluster {
     setTransactionVersion: (version) => {
       this.broker.transactionVersion = version;
     },
+    skipToSessionTimeout: (groupId, memberId) =>
+      this.#requireCoordinator(CONSUMER_OFFSETS, groupId).groups.expireSession(groupId, memberId),
     skipToTimeout: (transactionalId) => {
       const { transactions } = this.#requireCoordinator(TRANSACTION_STATE, transactionalId);
       const error = transactions.abortNow(transactionalId, 'timeout');

@@ -1,0 +1,131 @@
+import type { Clock } from '#core/base/clock.ts';
+import type { Mutable } from '#core/base/mutable.ts';
+import { TaskCancelledError } from '#core/base/task.ts';
+import { shrinkSchedule } from '#core/checks/schedules.ts';
+import type {
+  Explanation,
+  Schedule,
+  TrialPurpose,
+  TrialView,
+  ViolationView,
+} from '#core/lab-api/views/verify-views.ts';
+
+const REPLAYS = 3;
+
+/** The result of running one schedule. A failed trial has an explanation. */
+export type TrialResult = Pick<TrialView, 'status' | 'note' | 'snapshot'> & {
+  readonly explanation?: Explanation | undefined;
+};
+
+/** The dependencies of a `FaultSearch`. */
+export interface FaultSearchOptions {
+  readonly clock: Clock;
+  /** @throws {TaskCancelledError} If the search was stopped or its budget has run out. */
+  readonly runTrial: (trial: TrialView) => Promise<TrialResult>;
+  readonly onChange: () => void;
+}
+
+type Failure = Pick<TrialView, 'id' | 'schedule'> & { readonly explanation: Explanation };
+
+/** Runs schedules concurrently. The first failure of each kind is shrunk and replayed, and later ones are grouped with it. */
+export class FaultSearch {
+  readonly trials: Mutable<TrialView>[] = [];
+  readonly #violations = new Map<string, Mutable<ViolationView>>();
+  readonly #options: FaultSearchOptions;
+
+  constructor(options: FaultSearchOptions) {
+    this.#options = options;
+  }
+
+  get violations(): readonly ViolationView[] {
+    return [...this.#violations.values()];
+  }
+
+  /** Adds a pending trial. */
+  plan(purpose: TrialPurpose, schedule: Schedule): Mutable<TrialView> {
+    const trial: TrialView = {
+      id: this.trials.length + 1,
+      purpose,
+      schedule,
+      status: 'pending',
+      anomaly: null,
+      note: null,
+      durationMs: null,
+      snapshot: null,
+    };
+    this.trials.push(trial);
+    return trial;
+  }
+
+  /** Runs planned trials in order, `jobs` at a time. After an error, it waits for the running ones and then throws it. */
+  async runAll(trials: Iterable<Mutable<TrialView>>, jobs: number): Promise<void> {
+    // A generator ends for every worker as soon as one of them throws.
+    const queue = (function* () {
+      yield* trials;
+    })();
+    const work = async (): Promise<void> => {
+      for (const trial of queue) {
+        const failure = await this.#run(trial);
+        if (failure !== undefined) await this.#investigate(failure, trial.purpose !== 'replay');
+      }
+    };
+    for (const worker of await Promise.allSettled(Array.from({ length: jobs }, work)))
+      if (worker.status === 'rejected') throw worker.reason;
+  }
+
+  async #run(trial: Mutable<TrialView>): Promise<Failure | undefined> {
+    const { clock, runTrial, onChange } = this.#options;
+    const startedMs = clock.monotonicMs();
+    const previous = trial.status === 'pending' ? 'notTried' : trial.status;
+    trial.status = 'running';
+    onChange();
+    try {
+      const { explanation, ...result } = await runTrial(trial);
+      Object.assign(trial, result, {
+        anomaly: explanation?.anomaly ?? null,
+        durationMs: Math.round(clock.monotonicMs() - startedMs),
+      });
+      return explanation && { id: trial.id, schedule: trial.schedule, explanation };
+    } catch (error) {
+      trial.status = previous;
+      if (error instanceof TaskCancelledError) return undefined;
+      throw error;
+    } finally {
+      onChange();
+    }
+  }
+
+  async #investigate(found: Failure, replays: boolean): Promise<void> {
+    const { anomaly, cause } = found.explanation;
+    const key = `${anomaly} ${cause?.key}`;
+    const known = this.#violations.get(key);
+    if (known !== undefined) {
+      known.trialIds = [...known.trialIds, found.id];
+      return;
+    }
+    const runs = replays ? 0 : 1;
+    const violation = {
+      ...found.explanation,
+      schedule: found.schedule,
+      reproduced: { times: runs, of: runs },
+      trialIds: [found.id],
+      snapshot: `failure-${this.#violations.size + 1}.fence`,
+    };
+    this.#violations.set(key, violation);
+    if (!replays) return;
+    const reproduce = async (trial: TrialView) => {
+      const failure = await this.#run(trial);
+      return failure?.explanation.anomaly === anomaly ? failure : undefined;
+    };
+    const { id, schedule, explanation } = await shrinkSchedule(found, (smaller) =>
+      reproduce(this.plan('shrink', smaller)),
+    );
+    Object.assign(violation, explanation, { schedule, trialIds: [...new Set([id, ...violation.trialIds])] });
+    for (let of = 1; of <= REPLAYS; of++) {
+      const trial = this.plan('replay', schedule);
+      const times = violation.reproduced.times + ((await reproduce(trial)) ? 1 : 0);
+      if (trial.status === 'notTried') return;
+      violation.reproduced = { times, of };
+    }
+  }
+}

@@ -1,0 +1,95 @@
+import type { Lab } from '#core/lab/lab.ts';
+import { createExternalProcessId } from '#core/lab-api/process-id.ts';
+import type { ApplicationLine } from '#core/lab-api/views/verify-views.ts';
+import type { ApplicationProcess, VerifyHost } from '../verify-host.ts';
+
+/** Limits the lines on the timeline, so that they cannot evict the requests. */
+const RECORDED_LINES_MAX = 400;
+const LAST_LINES_MAX = 40;
+
+/** One run of the application within a trial. Its state and output are published as those of a process. */
+export class Instance {
+  /** From 1. */
+  readonly number: number;
+  /** The client ID under which all of its requests are recorded. */
+  readonly clientId: string;
+  /** Monotonic time. */
+  readonly startedMs: number;
+  readonly lastLines: ApplicationLine[] = [];
+  state: 'running' | 'paused' | 'dead' = 'running';
+  /** The exit code or signal, if it ended by itself. */
+  exitStatus: number | string | undefined;
+  readonly #lab: Lab;
+  readonly #processId: string;
+  #process: ApplicationProcess | undefined;
+  #isStopping = false;
+  #lineCount = 0;
+
+  constructor(lab: Lab, number: number) {
+    this.#lab = lab;
+    this.number = number;
+    this.clientId = `instance-${number}`;
+    this.#processId = createExternalProcessId(this.clientId);
+    this.startedMs = lab.clock.monotonicMs();
+  }
+
+  /** @throws {MessageError} If the command cannot be started. */
+  async launch(host: VerifyHost, directory: string): Promise<void> {
+    const { bus, cluster, platform } = this.#lab;
+    const { clientId } = this;
+    platform.disk.makeDirectory(directory);
+    this.#process = await host.launch({
+      bootstrap: cluster.bootstrap,
+      directory,
+      onLine: (text) => this.#print(text),
+    });
+    const { osPid, exited } = this.#process;
+    bus.publish('process.started', {
+      process: this.#processId,
+      clientId,
+      osPid,
+      name: clientId,
+      transactionalId: null,
+    });
+    void exited.then(({ exitCode, signal }) => {
+      if (!this.#isStopping) this.exitStatus = exitCode ?? String(signal);
+      this.#setState('dead', exitCode, signal);
+    });
+  }
+
+  /** Sends SIGTERM, without waiting for the exit. */
+  terminate(): void {
+    this.#isStopping = true;
+    this.#process?.signal('SIGTERM');
+  }
+
+  async kill(): Promise<void> {
+    this.#isStopping = true;
+    this.#process?.signal('SIGKILL');
+    await this.#process?.exited;
+  }
+
+  pause(): void {
+    this.#process?.signal('SIGSTOP');
+    this.#setState('paused');
+  }
+
+  resume(): void {
+    this.#process?.signal('SIGCONT');
+    this.#setState('running');
+  }
+
+  #setState(state: Instance['state'], exitCode: number | null = null, signal: string | null = null): void {
+    if (this.state === 'dead') return;
+    this.state = state;
+    this.#lab.bus.publish('process.stateChanged', { process: this.#processId, state, exitCode, signal });
+  }
+
+  #print(text: string): void {
+    if (this.lastLines.push({ instance: this.number, text }) > LAST_LINES_MAX) this.lastLines.shift();
+    if (++this.#lineCount > RECORDED_LINES_MAX) return;
+    const recorded =
+      this.#lineCount < RECORDED_LINES_MAX ? text : '[fencepost: further output is not recorded]';
+    this.#lab.bus.publish('process.output', { process: this.#processId, text: recorded });
+  }
+}
