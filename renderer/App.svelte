@@ -49,7 +49,11 @@
       (whyUnavailable ? withProps(UnavailableArea, { reason: whyUnavailable }) : area?.screen),
   );
   const inspectorWidth = $derived(layout.getInspectorWidth(labWindow.area));
-  const timelineHeight = $derived(layout.getTimelineHeight(labWindow.area));
+  const timelineHeight = $derived(
+    labWindow.area === 'course' && labWindow.course.lesson === null
+      ? 0
+      : layout.getTimelineHeight(labWindow.area),
+  );
   /** The window stays mounted below the presenter view, so that its screen keeps its state and follows the cursor. */
   const isCovered = $derived(labWindow.presented !== null);
 

@@ -1,4 +1,5 @@
 import { CATALOGUE, COURSE_TEXT } from '#core/course/catalogue.ts';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { CHAPTERS, CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
 
 /** The location of the generated page. */
@@ -10,7 +11,7 @@ const INTRODUCTION = `# Course claims
 
 A claim is a statement from a Kafka course; C08 and C24 go beyond the course. Some claims are outdated or wrong, as the notes explain.
 ${CATALOGUE.length} scenarios test ${CLAIM_IDS.length} claims on Fencepost's own brokers and client, which also emulates older Java clients.
-Run one in the Course area, or with \`fencepost scenario run C17\`.
+Run one under "Go deeper" at the end of its lesson, or with \`fencepost scenario run C17\`.
 `;
 
 /** Returns the contents of docs/claims.md. */
@@ -19,8 +20,8 @@ export function renderClaims(): string {
     const claims = CATALOGUE.flatMap((scenario) => (scenario.chapter === chapter ? scenario.claims : []));
     return [
       `## ${chapter.charAt(0).toUpperCase()}${chapter.slice(1)}\n`,
-      '| ID | Claim | Notes | Scenarios |',
-      '| --- | --- | --- | --- |',
+      '| ID | Claim | Notes | Lesson | Scenarios |',
+      '| --- | --- | --- | --- | --- |',
       ...CLAIM_IDS.filter((claim) => claims.includes(claim)).map(renderRow),
       '',
     ].join('\n');
@@ -33,5 +34,8 @@ function renderRow(claim: ClaimId): string {
   const links = CATALOGUE.filter(({ claims }) => claims.includes(claim)).map(
     ({ id, chapter }) => `[${id}](../core/course/${chapter}/${id}/scenario.ts)`,
   );
-  return `| ${[claim, text?.statement, text?.note, links.join(', ')].join(' | ')} |`;
+  const lessons = LESSONS.filter(({ claims }) => claims.includes(claim)).map(
+    (lesson) => lesson.text.en.title,
+  );
+  return `| ${[claim, text?.statement, text?.note, lessons.join('; '), links.join(', ')].join(' | ')} |`;
 }

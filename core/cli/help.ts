@@ -22,7 +22,6 @@ const EXAMPLES = [
   'fencepost open incident.fence --extract ./incident',
   'fencepost scenario list --language ko',
   'fencepost scenario run C17',
-  'fencepost bench lab --json',
   'fencepost transactions list --bootstrap kafka:9093 --command-config client.properties',
   'fencepost transactions describe --bootstrap localhost:9092 --transactional-id payments-1',
   'fencepost transactions describe-producers --bootstrap localhost:9092 --topic orders --partition 0',

@@ -11,7 +11,6 @@ import { describeDiskError } from '#core/base/disk-error.ts';
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { CLIENT_PROFILES } from '#core/config/client/client-profile.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
-import { EXPERIMENTS, type ExperimentName } from '#core/lab-api/views/experiment-views.ts';
 import { SNAPSHOT_ARCHIVE_PARTS } from '#core/lab-api/views/snapshot-views.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { BrokerArguments } from './broker-command.ts';
@@ -68,7 +67,6 @@ function createProgram(): Command {
   addExport(fencepost);
   addOpen(fencepost);
   addScenario(fencepost);
-  addBench(fencepost);
   addTransactions(fencepost, () => flushAndExit(EXIT_OK));
   addExamples(fencepost);
   return fencepost;
@@ -269,7 +267,9 @@ function createLanguageOption(): Option {
 }
 
 function addScenario(fencepost: Command): void {
-  const scenario = fencepost.command('scenario').description('List or run guided scenarios');
+  const scenario = fencepost
+    .command('scenario')
+    .description('Check the claims of the course against the broker');
   scenario
     .command('list')
     .description('List the scenarios and the claims they test')
@@ -383,19 +383,6 @@ function addOpen(fencepost: Command): void {
     .action(async (file: string, options: OpenArguments) => {
       const { runOpen } = await import('./open-command.ts');
       flushAndExit(await runOpen(file, options));
-    });
-}
-
-function addBench(fencepost: Command): void {
-  const bench = fencepost.command('bench').description('Run benchmarks on this machine');
-  bench
-    .command('lab')
-    .description('Run the producer experiments (takes several minutes)')
-    .addOption(new Option('--only <experiment>', 'run only this experiment').choices(EXPERIMENTS))
-    .option('--json', 'print one JSON object per experiment, with every run', false)
-    .action(async (options: { only?: ExperimentName; json: boolean }) => {
-      const { runBenchLab } = await import('./bench-lab-command.ts');
-      flushAndExit(await runBenchLab(options));
     });
 }
 

@@ -1,8 +1,8 @@
-/** Helpers for scenarios that run a short version of an experiment. */
+/** Helpers for scenarios that run a benchmark. */
 
+import type { BenchmarkVariantView, MetricName } from '#core/lab/runs/benchmarks/benchmark-results.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
-import type { LessonChart } from '#core/lab-api/views/lesson-views.ts';
+import type { ScenarioChart } from '#core/lab-api/views/scenario-views.ts';
 
 /** Checks that every variant completed all its runs without a failed record. */
 export function checkBenchmarkRuns(
@@ -33,7 +33,7 @@ export function addMetricChart(
 }
 
 /** Creates a chart bar for a single value, which has no range. */
-export function createBar(label: string, value: number): LessonChart['bars'][number] {
+export function createBar(label: string, value: number): ScenarioChart['bars'][number] {
   return { label, stats: { median: value, min: value, max: value } };
 }
 

@@ -2,7 +2,8 @@
 
 import type { ConsumerRecord } from '#core/client/consumer/consumer.ts';
 import type { Isolation } from '#core/lab/clients/consumers/lab-consumer.ts';
-import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import { formatValue } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import type { CheckLink } from '#core/lab-api/views/scenario-views.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import { type Marker, readMarker } from '#core/protocol/records/control-record.ts';
@@ -17,7 +18,7 @@ export interface StoredTextRecord {
 }
 
 /** Returns all data records of a topic, ordered by partition and offset. */
-export function readStoredRecords(context: ScenarioContext, topic: string): readonly StoredTextRecord[] {
+export function readStoredRecords(context: ScriptContext, topic: string): readonly StoredTextRecord[] {
   return context.partitions(topic).flatMap((_, partition) =>
     listDataBatches(context, topic, partition).flatMap((batch) =>
       [...readRecords(batch)].map(({ offsetDelta, key, value }) => ({
@@ -31,13 +32,13 @@ export function readStoredRecords(context: ScenarioContext, topic: string): read
 }
 
 /** Returns the space-separated keys of a topic's data records, ordered by partition and offset. */
-export function formatStoredKeys(context: ScenarioContext, topic: string): string {
+export function formatStoredKeys(context: ScriptContext, topic: string): string {
   return formatValue(readStoredRecords(context, topic).map(({ key }) => String(key)));
 }
 
 /** Returns the non-control batches of a partition in offset order. */
 export function listDataBatches(
-  context: ScenarioContext,
+  context: ScriptContext,
   topic: string,
   partition: number,
 ): readonly RecordBatch[] {
@@ -49,7 +50,7 @@ export type StoredMarker = Marker & { readonly offset: number; readonly batch: R
 
 /** Returns the markers of a partition in offset order. */
 export function listMarkers(
-  context: ScenarioContext,
+  context: ScriptContext,
   topic: string,
   partition: number,
 ): readonly StoredMarker[] {
@@ -81,7 +82,7 @@ export function createFirstBatchRef(topic: string, partition: number): CheckLink
 }
 
 /** Returns a reference to each batch in partition 0. */
-export function listBatchRefs(context: ScenarioContext, topic: string): readonly CheckLink[] {
+export function listBatchRefs(context: ScriptContext, topic: string): readonly CheckLink[] {
   return toBatchRefs(topic, context.batches(topic, 0));
 }
 
@@ -105,7 +106,7 @@ export function getConsumerClientId(isolation: Isolation): string {
  * read_committed.
  */
 export async function consumeToEnd(
-  context: ScenarioContext,
+  context: ScriptContext,
   topic: string,
   isolation: Isolation,
 ): Promise<ConsumedTopic> {

@@ -1,7 +1,7 @@
 /** Decodes a client's captured Produce requests and responses. */
 
 import { requireNonNull } from '#core/base/assert.ts';
-import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import { decodeRequestFrame, decodeResponseFrame } from '#core/lab/sources/frames/decode-frame.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
@@ -26,7 +26,7 @@ export interface ProducedBatch {
 
 /** Returns the first batch of each Produce request that a client sent after `sinceSeq`, in order. */
 export function listProducedBatches(
-  context: ScenarioContext,
+  context: ScriptContext,
   sinceSeq: number,
   clientId: string,
 ): readonly ProducedBatch[] {
@@ -35,7 +35,7 @@ export function listProducedBatches(
     .map(({ frame }) => decodeProducedBatch(context, frame));
 }
 
-function decodeProducedBatch(context: ScenarioContext, frame: number): ProducedBatch {
+function decodeProducedBatch(context: ScriptContext, frame: number): ProducedBatch {
   const stored = context.lab.frames.get(frame);
   if (stored === undefined) throw labError('FAILED', labMessage('lab.scenarioEvicted'), 'hint.runAgain');
   const { transactionalId, topicData } = decodeRequestFrame(Produce, stored.version, stored.request);

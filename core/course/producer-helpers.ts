@@ -3,12 +3,10 @@
 import type { EventPayload, EventType } from '#core/events/events.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
-import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 
 /** The default batch.size, in bytes. */
 export const BATCH_SIZE = 16_384;
-/** Lesson settings in which the user can edit batch.size. */
-export const BATCH_SETTINGS = { 'batch.size': String(BATCH_SIZE) };
 /** A value size, in bytes, at which five records fill a default batch and each is wide enough for a label in the diagram. */
 export const VISIBLE_VALUE_SIZE = 3_200;
 /** A linger.ms long enough that any batch sent during a scenario was closed for another reason. */
@@ -31,7 +29,7 @@ export function markHandled<T>(command: Promise<T>): Promise<T> {
 
 /** Returns the payloads of the events of one type and topic after `mark`. */
 export function listTopicEvents<T extends EventType>(
-  context: ScenarioContext,
+  context: ScriptContext,
   mark: number,
   type: T,
   topic: string,
@@ -48,7 +46,7 @@ export function listTopicEvents<T extends EventType>(
  * can arrive after the broker has appended the batches.
  */
 export function waitForClosedBatches(
-  context: ScenarioContext,
+  context: ScriptContext,
   mark: number,
   topic: string,
   count: number,
@@ -61,7 +59,7 @@ export function waitForClosedBatches(
 
 /** Returns the sequence number of the accumulator report that follows a producer's first `type` event after `mark`. */
 export function findAccumulatorReportSeq(
-  context: ScenarioContext,
+  context: ScriptContext,
   mark: number,
   { id }: LabProcess,
   type: EventType = 'producer.recordAppended',
@@ -73,7 +71,7 @@ export function findAccumulatorReportSeq(
 
 /** Holds a client's Produce requests in the broker until `release` is called. `countHeld` returns how many have arrived. */
 export function holdProduceRequests(
-  context: ScenarioContext,
+  context: ScriptContext,
   clientId: string,
 ): { readonly countHeld: () => number; readonly release: () => void } {
   const { faults } = context;

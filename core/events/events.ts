@@ -684,7 +684,7 @@ const DIRECT_EVENTS = {
       done: integer,
       total: integer,
     },
-    'An experiment advanced or ended.',
+    'An experiment advanced or ended. Only log snapshots of earlier versions contain it.',
   ),
 
   'process.configured': event(

@@ -27,7 +27,6 @@ import { describeInstallation } from './installation.ts';
 import { splitLines } from './line-splitter.ts';
 import { signalProcessTree } from './process-tree.ts';
 import { isListenError } from './running-lab.ts';
-import { describeMachine } from './start-lab.ts';
 import { Watchdog } from './watchdog.ts';
 
 const CHECK_TIMEOUT_MS = 60_000;
@@ -73,7 +72,6 @@ export class ApplicationHost implements VerifyHost {
         close: async () => undefined,
       },
       createClusterDirectory: () => this.createDirectory(),
-      machine: describeMachine(),
       installation,
       snapshotPlatform: {
         codecs: new NodeArchiveCodecs(),

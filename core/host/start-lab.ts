@@ -1,13 +1,13 @@
-import { arch, cpus, homedir, platform, totalmem } from 'node:os';
+import { homedir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { describeDiskError, findStorageError } from '#core/base/disk-error.ts';
 import { describeError } from '#core/base/message.ts';
 import type { Platform } from '#core/base/platform.ts';
 import { DEFAULT_PORT } from '#core/config/broker/listeners.ts';
 import { CATALOGUE } from '#core/course/catalogue.ts';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
-import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -99,13 +99,13 @@ async function startWithProcesses(
         ...launch,
         launcher,
         scenarios: CATALOGUE,
+        lessons: LESSONS,
         scanWorker,
         findSocketOwners,
         createClusterDirectory() {
           const path = createTemporaryDirectory('broker');
           return { path, remove: () => removeTemporaryDirectory(path) };
         },
-        machine: describeMachine(),
         installation,
         port,
         brokerConfig: listeners === '' ? {} : { listeners, 'advertised.listeners': advertisedListeners },
@@ -183,16 +183,4 @@ export async function startUserLab(options: StartLabOptions): Promise<RunningLab
     };
     return running;
   }
-}
-
-/** Returns the hardware and runtime details that are shown with benchmark results. */
-export function describeMachine(): MachineView {
-  const processors = cpus();
-  return {
-    cpuModel: processors[0]?.model.trim() ?? 'unknown',
-    cores: processors.length,
-    memoryBytes: totalmem(),
-    runtime: `Node ${process.versions.node}`,
-    system: `${platform()} ${arch()}`,
-  };
 }

@@ -23,8 +23,8 @@ export const topic = pipe(string(), regex(/^[a-zA-Z0-9._-]{1,249}$/, 'is not a l
 export const partitionNumber = integerBetween(0, 2 ** 31 - 1);
 export const transactionalId = pipe(string(), minLength(1), maxLength(32_767));
 
-/** The ID of an opened directory, file or log snapshot (`o1`), or of a scenario's temporary cluster (`r1`). */
-export const sourceId = pipe(string(), regex(/^[or][1-9][0-9]{0,9}$/, 'is not a source ID'));
+/** The ID of an opened directory, file or log snapshot (`o1`), or of the temporary cluster of a lesson (`l1`) or a scenario (`r1`). */
+export const sourceId = pipe(string(), regex(/^[lor][1-9][0-9]{0,9}$/, 'is not a source ID'));
 /** A source as it is now. Defaults to the lab's cluster. */
 export const presentSourceRef = { source: optional(sourceId) };
 /** A source as it was after its event with the sequence number `at`, or as it is now if `at` is omitted. */

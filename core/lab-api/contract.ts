@@ -48,6 +48,7 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
+import { LESSON_IDS } from './course-outline.ts';
 import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
@@ -57,7 +58,6 @@ import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoView } from './views/demo-views.ts';
 import { type AbortPlanView, type DiagnosisView, ERROR_TEXT_MAX } from './views/diagnosis-views.ts';
-import { EXPERIMENTS, type ExperimentsView } from './views/experiment-views.ts';
 import type { FaultChoicesView, FaultsView } from './views/fault-views.ts';
 import type { GroupView, PartitionLagView } from './views/group-views.ts';
 import type {
@@ -74,6 +74,7 @@ import type {
   TransactionView,
 } from './views/lab-views.ts';
 import { BROKER_COUNTS } from './views/lab-views.ts';
+import type { CourseProgress, LessonRunView, LessonView } from './views/lesson-views.ts';
 import type { LogSourceView } from './views/log-source-views.ts';
 import type { ProducerDiagramView } from './views/producer-diagram-views.ts';
 import type { ReplicaDiagramView } from './views/replica-views.ts';
@@ -81,7 +82,6 @@ import type { RequestDetailsView, RequestListView } from './views/request-views.
 import type { CourseText } from './views/scenario-text.ts';
 import type { ScenarioRunView, ScenariosView } from './views/scenario-views.ts';
 import type { SequenceView } from './views/sequence-views.ts';
-import type { SnapshotScenario, SnapshotSelection } from './views/snapshot-views.ts';
 import { type Scene, STORY_SUBJECTS, type Story } from './views/story-views.ts';
 import type { WriteOutcome } from './views/write-outcome.ts';
 import { WINDOW_SETTINGS } from './window-settings.ts';
@@ -213,22 +213,14 @@ export const labContract = {
 
   'scenarios.list': query(noInput).returns<Sequenced<ScenariosView>>(),
   'scenarios.text': query(noInput).returns<CourseText>(),
-  /** Starts a scenario run, optionally with edited lesson settings. A null `variant` selects the scenario's first variant. */
+  /** Starts a scenario run. A null `variant` selects the scenario's first variant. */
   'scenarios.run': command(
     object({
       scenario: scenarioId,
       variant: nullable(scenarioVariant),
-      settings: optional(record(string(), string())),
     }),
   ).returns<ScenarioRunView>(),
-  /** Runs every variant of every scenario. */
-  'scenarios.runAll': command(noInput).returns<null>(),
-  /** Returns the `snapshots.export` input that saves a finished run as a log snapshot. */
-  'scenarios.snapshotInput': query(object({ runId: integerBetween(1, OFFSET_MAX) })).returns<{
-    readonly selection: SnapshotSelection & { readonly source?: string };
-    readonly scenario: SnapshotScenario;
-  }>(),
-  /** Cancels the current run and all queued runs. */
+  /** Cancels the current run. */
   'scenarios.cancel': command(noInput).returns<null>(),
 
   /** Describes the horizon instead of a position before it, so that the caller always learns the valid range. */
@@ -255,10 +247,15 @@ export const labContract = {
     object({ frame: integerBetween(1, OFFSET_MAX), outcome: picklist(['released', 'dropped']) }),
   ).returns<null>(),
 
-  'experiments.describe': query(noInput).returns<Sequenced<ExperimentsView>>(),
-  /** Starts an experiment in the background. */
-  'experiments.run': command(object({ experiment: picklist(EXPERIMENTS) })).returns<null>(),
-  'experiments.cancel': command(noInput).returns<null>(),
+  'lessons.list': query(noInput).returns<readonly LessonView[]>(),
+  /** Returns the recording of a lesson with one option of its control, running it first if needed. Cancels any other lesson's run. */
+  'lessons.run': command(
+    object({ lesson: picklist(LESSON_IDS), choice: pipe(string(), maxLength(100)) }),
+  ).returns<LessonRunView>(),
+  'lessons.progress': query(noInput).returns<CourseProgress>(),
+  'lessons.updateProgress': command(
+    object({ lesson: picklist(LESSON_IDS), isFinished: optional(boolean()), isMissed: optional(boolean()) }),
+  ).returns<null>(),
 
   /** Starts a consumer or processor, creating missing topics. The `producers.*` calls list and control it. */
   'consumers.start': command(consumerInput).returns<ProcessView>(),

@@ -15,7 +15,6 @@ export type LabErrorCode =
   | 'DISK_FULL'
   | 'EMPTY_SELECTION'
   | 'EVICTED'
-  | 'EXPERIMENT_BUSY'
   | 'FAILED'
   | 'ILLEGAL_STATE'
   | 'INTERNAL_ERROR'

@@ -25,7 +25,9 @@ export const labMessage = defineMessages({
   'lab.snapshotsUnavailable': 'Log snapshots are unavailable because this lab has no working directory.',
   'lab.frameEvicted': 'Frame {frame} is not in the capture buffer.',
   'lab.noResponse': 'Frame {frame} has no response.',
-  'lab.experimentRunning': 'An experiment is already running.',
+  'lab.lessonDiverged':
+    'This run did not go as the lesson describes: {name} was {observed} instead of {expected}.',
+  'lab.noLesson': 'Lesson {id} does not exist or has no option {choice}.',
   'lab.noPartitionIn': 'Partition {partition} does not exist in {path}.',
   'lab.noPartition': 'Partition {partition} does not exist.',
   'lab.missingCapability':
@@ -47,7 +49,7 @@ export const labMessage = defineMessages({
   'lab.tooManyProcesses': 'Cannot start another producer: {count} are already running.',
   'lab.processRunning': 'Producer {process} is still running.',
   'lab.processNotStarted': 'Producer {process} could not start ({reason}).',
-  'lab.scenarioStalled': 'A request, response or record that the scenario was waiting for did not arrive.',
+  'lab.scenarioStalled': 'A request, response or record that the run was waiting for did not arrive.',
   'lab.positionEvicted': 'That position is no longer in the history, which keeps only the latest events.',
   'lab.presentOnly':
     'This examines the files and brokers as they are now, so it is unavailable at an earlier position.',
@@ -129,7 +131,7 @@ export const labMessage = defineMessages({
   'hint.stopOneProducer': 'Close or kill one first.',
   'hint.stopProducer': 'Close or kill it first.',
   'hint.closePrograms': 'Close some programs, then start the producer again.',
-  'hint.runAgain': 'Stop any other clients, then run the scenario again.',
+  'hint.runAgain': 'The computer may be busy. Run it again.',
   'hint.rerunScenario': 'Run the scenario again, then export it.',
   'hint.startBroker': 'Start the broker, then try again.',
   'hint.freeBrokerPort': 'Close any program that uses its port or data folder, then start it again.',

@@ -19,6 +19,7 @@ import type { DemoSentence, DemoSituation } from './views/demo-views.ts';
 import {
   CHANGE_MOMENTS,
   FIGURE_DIAGRAMS,
+  FIGURE_LAYERS,
   type FigureSpec,
   OUTCOME_MOMENTS,
   STORY_LIMITS,
@@ -49,6 +50,7 @@ export const FIGURE: Field<FigureSpec> = struct({
     }),
     PANELS_MAX,
   ),
+  omits: optional(list(oneOf(...FIGURE_LAYERS), FIGURE_LAYERS.length)),
   transactionalId: optional(name),
   incoming: optional(struct({ writer: name, epoch: integer, keys: list(preview, NAMES_MAX) })),
 });

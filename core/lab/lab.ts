@@ -15,7 +15,6 @@ import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { SHARED_NAME_PREFIX } from '#core/lab-api/name-prefix.ts';
 import { createExternalProcessId } from '#core/lab-api/process-id.ts';
-import type { MachineView } from '#core/lab-api/views/experiment-views.ts';
 import type {
   BrokerCount,
   LabView,
@@ -37,9 +36,11 @@ import { ProcessManager } from './clients/producers/process-manager.ts';
 import type { SnapshotPlatform } from './export/export-source.ts';
 import { SnapshotService } from './export/snapshot-service.ts';
 import type { Installation } from './installation.ts';
-import { ExperimentRunner } from './runs/benchmarks/experiment-runner.ts';
 import { Demo } from './runs/demo/demo.ts';
 import type { LabContext } from './runs/lab-context.ts';
+import { clearProgress } from './runs/lessons/course-progress.ts';
+import type { Lesson } from './runs/lessons/lesson.ts';
+import { LessonRunner } from './runs/lessons/lesson-runner.ts';
 import type { Scenario } from './runs/scenarios/scenario.ts';
 import { ScenarioRunner } from './runs/scenarios/scenario-runner.ts';
 import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
@@ -79,12 +80,14 @@ export interface SnapshotCopy extends TemporaryDirectory {
 export interface LabOptions {
   readonly platform: Platform;
   readonly launcher: ProcessLauncher;
-  /** Creates the data directory of a scenario's or an experiment's cluster. */
+  /** Creates the data directory of a temporary cluster. */
   readonly createClusterDirectory: () => TemporaryDirectory;
   /** The data directory, in Kafka's layout. See `claimClusterDirectory`. */
   readonly directory: string;
   /** The course's scenarios, in order. Defaults to none. */
   readonly scenarios?: readonly Scenario[];
+  /** The course's lessons, in order. Defaults to none. */
+  readonly lessons?: readonly Lesson[];
   /** The first broker's port; 0 picks a free one. */
   readonly port: number;
   /** Defaults to 1. */
@@ -110,8 +113,6 @@ export interface LabOptions {
   readonly scanWorker?: ScanWorker;
   /** If omitted, the OS processes of external clients are unknown. */
   readonly findSocketOwners?: SocketOwnerLookup;
-  /** A description of the host, reported with experiment results. */
-  readonly machine: MachineView;
   readonly installation: Installation;
 }
 
@@ -158,7 +159,7 @@ export class Lab implements LabContext {
   readonly scanWorker: ScanWorker;
   readonly demo: Demo;
   readonly scenarios: ScenarioRunner;
-  readonly experiments: ExperimentRunner;
+  readonly lessons: LessonRunner;
   readonly remote: RemoteConnection<Lab>;
   /** The lab of the embedded broker, if this one runs on a remote cluster. */
   readonly #local: Lab | undefined;
@@ -238,8 +239,7 @@ export class Lab implements LabContext {
     { bus, journal, frames, cluster }: Pick<Lab, 'bus' | 'journal' | 'frames' | 'cluster'>,
     local?: Lab,
   ) {
-    const { platform, launcher, createClusterDirectory, machine, installation, directory, snapshotPlatform } =
-      options;
+    const { platform, launcher, createClusterDirectory, installation, directory, snapshotPlatform } = options;
     const { clock, disk } = platform;
     const { clientPlatform } = cluster;
     const history = new History((clientId) => this.findProcessId(clientId));
@@ -259,7 +259,7 @@ export class Lab implements LabContext {
     this.cluster = cluster;
     this.startTemporaryLab = async (temporary) =>
       startTemporaryLab(launcher, createClusterDirectory(), temporary, (overrides) =>
-        Lab.start({ platform, createClusterDirectory, machine, installation, ...overrides }),
+        Lab.start({ platform, createClusterDirectory, installation, ...overrides }),
       );
     this.bus = bus;
     this.journal = journal;
@@ -300,7 +300,7 @@ export class Lab implements LabContext {
     this.installation = installation;
     this.demo = new Demo(this);
     this.scenarios = new ScenarioRunner(this, options.scenarios ?? []);
-    this.experiments = new ExperimentRunner(this, machine);
+    this.lessons = new LessonRunner(this, options.lessons ?? []);
     this.#subscribe();
     this.stateReporter = new StateReporter(this);
   }
@@ -372,7 +372,7 @@ export class Lab implements LabContext {
     await this.snapshots?.close();
     if (this.#local === undefined) {
       await this.remote.close();
-      await Promise.all([this.experiments.cancel(), this.scenarios.close()]);
+      await Promise.all([this.lessons.close(), this.scenarios.close()]);
       await this.#launcher.close();
       await this.opened.closeAll();
     }
@@ -400,7 +400,8 @@ export class Lab implements LabContext {
 
   async #reset({ includeProgress }: { readonly includeProgress: boolean }): Promise<void> {
     await this.cluster.control?.start();
-    await Promise.all([this.scenarios.reset({ includeProgress }), this.experiments.reset()]);
+    await Promise.all([this.scenarios.close(), this.lessons.close()]);
+    if (includeProgress) clearProgress(this.state);
     this.faults.clear();
     await this.workspaces.clearAll().catch(async (error: unknown) => {
       // The demo's processes have already been removed.
@@ -427,9 +428,14 @@ export class Lab implements LabContext {
         { isLesson: false, findStory: (subject) => this.demo.findStory(subject) },
         at,
       );
-    const lesson = this.scenarios.findTemporaryLab(id);
-    if (lesson)
-      return createLabSource(lesson, { isLesson: true, findStory: () => this.scenarios.findStory(id) }, at);
+    const lesson = this.lessons.findRecording(id);
+    const scripted = lesson?.temporary.lab ?? this.scenarios.findTemporaryLab(id);
+    if (scripted)
+      return createLabSource(
+        scripted,
+        { isLesson: lesson !== undefined, findStory: () => lesson?.story },
+        at,
+      );
     return createOpenedSource(this.opened.get(id), this.platform, at);
   }
 

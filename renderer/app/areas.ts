@@ -2,7 +2,7 @@
 export const INSPECT_TABS = ['logs', 'transactions', 'groups', 'requests', 'doctor'] as const;
 
 /** The entries of the navigation rail, in the order of their number shortcuts. */
-export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect', 'experiments'] as const;
+export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect'] as const;
 
 /** One of `INSPECT_TABS`. */
 export type InspectTab = (typeof INSPECT_TABS)[number];
@@ -19,7 +19,7 @@ export const AREAS: readonly Area[] = [
 ];
 
 /** The areas that show only the present. */
-export const PRESENT_AREAS: readonly Area[] = ['experiments', 'doctor', 'settings', 'start'];
+export const PRESENT_AREAS: readonly Area[] = ['doctor', 'settings', 'start'];
 
 /** Returns whether an area is one of `INSPECT_TABS`. */
 export function isInspectTab(area: Area): area is InspectTab {

@@ -11,7 +11,6 @@ export const appEn = {
   'area.logs': 'Logs',
   'area.transactions': 'Transactions',
   'area.doctor': 'Doctor',
-  'area.experiments': 'Experiments',
   'area.course': 'Course',
 
   'start.headline':

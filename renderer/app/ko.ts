@@ -13,7 +13,6 @@ export const appKo: Record<keyof typeof appEn, string> = {
   'area.logs': '로그',
   'area.transactions': '트랜잭션',
   'area.doctor': '진단',
-  'area.experiments': '실험',
   'area.course': '학습',
 
   'start.headline':

@@ -1,11 +1,11 @@
 import { createContext, untrack } from 'svelte';
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
+import type { LessonId } from '#core/lab-api/course-outline.ts';
 import type { CommandTarget } from '#core/lab-api/kafka-commands.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { ClaimId, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { StorySubject } from '#core/lab-api/views/story-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
-import { ScenariosStore } from '../features/course/scenarios-store.svelte.ts';
+import { CourseStore } from '../features/course/course-store.svelte.ts';
 import { DemoStore } from '../features/demo/demo-store.svelte.ts';
 import { LabStore, type ProcessAction } from '../features/lab/lab-store.svelte.ts';
 import { LogsStore } from '../features/logs/logs-store.svelte.ts';
@@ -61,7 +61,7 @@ export class LabWindow {
   readonly trace = new TraceStore(this.session, this.source);
   readonly opener: SourceOpener = new SourceOpener(this);
   readonly demo: DemoStore = new DemoStore(this);
-  readonly scenarios = new ScenariosStore(this.session, this.selection);
+  readonly course: CourseStore = new CourseStore(this);
   readonly slider: SliderStore = new SliderStore(this);
   readonly inspected: SelectedBatchStore = new SelectedBatchStore(this);
   readonly diagnostics: DiagnosticsStore;
@@ -112,7 +112,7 @@ export class LabWindow {
     const { kind, isBuiltIn } = this.source;
     if (!isBuiltIn) return;
     const readsRun = this.area === 'course' || (kind === 'run' && isInspectTab(this.area));
-    const run = readsRun ? this.scenarios.shown : null;
+    const run = readsRun ? this.course.lesson?.run : null;
     untrack(() => this.source.selectRun(run));
   }
 
@@ -123,15 +123,14 @@ export class LabWindow {
     return this.area === 'course' ? 'scenario' : null;
   }
 
-  /** The origin for displayed times: the start of the demo or scenario on screen, otherwise the start of the lab. */
+  /** The origin for displayed times: the start of the demo or lesson on screen, otherwise the start of the lab. */
   readonly runStartMs = $derived.by(() => {
     // For files, times are relative to the first recorded event. If there is none, they are shown as dates.
     if (this.source.openedId !== undefined) return this.timeline.items[0]?.atMs ?? Number.POSITIVE_INFINITY;
     const labStartMs = this.session.lab?.startedAtMs ?? 0;
     const view = this.demo.live.value;
-    if ((this.area === 'course' || this.source.kind === 'run') && this.scenarios.shown !== null) {
-      return this.scenarios.shown.startedAtMs - RUN_LEAD_MS;
-    }
+    const run = this.course.lesson?.run;
+    if (this.source.kind === 'run' && run) return run.startedAtMs - RUN_LEAD_MS;
     if (this.area !== 'demo' || view === null) return labStartMs;
     return Math.max(labStartMs, view.startedAtMs - RUN_LEAD_MS);
   });
@@ -151,7 +150,7 @@ export class LabWindow {
 
   /** The transaction.version of the selected cluster. Undefined for files. */
   get transactionVersion(): TransactionVersion | undefined {
-    if (this.source.kind === 'run') return this.scenarios.shown?.transactionVersion;
+    if (this.source.kind === 'run') return this.course.lesson?.run?.transactionVersion;
     return this.source.isLive ? this.session.lab?.transactionVersion : undefined;
   }
 
@@ -201,7 +200,7 @@ export class LabWindow {
   }
 
   get isLessonShown(): boolean {
-    return this.workspace === 'scenario' && this.scenarios.shown !== null && !this.trace.isOpen;
+    return this.workspace === 'scenario' && this.course.lesson !== null && !this.trace.isOpen;
   }
 
   /** The subject of the presenter view, or null if it is closed or the current screen has no story. */
@@ -229,7 +228,7 @@ export class LabWindow {
 
   /** True while a lesson on screen waits for the user's prediction. */
   get isQuestionShown(): boolean {
-    return this.isLessonShown && this.scenarios.lesson.isAwaitingPrediction;
+    return this.isLessonShown && this.course.lesson?.isAwaitingPrediction === true;
   }
 
   /** Leaves any opened files and shows the demo or the sandbox. */
@@ -331,18 +330,12 @@ export class LabWindow {
     });
   }
 
-  /** Runs the first scenario of a claim. */
-  async runClaim(claim: ClaimId): Promise<void> {
-    const [scenario] = this.scenarios.findByClaim(claim);
-    if (scenario !== undefined) await this.runScenario(scenario.id, null);
-  }
-
-  /** Starts and shows a scenario. A null `variant` selects the scenario's first variant. */
-  async runScenario(scenario: string, variant: ScenarioVariant | null): Promise<void> {
+  /** Leaves any opened files and starts a lesson. */
+  openLesson(id: LessonId): void {
     if (this.source.openedId !== undefined) this.source.select(undefined);
     this.goTo('course');
     if (this.source.kind === 'remote') return;
-    await this.attempt(() => this.scenarios.run(scenario, variant));
+    void this.course.open(id);
   }
 
   async openTransaction(transactionalId: string): Promise<void> {
@@ -364,7 +357,9 @@ export class LabWindow {
   saveView(): void {
     const area = this.#area;
     if (area === undefined) return;
-    saveView({ area, source: this.source.openedId, isPresenting: this.isPresenting });
+    const open = this.course.lesson;
+    const lesson = open && area === 'course' ? { id: open.view.id, page: open.index } : undefined;
+    saveView({ area, lesson, source: this.source.openedId, isPresenting: this.isPresenting });
     if (area === 'start' || area === 'settings') return;
     // If this fails, the next launch only opens an earlier area, which is not worth an error message.
     untrack(() => this.session.call('lab.updateWindowSettings', { area }).catch(() => undefined));

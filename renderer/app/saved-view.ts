@@ -1,10 +1,11 @@
-/** Keeps the current area, source and presenter view across a page reload, in the history entry. A new window has none. */
+/** Keeps the current area, source, lesson and presenter view across a page reload, in the history entry. A new window has none. */
 import * as v from 'valibot';
 import { type Area, parseArea } from './areas.ts';
 
 const STORED_VIEW = v.object({
   area: v.string(),
   source: v.optional(v.string()),
+  lesson: v.optional(v.object({ id: v.string(), page: v.number() })),
   isPresenting: v.optional(v.boolean()),
   /** Written by versions in which the demo and the sandbox shared the area `lab`. */
   isSandbox: v.optional(v.boolean()),
@@ -13,6 +14,7 @@ const STORED_VIEW = v.object({
 interface SavedView {
   readonly area: Area;
   readonly source?: string | undefined;
+  readonly lesson?: { readonly id: string; readonly page: number } | undefined;
   readonly isPresenting?: boolean | undefined;
 }
 
@@ -26,8 +28,13 @@ export function loadView(): SavedView | null {
     ['lab', stored.isSandbox ? 'sandbox' : 'demo'],
     ['scenarios', 'course'],
   ]);
-  const { source, isPresenting } = stored;
-  return { area: parseArea(renamed.get(stored.area) ?? stored.area) ?? 'start', source, isPresenting };
+  const { source, lesson, isPresenting } = stored;
+  return {
+    area: parseArea(renamed.get(stored.area) ?? stored.area) ?? 'start',
+    source,
+    lesson,
+    isPresenting,
+  };
 }
 
 /** Saves the view to restore after a reload; after null, the page loads like a new window. */

@@ -1,10 +1,9 @@
 import type { FeatureFactory } from '../app/feature.ts';
 import { createNavigationFeature, createShellFeature } from '../app/shell/feature.ts';
-import { createScenariosFeature } from './course/feature.ts';
+import { createCourseFeature } from './course/feature.ts';
 import { createDemoFeature } from './demo/feature.ts';
 import { createDiagramsFeature } from './diagrams/feature.ts';
 import { createDoctorFeature } from './doctor/feature.ts';
-import { createExperimentsFeature } from './experiments/feature.ts';
 import { createFaultsFeature } from './faults/feature.ts';
 import { createGroupsFeature } from './groups/feature.ts';
 import { createLabFeature } from './lab/feature.ts';
@@ -33,8 +32,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createSourcesFeature,
   createLogsFeature,
   createTransactionsFeature,
-  createScenariosFeature,
-  createExperimentsFeature,
+  createCourseFeature,
   createDoctorFeature,
   createSnapshotsFeature,
   createGroupsFeature,

@@ -2,7 +2,7 @@ import { appEn } from '../app/en.ts';
 import { drawingsEn } from '../drawings/en.ts';
 import { hexViewEn } from '../drawings/hex-view/en.ts';
 import { challengeEn } from '../features/challenge/en.ts';
-import { scenariosEn } from '../features/course/en.ts';
+import { courseEn } from '../features/course/en.ts';
 import { demoEn } from '../features/demo/en.ts';
 import { diagramsEn } from '../features/diagrams/en.ts';
 import { producerDiagramEn } from '../features/diagrams/producer/en.ts';
@@ -10,7 +10,6 @@ import { replicaEn } from '../features/diagrams/replica/en.ts';
 import { sequenceEn } from '../features/diagrams/sequence/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
 import { findingsEn } from '../features/doctor/state/en.ts';
-import { experimentsEn } from '../features/experiments/en.ts';
 import { faultsEn } from '../features/faults/en.ts';
 import { groupsEn } from '../features/groups/en.ts';
 import { imagesEn } from '../features/images/en.ts';
@@ -46,7 +45,6 @@ export const en = {
   ...sequenceEn,
   ...doctorEn,
   ...findingsEn,
-  ...experimentsEn,
   ...faultsEn,
   ...termsEn,
   ...settingsEn,
@@ -63,7 +61,7 @@ export const en = {
   ...replayPageEn,
   ...replicaEn,
   ...sandboxEn,
-  ...scenariosEn,
+  ...courseEn,
   ...snapshotsEn,
   ...sourcesEn,
   ...storyEn,

@@ -2,7 +2,7 @@ import { appKo } from '../app/ko.ts';
 import { hexViewKo } from '../drawings/hex-view/ko.ts';
 import { drawingsKo } from '../drawings/ko.ts';
 import { challengeKo } from '../features/challenge/ko.ts';
-import { scenariosKo } from '../features/course/ko.ts';
+import { courseKo } from '../features/course/ko.ts';
 import { demoKo } from '../features/demo/ko.ts';
 import { diagramsKo } from '../features/diagrams/ko.ts';
 import { producerDiagramKo } from '../features/diagrams/producer/ko.ts';
@@ -10,7 +10,6 @@ import { replicaKo } from '../features/diagrams/replica/ko.ts';
 import { sequenceKo } from '../features/diagrams/sequence/ko.ts';
 import { doctorKo } from '../features/doctor/ko.ts';
 import { findingsKo } from '../features/doctor/state/ko.ts';
-import { experimentsKo } from '../features/experiments/ko.ts';
 import { faultsKo } from '../features/faults/ko.ts';
 import { groupsKo } from '../features/groups/ko.ts';
 import { imagesKo } from '../features/images/ko.ts';
@@ -47,7 +46,6 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...sequenceKo,
   ...doctorKo,
   ...findingsKo,
-  ...experimentsKo,
   ...faultsKo,
   ...termsKo,
   ...settingsKo,
@@ -64,7 +62,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...replayPageKo,
   ...replicaKo,
   ...sandboxKo,
-  ...scenariosKo,
+  ...courseKo,
   ...snapshotsKo,
   ...sourcesKo,
   ...storyKo,

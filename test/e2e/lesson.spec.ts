@@ -1,5 +1,6 @@
+import { fileURLToPath } from 'node:url';
 import { expect, type Locator } from '@playwright/test';
-import { text } from '#core/course/delivery/at-least-once/text.ts';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
@@ -19,188 +20,159 @@ async function activate(control: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Pro
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-for (const colorScheme of ['light', 'dark'] as const) {
-  test(`a lesson works with the keyboard alone and passes axe in the ${colorScheme} theme`, {
-    tag: '@long',
-  }, async ({ page, lab }) => {
-    test.slow();
-    const [ui, lesson, { keyboard }] = [new LabPage(page), new LessonPage(page), page];
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    await ui.open(lab.url);
-    await lesson.start('at-least-once');
-    await expectNoViolations(page, 'set-up');
-    for (const key of ['Space', 'ArrowRight', 'PageDown', 'PageUp']) await keyboard.press(key);
-    await expect(lesson.headline).toHaveText(text.en.steps.lostAck);
-    await activate(lesson.steps.filter({ hasText: 'Predict' }));
-    await expectNoViolations(page, 'question');
-    await activate(page.getByRole('button', { name: 'Twice' }));
-    await keyboard.press('Space');
-    await expect(lesson.headline).toHaveText(text.en.result);
-    await expect(page.getByText('Correct prediction', { exact: true })).toBeVisible();
-    await expectNoViolations(page, 'result');
-    await activate(ui.button('Details'));
-    await expectNoViolations(page, 'details');
-
-    await activate(ui.button('Try with my settings'), 'Shift+Tab');
-    await keyboard.type('x\n');
-    await expect(page.getByRole('alert').filter({ hasText: 'rejects' })).toContainText('enable.idempotence');
-    await expectNoViolations(page, 'invalid settings');
-    await keyboard.press('ControlOrMeta+a');
-    await keyboard.type('true\n');
-    await expect(lesson.headline).toContainText(
-      '1 after the lost ACK, 1 after the lost request. 1 retry was deduplicated.',
-    );
-    await expectNoViolations(page, 'edited settings');
-
-    await activate(ui.button('Open in sandbox'));
-    await expect(lesson.steps).toHaveCount(0);
-    await expect(page.getByRole('main')).toContainText('Producer A is ready to send to c17-');
-    await expect(page.getByRole('main')).toContainText('Idempotent');
-  });
-}
-
-test('finds a lesson by its Korean term and shows its panels as tabs in a narrow window', {
-  tag: '@long',
-}, async ({ page, lab }) => {
-  const ui = new LabPage(page);
-  await ui.open(lab.url);
-  await ui.goTo('Course');
-  await page.getByRole('searchbox', { name: 'Search scenarios' }).fill('적어도 한 번');
-  await expect(page.getByRole('option', { name: /C01/ })).toBeHidden();
-  await expectNoViolations(page, 'search');
-  await page.getByRole('option', { name: /C17/ }).click();
-  await ui.inspector
-    .getByRole('button', { name: /^Run C17/ })
-    .first()
-    .click();
-  await new LessonPage(page).skipToResult();
-  const { title: name } = text.en.panels.lostRequest;
-  const panel = page.getByRole('region', { name, exact: true });
-  await expect(panel).toBeVisible();
-  await page.setViewportSize({ width: 1024, height: 700 });
-  await expect(panel).toBeHidden();
-  await page.getByRole('tab', { name }).click();
-  await expect(panel).toBeVisible();
-  await expectNoViolations(page, 'tabs');
-});
-
-for (const [scenario, label] of [
-  ['known-retry', 'Retry: order-1'],
-  ['producer-id-life', 'InitProducerId'],
-] as const) {
-  test(`draws the last "${label}" of both diagrams of ${scenario} at the same height`, {
-    tag: '@long',
-  }, async ({ page, lab }) => {
-    const lesson = new LessonPage(page);
-    await new LabPage(page).open(lab.url);
-    await lesson.start(scenario);
-    await lesson.skipToResult();
-    const getRow = (index: number) => page.locator('[data-lifelines]').nth(index).getByText(label).last();
-    for (const index of [0, 1]) await expect(getRow(index)).toBeInViewport();
-    const getTop = async (index: number) => (await getRow(index).boundingBox())?.y ?? Number.NaN;
-    await expect.poll(async () => Math.abs((await getTop(0)) - (await getTop(1)))).toBeLessThan(2);
-  });
-}
-
-test('marks reprocessed records, draws compared lanes to one scale and hides rows under the headers', {
-  tag: '@long',
-}, async ({ page, lab }) => {
-  const lesson = new LessonPage(page);
-  await new LabPage(page).open(lab.url);
-  await lesson.start('consume-process-produce');
-  await lesson.skipToResult();
-  await expect(page.getByRole('gridcell', { name: /duplicate$/ })).toHaveCount(2);
-  // Offset 6 starts a batch in both lanes, so the two cells have the same inset.
-  const cells = page.getByRole('gridcell', { name: /offset 6,/ });
-  expect((await cells.first().boundingBox())?.x).toBe((await cells.last().boundingBox())?.x);
-
-  await page.getByRole('tab', { name: 'Sequence' }).first().click();
-  const diagram = page.locator('[data-lifelines]').first();
-  await expect(diagram.locator('.item').first()).toHaveCSS('opacity', '0');
-  await diagram.evaluate((element) => element.scrollBy(0, -50));
-  await expect(diagram.locator('.item').first()).toHaveCSS('opacity', '1');
-});
-
-for (const [scenario, option, headline, drawn] of [
-  ['coordinator-survives', 'ABORT', 'o-1 COMMIT o-2 o-3 ABORT', 'WriteTxnMarkers rejected'],
-  ['zombie-is-fenced', 'billing', 'a total of 5 records', 'waits at LSO 0'],
-  ['idempotence-cost', '262144', 'The median throughput cost', 'Bar: median'],
-] as const) {
-  test(`runs ${scenario} with the option ${option}`, { tag: '@long' }, async ({ page, lab }) => {
-    test.slow();
-    const lesson = new LessonPage(page);
-    await new LabPage(page).open(lab.url);
-    await lesson.start(scenario);
-    await lesson.tryOption(option);
-    await expect(lesson.headline).toContainText(headline);
-    await expect(page.getByRole('main')).toContainText(drawn);
-  });
-}
-
-test('keeps the lifeline headers apart next to the inspector', { tag: '@long' }, async ({ page, lab }) => {
-  const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
-  await ui.open(lab.url);
-  await lesson.start('zombie-after-failover');
-  await lesson.skipToResult();
-  await page.getByRole('tab', { name: 'Sequence' }).click();
-  await expect(page.getByRole('heading', { name: 'Requests and responses' })).toBeVisible();
-  await page.getByRole('button', { name: /90 PRODUCER_FENCED/ }).click();
-  await expect(ui.inspector).toContainText('EndTxn');
-  const [, producer, consumer] = await page
-    .locator('[data-lifelines] .head')
-    .evaluateAll((heads) => heads.map((head) => head.getBoundingClientRect()));
-  expect(consumer?.left).toBeGreaterThan(producer?.right ?? Infinity);
-});
-
-test('opens the requests and logs of a lesson that ran on a temporary cluster', { tag: '@long' }, async ({
+test('a lesson answers a prediction, compares an edited run and saves the progress', async ({
   page,
   lab,
 }) => {
+  const [ui, lesson, main] = [new LabPage(page), new LessonPage(page), page.getByRole('main')];
+  await ui.open(lab.url);
+  await ui.goTo('Course');
+  await ui.button('Start: Partitions and offsets').click();
+  await lesson.waitForFigures();
+  await expect(lesson.figures).not.toContainText('read_committed');
+  await lesson.steps.nth(3).click();
+  await expect(page.getByRole('gridcell', { name: /offset \d/ })).toHaveCount(4);
+  await page.keyboard.press('c');
+  await expect(lesson.headline).toContainText('E gets offset 1');
+  await expect(main).toContainText(/Your answer: 4\s*Correct answer: 1/);
+  await lesson.skipToExperiment();
+  await expect(await lesson.tryOption('1')).toContainText('partition 0, at offset 4');
+  await expect(main).toContainText('partition 1, at offset 1');
+  await lesson.steps.last().click();
+  await expect(main).toContainText('new ProducerRecord');
+  await page.reload();
+  await expect(main).toContainText('new ProducerRecord');
+  await ui.button('Partitioning').click();
+  await expect(main).toContainText(
+    /Predictions to review\s*Where does a record go.*1 of 22 lessons finished/s,
+  );
+  await expect(ui.button('Continue: Record keys')).toBeFocused();
+});
+
+test('a chapter can be taken with the keyboard alone', { tag: '@long' }, async ({ page, lab }) => {
+  const [ui, lesson, { keyboard }] = [new LabPage(page), new LessonPage(page), page];
+  await ui.open(lab.url);
+  await keyboard.press('1');
+  await activate(page.getByRole('button', { name: /^Zombie fencing/ }));
+  await activate(page.getByRole('button', { name: /^A crashed producer/ }));
+  for (const { text, prediction } of LESSONS.filter(({ id }) => id.endsWith('-producer'))) {
+    await expect(lesson.headline).toHaveText(text.en.question);
+    await lesson.waitForFigures();
+    for (const step of Object.keys(text.en.steps)) {
+      await keyboard.press('Space');
+      if (step !== prediction.step) continue;
+      await activate(page.getByRole('button', { name: text.en.prediction.options[prediction.answer] ?? '' }));
+      await expect(page.getByText('Correct', { exact: true })).toBeVisible();
+    }
+    await keyboard.press('Space');
+    await activate(page.getByRole('main').getByRole('radio', { checked: true }));
+    await keyboard.press('ArrowRight');
+    await lesson.waitForFigures(2);
+    await activate(page.getByRole('main').getByRole('button', { name: /^Next/ }), 'Shift+Tab');
+    await expect(lesson.headline).toHaveText(text.en.takeaway[0]);
+    await keyboard.press('Space');
+  }
+  await expect(page.getByRole('button', { name: /^Zombie fencing.*finished/ })).toBeVisible();
+});
+
+test('every kind of page passes axe in both themes', { tag: '@long' }, async ({ page, lab }) => {
+  test.slow();
   const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
-  const diagram = page.getByRole('figure', { name: 'Replica diagram' });
+  const check = async (name: string): Promise<void> => {
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      await expectNoViolations(page, `${name}, ${colorScheme}`);
+    }
+  };
+  await ui.open(lab.url);
+  await lesson.start('duplicates');
+  await lesson.steps.nth(2).click();
+  await check('prediction');
+  await page.keyboard.press('a');
+  await check('answer');
+  await lesson.skipToExperiment();
+  await lesson.tryOption('Request');
+  await check('comparison');
+  await lesson.steps.last().click();
+  await page.getByText('Go deeper').click();
+  await check('summary');
+  await ui.button('Delivery guarantees').click();
+  await check('chapters');
+  await ui.button('Where Kafka differs from what courses say').click();
+  await check('claims');
+});
+
+test('inspects and exports either of two compared runs', { tag: '@long' }, async ({ page, lab }) => {
+  const [ui, lesson, dialog] = [new LabPage(page), new LessonPage(page), new ExportDialog(page)];
   const source = page.getByRole('banner').getByRole('button', { name: /^Source/ });
   await ui.open(lab.url);
-  await lesson.start('acks-and-leader-failure');
-  for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
-  // The sandbox has one broker, so it cannot continue a replication lesson.
-  await expect(ui.button('Open in sandbox')).toBeHidden();
-  // A later record takes this offset, so only the request still has record D.
-  await diagram.getByRole('button', { name: /offset 3: not replicated/ }).click();
-  await expect(ui.inspector).toContainText(/Produce v\d+.*c44-leader/s);
-  await diagram
-    .getByRole('button', { name: /offset 1: replicated/ })
+  await lesson.start('duplicates');
+  await lesson.skipToExperiment();
+  const edited = await lesson.tryOption('Request');
+  await edited.locator('header').getByRole('button').click();
+  for (const name of ['Copy as PNG', 'Save as SVG', 'Copy as Mermaid'])
+    await expect(ui.button(name)).toBeVisible();
+  await page.keyboard.press('Escape');
+  // Only the original run has an offset 1.
+  await lesson.figures
     .first()
+    .getByRole('button', { name: /Appended again/ })
     .click();
-  await expect(ui.inspector).toContainText('c44-leader-0');
+  await expect(ui.inspector).toContainText('order-1');
   await ui.inspector.getByRole('button', { name: 'Open in hex view' }).click();
   await expect(page.getByRole('main')).toContainText('partitionLeaderEpoch');
-  await expect(source).toContainText('Temporary cluster');
-  await ui.goTo('Requests');
-  // Requests stays at the lesson's step, which precedes the second topic.
-  await expect(page.getByRole('main')).toContainText('c44-leader');
-  await expect(page.getByRole('main')).not.toContainText('c44-all');
-  await ui.button('Go to the end').click();
-  await expect(page.getByRole('main')).toContainText('c44-all');
-
   await ui.goTo('Doctor');
   await expect(page.getByRole('main')).toContainText('Problems ruled out');
-  await expect(source).toContainText('Temporary cluster');
-  const dialog = new ExportDialog(page);
-  await dialog.open();
-  await expect(dialog.preview).toContainText('2 partitions');
-  await dialog.download();
-  await dialog.close();
   await expect(source).toContainText('Temporary cluster');
   await ui.goTo('Settings');
   await expect(source).toContainText('This lab');
   await ui.goTo('Course');
-  await expect(diagram).toBeVisible();
-  await expect(source).toContainText('Temporary cluster');
-  await lesson.start('failover-retry');
-  await lesson.skipToResult();
+  await lesson.waitForFigures(2);
   await dialog.open();
-  await dialog.download();
+  const file = test.info().outputPath('lesson.fence');
+  await (await dialog.download()).saveAs(file);
   await dialog.close();
-  await page.getByRole('button', { name: 'Back to all scenarios' }).click();
-  await expect(source).toContainText('This lab');
+  await page.locator('input[type="file"]').setInputFiles(file);
+  await expect(source).toContainText('lesson.fence');
+  await expect(page.getByRole('main')).toContainText(/At least once.*Is it always safe/s);
+});
+
+test('checks a claim, cancels a measurement and links to the lesson', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const ui = new LabPage(page);
+  const claim = (name: string) => page.getByRole('article', { name });
+  await ui.open(lab.url);
+  await ui.goTo('Course');
+  await ui.button('Where Kafka differs from what courses say').click();
+  await claim('C08')
+    .getByRole('button', { name: /^Check/ })
+    .click();
+  await expect(claim('C08').getByRole('progressbar')).toBeVisible();
+  await ui.button('Cancel').click();
+  await expect(claim('C08').getByRole('progressbar')).toBeHidden();
+  await claim('C41')
+    .getByRole('button', { name: /^Check/ })
+    .first()
+    .click();
+  await expect(claim('C41')).toContainText('course differs from Kafka');
+  await claim('C41')
+    .getByRole('button', { name: /^Lesson/ })
+    .click();
+  const lesson = new LessonPage(page);
+  await lesson.steps.nth(3).click();
+  await expect(lesson.figures).toContainText('AddPartitionsToTxn');
+  await page.getByRole('radio', { name: 'TV2' }).click();
+  await expect(page.getByRole('main')).toContainText('In TV2, the producer just sends Produce');
+});
+
+test("shows the results in an earlier version's log snapshot", { tag: '@long' }, async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  await ui.open(lab.url);
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles(fileURLToPath(new URL('../fixtures/snapshots/zombie-is-fenced.fence', import.meta.url)));
+  await ui.button('Snapshot details').click();
+  await expect(ui.inspector).toContainText(/C39 A higher epoch.*confirmed.*PRODUCER_FENCED/s);
 });

@@ -92,7 +92,7 @@ test('allows improvising, survives a reload and closes with Esc', { tag: '@long'
   await expect(page.getByRole('radio', { name: 'TV1' })).toBeChecked();
 });
 
-for (const lesson of ['at-least-once', 'linger', 'acks-and-leader-failure']) {
+for (const lesson of ['duplicates', 'linger-time', 'leader-failure'] as const) {
   test(`every step of the lesson ${lesson} is legible from the back row`, { tag: '@long' }, async ({
     page,
     lab,

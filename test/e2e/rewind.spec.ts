@@ -93,11 +93,11 @@ test('keeps a lesson and the slider at the same step, and hides the answer', { t
   const ui = new LabPage(page);
   const lesson = new LessonPage(page);
   await ui.open(lab.url);
-  await lesson.start('at-least-once');
+  await lesson.start('duplicates');
   await expect(ui.slider).toBeDisabled();
   await expect(ui.slider).toHaveAttribute('aria-valuetext', /after the prediction/);
-  await lesson.skipToResult();
+  await lesson.skipToExperiment();
   await expect(ui.slider).toBeEnabled();
   await ui.slider.press('Home');
-  await expect(lesson.steps.nth(1)).toHaveAttribute('aria-current', 'step');
+  await expect(lesson.steps.first()).toHaveAttribute('aria-current', 'step');
 });

@@ -288,12 +288,12 @@ test('the palette selects a better result that loads after the query was typed',
   lab,
 }) => {
   const calls = await CallGate.install(page);
-  calls.hold('scenarios.');
+  calls.hold('lessons.');
   await new LabPage(page).open(lab.url);
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox').fill('C39');
   const selected = page.getByRole('dialog').getByRole('option', { selected: true });
   await expect(selected).toContainText('“C39”');
   calls.release();
-  await expect(selected).toContainText(/zombie|killed/);
+  await expect(selected).toContainText('zombie');
 });

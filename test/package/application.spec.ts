@@ -2,7 +2,6 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { test as base, expect } from '@playwright/test';
-import { text as codecsText } from '#core/course/batching/codecs/text.ts';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';
 import { SourceMenu } from '../e2e/pages/source-menu.ts';
@@ -57,10 +56,11 @@ test('plays the pause demo and the kill demo', async ({ start }) => {
 test('produces with gzip, snappy, lz4 and zstd', async ({ start }) => {
   const { ui } = await start();
   const lesson = new LessonPage(ui.page);
-  await lesson.start('codecs');
-  await lesson.skipToResult();
-  // Shown only if the broker acknowledged every record of each codec.
-  await expect(lesson.headline).toHaveText(codecsText.en.result);
+  await lesson.start('compression');
+  await lesson.skipToExperiment();
+  // The lesson starts with lz4. Uncompressed, the batch has over 11,000 bytes.
+  for (const codec of ['gzip', 'snappy', 'zstd'])
+    await expect(await lesson.tryOption(codec)).toContainText(/a batch of \d,\d{3} bytes/);
 });
 
 test("opens and scans Kafka's partition directory from the command line", async ({ start }) => {

@@ -1,43 +1,85 @@
 /**
- * Draws lessons for review, in English (light) and Korean (dark). `LESSONS` lists scenario IDs or chapters, or is `all`.
- * `PAGES=result` draws only the last page.
+ * Saves the text and a screenshot of every page of the lessons for review, in English (light) and Korean (dark). `LESSONS` lists
+ * lesson or chapter IDs, or is `all`. `SLIDES=1` checks their slides in the presenter view instead.
  */
+
+import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
-import { CATALOGUE } from '#core/course/catalogue.ts';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
+import { CHAPTER_IDS, CHAPTER_LESSONS } from '#core/lab-api/course-outline.ts';
 import { test } from '../e2e/lab-fixture.ts';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';
+import { PresenterPage } from '../e2e/pages/presenter-page.ts';
 
-const FOLDER = fileURLToPath(new URL('../../test-results/lessons', import.meta.url));
-const SELECTED = process.env['LESSONS']?.split(',') ?? [];
+const FOLDER =
+  process.env['LESSONS_OUT'] ?? fileURLToPath(new URL('../../test-results/lessons', import.meta.url));
+const NAMES = process.env['LESSONS']?.split(',') ?? [];
+const SELECTED = [
+  ...NAMES,
+  ...CHAPTER_IDS.flatMap((id) => (NAMES.includes(id) || NAMES.includes('all') ? CHAPTER_LESSONS[id] : [])),
+];
 const LOOKS = [
-  { language: 'en', label: /^(EN|English)$/, colorScheme: 'light' },
-  { language: 'ko', label: '한국어', colorScheme: 'dark' },
+  { language: 'en', colorScheme: 'light' },
+  { language: 'ko', colorScheme: 'dark' },
 ] as const;
-/** Time for a diagram to load and settle. */
-const DRAW_MS = 300;
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 
-for (const { id, chapter } of CATALOGUE) {
-  if (!SELECTED.some((name) => [id, chapter, 'all'].includes(name))) continue;
+for (const { id, control, text } of LESSONS.filter((lesson) => SELECTED.includes(lesson.id))) {
+  const listOptions = (language: 'en' | 'ko') =>
+    control.options
+      .filter((option) => option !== control.initial)
+      .map((option) => text[language].options?.[option] ?? option);
+
+  if (process.env['SLIDES']) {
+    test(`the slides of ${id} are legible`, async ({ page, lab }) => {
+      const presenter = new PresenterPage(page);
+      await new LabPage(page).open(lab.url);
+      await new LessonPage(page).start(id);
+      await presenter.open();
+      await presenter.expectLegibleStory();
+      for (const name of listOptions('en')) {
+        await presenter.main.getByRole('radio', { name, exact: true }).click();
+        await expect(presenter.main.getByRole('button', { name: 'Cancel' })).toBeHidden();
+        if (control.appliesToSteps) await presenter.expectLegibleStory();
+        else await expect(presenter.headline).toContainText(`: ${name})`);
+        await presenter.expectLegible();
+      }
+    });
+    continue;
+  }
+
   test(`draws the lesson ${id}`, async ({ page, lab }) => {
     const lesson = new LessonPage(page);
     await new LabPage(page).open(lab.url);
-    await lesson.start(id);
-    const steps = await lesson.steps.all();
-    for (const { language, label, colorScheme } of LOOKS) {
+    for (const { language, colorScheme } of LOOKS) {
+      const pages: string[] = [];
+      const save = async (): Promise<void> => {
+        pages.push(`--- ${pages.length + 1}\n${await page.getByRole('main').ariaSnapshot()}\n`);
+        await page.screenshot({ path: `${FOLDER}/${id}-${language}-${pages.length}.png` });
+      };
       await page.emulateMedia({ colorScheme });
-      await page.getByRole('radio', { name: label }).click();
-      for (const [i, step] of steps.entries()) {
-        if (await step.isDisabled()) await page.keyboard.press('a');
+      if (language === 'ko') await page.getByRole('radio', { name: '한국어' }).click();
+      await lesson.start(id);
+      for (const step of (await lesson.steps.all()).slice(0, -1)) {
         await step.dispatchEvent('click');
-        const name = i === steps.length - 1 ? 'result' : i + 1;
-        if (process.env['PAGES'] === 'result' && name !== 'result') continue;
-        await page.waitForTimeout(DRAW_MS);
-        await page.screenshot({ path: `${FOLDER}/${id}-${language}-${name}.png` });
+        await lesson.waitForFigures();
+        await save();
+        // Answers the prediction, and does nothing on other pages.
+        await page.keyboard.press('a');
       }
+      for (const name of listOptions(language)) {
+        await lesson.tryOption(name);
+        await save();
+      }
+      await lesson.steps.last().click();
+      for (const summary of await page.locator('main summary').all()) await summary.click();
+      await save();
+      await page.getByRole('main').getByRole('button').first().click();
+      await save();
+      writeFileSync(`${FOLDER}/${id}-${language}.txt`, pages.join('\n'));
     }
     expect(await page.pageErrors()).toEqual([]);
   });

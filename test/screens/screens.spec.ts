@@ -19,25 +19,23 @@ interface Part {
 async function study({ page, guide, choose, draw }: Part): Promise<void> {
   const lesson = new LessonPage(page);
   await guide.goTo('Course');
-  await page.getByRole('option', { name: /^C17/ }).dblclick();
-  await lesson.waitForRun();
-  const answer = page.getByRole('button', { name: choose('Twice', '두 번') });
-  const next = guide.find('button', 'Next', page.getByRole('main'));
-  while (!(await answer.isVisible())) await next.click();
-  await answer.click();
+  const main = page.getByRole('main');
+  for (const name of ['Delivery guarantees', 'At least once'])
+    await main.getByText(guide.label(name), { exact: true }).click();
+  await lesson.waitForFigures();
+  const next = guide.find('button', 'Next', main);
   await next.click();
-  await expect(lesson.steps.filter({ hasText: guide.label('Result') })).toHaveAttribute(
-    'aria-current',
-    'step',
+  await next.click();
+  await page.getByRole('button', { name: choose('It stores it again', '한 번 더 저장한다') }).click();
+  await guide.press('Try it');
+  await expect(await lesson.tryOption(guide.label('Request'))).toContainText(
+    choose('stored once', '1번 저장'),
   );
   await draw('lesson');
-
-  await guide.press('Try with my settings');
-  await page.getByLabel('enable.idempotence').fill('true');
-  await guide.press('Run with these settings');
-  await expect(lesson.headline).toContainText(choose('1 retry was deduplicated', '재전송 1건은 중복으로'));
-  await guide.press('Open in sandbox');
-  await expect(page.getByRole('main')).toContainText(choose('Idempotent', '중복 없는 전송'));
+  await guide.press('Summary');
+  await main.getByText(guide.label('Go deeper')).click();
+  await expect(page.getByRole('article', { name: 'C17' })).toBeVisible();
+  await guide.press('Delivery guarantees', 'Where Kafka differs from what courses say');
   expect(await guide.runCommand()).toContain('C17');
 }
 

@@ -4,7 +4,6 @@ import { sleep } from '#core/base/clock.ts';
 import { createKeyedRecords, createKeylessRecords, createKeys } from '#core/course/producer-helpers.ts';
 import { send, sendLoad } from '#core/lab/runs/producer-actions.ts';
 import { Run } from '#core/lab/runs/runner.ts';
-import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
 import { requireCapability } from '#core/lab/sources/cluster.ts';
 import { buildProducerDiagram } from '#core/lab/views/diagrams/producer-diagram.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
@@ -147,18 +146,6 @@ test('reports a record that send() rejects', async () => {
   expect(sim.lab.journal.since(0).filter(({ type }) => type === 'producer.recordRejected')).toMatchObject([
     { data: { error: 'RecordTooLargeException' } },
   ]);
-});
-
-test.each([
-  { 'batch.size': '0' },
-  { 'batch.size': '1000000', 'linger.ms': '60000' },
-  { 'linger.ms': '0' },
-] as Config[])('a lesson example finishes with the edited settings %j', async (settings) => {
-  const sim = await SimLab.start();
-  expect(await sim.run('sticky-fills-batches', KAFKA_4_TV2, settings)).toMatchObject({
-    state: 'done',
-    totals: [{ records: 5 }, { records: 5 }],
-  });
 });
 
 test('never omits the newest batch of a partition, which later records may join', async () => {

@@ -10,12 +10,15 @@ test.each([
   await (await ReplayLab.playDemo(path, version)).expectSameWhenReopened();
 });
 
-test.each(['one-record-one-partition', 'acks-and-leader-failure', 'consume-process-produce'])(
-  'replays the lesson %s',
-  async (id) => {
-    await (await ReplayLab.runLesson(id)).expectSameWhenReopened();
-  },
-);
+test.each([
+  'partitions-and-offsets',
+  'batch-size',
+  'leader-failure',
+  'exactly-once',
+  'zombie-producer',
+] as const)('replays the lesson %s', async (id) => {
+  await (await ReplayLab.runLesson(id)).expectSameWhenReopened();
+});
 
 test.each([2, 3, 4, 5, 6, 7, 8, 9, 10])('replays the random sandbox run %i', async (seed) => {
   await (await ReplayLab.exploreSandbox(seed)).expectSameWhenReopened();

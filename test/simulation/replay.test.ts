@@ -44,8 +44,8 @@ describe('a reopened log snapshot', () => {
       expect(await readViews(driver, { ...reopened, at })).toEqual(await readViews(driver, { at }));
   });
 
-  test('replays a lesson, which ends with its result', async () => {
-    const { steps, subject } = await (await ReplayLab.runLesson('at-least-once')).expectSameWhenReopened();
+  test('replays a lesson in both languages', async () => {
+    const { steps, subject } = await (await ReplayLab.runLesson('duplicates')).expectSameWhenReopened();
     expect(subject).toBe('lesson');
     expect(steps.filter(({ en, ko }) => en.body === '' || !/[가-힣]/.test(ko.body))).toEqual([]);
   });

@@ -4,10 +4,8 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
-import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
 import { exploreSandbox } from '../support/lab/random-sandbox.ts';
@@ -132,15 +130,15 @@ test('shows the records that retention and compaction later removed', async () =
 
 test("shows a finished lesson's lanes at its start and at the end of each step", async () => {
   const sim = await SimLab.start();
-  const { runId, positions, topics } = await sim.run('consume-process-produce', KAFKA_4_TV2);
+  const { source, steps } = await sim.runLesson('exactly-once', 'off');
   const calls = createLabHandlers(sim.lab);
   const readLanes = async (at: number) =>
-    (await calls['lanes.list']({ source: toRunSourceId(runId), at, topics, recordsMax: 64 })).value;
+    (await calls['lanes.list']({ source, at, topics: ['orders', 'invoices'], recordsMax: 64 })).value;
   expect(await readLanes(0)).toEqual([]);
-  for (const { untilSeq } of positions.filter(({ panel }) => panel === null))
-    for (const { consumers, highWatermark } of await readLanes(untilSeq))
+  for (const { seq } of steps)
+    for (const { consumers, highWatermark } of await readLanes(seq))
       expect(consumers[1]).toMatchObject({ isolation: 'read_uncommitted', position: highWatermark });
-  const last = await readLanes(Math.max(...positions.map(({ untilSeq }) => untilSeq)));
+  const last = await readLanes(Math.max(...steps.map(({ seq }) => seq)));
   expect(last.filter(({ duplicates = {} }) => Object.keys(duplicates).length > 0)).toHaveLength(1);
 });
 

@@ -80,10 +80,10 @@ test("the demo keeps the user's protocol while a scenario runs with another", as
 test("a scenario runs while the user's broker is down", async () => {
   const sim = await SimLab.start();
   const calls = createLabHandlers(sim.lab);
-  await calls['scenarios.run']({ scenario: 'at-least-once', variant: null, settings: {} });
+  await calls['scenarios.run']({ scenario: 'at-least-once', variant: null });
   await sim.settle(Promise.resolve(calls['broker.crash'](null)));
   await sim.waitFor(() => expect(sim.lab.scenarios.list().current).toBeNull());
-  const runs = sim.lab.scenarios.list().scenarios.flatMap(({ lastRuns }) => lastRuns);
+  const runs = sim.lab.scenarios.list().lastRuns;
   expect(runs).toMatchObject([{ outcomes: [{ result: 'passed' }] }]);
 });
 
@@ -109,4 +109,13 @@ test("scenarios do not affect the user's transaction, topic or clock", async () 
   expect(lab.cluster.metadata.transaction('polygenelubricants')).toBeUndefined();
   expect(getBroker(lab).groups.list().groups).toEqual([]);
   await producer.close(0);
+});
+
+test("a cancelled scenario removes its cluster and its benchmark's", async () => {
+  const sim = await SimLab.start();
+  const { ended } = sim.lab.scenarios.start({ scenario: 'slow-broker' });
+  await sim.waitFor(() => expect(sim.listClusterDirectories()).toHaveLength(2));
+  await sim.settle(sim.lab.scenarios.cancel());
+  expect(await ended).toMatchObject({ state: 'cancelled' });
+  expect(sim.listClusterDirectories()).toEqual([]);
 });

@@ -1,36 +1,20 @@
-/** Steps that several lessons on delivery guarantees share. */
+/** Steps that the lessons and scenarios on delivery guarantees share. */
 
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
 import { awaitOutcome, send } from '#core/lab/runs/producer-actions.ts';
-import type { JournalFrame, ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
+import type { JournalFrame, ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import { listProducedBatches, type ProducedBatch } from '../produce-frames.ts';
 import { SHORT_TIMEOUTS } from './faults.ts';
 
-interface ComparedProducer {
-  /** The name of a new topic for this producer alone. */
-  readonly topicName: string;
-  /** The settings that distinguish this producer from the others. */
-  readonly settings?: LessonSettings;
-  /** Further settings, which the lesson does not show. */
-  readonly config?: LessonSettings;
-}
-
-/** Starts a producer for a comparison, with the lesson's settings, its own topic and its own panel. */
-export async function startComparedProducer(
-  context: ScenarioContext,
-  panel: string,
-  { topicName, settings = {}, config }: ComparedProducer,
+/** Starts a producer with short timeouts on a new topic. */
+export async function startOnNewTopic(
+  context: ScriptContext,
+  topicName: string,
+  config: { readonly [key: string]: string },
 ): Promise<LabProcess> {
   const topic = await context.createTopic(topicName);
-  const process = await context.startReadyProducer({
-    name: 'producer',
-    topic,
-    config: { ...SHORT_TIMEOUTS, ...context.settings, ...config, ...settings },
-  });
-  context.addPanel(panel, { clients: [process], topics: [topic], settings });
-  return process;
+  return context.startReadyProducer({ name: 'producer', topic, config: { ...SHORT_TIMEOUTS, ...config } });
 }
 
 /** The result of one send(), as the application and the broker observed it. */
@@ -45,7 +29,7 @@ export interface SentRecord {
 
 /** Sends a record and waits until its request has arrived, which with acks=0 is after send() returns. */
 export async function sendRecord(
-  context: ScenarioContext,
+  context: ScriptContext,
   process: LabProcess,
   record: PlannedRecord,
 ): Promise<SentRecord> {
@@ -61,7 +45,7 @@ export async function sendRecord(
 
 /** Waits for a successful InitProducerId exchange after `mark`. A non-transactional producer sends it before its first batch. */
 export function waitForProducerId(
-  context: ScenarioContext,
+  context: ScriptContext,
   mark: number,
   { clientId }: LabProcess,
 ): Promise<JournalFrame> {
@@ -69,4 +53,9 @@ export function waitForProducerId(
     () => context.frames(mark, { clientId, api: 'InitProducerId' }).find(({ errorCode }) => errorCode === 0),
     `${clientId} did not receive a producer ID.`,
   );
+}
+
+/** Returns the number of a producer's established broker connections. */
+export async function countConnections(process: LabProcess): Promise<number> {
+  return (await process.request({ kind: 'connectionCount' })) as number;
 }

@@ -1,6 +1,6 @@
 /** The fault rules of the delivery scenarios. They lose a message by disconnecting, so no run waits for request.timeout.ms. */
 
-import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import type { ErrorName } from '#core/protocol/errors.ts';
 import { markHandled } from '../producer-helpers.ts';
 
@@ -23,7 +23,7 @@ type ProduceOffsets = {
  * @param beforeDisconnect Called with the base offset of the lost response, and awaited before the connection closes.
  */
 export function loseNextAck(
-  context: ScenarioContext,
+  context: ScriptContext,
   clientId: string,
   beforeDisconnect?: (baseOffset: number) => Promise<void> | void,
 ): void {
@@ -43,13 +43,13 @@ export function loseNextAck(
 }
 
 /** Closes the connection when the client's next Produce request arrives, without handling the request. */
-export function loseNextRequest(context: ScenarioContext, clientId: string): void {
+export function loseNextRequest(context: ScriptContext, clientId: string): void {
   context.addFault({ match: { api: 'Produce', clientId }, action: { kind: 'disconnect' } });
 }
 
 /** Responds with `error` to the client's nth Produce request from now, without handling it. `number` is one-based. */
 export function rejectProduce(
-  context: ScenarioContext,
+  context: ScriptContext,
   clientId: string,
   { number, error }: { readonly number: number; readonly error: ErrorName },
 ): void {

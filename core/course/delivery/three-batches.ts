@@ -6,7 +6,7 @@
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
-import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import { readRecords } from '#core/protocol/records/batch-reader.ts';
 import type { RecordBatch } from '#core/protocol/records/record-batch.ts';
 import { listProducedBatches, type ProducedBatch } from '../produce-frames.ts';
@@ -31,7 +31,7 @@ export const THREE_BATCHES_CONFIG = {
 
 /** Sends the three batches and rejects the second once with NOT_ENOUGH_REPLICAS. Returns the requests in order of arrival. */
 export async function sendThreeBatches(
-  context: ScenarioContext,
+  context: ScriptContext,
   process: LabProcess,
 ): Promise<readonly ProducedBatch[]> {
   const mark = context.mark();
@@ -55,7 +55,7 @@ export function listBatchNames(batch: RecordBatch): string[] {
 }
 
 /** Formats the batch order in partition 0, such as `B0 B1 B2`. An unexpected batch appears as its records, `B0+B0+B1`. */
-export function formatBatchOrder(context: ScenarioContext, topic: string): string {
+export function formatBatchOrder(context: ScriptContext, topic: string): string {
   return context
     .batches(topic, 0)
     .map((batch) => {

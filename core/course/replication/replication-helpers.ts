@@ -5,7 +5,7 @@ import { ADMIN_CLIENT_ID } from '#core/lab/clients/lab-clients.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { awaitOutcome, send } from '#core/lab/runs/producer-actions.ts';
 import { sendRawRequest } from '#core/lab/runs/scenarios/raw-request.ts';
-import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import { type ClusterPartition, requireCapability } from '#core/lab/sources/cluster.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { FindCoordinator } from '#core/protocol/messages/10-find-coordinator.ts';
@@ -17,7 +17,7 @@ import { createOrders, getStatePartition } from '../transactions/transaction-hel
  * Creates a topic with three replicas. The first broker leads it, and the second takes over after a failure.
  */
 export function createReplicatedTopic(
-  context: ScenarioContext,
+  context: ScriptContext,
   name: string,
   {
     replicas = [1, 2, 3],
@@ -28,7 +28,7 @@ export function createReplicatedTopic(
 }
 
 /** Returns the current state of a topic's partition. */
-export function getPartition(context: ScenarioContext, topic: string, partition = 0): ClusterPartition {
+export function getPartition(context: ScriptContext, topic: string, partition = 0): ClusterPartition {
   return requireNonNull(context.partitions(topic)[partition], `partition ${partition} of ${topic}`);
 }
 
@@ -44,7 +44,7 @@ export function sendKey(process: LabProcess, key: string): Promise<string> {
  * records.
  */
 export async function waitForReplication(
-  context: ScenarioContext,
+  context: ScriptContext,
   topic: string,
   recordCount = 0,
 ): Promise<void> {
@@ -55,7 +55,7 @@ export async function waitForReplication(
 }
 
 /** Kills a broker and waits until it has left the ISR of a topic. */
-export async function killBroker(context: ScenarioContext, nodeId: number, topic: string): Promise<void> {
+export async function killBroker(context: ScriptContext, nodeId: number, topic: string): Promise<void> {
   await requireCapability(context.lab.cluster, 'control').stop('crash', nodeId);
   await context.eventually(
     () => !getPartition(context, topic).isr.includes(nodeId),
@@ -64,7 +64,7 @@ export async function killBroker(context: ScenarioContext, nodeId: number, topic
 }
 
 /** Starts a killed broker and waits until it has rejoined the ISR of a topic. */
-export async function startBroker(context: ScenarioContext, nodeId: number, topic: string): Promise<void> {
+export async function startBroker(context: ScriptContext, nodeId: number, topic: string): Promise<void> {
   await requireCapability(context.lab.cluster, 'control').start(nodeId);
   await context.eventually(
     () => getPartition(context, topic).isr.includes(nodeId),
@@ -73,7 +73,7 @@ export async function startBroker(context: ScenarioContext, nodeId: number, topi
 }
 
 /** Returns the __transaction_state partition of a transactional ID, whose leader is its coordinator. */
-export function getCoordinatorPartition(context: ScenarioContext, transactionalId: string): ClusterPartition {
+export function getCoordinatorPartition(context: ScriptContext, transactionalId: string): ClusterPartition {
   return getPartition(context, TRANSACTION_STATE, getStatePartition(context, transactionalId));
 }
 
@@ -82,7 +82,7 @@ export function getCoordinatorPartition(context: ScenarioContext, transactionalI
  * they would coordinate an ID.
  */
 export async function listCoordinators(
-  context: ScenarioContext,
+  context: ScriptContext,
   transactionalId: string,
 ): Promise<readonly number[]> {
   const { platform, cluster } = context.lab;

@@ -7,7 +7,8 @@ import type { TransactionRecordView } from '#core/inspect/views/record-views.ts'
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { PlannedRecord } from '#core/lab/clients/producers/producer-messages.ts';
 import { awaitOutcome, runTransaction, sendOrAbort } from '#core/lab/runs/producer-actions.ts';
-import type { JournalFrame, ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { JournalFrame, ScriptContext } from '#core/lab/runs/scenarios/script-context.ts';
 import { type ErrorName, errorCode, errorName } from '#core/protocol/errors.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
 import { openRecords } from '#core/protocol/records/batch-reader.ts';
@@ -26,13 +27,13 @@ export function getTransactionalId({ settings }: LabProcess): string {
 }
 
 /** Returns the __transaction_state partition of a transactional ID. */
-export function getStatePartition(context: ScenarioContext, transactionalId: string): number {
+export function getStatePartition(context: ScriptContext, transactionalId: string): number {
   return coordinatorPartition(transactionalId, context.partitions(TRANSACTION_STATE).length);
 }
 
 /** Returns an ID's records in one partition of __transaction_state, oldest first. */
 export function readStateRecords(
-  context: ScenarioContext,
+  context: ScriptContext,
   partition: number,
   transactionalId: string,
 ): readonly TransactionRecordView[] {
@@ -44,7 +45,7 @@ export function readStateRecords(
 
 /** Returns an ID's records in __transaction_state, oldest first. */
 export function listStateRecords(
-  context: ScenarioContext,
+  context: ScriptContext,
   transactionalId: string,
 ): readonly TransactionRecordView[] {
   return readStateRecords(context, getStatePartition(context, transactionalId), transactionalId);
@@ -57,7 +58,7 @@ export function formatStates(records: readonly TransactionRecordView[]): string 
 
 /** Waits until the coordinator has stored the final state, which happens after the EndTxn response. */
 export async function waitForCompletion(
-  context: ScenarioContext,
+  context: ScriptContext,
   process: LabProcess,
   state: 'CompleteCommit' | 'CompleteAbort' = 'CompleteCommit',
 ): Promise<void> {
@@ -70,7 +71,7 @@ export async function waitForCompletion(
 
 /** Writes one order per key to partition 0 in a transaction, and waits until its markers are written. */
 export async function writeOrdersInTransaction(
-  context: ScenarioContext,
+  context: ScriptContext,
   process: LabProcess,
   keys: readonly string[],
   end: 'commit' | 'abort' = 'commit',
@@ -91,7 +92,7 @@ export function formatResponseCode(code: number): string {
 
 /** Returns a process's latest request to an API after `mark`. */
 export function findLastFrame(
-  context: ScenarioContext,
+  context: ScriptContext,
   mark: number,
   { process, api }: { readonly process: LabProcess; readonly api: string },
 ): JournalFrame | undefined {
@@ -119,24 +120,12 @@ export function formatProducer(
   return `PID=${producer?.producerId}, epoch=${producer?.producerEpoch}`;
 }
 
-/** The lesson parameter with which the user gives a second producer the first one's transactional ID, or another. */
-export const SECOND_ID_PARAMETER = { secondId: { value: 'shop', options: ['shop', 'billing'] } };
-
-/** Returns the transactional ID that `SECOND_ID_PARAMETER` selects. */
-export function chooseSecondId(context: ScenarioContext, first: LabProcess): string {
-  const name = context.getParameter('secondId');
-  return name === SECOND_ID_PARAMETER.secondId.value ? getTransactionalId(first) : context.addPrefix(name);
-}
-
 /** Starts a second instance and checks that its initTransactions() aborts the two records that `first` left open. */
 export async function checkTakeover(context: ScenarioContext, first: LabProcess): Promise<LabProcess> {
   const { topic } = first.settings;
   const mark = context.mark();
   const openEpoch = listDataBatches(context, topic, 0).at(-1)?.producerEpoch ?? -1;
-  const successor = await context.startReadyProducer({
-    ...first.settings,
-    transactionalId: chooseSecondId(context, first),
-  });
+  const successor = await context.startReadyProducer(first.settings);
   const responses = context.frames(mark, { clientId: successor.clientId, api: 'InitProducerId' });
   const rejected = responses.find((frame) => frame.errorCode !== 0);
   checkResponse(context, 'waited', rejected, 'CONCURRENT_TRANSACTIONS');

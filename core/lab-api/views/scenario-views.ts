@@ -1,17 +1,8 @@
 /**
- * View types for guided scenarios. A scenario tests claims from the course notes against the broker and reports the
+ * View types for scenarios. A scenario tests claims from the course notes against the broker and reports the
  * expected and observed values for each.
  */
 import type { LabFailure, TransactionVersion } from './lab-views.ts';
-import type {
-  LessonChart,
-  LessonOutline,
-  LessonPanel,
-  LessonSettings,
-  LessonSetup,
-  StepPosition,
-  TopicTotals,
-} from './lesson-views.ts';
 
 /** The claims in course order. IDs must not change: tests, translations and saved runs refer to them. */
 export const CLAIM_IDS = [
@@ -25,7 +16,7 @@ export const CLAIM_IDS = [
 /** `C01` to `C44`. */
 export type ClaimId = (typeof CLAIM_IDS)[number];
 
-/** The chapters of the course, in order. */
+/** The groups of scenarios, in order. */
 export const CHAPTERS = ['partitioner', 'batching', 'delivery', 'transactions', 'replication'] as const;
 export type Chapter = (typeof CHAPTERS)[number];
 
@@ -100,21 +91,11 @@ export type ScenarioCheckView = {
 
 /** The progress and checks of one step of a run. */
 export type StepView = {
-  /** Key in `ScenarioText.steps`. */
   readonly id: string;
   readonly state: 'waiting' | 'running' | 'done' | 'failed' | 'inconclusive';
   readonly startedAtMs: number | null;
   readonly endedAtMs: number | null;
   readonly checks: readonly ScenarioCheckView[];
-};
-
-/** A quiz question in which the user predicts a result before the step that reveals it. */
-export type QuestionView = {
-  readonly options: readonly string[];
-  /** The number of steps that precede the question. */
-  readonly stepsBefore: number;
-  /** The correct option, or null until it is known. */
-  readonly correctOption: string | null;
 };
 
 /** The result of one run for one claim. A claim that is false in Kafka has the result `passed` and the verdict `doesNotHold`. */
@@ -135,66 +116,37 @@ export type ScenarioRunView = ScenarioVariant & {
   readonly startedAtMs: number;
   readonly endedAtMs: number | null;
   readonly steps: readonly StepView[];
-  readonly question: QuestionView | null;
   readonly outcomes: readonly ClaimOutcome[];
-  /** Recorded values that fill the placeholders in the scenario's text. */
-  readonly textParams: { readonly [name: string]: number | string };
-  /**
-   * Whether `toRunSourceId` selects the run's stopped cluster as a source: from the end of the run until the cluster is deleted.
-   * After that, the run's topics, processes and links are empty.
-   */
-  readonly hasData: boolean;
-  /** The topics to display for this run. */
   readonly topics: readonly string[];
-  readonly processes: readonly string[];
-  /** The origins of the run's checks and recorded values. */
-  readonly sources: readonly ResultSource[];
-  readonly clientIds: readonly string[];
-  /** The settings that the user changed, or null. With edits, a run has no expected values, question or outcomes. */
-  readonly edits: LessonSettings | null;
-  readonly setup: LessonSetup;
-  /** Empty until the run has ended. */
-  readonly totals: readonly TopicTotals[];
-  readonly panels: readonly LessonPanel[];
-  /** The step whose diagram the result page shows. Defaults to the last. */
-  readonly resultStep?: string | undefined;
-  readonly charts: readonly LessonChart[];
-  readonly positions: readonly StepPosition[];
-  /** The sequence number of the last event before the cluster was stopped, or 0 until then. */
-  readonly endSeq: number;
+  readonly charts: readonly ScenarioChart[];
   /** The error that stopped the run, or null. */
   readonly failure: string | null;
-  /** `failure` in translatable form. Null if there is none, or if the run stopped only because of the user's edited settings. */
+  /** `failure` in translatable form. Null if there is none. */
   readonly error: LabFailure | null;
-  /** Set if the run stalled while this setting was above `AWAITED_DELAY_MAX_MS`. */
-  readonly unawaitedSetting?: string | undefined;
 };
 
-/** A scenario in the catalogue, with the user's progress. */
+/** The median and range of a metric across runs. */
+export type SummaryStats = { readonly median: number; readonly min: number; readonly max: number };
+
+/** A bar chart of a run's measurements. */
+export type ScenarioChart = {
+  /** Key in `ScenarioText.charts`. */
+  readonly id: string;
+  readonly bars: readonly { readonly label: string; readonly stats: SummaryStats }[];
+};
+
+/** A scenario in the catalogue. */
 export type ScenarioView = {
   readonly id: string;
-  readonly chapter: Chapter;
   readonly claims: readonly ClaimId[];
   /** The first variant is the default. */
   readonly variants: readonly ScenarioVariant[];
-  readonly steps: readonly string[];
-  readonly hasQuestion: boolean;
-  readonly lesson: LessonOutline;
-  /** The outcomes of each variant's latest run. They survive a restart. */
-  readonly progress: readonly {
-    readonly variant: ScenarioVariant;
-    readonly outcomes: readonly ClaimOutcome[];
-  }[];
-  /** Each variant's latest run since the lab started. */
-  readonly lastRuns: readonly ScenarioRunView[];
 };
 
-/** All scenarios and the current run. */
+/** All scenarios and their runs. */
 export type ScenariosView = {
   readonly scenarios: readonly ScenarioView[];
   readonly current: ScenarioRunView | null;
-  /** The latest finished run with edited settings. */
-  readonly editedRun: ScenarioRunView | null;
-  /** Number of runs that `scenarios.runAll` still has queued. */
-  readonly waitingRuns: number;
+  /** The latest run of each scenario and variant since the lab started. */
+  readonly lastRuns: readonly ScenarioRunView[];
 };

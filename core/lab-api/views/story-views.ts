@@ -56,6 +56,16 @@ export type Narration =
 /** The diagrams that a step can show. `fencing` is the demo's: the producers of one ID, their coordinator and the lanes. */
 export const FIGURE_DIAGRAMS = ['fencing', 'lanes', 'sequence', 'producer', 'replicas'] as const;
 
+/** The details that a figure can leave out, so that a lesson draws only what it has explained. */
+export const FIGURE_LAYERS = [
+  'consumers',
+  'logEnd',
+  'partitioner',
+  'linger',
+  'buffer',
+  'producerIds',
+] as const;
+
 /** The part of a history that one panel of a figure draws. */
 export type FigurePanel = {
   readonly title?: Bilingual<string> | undefined;
@@ -65,7 +75,7 @@ export type FigurePanel = {
   readonly topics: readonly string[];
   /** The only partition to draw. By default `replicas` draws partition 0, and lanes are drawn for all. */
   readonly partition?: number | undefined;
-  /** Replaces the step's position, because the compared panels of a lesson ran in turn. */
+  /** Replaces the step's position, in the log snapshots of earlier lessons, whose compared panels ran in turn. */
   readonly at?: number | undefined;
 };
 
@@ -81,6 +91,7 @@ export type PendingBatch = {
 export type FigureSpec = {
   readonly diagram: (typeof FIGURE_DIAGRAMS)[number];
   readonly panels: readonly FigurePanel[];
+  readonly omits?: readonly (typeof FIGURE_LAYERS)[number][] | undefined;
   /** For `fencing`: the ID whose producers and coordinator are drawn. */
   readonly transactionalId?: string | undefined;
   readonly incoming?: PendingBatch | undefined;
@@ -127,6 +138,7 @@ type ScenePanels<View> = {
 export type Scene = {
   /** The time of the position (epoch ms), for countdowns. */
   readonly atMs: number;
+  readonly omits?: FigureSpec['omits'];
 } & (
   | {
       readonly diagram: 'fencing';

@@ -50,7 +50,6 @@ export function createLabCalls(lab: Lab): NamespaceHandlers<'lab' | 'source' | '
 export function requireRestart(lab: Lab): NonNullable<Lab['restart']> {
   // The new lab would not continue a run.
   lab.scenarios.assertIdle();
-  lab.experiments.assertIdle();
   return requireNonNull(lab.restart, "the host's restart function");
 }
 

@@ -1,15 +1,17 @@
 import type { Lab } from '../lab.ts';
+import { readProgress, updateProgress } from '../runs/lessons/course-progress.ts';
 import { requireCapability, requireRunningBroker } from '../sources/cluster.ts';
 import { type NamespaceHandlers, readWithSequence, withSequence } from './handler-support.ts';
 
-/** Returns the handlers that control the demo, the scenarios and the experiments. */
+/** Returns the handlers that control the demo, the scenarios and the lessons. */
 export function createRunCalls({
   demo,
   scenarios,
-  experiments,
+  lessons,
+  state,
   bus,
   cluster,
-}: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'experiments'> {
+}: Lab): NamespaceHandlers<'demo' | 'scenarios' | 'lessons'> {
   const requireLocalLab = (): void => void requireCapability(cluster, 'control');
   return {
     'demo.describe': ({ at }) =>
@@ -25,31 +27,22 @@ export function createRunCalls({
 
     'scenarios.list': () => withSequence(bus, scenarios.list()),
     'scenarios.text': () => scenarios.getText(),
-    'scenarios.run': ({ scenario, variant, settings }) => {
+    'scenarios.run': ({ scenario, variant }) => {
       requireLocalLab();
-      experiments.assertIdle();
       const { scenarioRun } = scenarios.start({
         scenario,
-        settings,
         ...(variant === null ? {} : { variant }),
       });
       return scenarioRun.view();
     },
-    'scenarios.runAll': () => {
-      requireLocalLab();
-      experiments.assertIdle();
-      scenarios.startAll();
-    },
-    'scenarios.snapshotInput': ({ runId }) => scenarios.getExport(runId),
     'scenarios.cancel': () => scenarios.cancel(),
 
-    'experiments.describe': () => withSequence(bus, experiments.describe()),
-    'experiments.run': ({ experiment }) => {
+    'lessons.list': () => lessons.list(),
+    'lessons.run': ({ lesson, choice }, control) => {
       requireLocalLab();
-      // Scenarios also run benchmarks, and each would distort the other's timings.
-      scenarios.assertIdle();
-      experiments.start(experiment);
+      return lessons.run(lesson, choice, control?.signal);
     },
-    'experiments.cancel': () => experiments.cancel(),
+    'lessons.progress': () => readProgress(state),
+    'lessons.updateProgress': ({ lesson, ...change }) => updateProgress(state, lesson, change),
   };
 }

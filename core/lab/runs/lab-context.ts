@@ -29,7 +29,7 @@ export interface TemporaryLab {
   remove(): Promise<void>;
 }
 
-/** The parts of `Lab` that the demo, scenarios and experiments use. */
+/** The parts of `Lab` that the demo, lessons and scenarios use. */
 export interface LabContext extends ObservedLab, Recording {
   readonly platform: Platform;
   readonly isStopped: boolean;

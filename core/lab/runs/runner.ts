@@ -1,4 +1,4 @@
-/** The run lifecycle that the demo, scenarios and experiments share. */
+/** The run lifecycle that the demo, lessons and scenarios share. */
 
 import { type Cancel, sleep } from '#core/base/clock.ts';
 import { Scope } from '#core/base/scope.ts';

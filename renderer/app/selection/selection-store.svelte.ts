@@ -1,6 +1,5 @@
 import type { TopicPartition } from '#core/base/topic-partition.ts';
 import type { ClusterEventItem, FaultItem, FrameView, TimelineItem } from '#core/lab-api/views/lab-views.ts';
-import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
 import type { RecordTarget } from '../../drawings/record-target.ts';
 
 /** A timeline item for a transaction state change. */
@@ -8,7 +7,6 @@ export type StateChangeItem = Extract<TimelineItem, { kind: 'state' }>;
 
 export type SelectedItem =
   | { readonly kind: 'process'; readonly process: string }
-  | { readonly kind: 'claim'; readonly claim: ClaimId }
   | { readonly kind: 'frame'; readonly frame: FrameView }
   | { readonly kind: 'state'; readonly state: StateChangeItem }
   | { readonly kind: 'clusterEvent'; readonly item: ClusterEventItem | FaultItem }
@@ -31,8 +29,6 @@ export function getSelectionKey(selected: SelectedItem): string {
   switch (selected.kind) {
     case 'process':
       return `process ${selected.process}`;
-    case 'claim':
-      return `claim ${selected.claim}`;
     case 'frame':
       return `frame ${selected.frame.frame}`;
     case 'clusterEvent':

@@ -1,6 +1,8 @@
 <script lang="ts">
-  import Hatches from '../marks/Hatches.svelte';
   /** Renders the visible part of a lane as SVG, or on a viewport-sized canvas above 400 marks. */
+
+  import { useLayers } from '../figure-layers.ts';
+  import Hatches from '../marks/Hatches.svelte';
   import { imageCapture } from '../marks/image-capture.svelte.ts';
   import MarkCanvas from '../marks/MarkCanvas.svelte';
   import Marks from '../marks/Marks.svelte';
@@ -22,6 +24,7 @@
   }
 
   const { visiblePart, hatchId, animator, isBurst, hasNewMarker, width, scrollLeft }: Props = $props();
+  const draws = useLayers();
   const scene = $derived(visiblePart.scene);
 </script>
 
@@ -54,7 +57,9 @@
     {#each visiblePart.rows as group (group.key)}
       <g><Marks marks={group.marks} {hatchId} /></g>
     {/each}
-    {#each scene.flags as flag (`${flag.key} ${scene.cellWidth}`)}
+    {#each scene.flags.filter(
+      ({ key }) => key === 'lso' || draws('logEnd'),
+    ) as flag (`${flag.key} ${scene.cellWidth}`)}
       <g class="flag" style:transform="translateX({flag.x}px)"><Marks marks={flag.marks} {hatchId} /></g>
     {/each}
     {#if scene.barrier.length > 0}

@@ -60,6 +60,13 @@ export function countLaneCells(lane: LaneView, hasIncoming = false): number {
   return columns.columns.length + Math.max(cellsAfterLogEnd, hasIncoming ? 3.2 : 1);
 }
 
+/** Returns the height of a lane of size `stage`, which keeps no room for consumers if it has none. */
+export function measureStageLane({ consumers, members = [] }: LaneView): number {
+  const { stage } = LANE_GEOMETRY;
+  if (consumers.length + members.length === 0) return stage.consumerY[0];
+  return Math.max(stage.height, getMemberY(stage, members.length));
+}
+
 /** Returns the offsets to fold so that the LSO is among the last `count` columns, or undefined if it already is. */
 function findFold({ columns }: LaneColumns, lastStableOffset: number, count: number): LaneFold | undefined {
   const unstable = columns.filter(({ last }) => last >= lastStableOffset);
@@ -119,7 +126,9 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const tabs = drawSegmentTabs(context, consumersBottom + 2);
   const { blocks, gaps } = layoutBlocks(context);
   return {
-    height: Math.max(geometry.height, consumersBottom) + (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
+    height:
+      (isStage && tabs.length === 0 ? measureStageLane(lane) : Math.max(geometry.height, consumersBottom)) +
+      (tabs.length > 0 ? SEGMENT_BAR_HEIGHT : 0),
     labelWidth: left,
     trackWidth: context.trackWidth,
     cellWidth,

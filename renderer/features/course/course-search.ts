@@ -1,5 +1,4 @@
-import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
-import type { ClaimId, ScenarioView } from '#core/lab-api/views/scenario-views.ts';
+import type { LessonView } from '#core/lab-api/views/lesson-views.ts';
 
 /** Words of a question that do not identify its subject. */
 const STOP_WORD = /^(why|how|what|when|do|does|is|are|an?|the|왜|어떻게|언제)$/i;
@@ -9,24 +8,29 @@ function normalise(text: string): string {
   return text.normalize().toLowerCase().replaceAll(/[ _-]/g, '');
 }
 
-/**
- * Rates how well a scenario's text, in any language, matches a query: 3 for a phrase in its title or keywords, 2 for a phrase in
- * its claims or settings, 1 for separate words, and 0 for no match.
- */
-export function rateMatch(
-  course: CourseText,
-  { id, claims, lesson }: Pick<ScenarioView, 'id' | 'claims' | 'lesson'>,
-  query: string,
-): number {
-  const languages = Object.values(course);
-  const names = languages.flatMap(({ scenarios }) => [
-    scenarios[id]?.title,
-    ...(scenarios[id]?.keywords ?? []),
+/** Returns the lessons that match a query in either language, best first. */
+export function searchLessons(lessons: readonly LessonView[], query: string): readonly LessonView[] {
+  if (query === '') return [];
+  return lessons
+    .map((lesson) => ({ lesson, rating: rateMatch(lesson, query) }))
+    .filter(({ rating }) => rating > 0)
+    .sort((a, b) => b.rating - a.rating)
+    .map(({ lesson }) => lesson);
+}
+
+/** Returns 3 for a phrase in a lesson's names, 2 for a phrase in its text, 1 for separate words, and 0 for no match. */
+function rateMatch({ id, claims, text }: LessonView, query: string): number {
+  const languages = Object.values(text);
+  const primary = [id, ...claims, ...languages.flatMap(({ title, control }) => [title, control])].join('\n');
+  const prose = languages.flatMap(({ question, intro, steps, experiment, takeaway, code }) => [
+    question,
+    intro,
+    ...Object.values(steps),
+    experiment,
+    takeaway,
+    code,
   ]);
-  const describe = (claim: ClaimId) =>
-    languages.flatMap((text) => [text.claims[claim]?.statement, text.claims[claim]?.short]);
-  const primary = [id, ...claims, ...names].join('\n');
-  const all = [primary, ...claims.flatMap(describe), ...Object.keys(lesson.settings)].join('\n');
+  const all = [primary, ...prose.flat()].join('\n');
   if (contains(primary, query)) return 3;
   if (contains(all, query)) return 2;
   const words = query.split(/[ ?]/).filter((word) => word !== '' && !STOP_WORD.test(word));

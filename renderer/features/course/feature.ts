@@ -1,68 +1,48 @@
 import GraduationCap from '@lucide/svelte/icons/graduation-cap';
-import ListChecks from '@lucide/svelte/icons/list-checks';
-import Play from '@lucide/svelte/icons/play';
-import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
-import { type FeatureFactory, withProps } from '../../app/feature.ts';
-import { findMatches } from '../../app/palette/palette-search.ts';
+import { hasReset } from '../../app/connection/event-batch.ts';
+import type { FeatureFactory } from '../../app/feature.ts';
 import { createStepKeys } from '../../app/step-keys.ts';
-import ClaimDetails from './inspector/ClaimDetails.svelte';
-import ScenariosScreen from './ScenariosScreen.svelte';
+import CourseScreen from './CourseScreen.svelte';
+import { searchLessons } from './course-search.ts';
 
 /** Registers the Course area. */
-export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
-  const { scenarios, selection, source } = labWindow;
-  const listClaims = () =>
-    CLAIM_IDS.flatMap((claim) => {
-      const statement = scenarios.findClaimText(text.language, claim)?.statement;
-      if (statement === undefined) return [];
-      return {
-        title: `${claim}  ${statement}`,
-        hint: text.t('area.course'),
-        icon: ListChecks,
-        run() {
-          labWindow.goTo('course');
-          scenarios.showList();
-          selection.select({ kind: 'claim', claim });
-        },
-      };
-    });
-  const listScenarios = (query: string) =>
-    scenarios.search(query).map(({ id, claims }) => ({
-      id,
-      title: scenarios.findScenarioText(text.language, id)?.title ?? id,
-      hint: [...claims, id].join(' '),
-      icon: Play,
-      run: () => labWindow.runScenario(id, null),
-    }));
-  const { lesson } = scenarios;
+export const createCourseFeature: FeatureFactory = (labWindow, text) => {
+  const { course, source, savedView } = labWindow;
   const stepKeys = createStepKeys({
     description: 'keys.lesson',
     isActive: () => labWindow.isLessonShown,
-    // Ignore key repeats on the last reachable page, so that holding the key cannot skip the question or leave the
-    // lesson.
-    next: ({ repeat }) =>
-      (repeat && lesson.index === lesson.reachableIndex) || labWindow.attempt(() => scenarios.advance()),
-    back: () => lesson.back(),
+    // Holding the key must not skip the question or leave the lesson.
+    next: ({ repeat }) => repeat || course.advance(),
+    back: () => course.lesson?.goTo(course.lesson.index - 1),
   });
-  const predict = (index: number) => () => {
-    const option = scenarios.shown?.question?.options[index];
-    if (option !== undefined) lesson.next(option);
+  const predict = (option: number) => () => course.lesson?.predict(option);
+  const restore = async (): Promise<void> => {
+    if (savedView?.lesson === undefined || !source.isBuiltIn) return;
+    await course.open(savedView.lesson.id);
+    course.lesson?.goTo(savedView.lesson.page);
   };
-
   return {
     area: {
       id: 'course',
       icon: GraduationCap,
-      screen: { component: ScenariosScreen },
+      screen: { component: CourseScreen },
       whyUnavailable: () => (source.isBuiltIn ? undefined : text.t('source.needsLab')),
     },
-    views: [{ view: scenarios.text }, { view: scenarios.list, invalidatedBy: ['scenario'] }],
-    inspector: { claim: ({ claim }) => withProps(ClaimDetails, { claim }) },
+    views: [
+      { view: course.lessons },
+      { view: course.claimText },
+      { view: course.progress, invalidatedBy: ['lab'] },
+      { view: course.scenarios, invalidatedBy: ['scenario'] },
+    ],
+    onLoaded: (isFirstLoad) => void (isFirstLoad ? restore() : course.lesson?.choose(course.lesson.choice)),
+    onEvents(batch) {
+      if (hasReset(batch)) course.showChapter();
+    },
     shortcuts: [
       stepKeys.shortcut,
       {
         description: 'keys.predict',
-        keys: { A: predict(0), B: predict(1), C: predict(2), D: predict(3) },
+        keys: { A: predict(0), B: predict(1), C: predict(2) },
         when: () => labWindow.isQuestionShown,
       },
     ],
@@ -74,7 +54,13 @@ export const createScenariosFeature: FeatureFactory = (labWindow, text) => {
       {
         title: text.t('area.course'),
         search: (query) =>
-          query === '' ? [] : [...listScenarios(query), ...findMatches(query, listClaims())],
+          searchLessons(course.lessons.value, query).map((lesson) => ({
+            id: lesson.id,
+            title: lesson.text[text.language].title,
+            hint: lesson.text[text.language].question,
+            icon: GraduationCap,
+            run: () => labWindow.openLesson(lesson.id),
+          })),
       },
     ],
   };

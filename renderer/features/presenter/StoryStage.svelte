@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A lesson, a replay or the sandbox in the presenter view. */
+
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Feature } from '../../app/feature.ts';
@@ -7,6 +8,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import KnownContent from '../../ui/KnownContent.svelte';
+  import LessonControl from '../course/lesson/LessonControl.svelte';
   import { useReplay } from '../replay/replay-store.svelte.ts';
   import StepNotes from '../replay/StepNotes.svelte';
   import ClientColumn from '../sandbox/ClientColumn.svelte';
@@ -28,9 +30,11 @@
     if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
     return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };
   });
+  const lesson = $derived(labWindow.presented === 'lesson' ? labWindow.course.lesson : null);
+  const lessonText = $derived(lesson?.view.text[text.language]);
   const paragraphs = $derived([
-    story?.title,
-    story?.description,
+    lessonText?.title ?? story?.title,
+    lessonText?.question ?? story?.description,
     shown && formatNarration(shown.step.narration, text).body,
   ]);
 </script>
@@ -58,6 +62,10 @@
   >
     {t('presenter.next')}
   </Button>
+  {#if lesson}
+    <span>{lessonText?.title}</span>
+    <LessonControl {lesson} />
+  {/if}
   {#if store.shown.known?.is === 'unknown'}
     <KnownContent known={store.shown.known} />
   {/if}

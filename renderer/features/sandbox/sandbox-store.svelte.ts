@@ -1,16 +1,11 @@
 import { createContext } from 'svelte';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
-import type { InputOf } from '#core/lab-api/contract.ts';
 import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
 import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import { createAdaptiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { LabWindow } from '../../app/lab-window.svelte.ts';
-import {
-  ADDITIONAL_PRODUCER_NAMES,
-  DEFAULT_SETTINGS,
-  SHORT_TIMEOUT_CONFIG,
-} from './producer/producer-defaults.ts';
+import { ADDITIONAL_PRODUCER_NAMES, DEFAULT_SETTINGS } from './producer/producer-defaults.ts';
 import { createDraft, type RecordDraft } from './producer/record-draft.ts';
 import { describeBatching } from './status/describe-batching.ts';
 import { type Status, toStatus } from './status/status.ts';
@@ -147,16 +142,6 @@ export class SandboxStore {
       status: outcome === null ? undefined : toStatus(outcome),
       batching: diagram === null ? undefined : describeBatching(diagram),
     };
-  }
-
-  /** Creates topics and producers, and selects the first producer. */
-  async load(setup: InputOf<'sandbox.load'>): Promise<void> {
-    const producers = setup.producers.map((settings) => ({
-      ...settings,
-      config: { ...settings.config, ...SHORT_TIMEOUT_CONFIG },
-    }));
-    const [first] = await this.#labWindow.session.call('sandbox.load', { ...setup, producers });
-    if (first !== undefined) this.selectClient(first);
   }
 
   /** Stops auto mode in every producer. */

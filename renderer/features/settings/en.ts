@@ -43,7 +43,7 @@ export const settingsEn = {
     'Three brokers replicate every partition, so you can kill a leader and watch the ISR change. Each broker count has its own topics.',
   'brokerCount.title': 'Restart the lab with {count, plural, one {# broker} other {# brokers}}?',
   'brokerCount.warning':
-    'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline, the demo run and experiment results.',
+    'Restarting stops the lab’s producers and consumers, disconnects external clients, closes opened logs and remote clusters, and clears the timeline and the demo run.',
   'brokerCount.kept':
     'Your topics and offsets stay on disk and return when you switch back to {count, plural, one {# broker} other {# brokers}}.',
   'brokerCount.confirm': 'Restart',
@@ -54,7 +54,7 @@ export const settingsEn = {
   'reset.warning': 'Resetting stops everything that runs in the lab and permanently deletes:',
   'reset.topics': 'All topics and their records in {directory}, including those of external clients',
   'reset.clients': 'All producer processes, transactional IDs, consumer groups and committed offsets',
-  'reset.history': 'The timeline, the demo run and experiment results',
+  'reset.history': 'The timeline and the demo run',
   'reset.progress': 'Also delete my lesson progress',
   'reset.kept': 'Settings, exported files and logs opened from other folders are kept.',
   'reset.confirm': 'Delete and reset',

@@ -1,5 +1,4 @@
 import type { TaskControl } from '#core/base/task.ts';
-import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import {
   type ExportedFileView,
   type ExportScope,
@@ -180,9 +179,9 @@ export class SnapshotsStore {
 
   /**
    * Exports the selection to a path chosen by the user, or as a browser download. Includes the scenario results of an
-   * opened snapshot, or else those of `run`, if any. Returns null if cancelled or failed; see `exportJob.failure`.
+   * opened snapshot. Returns null if cancelled or failed; see `exportJob.failure`.
    */
-  async export(name: string, run: ScenarioRunView | null): Promise<ExportedFileView | null> {
+  async export(name: string): Promise<ExportedFileView | null> {
     this.draft.finishEditing();
     const { current, text } = this.draft;
     const input = {
@@ -190,10 +189,7 @@ export class SnapshotsStore {
       format: this.format,
       redact: this.isRedacted,
       story: { ...text, subject: this.subject },
-      scenario:
-        run === null
-          ? (this.#source.view?.archive?.scenario ?? null)
-          : (await this.#session.call('scenarios.snapshotInput', { runId: run.runId })).scenario,
+      scenario: this.#source.view?.archive?.scenario ?? null,
     };
     const path = await this.#chooseTarget(name);
     if (path === undefined) return null;

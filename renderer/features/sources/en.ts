@@ -25,7 +25,7 @@ export const sourcesEn = {
   'source.kind.snapshot': 'Log snapshot',
   'source.kind.remote': 'Remote cluster',
   'source.lab.hint': 'The built-in broker',
-  'source.run.hint': 'Kept until the next scenario runs',
+  'source.run.hint': 'Kept until the next lesson runs',
   'source.directory.hint': 'Kafka log files, read-only',
   'source.openSnapshot': 'Open a log snapshot',
   'source.snapshot.hint': 'A .fence file, read-only',
@@ -43,14 +43,14 @@ export const sourcesEn = {
   'source.stale': 'refresh failed',
   'source.asOf': 'data as of {time}',
   'source.asOf.hint':
-    'Transaction ages are calculated as of this time: the end of a scenario, the export time for a snapshot of a running broker, or the newest record’s timestamp for other sources.',
+    'Transaction ages are calculated as of this time: the end of a lesson, the export time for a snapshot of a running broker, or the newest record’s timestamp for other sources.',
   'source.openAt': 'The transaction was still open at {time}, when the recorded data ends.',
   'source.unavailable': 'This view is not available for the selected source',
   'source.useLab': 'Switch to this lab',
   'source.needsCluster':
     'The demo and the sandbox run producers, so they need the built-in broker or a remote cluster.',
   'source.needsLab':
-    'Scenarios and experiments inject faults and observe the broker from inside, so they run only on the built-in broker.',
+    'Lessons inject faults and observe the broker from inside, so they run only on the built-in broker.',
   'source.lacksTopic':
     '{kind, select, remote {A broker did not return its groups or transactions. Check that all brokers are reachable; listing transactions needs Kafka 3.0 or later.} snapshot {This snapshot has no {topic} partition. Either the cluster never wrote to that topic, or it was not exported.} other {These files include no {topic} partition. Open the whole log directory of the coordinator’s broker, or connect to the cluster.}}',
   'source.lacksRequests':
@@ -60,7 +60,7 @@ export const sourcesEn = {
   'source.noPartitions':
     '{kind, select, remote {The cluster has no topic that you have permission to describe.} other {This source contains no partition logs.}}',
   'source.noGroups':
-    '{kind, select, remote {The cluster has no group that you have permission to describe.} run {The scenario used no consumer group.} other {The __consumer_offsets partitions in this source contain no group.}}',
+    '{kind, select, remote {The cluster has no group that you have permission to describe.} run {The lesson used no consumer group.} other {The __consumer_offsets partitions in this source contain no group.}}',
   'source.cannotExport': 'Open a log directory or a partition directory to export it as a snapshot.',
 
   'connect.title': 'Connect to a remote cluster',

@@ -34,7 +34,7 @@ export function listSources(labWindow: LabWindow, t: Translator['t']): readonly 
     isSelected: source.kind === id,
     run: attempt(() => {
       // A lesson on screen would select its temporary cluster again.
-      if (source.kind === 'run' && labWindow.area === 'course') labWindow.scenarios.showList();
+      if (source.kind === 'run' && labWindow.area === 'course') labWindow.course.showChapter();
       return source.selectCluster(id);
     }),
   });

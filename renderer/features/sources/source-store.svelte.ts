@@ -1,10 +1,8 @@
 import type { Known } from '#core/base/known.ts';
 import type { TaskControl } from '#core/base/task.ts';
 import type { SourceRef } from '#core/lab-api/common-schemas.ts';
-import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { SourceStateView } from '#core/lab-api/views/lab-views.ts';
 import type { IntegrityCheckView, LogSourceView } from '#core/lab-api/views/log-source-views.ts';
-import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 import type { Cursor, Position } from '../../app/connection/cursor.svelte.ts';
 import { findCheckProgress, type LabEventBatch } from '../../app/connection/event-batch.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
@@ -12,7 +10,7 @@ import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { Ticker } from '../../app/connection/ticker.svelte.ts';
 import { assignDisplayNames } from './source-names.ts';
 
-/** A `directory` can also be one partition directory or a single file. `run` is a scenario's stopped temporary cluster. */
+/** A `directory` can also be one partition directory or a single file. `run` is a lesson's stopped temporary cluster. */
 export type SourceKind = 'lab' | 'run' | 'directory' | 'snapshot' | 'remote';
 
 const REFRESH_INTERVAL_MS = 200;
@@ -150,8 +148,8 @@ export class SourceStore {
   }
 
   /** Selects the temporary cluster of an ended run, or the lab if there is no such cluster. */
-  selectRun(run: ScenarioRunView | null): void {
-    if (run?.hasData && run.endedAtMs !== null) this.#select(toRunSourceId(run.runId), run.endedAtMs);
+  selectRun(run: { readonly source: string; readonly endedAtMs: number } | null | undefined): void {
+    if (run) this.#select(run.source, run.endedAtMs);
     else this.select(undefined);
   }
 

@@ -3,7 +3,7 @@ import type { TimelineItem } from '#core/lab-api/views/lab-views.ts';
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import { type Area, PRESENT_AREAS } from '../../app/areas.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
-import type { ScenariosStore } from '../course/scenarios-store.svelte.ts';
+import type { CourseStore } from '../course/course-store.svelte.ts';
 import type { DemoStore } from '../demo/demo-store.svelte.ts';
 import type { LabStore } from '../lab/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
@@ -22,7 +22,7 @@ interface SliderDependencies {
   readonly cursor: Cursor;
   readonly demo: DemoStore;
   readonly labStore: LabStore;
-  readonly scenarios: ScenariosStore;
+  readonly course: CourseStore;
   readonly source: SourceStore;
   readonly timeline: TimelineStore;
   readonly trace: TraceStore;
@@ -70,12 +70,12 @@ export class SliderStore {
 
   /** Whether a lesson's question is open. The slider is then disabled, because its moments would reveal the answer. */
   readonly isLocked: boolean = $derived.by(
-    () => this.#window.isLessonShown && this.#window.scenarios.lesson.isResultHidden,
+    () => this.#window.isLessonShown && this.#window.course.lesson?.prediction === undefined,
   );
 
   /** The end of a lesson's script, after which its processes and brokers shut down. Undefined for other sources. */
   readonly #lessonEnd = $derived.by(() =>
-    this.#window.source.kind === 'run' ? this.#window.scenarios.shown?.endSeq : undefined,
+    this.#window.source.kind === 'run' ? this.#window.course.lesson?.run?.steps.at(-1)?.seq : undefined,
   );
 
   /** The timeline items of the current workspace. */

@@ -10,9 +10,9 @@ import { canStartProducer, listProcessActions, startBroker } from './process-act
 
 /** Longer than a test, so that no client timeout expires on a slow machine. */
 const CLIENT_TIMEOUT_MS = 900_000;
-const AREAS = ['Logs', 'Transactions', 'Groups', 'Requests', 'Course', 'Experiments', 'Doctor', 'Settings'];
+const AREAS = ['Logs', 'Transactions', 'Groups', 'Requests', 'Course', 'Doctor', 'Settings'];
 const GUARANTEES = ['Transactional', 'Idempotent', 'At least once', 'At most once'] as const;
-const CLAIMS = ['C04', 'C17', 'C20', 'C32', 'C35', 'C39'];
+const LESSONS = ['keyless-records', 'duplicates', 'transaction-protocol', 'zombie-producer'] as const;
 
 /** Returns the actions that are possible in the ledger's current state. */
 export function listActions(context: ModelContext): ModelAction[] {
@@ -53,7 +53,7 @@ function listOnlineActions(context: ModelContext): ModelAction[] {
     })),
     // The ledger does not model a request that spans a switch.
     { name: 'switch the protocol', weight: !isHeld && 2, run: () => switchProtocol(context) },
-    { name: 'run a scenario', weight: !isHeld && 1, run: () => runScenario(context) },
+    { name: 'run a lesson', weight: !isHeld && 1, run: () => runLesson(context) },
     ...(['commit', 'abort', 'fence'] as const).map((ending) => ({
       name: `kafkajs: ${ending}`,
       weight: 1,
@@ -171,15 +171,10 @@ async function visitArea({ ui, random }: ModelContext): Promise<void> {
   await ui.goTo('Sandbox');
 }
 
-async function runScenario({ ui, random }: ModelContext): Promise<void> {
-  await ui.goTo('Course');
-  await ui.page.getByRole('option', { name: pick(random, CLAIMS) }).dblclick();
-  await new LessonPage(ui.page).skipToResult();
-  await ui.button('Details').click();
-  const result = ui.page.getByRole('list', { name: 'Result' });
-  await expect(result).toBeVisible();
-  await expect(result).not.toContainText(/failed|inconclusive/);
-  await ui.button('Back to all scenarios').click();
+async function runLesson({ ui, random }: ModelContext): Promise<void> {
+  const lesson = new LessonPage(ui.page);
+  await lesson.start(pick(random, LESSONS));
+  await lesson.skipToExperiment();
   await ui.goTo('Sandbox');
 }
 

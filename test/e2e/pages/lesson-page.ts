@@ -1,54 +1,56 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
+import type { LessonId } from '#core/lab-api/course-outline.ts';
 
-/** Benchmarks take this long on a busy machine. */
-const RUN_TIMEOUT_MS = 150_000;
+/** A lesson starts brokers and processes, which can take this long on a busy machine. */
+const RUN_TIMEOUT_MS = 60_000;
 
 /** Page object for a lesson, in either language. */
 export class LessonPage {
   readonly headline: Locator;
-  /** The buttons of the stepper. */
+  /** The buttons that open each page. */
   readonly steps: Locator;
+  readonly figures: Locator;
   readonly #page: Page;
 
   constructor(page: Page) {
     this.#page = page;
     this.headline = page.getByRole('heading', { level: 1 });
-    this.steps = page.getByRole('navigation', { name: /^(Steps|단계)$/ }).getByRole('button');
+    this.steps = page
+      .getByRole('navigation', { name: /^(Pages of the lesson|레슨 페이지)$/ })
+      .getByRole('button');
+    this.figures = page.getByRole('main').getByRole('figure');
   }
 
-  /** Starts a scenario from the palette with the keyboard, and waits for its run to end. */
-  async start(scenario: string): Promise<void> {
+  /** Starts a lesson from the palette, and waits for its first figure. */
+  async start(id: LessonId): Promise<void> {
+    const language = (await this.#page.locator('html').getAttribute('lang')) === 'ko' ? 'ko' : 'en';
+    const question = LESSONS.find((lesson) => lesson.id === id)?.text[language].question ?? id;
     await this.#page.keyboard.press('ControlOrMeta+k');
-    await this.#page.getByRole('combobox').fill(scenario);
-    // The record search quotes any query, even before the scenarios have loaded.
-    const entries = this.#page
-      .getByRole('dialog')
-      .getByRole('option')
-      .filter({ hasNotText: `“${scenario}”` });
-    await expect(entries.first()).toContainText(scenario);
-    await this.#page.keyboard.press('Enter');
-    await this.waitForRun();
+    await this.#page.getByRole('combobox').fill(id);
+    await this.#page.getByRole('option', { name: question }).click();
+    await expect(this.headline).toHaveText(question);
+    await this.waitForFigures();
   }
 
-  async waitForRun(): Promise<void> {
-    await expect(this.steps.first()).toHaveAttribute('aria-current', 'step');
-    await expect(this.steps.nth(1)).toBeEnabled({ timeout: RUN_TIMEOUT_MS });
+  /** Waits until the page shows a number of figures, all up to date. */
+  async waitForFigures(count = 1): Promise<void> {
+    await expect(this.figures).toHaveCount(count, { timeout: RUN_TIMEOUT_MS });
+    await expect(this.#page.locator('main section[aria-busy="true"]')).toHaveCount(0);
   }
 
-  /** Runs the lesson again with another option of its parameter, and waits for the result. Requires English. */
-  async tryOption(name: string): Promise<void> {
-    await this.#page.getByRole('button', { name: 'Try with my settings' }).click();
+  /** Opens the page with the control, skipping the prediction. */
+  async skipToExperiment(): Promise<void> {
+    await this.steps.nth(-2).click();
+    await this.waitForFigures();
+  }
+
+  /** Chooses an option other than the initial one, and returns the panel of its run. */
+  async tryOption(name: string): Promise<Locator> {
     await this.#page.getByRole('radio', { name, exact: true }).click();
-    await this.#page.getByRole('button', { name: 'Run with these settings' }).click();
-    await expect(this.#page.getByRole('button', { name: 'Restore settings' })).toBeVisible();
-    await expect(this.steps.last()).toHaveAttribute('aria-current', 'step', { timeout: RUN_TIMEOUT_MS });
-  }
-
-  /** Steps from the set-up to the result, skipping any question. */
-  async skipToResult(): Promise<void> {
-    await this.waitForRun();
-    for (let left = (await this.steps.count()) - 1; left > 0; left--)
-      await this.#page.keyboard.press('PageDown');
-    await expect(this.steps.last()).toHaveAttribute('aria-current', 'step');
+    const panel = this.#page.getByRole('region', { name: new RegExp(`: ${name}$`) });
+    await expect(panel).toBeVisible({ timeout: RUN_TIMEOUT_MS });
+    await this.waitForFigures(2);
+    return panel;
   }
 }

@@ -1,13 +1,13 @@
 /** Records the demo, a lesson or a sandbox run on simulated time, and reads its replay live, from a reopened log snapshot and from a page. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { KAFKA_4_TV2 } from '#core/lab/runs/scenarios/scenario.ts';
 import type { InputOf, LabHandlers } from '#core/lab-api/contract.ts';
-import { toRunSourceId } from '#core/lab-api/run-source.ts';
+import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { chooseAction, type DemoPath } from '#core/lab-api/views/demo-views.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { Narration, StorySubject } from '#core/lab-api/views/story-views.ts';
@@ -50,9 +50,9 @@ export class ReplayLab {
     return driver;
   }
 
-  static async runLesson(id: string): Promise<ReplayLab> {
+  static async runLesson(id: LessonId): Promise<ReplayLab> {
     const driver = await ReplayLab.start();
-    driver.live = { source: toRunSourceId((await driver.sim.run(id, KAFKA_4_TV2)).runId) };
+    driver.live = { source: (await driver.sim.runLesson(id)).source };
     return driver;
   }
 

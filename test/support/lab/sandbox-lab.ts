@@ -4,7 +4,6 @@ import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { CATALOGUE } from '#core/course/catalogue.ts';
 import { describeInstallation } from '#core/host/installation.ts';
-import { describeMachine } from '#core/host/start-lab.ts';
 import type { MarkerCause } from '#core/inspect/views/log-views.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
@@ -37,7 +36,6 @@ export class SandboxLab {
       createClusterDirectory: () => {
         throw new Error('Temporary clusters are not supported.');
       },
-      machine: describeMachine(),
       installation: describeInstallation(),
       directory,
       port: 0,

@@ -1,4 +1,3 @@
-import { IntlMessageFormat } from 'intl-messageformat';
 import { expect } from 'vitest';
 import { CATALOGUE } from '#core/course/catalogue.ts';
 import type { Scenario } from '#core/lab/runs/scenarios/scenario.ts';
@@ -44,9 +43,9 @@ const OUTCOMES: { readonly [C in ClaimId]?: object } = {
 };
 
 /**
- * Asserts that a run finished without failed checks, and has the expected results, its texts and a correct quiz option.
+ * Asserts that a run finished without failed checks, and has the expected results and its texts.
  */
-export function expectSuccessfulRun({ claims, question, text }: Scenario, run: ScenarioRunView): void {
+export function expectSuccessfulRun({ claims, text }: Scenario, run: ScenarioRunView): void {
   const failed = run.steps.flatMap(({ checks }) => checks).filter(({ result }) => result === 'failed');
   expect({ state: run.state, failure: run.failure, failed }).toEqual({
     state: 'done',
@@ -58,19 +57,7 @@ export function expectSuccessfulRun({ claims, question, text }: Scenario, run: S
   expect(checks.flatMap(({ expected, observed }) => [expected, observed]).flatMap(findEnglishWords)).toEqual(
     [],
   );
-  expect(run.panels.filter(({ id }) => text.en.panels?.[id] === undefined)).toEqual([]);
   expect(run.charts.filter(({ id }) => text.en.charts?.[id] === undefined)).toEqual([]);
-  const messages = Object.values(text).flatMap(({ steps, result, cause, observation = '' }) => [
-    observation,
-    ...Object.values(steps),
-    result,
-    cause,
-  ]);
-  for (const message of messages) {
-    expect(() =>
-      new IntlMessageFormat(message, 'en-US').format({ release: run.release, ...run.textParams }),
-    ).not.toThrow();
-  }
   expect(run.outcomes).toMatchObject(claims.map((claim) => ({ claim, ok: true })));
   const bumpsEpoch = run.profile === '4.x' && run.transactionVersion === 2;
   const conclusive = run.outcomes.filter(
@@ -81,6 +68,4 @@ export function expectSuccessfulRun({ claims, question, text }: Scenario, run: S
     expect(outcome).toMatchObject({ result: 'passed', verdict: { kind: 'holds' }, ...special });
     if (run.profile !== '4.x') expect(outcome.sources).toContain('emulated-client');
   }
-  if (question === undefined) expect(run.question).toBeNull();
-  else if (conclusive.length > 0) expect(question).toContain(run.question?.correctOption);
 }

@@ -4,13 +4,14 @@ import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { CATALOGUE } from '#core/course/catalogue.ts';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { describeInstallation } from '#core/host/installation.ts';
-import { describeMachine } from '#core/host/start-lab.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { LabContext } from '#core/lab/runs/lab-context.ts';
+import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
-import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
+import type { LessonRunView } from '#core/lab-api/views/lesson-views.ts';
 import type { ScenarioRunView, ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { NodeDisk } from '#core/platform/node/node-disk.ts';
@@ -44,6 +45,7 @@ export class SimLab {
       platform,
       launcher: new WorkerLauncher(platform),
       scenarios: CATALOGUE,
+      lessons: LESSONS,
       createClusterDirectory() {
         const temporary = fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-cluster-'));
         clusterDirectories.push(temporary);
@@ -54,7 +56,6 @@ export class SimLab {
         createTempDirectory: () => fs.mkdtempSync(path.join(TEMP_ROOT, 'sim-snapshot-')),
         writtenBy: 'a test',
       },
-      machine: describeMachine(),
       installation: { ...describeInstallation(), readReplayPage: async () => EMPTY_REPLAY_PAGE },
       directory,
       port: 0,
@@ -103,8 +104,17 @@ export class SimLab {
     return requireNonNull(runner.findTemporaryLab(toRunSourceId(runId)), `the lab of run ${runId}`);
   }
 
-  /** Runs a scenario to completion, optionally with edited settings. */
-  run(scenario: string, variant: ScenarioVariant, settings: LessonSettings = {}): Promise<ScenarioRunView> {
-    return this.settle(this.lab.scenarios.start({ scenario, variant, settings }).ended);
+  /** Runs a lesson, by default with the initial option of its control. */
+  runLesson(id: LessonId, choice?: string): Promise<LessonRunView> {
+    const { control } = requireNonNull(
+      LESSONS.find((lesson) => lesson.id === id),
+      'a lesson',
+    );
+    return this.settle(this.lab.lessons.run(id, choice ?? control.initial));
+  }
+
+  /** Runs a scenario to completion. */
+  run(scenario: string, variant: ScenarioVariant): Promise<ScenarioRunView> {
+    return this.settle(this.lab.scenarios.start({ scenario, variant }).ended);
   }
 }

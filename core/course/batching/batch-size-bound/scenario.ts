@@ -1,11 +1,9 @@
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
-import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import { BatchingExample } from '../../batching-example.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { readStoredRecords } from '../../log-contents.ts';
 import {
-  BATCH_SETTINGS,
   BATCH_SIZE,
   createKeylessRecords,
   LONG_LINGER_MS,
@@ -16,8 +14,6 @@ import {
 import { text } from './text.ts';
 
 const VALUE_SIZE = 100;
-/** Three values of this size fit in a batch and leave visible room. */
-const EXAMPLE_VALUE_SIZE = 4_500;
 /** Enough for about three full batches and a partial one. */
 const RECORD_COUNT = 500;
 const RECORD_BYTES_MAX = 130;
@@ -33,24 +29,12 @@ export const batchSizeBound: Scenario = {
   chapter: 'batching',
   claims: ['C10', 'C12'],
   variants: [KAFKA_4_TV2],
-  steps: ['three', 'fourth', 'oversized', 'many', 'large'],
-  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
-  question: ['split', 'alone', 'refused'],
+  steps: ['many', 'large'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const example = await BatchingExample.start(context, ['three', 'fourth', 'oversized'], { example: {} });
-  await context.step('three', () => example.send({ count: 3, size: EXAMPLE_VALUE_SIZE }));
-  await context.step('fourth', () => example.send({ size: EXAMPLE_VALUE_SIZE }));
-  context.askQuestion();
-  await context.step('oversized', async () => {
-    await example.send({ size: LARGE_VALUE_SIZE });
-    await example.finish();
-  });
-  context.setResultStep('oversized');
-  context.endIfEdited();
   await context.step('many', () => sendManyRecords(context));
   await context.step('large', () => sendLargeRecord(context));
 }
@@ -60,7 +44,6 @@ async function startLingeringProducer(context: ScenarioContext, name: string): P
   const topic = await context.createTopic(name);
   const config = { 'linger.ms': String(LONG_LINGER_MS) };
   const process = await context.startReadyProducer({ name, topic, config });
-  context.addPanel(name, { clients: [process], topics: [topic], steps: ['many', 'large'] });
   return [process, topic];
 }
 
@@ -75,8 +58,6 @@ async function sendManyRecords(context: ScenarioContext): Promise<void> {
   }, 'Full batches were not sent.');
   const reasons = (await waitForClosedBatches(context, mark, topic, full.length)).map(({ reason }) => reason);
   const sizes = full.map(({ size }) => size);
-  context.textParams['sizes'] = formatValue(sizes);
-  context.textParams['counts'] = formatValue(full.map(({ recordCount }) => recordCount));
   context.check('bound', {
     claim: 'C10',
     expected: `≤ ${BATCH_SIZE}`,
@@ -95,7 +76,6 @@ async function sendManyRecords(context: ScenarioContext): Promise<void> {
     expected: reasons.length,
     observed: reasons.filter((reason) => reason === 'noRoom').length,
   });
-  for (const step of ['many', 'large']) context.setStepPosition(step, context.mark(), 'many');
   await process.command({ kind: 'flush' });
   await sent;
 }
@@ -116,8 +96,6 @@ async function sendLargeRecord(context: ScenarioContext): Promise<void> {
   await sent;
   const all = listTopicEvents(context, mark, 'log.appended', topic);
   const [, largeBatch] = all;
-  context.setCorrectAnswer('alone');
-  context.textParams['largeBytes'] = largeBatch?.size ?? 0;
   context.check('counts', {
     claim: 'C12',
     expected: '1 1 1',

@@ -1,10 +1,8 @@
 import { measureBatching } from '#core/lab/runs/benchmarks/batching.ts';
+import type { BatchingCell } from '#core/lab/runs/benchmarks/benchmark-results.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import type { BatchingCell } from '#core/lab-api/views/experiment-views.ts';
-import { BatchingExample } from '../../batching-example.ts';
 import { addMetricChart, checkBenchmarkRuns } from '../../benchmark-helpers.ts';
-import { BATCH_SETTINGS } from '../../producer-helpers.ts';
 import { text } from './text.ts';
 
 const SMALL_BATCH_SIZE = 1_024;
@@ -29,29 +27,19 @@ const SMALL_BATCH_RECORDS_MAX = 8;
 const LARGE_BATCH_RECORDS_MIN = 100;
 
 /**
- * Claim C15: large batches favour throughput and small ones favour latency. Runs a 2 × 2 version of the batching
- * experiment.
+ * Claim C15: large batches favour throughput and small ones favour latency.
  */
 export const batchingGrid: Scenario = {
   id: 'batching-grid',
   chapter: 'batching',
   claims: ['C15'],
   variants: [KAFKA_4_TV2],
-  steps: ['records', 'expiry', 'grid', 'compare'],
-  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
-  question: ['small', 'large'],
+  steps: ['grid', 'compare'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const example = await BatchingExample.start(context, ['records', 'expiry'], {
-    immediate: { settings: { 'linger.ms': '0' } },
-    lingering: { settings: { 'linger.ms': '2000' } },
-  });
-  await context.step('records', () => example.send({ count: 3 }));
-  await context.step('expiry', () => example.finish());
-  context.askQuestion();
   const { cells } = await context.step('grid', async () => {
     const result = await context.measure(measureBatching, GRID);
     addMetricChart(context, listVariants(result.cells, 'throughput'), 'recordsPerSecond');
@@ -90,7 +78,6 @@ function compare(context: ScenarioContext, cells: readonly BatchingCell[]): void
   const [smallBatchRate = Number.NaN, largeBatchRate = Number.NaN] = throughputSummaries.map(
     (entry) => entry?.recordsPerSecond.median,
   );
-  if (largeBatchRate > smallBatchRate) context.setCorrectAnswer('large');
   context.observe('throughput', {
     expected: `> ${Math.round(smallBatchRate)}/s`,
     observed: `${Math.round(largeBatchRate)}/s ${largeBatchRate > smallBatchRate ? '>' : '≤'} ${Math.round(smallBatchRate)}/s`,

@@ -1,12 +1,8 @@
-import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { catchFailure, type Load, send, sendLoad } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import { BatchingExample } from '../../batching-example.ts';
 import {
-  BATCH_SETTINGS,
   createKeylessRecords,
-  findAccumulatorReportSeq,
   holdProduceRequests,
   listTopicEvents,
   markHandled,
@@ -34,26 +30,12 @@ export const bufferMemory: Scenario = {
   chapter: 'batching',
   claims: ['C09'],
   variants: [KAFKA_4_TV2],
-  steps: ['reserve', 'release', 'blocked', 'fill', 'freed'],
-  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
-  question: ['grows', 'waits', 'drops'],
+  steps: ['fill', 'freed'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const example = await BatchingExample.start(context, ['reserve', 'release'], {
-    example: {
-      partitions: 3,
-      settings: { 'buffer.memory': '65536', 'partitioner.class': 'RoundRobinPartitioner' },
-    },
-  });
-  await context.step('reserve', () => example.send({ count: 3 }));
-  await context.step('release', () => example.finish());
-  context.endIfEdited();
-  context.askQuestion();
-  // This step only shows the blocked send(). The next two steps send the records and set where its diagram ends.
-  await context.step('blocked', () => undefined);
   await context.step('fill', () => exhaustBuffer(context));
   await context.step('freed', () => releaseBuffer(context));
 }
@@ -82,18 +64,9 @@ async function exhaustBuffer(context: ScenarioContext): Promise<void> {
     () => listMemoryWaits(context, mark, 'exhausted')[0],
     'send() did not time out waiting for buffer memory.',
   );
-  addBlockedPanel(context, 'timeout', process);
-  context.setStepPosition(
-    'blocked',
-    findAccumulatorReportSeq(context, mark, process, 'producer.memoryWaited'),
-    'timeout',
-  );
-  for (const step of ['fill', 'freed']) context.setStepPosition(step, context.mark(), 'timeout');
   produceHold.release();
   const result = await load;
   const { availableBytes } = waiting;
-  context.textParams['availableBytes'] = availableBytes;
-  context.setCorrectAnswer('waits');
   const reserved = listTopicEvents(context, mark, 'producer.batchCreated', topic).map(
     (batch) => batch.reservedBytes,
   );
@@ -102,7 +75,6 @@ async function exhaustBuffer(context: ScenarioContext): Promise<void> {
     observed: availableBytes + reserved.reduce((sum, bytes) => sum + bytes, 0),
   });
   const blockedMs = exhausted.waitedMs;
-  context.textParams['blockedMs'] = Math.round(blockedMs);
   context.check('blocked', {
     expected: `≥ ${MAX_BLOCK_MS} ms`,
     observed: `${Math.round(blockedMs)} ms`,
@@ -131,8 +103,6 @@ async function releaseBuffer(context: ScenarioContext): Promise<void> {
     () => countMemoryEvents('waiting') > 0 && produceHold.countHeld() > 0,
     'No record waited for memory.',
   );
-  addBlockedPanel(context, 'response', process);
-  for (const step of ['blocked', 'fill']) context.setStepPosition(step, context.mark(), 'response');
   produceHold.release();
   const result = await load;
   context.check('granted', {
@@ -142,16 +112,6 @@ async function releaseBuffer(context: ScenarioContext): Promise<void> {
   context.check('all', {
     expected: `${RECORD_COUNT} / 0`,
     observed: `${result.acknowledged} / ${result.failed}`,
-  });
-}
-
-function addBlockedPanel(context: ScenarioContext, id: string, process: LabProcess): void {
-  const { topic, config } = process.settings;
-  context.addPanel(id, {
-    clients: [process],
-    topics: [topic],
-    settings: config,
-    steps: ['blocked', 'fill', 'freed'],
   });
 }
 

@@ -1,16 +1,11 @@
-import { createJsonValue } from '#core/lab/clients/producers/load-values.ts';
+import type { CodecRow } from '#core/lab/runs/benchmarks/benchmark-results.ts';
 import { measureCodecs } from '#core/lab/runs/benchmarks/codecs.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import type { CodecRow } from '#core/lab-api/views/experiment-views.ts';
-import { BatchingExample } from '../../batching-example.ts';
 import { checkBenchmarkRuns, createBar } from '../../benchmark-helpers.ts';
-import { BATCH_SETTINGS, VISIBLE_VALUE_SIZE } from '../../producer-helpers.ts';
 import { text } from './text.ts';
 
 const LOAD = { repeats: 60, rounds: 1, durationMs: 500, ratePerSecond: 2_000 };
-/** The size to which a record's name is padded, so that the JSON after it does not appear in the record's diagram label. */
-const LABEL_BYTES = 32;
 
 /** Claim C16: compares the five compression types on the same records. */
 export const codecs: Scenario = {
@@ -18,29 +13,12 @@ export const codecs: Scenario = {
   chapter: 'batching',
   claims: ['C16'],
   variants: [KAFKA_4_TV2],
-  steps: ['records', 'compress', 'measure', 'compare'],
-  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
-  question: ['zstd', 'lz4', 'none'],
+  steps: ['measure', 'compare'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const example = await BatchingExample.start(context, ['records', 'compress'], {
-    plain: { settings: { 'compression.type': 'none' } },
-    compressed: { settings: { 'compression.type': 'lz4' } },
-  });
-  await context.step('records', async () => {
-    const { random } = context.lab.platform;
-    for (let i = 0; i < 3; i++)
-      await example.send({ size: LABEL_BYTES, body: createJsonValue(random, VISIBLE_VALUE_SIZE, i) });
-  });
-  await context.step('compress', async () => {
-    await example.finish();
-    const [plainBytes, compressedBytes] = example.buildDiagrams().map(({ batches }) => batches[0]?.sentBytes);
-    Object.assign(context.textParams, { plainBytes, compressedBytes });
-  });
-  context.askQuestion();
   const result = await context.step('measure', async () => {
     const measured = await context.measure(measureCodecs, LOAD);
     context.addChart(
@@ -64,7 +42,6 @@ function compare(context: ScenarioContext, rows: readonly CodecRow[]): void {
   const micros = (codec: string): number => row(codec)?.compressMicros.min ?? Number.NaN;
   const gzipZstdMinRatio = Math.min(ratio('gzip'), ratio('zstd'));
   const lz4SnappyMaxRatio = Math.max(ratio('lz4'), ratio('snappy'));
-  context.setCorrectAnswer('zstd');
   context.check('ratio', {
     expected: 'gzip, zstd > lz4, snappy',
     observed: formatPerCodec(rows, ({ ratio: value }) => value.toFixed(1)),

@@ -1,12 +1,9 @@
-import { requireNonNull } from '#core/base/assert.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { BatchingExample } from '../../batching-example.ts';
 import {
-  BATCH_SETTINGS,
   createKeylessRecords,
-  findAccumulatorReportSeq,
   holdProduceRequests,
   listTopicEvents,
   VISIBLE_VALUE_SIZE,
@@ -27,20 +24,13 @@ export const linger: Scenario = {
   chapter: 'batching',
   claims: ['C11', 'C14'],
   variants: [KAFKA_4_TV2, createVariant('3.x', 2)],
-  steps: ['waiting', 'expires', 'default', 'busy'],
-  lesson: { diagram: 'producer', settings: { ...BATCH_SETTINGS, 'linger.ms': String(LINGER_MS) } },
-  question: ['zero', 'five', 'hundred'],
+  steps: ['expires', 'default', 'busy'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  // This step only shows the open batch. `checkLingerExpiry` sends the records and sets where this step's diagram ends.
-  await context.step('waiting', () => undefined);
   await context.step('expires', () => checkLingerExpiry(context));
-  context.setResultStep('expires');
-  context.endIfEdited();
-  context.askQuestion();
   await context.step('default', () => checkDefaultLinger(context));
   await context.step('busy', () => checkBatchingUnderBackpressure(context));
   context.setConclusion('C14', { kind: 'until', version: '4.0' });
@@ -49,14 +39,15 @@ async function run(context: ScenarioContext): Promise<void> {
 /** Sends less than batch.size, and checks that the records leave in one batch when linger.ms expires. */
 async function checkLingerExpiry(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('expires');
-  const process = await context.startReadyProducer({ name: 'expires', topic, config: context.settings });
-  context.addPanel('expires', { clients: [process], topics: [topic], steps: ['waiting', 'expires'] });
+  const process = await context.startReadyProducer({
+    name: 'expires',
+    topic,
+    config: { 'linger.ms': String(LINGER_MS) },
+  });
   const mark = context.mark();
   await send(process, createKeylessRecords(RECORD_COUNT, VISIBLE_VALUE_SIZE));
-  context.setStepPosition('waiting', findAccumulatorReportSeq(context, mark, process));
   const [closed] = listTopicEvents(context, mark, 'producer.batchClosed', topic);
   const written = listTopicEvents(context, mark, 'log.appended', topic);
-  context.textParams['waitedMs'] = Math.round(closed?.waitedMs ?? 0);
   context.check('batch', {
     claim: 'C11',
     expected: RECORD_COUNT,
@@ -83,12 +74,6 @@ async function checkLingerExpiry(context: ScenarioContext): Promise<void> {
 async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('default');
   const process = await context.startReadyProducer({ name: 'default', topic });
-  context.addPanel('default', {
-    clients: [process],
-    topics: [topic],
-    steps: ['default'],
-    usesDefaults: true,
-  });
   await send(process, createKeylessRecords(1));
   const mark = context.mark();
   for (const record of createKeylessRecords(SINGLE_SEND_COUNT, VISIBLE_VALUE_SIZE))
@@ -96,8 +81,6 @@ async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
   const closed = listTopicEvents(context, mark, 'producer.batchClosed', topic);
   const shortestWaitMs = Math.min(...closed.map(({ waitedMs }) => waitedMs));
   const hasZeroDefault = context.variant.profile !== '4.x';
-  context.textParams['shortestMs'] = Math.round(shortestWaitMs * 100) / 100;
-  context.setCorrectAnswer(hasZeroDefault ? 'zero' : 'five');
   const measurement = { claim: 'C14', observed: `${shortestWaitMs.toFixed(2)} ms` } as const;
   const hasLingered = shortestWaitMs >= KAFKA_4_DEFAULT_LINGER_MS;
   // A busy machine can lengthen a wait but never shorten it, so only the minimum of 5 ms is a check that can fail.
@@ -123,8 +106,8 @@ async function checkDefaultLinger(context: ScenarioContext): Promise<void> {
 /** Checks that, even with linger.ms=0, records sent while the only in-flight request is pending form one batch. */
 async function checkBatchingUnderBackpressure(context: ScenarioContext): Promise<void> {
   const settings = { 'linger.ms': '0', 'max.in.flight.requests.per.connection': '1' };
-  const example = await BatchingExample.start(context, ['busy'], { busy: { settings } });
-  const process = requireNonNull(example.processes[0], 'a producer');
+  const example = await BatchingExample.start(context, settings);
+  const { process } = example;
   const { countHeld, release } = holdProduceRequests(context, process.clientId);
   const mark = context.mark();
   await example.append({ size: QUEUED_VALUE_BYTES });

@@ -34,8 +34,6 @@ export const sizeLimits: Scenario = {
   claims: ['C13'],
   variants: [KAFKA_4_TV2],
   steps: ['client', 'broker', 'topic'],
-  lesson: { diagram: 'sequence', settings: CONFIG },
-  question: ['client', 'broker', 'nobody'],
   text,
   run,
 };
@@ -43,13 +41,6 @@ export const sizeLimits: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('limits');
   const process = await context.startReadyProducer({ name: 'limits', topic, config: CONFIG });
-  context.addPanel('client', {
-    clients: [process],
-    settings: { 'max.request.size': String(MAX_REQUEST_SIZE_BYTES) },
-    steps: ['client', 'broker'],
-  });
-  context.setResultStep('broker');
-  context.askQuestion();
   await context.step('client', () => checkClientLimit(context, process));
   await context.step('broker', () => checkBrokerLimit(context, topic));
   await context.step('topic', () => checkTopicLimit(context));
@@ -60,8 +51,6 @@ async function checkClientLimit(context: ScenarioContext, process: LabProcess): 
   const mark = context.mark();
   const outcome = await trySend(process, OVER_REQUEST_LIMIT_BYTES);
   const frames = context.frames(mark, { clientId: process.clientId, api: 'Produce' });
-  context.setCorrectAnswer('client');
-  context.textParams['clientSays'] = outcome.message;
   context.check('clientRefuses', {
     expected: 'RecordTooLargeException',
     observed: outcome.exception,
@@ -81,9 +70,7 @@ async function checkBrokerLimit(context: ScenarioContext, topic: string): Promis
   const settings = { 'max.request.size': '2000000' };
   const config = { ...CONFIG, ...settings };
   const process = await context.startReadyProducer({ name: 'raised', topic, config });
-  context.addPanel('broker', { clients: [process], settings, steps: ['client', 'broker'] });
   const rejection = await sendRejectedRecord(context, process, OVER_REQUEST_LIMIT_BYTES);
-  context.setStepPosition('broker', context.mark());
   context.check('brokerRefuses', { expected: MESSAGE_TOO_LARGE, ...rejection.code });
   context.check('brokerException', { expected: 'RecordTooLargeException', observed: rejection.exception });
   context.check('nothingStored', { expected: 0, observed: context.endOffset(topic) });
@@ -105,12 +92,6 @@ async function checkTopicLimit(context: ScenarioContext): Promise<void> {
     config: { [TOPIC_LIMIT_CONFIG]: String(TOPIC_LIMIT_BYTES) },
   });
   const process = await context.startReadyProducer({ name: 'small', topic, config: CONFIG });
-  context.addPanel('topic', {
-    clients: [process],
-    topics: [topic],
-    settings: { [TOPIC_LIMIT_CONFIG]: String(TOPIC_LIMIT_BYTES) },
-    steps: ['topic'],
-  });
   const rejection = await sendRejectedRecord(context, process, OVER_TOPIC_LIMIT_BYTES);
   context.check('topicRefuses', { expected: MESSAGE_TOO_LARGE, ...rejection.code });
   context.check('topicStored', { expected: 0, observed: context.endOffset(topic) });

@@ -7,17 +7,14 @@ import { formatStoredKeys } from '../../log-contents.ts';
 import type { ProducedBatch } from '../../produce-frames.ts';
 import { ORDER_RECORD } from '../../producer-helpers.ts';
 import { sendRecord } from '../delivery-helpers.ts';
-import { rejectProduce } from '../faults.ts';
 import { text } from './text.ts';
 
-/** The acks values, with the expected Produce response count. acks=1 has no panel: without followers it behaves like acks=all. */
+/** The acks values, with the expected Produce response count. */
 const ACKS_CASES = [
-  { acks: '0', check: 'answers0', responses: '0', panel: 'acks0' },
-  { acks: '1', check: 'answers1', responses: '1', panel: null },
-  { acks: 'all', check: 'answersAll', responses: '1', panel: 'acksAll' },
+  { acks: '0', check: 'answers0', responses: '0' },
+  { acks: '1', check: 'answers1', responses: '1' },
+  { acks: 'all', check: 'answersAll', responses: '1' },
 ] as const;
-
-const RETRIABLE_ERROR = 'NOT_LEADER_OR_FOLLOWER';
 
 /**
  * A small load, so that all runs finish within seconds. The rate is low because a broker handles a connection's requests
@@ -32,37 +29,25 @@ export const acksZero: Scenario = {
   claims: ['C19'],
   variants: [KAFKA_4_TV2],
   steps: ['frames', 'load'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { error: { value: 'NONE', options: ['NONE', RETRIABLE_ERROR] } },
-  },
-  question: ['offset', 'empty', 'nothing'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  context.askQuestion();
   await context.step('frames', async () => {
     const sent = await Promise.all(
       ACKS_CASES.map(async (setting) => ({ ...setting, ...(await sendOne(context, setting.acks)) })),
     );
-    for (const { acks, check, responses, panel, process, requests } of sent) {
-      if (panel !== null)
-        context.addPanel(panel, { clients: [process], topics: [process.settings.topic], settings: { acks } });
+    for (const { check, responses, requests } of sent) {
       context.check(check, {
         expected: responses,
         observed: requests.filter(({ error }) => error !== undefined).length,
         requests,
       });
     }
-    context.setCorrectAnswer('nothing');
     context.check('stored', { expected: 'order-1 order-1 order-1', observed: sent.map(({ keys }) => keys) });
   });
-  context.endIfEdited();
   await context.step('load', () => measure(context));
-  context.setResultStep('frames');
 }
 
 /** Starts a producer, sends one record and waits until the broker has handled it. */
@@ -80,8 +65,6 @@ async function sendOne(
     topic,
     config: { 'enable.idempotence': 'false', acks },
   });
-  if (context.getParameter('error') === RETRIABLE_ERROR)
-    rejectProduce(context, process.clientId, { number: 1, error: RETRIABLE_ERROR });
   const { requests } = await sendRecord(context, process, ORDER_RECORD);
   return { process, requests, keys: formatStoredKeys(context, topic) };
 }

@@ -1,11 +1,12 @@
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import { formatStoredKeys, listBatchRefs, readStoredRecords } from '../../log-contents.ts';
+import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
 import { ORDER_RECORD } from '../../producer-helpers.ts';
-import { endStepAtRequest } from '../../step-positions.ts';
-import { type SentRecord, sendRecord, startComparedProducer } from '../delivery-helpers.ts';
+import { type SentRecord, sendRecord, startOnNewTopic } from '../delivery-helpers.ts';
 import { loseNextAck, loseNextRequest } from '../faults.ts';
 import { text } from './text.ts';
+
+const CONFIG = { 'enable.idempotence': 'false', acks: 'all' };
 
 /**
  * Claim C17: a producer retries when it receives no response. A lost ACK causes a duplicate; a lost request does not.
@@ -16,21 +17,15 @@ export const atLeastOnce: Scenario = {
   claims: ['C17'],
   variants: [KAFKA_4_TV2],
   steps: ['start', 'lostAck', 'lostRequest', 'retry'],
-  lesson: {
-    diagram: 'sequence',
-    settings: { 'enable.idempotence': 'false', acks: 'all', retries: '2147483647' },
-  },
-  question: ['one', 'two', 'none'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
   const { lostAckProducer, lostRequestProducer } = await context.step('start', async () => ({
-    lostAckProducer: await startComparedProducer(context, 'lostAck', { topicName: 'ack' }),
-    lostRequestProducer: await startComparedProducer(context, 'lostRequest', { topicName: 'request' }),
+    lostAckProducer: await startOnNewTopic(context, 'ack', CONFIG),
+    lostRequestProducer: await startOnNewTopic(context, 'request', CONFIG),
   }));
-  const mark = context.mark();
   const lostAck = await context.step('lostAck', () => {
     loseNextAck(context, lostAckProducer.clientId);
     return sendRecord(context, lostAckProducer, ORDER_RECORD);
@@ -39,19 +34,7 @@ async function run(context: ScenarioContext): Promise<void> {
     loseNextRequest(context, lostRequestProducer.clientId);
     return sendRecord(context, lostRequestProducer, ORDER_RECORD);
   });
-  endStepAtRequest(context, 'lostAck', lostAck.requests[0]);
-  endStepAtRequest(context, 'lostRequest', lostAck.requests[0], 'lostAck');
-  endStepAtRequest(context, 'lostRequest', lostRequest.requests[0], 'lostRequest');
-  context.askQuestion();
   await context.step('retry', () => {
-    context.setCorrectAnswer('two');
-    Object.assign(context.textParams, {
-      lostAckCopies: readStoredRecords(context, lostAckProducer.settings.topic).length,
-      lostRequestCopies: readStoredRecords(context, lostRequestProducer.settings.topic).length,
-      // With acks=0, send() returns offset −1.
-      hasAcks: String(lostAck.offset !== -1),
-      deduplicated: context.events(mark).filter(({ type }) => type === 'log.duplicate').length,
-    });
     checkStoredTwice(context, lostAckProducer.settings.topic, lostAck);
     checkStoredOnce(context, lostRequestProducer.settings.topic, lostRequest);
   });

@@ -3,7 +3,7 @@ import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
 import { listProducedBatches } from '../../produce-frames.ts';
-import { sendRecord, startComparedProducer } from '../delivery-helpers.ts';
+import { countConnections, sendRecord, startOnNewTopic } from '../delivery-helpers.ts';
 import { loseNextRequest } from '../faults.ts';
 import { text } from './text.ts';
 
@@ -14,8 +14,6 @@ export const atMostOnce: Scenario = {
   claims: ['C18'],
   variants: [KAFKA_4_TV2],
   steps: ['start', 'first', 'noRetries', 'noAcks', 'last'],
-  lesson: { diagram: 'sequence', settings: { retries: '0' } },
-  question: ['abc', 'ac', 'acb'],
   text,
   run,
 };
@@ -23,23 +21,22 @@ export const atMostOnce: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const config = { 'enable.idempotence': 'false' };
   const { noRetries, noAcks } = await context.step('start', async () => ({
-    noRetries: await startComparedProducer(context, 'noRetries', {
-      topicName: 'ack',
-      settings: { acks: '1', retries: '0' },
-      config,
+    noRetries: await startOnNewTopic(context, 'ack', {
+      ...config,
+      acks: '1',
+      retries: '0',
     }),
-    noAcks: await startComparedProducer(context, 'noAcks', {
-      topicName: 'no-ack',
+    noAcks: await startOnNewTopic(context, 'no-ack', {
+      ...config,
       // Retries stay enabled, to show that acks=0 alone loses the record.
-      settings: { acks: '0', retries: '2147483647' },
-      config,
+      acks: '0',
+      retries: '2147483647',
     }),
   }));
   const mark = context.mark();
   const sendFromBoth = (key: string) =>
     Promise.all([noRetries, noAcks].map((process) => sendKey(context, process, key)));
   await context.step('first', () => sendFromBoth('m1'));
-  context.askQuestion();
   await context.step('noRetries', async () => {
     loseNextRequest(context, noRetries.clientId);
     context.check('toldOfLoss', {
@@ -59,9 +56,8 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('last', async () => {
     await sendFromBoth('m3');
-    context.setCorrectAnswer('ac');
-    context.textParams['keysWithAcks'] = checkLoss(context, mark, noRetries, '');
-    context.textParams['keysWithoutAcks'] = checkLoss(context, mark, noAcks, 'NoAcks');
+    checkLoss(context, mark, noRetries, '');
+    checkLoss(context, mark, noAcks, 'NoAcks');
   });
 }
 
@@ -70,17 +66,8 @@ async function sendKey(context: ScenarioContext, process: LabProcess, key: strin
   return (await sendRecord(context, process, { partition: 0, key, value: key })).outcome;
 }
 
-async function countConnections(process: LabProcess): Promise<number> {
-  return (await process.request({ kind: 'connectionCount' })) as number;
-}
-
-/** Checks that m2 was sent once and is not in the log. Returns the stored keys. */
-function checkLoss(
-  context: ScenarioContext,
-  mark: number,
-  process: LabProcess,
-  checkIdSuffix: string,
-): string {
+/** Checks that m2 was sent once and is not in the log. */
+function checkLoss(context: ScenarioContext, mark: number, process: LabProcess, checkIdSuffix: string): void {
   const { topic } = process.settings;
   const keys = formatStoredKeys(context, topic);
   const requests = listProducedBatches(context, mark, process.clientId);
@@ -90,5 +77,4 @@ function checkLoss(
     observed: keys,
     refs: listBatchRefs(context, topic),
   });
-  return keys;
 }

@@ -16,18 +16,12 @@ export const fiveBatches: Scenario = {
   claims: ['C24'],
   variants: [KAFKA_4_TV2],
   steps: ['write', 'fifth', 'sixth'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { batches: { value: '6', options: ['4', '5', '6', '7'] } },
-  },
-  question: ['acknowledged', 'refused', 'stored'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const batches = Number(context.getParameter('batches'));
+  const batches = 6;
   const topic = await context.createTopic('orders');
   const producer = await context.step('write', async () => {
     const started = await startRawProducer(context, topic);
@@ -47,10 +41,8 @@ async function run(context: ScenarioContext): Promise<void> {
     context.check('fifth', { expected: 'NONE 2', observed: response });
     context.check('recognised', { expected: 1, observed: duplicates.length });
   });
-  context.askQuestion();
   await context.step('sixth', async () => {
     const response = await sendBatch(producer, 0);
-    context.setCorrectAnswer('refused');
     context.check('sixth', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: response });
     context.check('endOffset', { expected: batches * RECORDS_PER_BATCH, observed: context.endOffset(topic) });
   });

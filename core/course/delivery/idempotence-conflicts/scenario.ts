@@ -24,8 +24,6 @@ export const idempotenceConflicts: Scenario = {
   claims: ['C26'],
   variants: [KAFKA_4_TV2, createVariant('3.x', 2)],
   steps: ['agree', 'conflict', 'ended'],
-  lesson: { diagram: 'none', settings: EXPLICIT_IDEMPOTENCE },
-  question: ['disabled', 'overridden', 'exception'],
   text,
   run,
 };
@@ -41,7 +39,6 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.check('starts', { expected: 1, observed: process.state === 'running' ? '1' : '0', process });
   });
-  context.askQuestion();
   const rejected = await context.step('conflict', async () => {
     const conflicts = Object.keys(CONFLICTS) as Conflict[];
     const attempts = await Promise.all(conflicts.map((id) => tryStart(context, topic, id)));
@@ -52,10 +49,8 @@ async function run(context: ScenarioContext): Promise<void> {
         process,
       });
     }
-    context.setCorrectAnswer('exception');
     return attempts.filter(({ observed }) => observed !== 'NONE').map(({ process }) => process);
   });
-  context.textParams['rejected'] = rejected.length;
   await context.step('ended', async () => {
     await context.eventually(
       () => rejected.every(({ state }) => state === 'dead'),

@@ -17,45 +17,32 @@ const LOAD = {
 /** The maximum throughput cost that the course claims. */
 const COST_PERCENT_MAX = 20;
 
-/** Claim C25: the throughput cost of idempotence on this machine. A short version of the idempotence experiment. */
+/** Claim C25: the throughput cost of idempotence on this machine. */
 export const idempotenceCost: Scenario = {
   id: 'idempotence-cost',
   chapter: 'delivery',
   claims: ['C25'],
   variants: [KAFKA_4_TV2],
   steps: ['pairs'],
-  lesson: {
-    diagram: 'none',
-    settings: {},
-    parameters: { batchSize: { value: '16384', options: ['1024', '16384', '262144'] } },
-  },
-  question: ['low', 'high'],
   text,
   run(context) {
-    context.askQuestion();
     return context.step('pairs', () => measure(context));
   },
 };
 
 async function measure(context: ScenarioContext): Promise<void> {
-  const { pairs, costPercent, idempotent, plain } = await context.measure(measureIdempotenceCost, {
-    ...LOAD,
-    batchSize: Number(context.getParameter('batchSize')),
-  });
+  const { pairs, costPercent, idempotent, plain } = await context.measure(measureIdempotenceCost, LOAD);
   const allSucceeded = [idempotent, plain].every(
     ({ summary }) => summary.failed.max === 0 && summary.acknowledged.min > 0,
   );
   context.check('pairs', { expected: PAIR_COUNT, observed: allSucceeded ? pairs.length : 0 });
   const { median, min, max } = costPercent;
   const value = `${formatPercent(median)} % (${formatPercent(min)}..${formatPercent(max)})`;
-  context.textParams['costPercent'] = Math.round(median * 10) / 10;
-  context.textParams['slowerPairs'] = pairs.filter((cost) => cost > 0).length;
   // Chart the cost within each pair of runs, as the result text does. Medians over all runs could contradict that text.
   context.addChart('throughput', [
     createBar('plain', 100),
     { label: 'idempotent', stats: { median: 100 - median, min: 100 - max, max: 100 - min } },
   ]);
-  if (median <= COST_PERCENT_MAX) context.setCorrectAnswer('low');
   // Use the median, because noise can make a single pair show a higher cost or even a gain.
   context.observe('cost', {
     expected: `≤ ${COST_PERCENT_MAX} %`,

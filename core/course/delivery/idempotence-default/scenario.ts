@@ -37,8 +37,6 @@ export const idempotenceDefault: Scenario = {
   claims: ['C27'],
   variants: [KAFKA_4_TV2, createVariant('3.x', 2), createVariant('2.x', 2)],
   steps: ['nothing', 'acks', 'inFlight'],
-  lesson: { diagram: 'sequence', valueSteps: ['inFlight'], settings: { retries: '2147483647' } },
-  question: ['refused', 'idempotent', 'off'],
   text,
   run,
 };
@@ -52,17 +50,12 @@ async function run(context: ScenarioContext): Promise<void> {
   };
   await context.step('nothing', async () => {
     const process = await context.startReadyProducer({ name: 'producer', topic: topics.nothing });
-    context.addPanel('defaults', { clients: [process], topics: [topics.nothing] });
     await checkProducerId(context, process, { id: 'default', expected: expected.byDefault });
-    context.textParams['byDefault'] = context.batches(topics.nothing, 0)[0]?.hasProducerId ? 'on' : 'off';
   });
-  context.askQuestion();
   await context.step('acks', async () => {
     const config = { acks: '1' };
     const { process, ready } = await context.startProducer({ name: 'producer', topic: topics.acks, config });
-    context.addPanel('acks', { clients: [process], topics: [topics.acks], settings: config });
     const failure = await catchFailure(ready);
-    context.setCorrectAnswer('off');
     context.check('told', { expected: NONE, observed: failure?.exception ?? failure?.code ?? NONE, process });
     await checkProducerId(context, process, { id: 'acks', expected: NO_PRODUCER_ID });
     context.check('note', { expected: expected.note, observed: process.configNotes.join(' ') || NONE });
@@ -75,7 +68,6 @@ async function run(context: ScenarioContext): Promise<void> {
       config,
     });
     const failure = await catchFailure(ready);
-    context.textParams['exception'] = failure?.exception ?? NONE;
     if (failure === undefined) {
       await checkProducerId(context, process, { id: 'inFlight', expected: expected.inFlight });
       return;

@@ -3,13 +3,7 @@ import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts
 import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { formatStoredKeys, listBatchRefs } from '../../log-contents.ts';
 import { ORDER_RECORD } from '../../producer-helpers.ts';
-import { endStepAtEvent, endStepAtRequest } from '../../step-positions.ts';
-import {
-  type SentRecord,
-  sendRecord,
-  startComparedProducer,
-  waitForProducerId,
-} from '../delivery-helpers.ts';
+import { type SentRecord, sendRecord, startOnNewTopic, waitForProducerId } from '../delivery-helpers.ts';
 import { loseNextAck } from '../faults.ts';
 import { text } from './text.ts';
 
@@ -22,13 +16,7 @@ export const knownRetry: Scenario = {
   chapter: 'delivery',
   claims: ['C20'],
   variants: [KAFKA_4_TV2],
-  steps: ['start', 'write', 'lostAck', 'again'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { lostAcks: { value: '1', options: ['1', '2', '3'] } },
-  },
-  question: ['stored', 'refused', 'acknowledged'],
+  steps: ['start', 'write', 'again'],
   text,
   run,
 };
@@ -36,21 +24,14 @@ export const knownRetry: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const { nonIdempotent, idempotent } = await context.step('start', () => start(context));
   const { topic } = idempotent.settings;
-  const [nonIdempotentSent, sent] = await context.step('write', () => {
+  const [, sent] = await context.step('write', () => {
     loseNextAck(context, nonIdempotent.clientId);
-    loseRetryAcks(context, nonIdempotent);
     return Promise.all([
       sendRecord(context, nonIdempotent, ORDER_RECORD),
       sendAndCheckState(context, idempotent),
     ]);
   });
-  await context.step('lostAck', () => {
-    splitFirstAttempt(context, 'plain', nonIdempotent, nonIdempotentSent);
-    splitFirstAttempt(context, 'idempotent', idempotent, sent);
-  });
-  context.askQuestion();
   await context.step('again', async () => {
-    context.setCorrectAnswer('acknowledged');
     checkRetry(context, topic, sent);
     context.check('afterRetry', {
       expected: sent.expectedState,
@@ -66,14 +47,8 @@ async function run(context: ScenarioContext): Promise<void> {
 
 /** Starts both producers and checks that the leader has no producer state yet. */
 async function start(context: ScenarioContext) {
-  const nonIdempotent = await startComparedProducer(context, 'plain', {
-    topicName: 'plain',
-    settings: { 'enable.idempotence': 'false' },
-  });
-  const idempotent = await startComparedProducer(context, 'idempotent', {
-    topicName: 'orders',
-    settings: { 'enable.idempotence': 'true' },
-  });
+  const nonIdempotent = await startOnNewTopic(context, 'plain', { 'enable.idempotence': 'false' });
+  const idempotent = await startOnNewTopic(context, 'orders', { 'enable.idempotence': 'true' });
   context.check('before', {
     expected: '[]',
     observed: await describeProducers(context, idempotent.settings.topic),
@@ -93,35 +68,12 @@ async function sendAndCheckState(
     lostOffset = baseOffset;
     state = await describeProducers(context, process.settings.topic);
   });
-  loseRetryAcks(context, process);
   const sent = await sendRecord(context, process, ORDER_RECORD);
   const { producerId } = await waitForProducerId(context, mark, process);
   const expectedState = `PID=${producerId}, epoch=0, sequence=0`;
-  context.textParams['producerId'] = producerId;
   context.check('firstAnswer', { expected: 0, observed: lostOffset });
   context.check('afterWrite', { expected: expectedState, observed: state });
   return { ...sent, expectedState };
-}
-
-/** Drops the ACKs of retries too, if the user chose to lose more than one ACK. */
-function loseRetryAcks(context: ScenarioContext, { clientId }: LabProcess): void {
-  for (let lost = 1; lost < Number(context.getParameter('lostAcks')); lost++) loseNextAck(context, clientId);
-}
-
-/** Shows the append and the loss of its ACK as two steps. */
-function splitFirstAttempt(
-  context: ScenarioContext,
-  panel: string,
-  { settings }: LabProcess,
-  { requests }: SentRecord,
-): void {
-  endStepAtEvent(
-    context,
-    'write',
-    ({ type, data }) => type === 'log.appended' && data.topic === settings.topic && data.baseOffset === 0,
-    panel,
-  );
-  endStepAtRequest(context, 'lostAck', requests[0], panel);
 }
 
 function checkRetry(context: ScenarioContext, topic: string, { requests, offset }: SentRecord): void {

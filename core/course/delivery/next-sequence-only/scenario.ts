@@ -14,12 +14,6 @@ export const nextSequenceOnly: Scenario = {
   claims: ['C21'],
   variants: [KAFKA_4_TV2],
   steps: ['next', 'gap', 'fill', 'unknown'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { sequence: { value: '4', options: ['1', '2', '3', '4', '100'] } },
-  },
-  question: ['stored', 'refused', 'held'],
   text,
   run,
 };
@@ -28,21 +22,17 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
   const producer = await context.step('next', async () => {
     const started = await startRawProducer(context, topic);
-    context.textParams['producerId'] = started.producerId;
     const responses = [await started.produce(0, ['s0', 's1']), await started.produce(2, ['s2'])];
     context.check('inOrder', { expected: 'NONE 0, NONE 2', observed: responses.join(', ') });
     return started;
   });
-  context.askQuestion();
   await context.step('gap', async () => {
     const mark = context.mark();
-    const sequence = Number(context.getParameter('sequence'));
+    const sequence = 4;
     const gap = await producer.produce(sequence, [`s${sequence}`]);
     const [frame] = context.frames(mark, { clientId: producer.clientId, api: 'Produce' });
-    context.setCorrectAnswer('refused');
     context.check('gap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: gap, responses: [frame] });
   });
-  context.endIfEdited();
   await context.step('fill', async () => {
     const next = await producer.produce(3, ['s3']);
     context.check('next', { expected: 'NONE 3', observed: next });
@@ -59,5 +49,4 @@ async function run(context: ScenarioContext): Promise<void> {
     const gap = await other.produce(9, ['t9']);
     context.check('unknownGap', { expected: 'OUT_OF_ORDER_SEQUENCE_NUMBER -1', observed: gap });
   });
-  context.setResultStep('fill');
 }

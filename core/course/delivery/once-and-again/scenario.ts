@@ -17,12 +17,6 @@ export const onceAndAgain: Scenario = {
   claims: ['C29'],
   variants: [KAFKA_4_TV2],
   steps: ['idempotent', 'restart', 'transaction', 'abort', 'restartInTransaction'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { crashes: { value: '1', options: ['1', '2', '3'] } },
-  },
-  question: ['one', 'two', 'refused'],
   text,
   run,
 };
@@ -33,11 +27,9 @@ async function run(context: ScenarioContext): Promise<void> {
     transaction: await context.createTopic('orders'),
   };
   const transactionalId = context.addPrefix('shop');
-  const crashes = Number(context.getParameter('crashes'));
   const idempotent = await context.step('idempotent', async () => {
     const process = await context.startReadyProducer({ name: 'producer', topic: topics.idempotent });
-    context.addPanel('idempotent', { clients: [process], topics: [topics.idempotent] });
-    await crashBeforeAck(context, process, crashes);
+    await crashBeforeAck(context, process);
     context.check('stored', {
       expected: 'order-1',
       observed: await consumeKeys(context, topics.idempotent, 'read_uncommitted'),
@@ -45,14 +37,10 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     return process;
   });
-  context.askQuestion();
   await context.step('restart', async () => {
     await context.restartProducer(idempotent);
     await send(idempotent, [ORDER_RECORD]);
-    context.setCorrectAnswer('two');
     const ids = context.batches(topics.idempotent, 0).map(({ producerId }) => producerId);
-    context.textParams['firstId'] = ids[0] ?? -1;
-    context.textParams['secondId'] = ids[1] ?? -1;
     context.check('twoIds', {
       expected: 2,
       observed: new Set(ids).size,
@@ -60,7 +48,7 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.check('duplicate', {
       expected: 'order-1 order-1',
-      observed: await consumeCopies(context, topics.idempotent, 'idempotentCopies'),
+      observed: await consumeKeys(context, topics.idempotent, 'read_committed'),
     });
   });
   const transactional = await context.step('transaction', async () => {
@@ -69,20 +57,14 @@ async function run(context: ScenarioContext): Promise<void> {
       topic: topics.transaction,
       transactionalId,
     });
-    context.addPanel('transactional', {
-      clients: [process],
-      topics: [topics.transaction],
-      settings: { 'transactional.id': transactionalId },
-    });
-    await crashBeforeAck(context, process, crashes);
+    await crashBeforeAck(context, process);
     return process;
   });
   await context.step('abort', () => context.restartProducer(transactional));
   await context.step('restartInTransaction', async () => {
     await runTransaction(transactional, [ORDER_RECORD], 'commit');
     await context.eventually(
-      () =>
-        context.batches(topics.transaction, 0).filter(({ isControl }) => isControl).length === crashes + 1,
+      () => context.batches(topics.transaction, 0).filter(({ isControl }) => isControl).length === 2,
       'The markers of the transactions were not written.',
     );
     context.check('bothOnDisk', {
@@ -92,28 +74,17 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     context.check('once', {
       expected: 'order-1',
-      observed: await consumeCopies(context, topics.transaction, 'transactionalCopies'),
+      observed: await consumeKeys(context, topics.transaction, 'read_committed'),
       transactionalId,
     });
   });
 }
 
-/** Returns the keys that read_committed delivers, and stores their number in a text parameter. */
-async function consumeCopies(context: ScenarioContext, topic: string, param: string) {
-  const keys = await consumeKeys(context, topic, 'read_committed');
-  context.textParams[param] = keys.length;
-  return keys;
-}
-
 /**
- * Sends a record and kills the process after the append, before the response arrives. Does so `times` times, restarting
- * the process in between.
+ * Sends a record and kills the process after the append, before the response arrives.
  */
-async function crashBeforeAck(context: ScenarioContext, process: LabProcess, times: number): Promise<void> {
-  for (let i = 0; i < times; i++) {
-    if (i > 0) await context.restartProducer(process);
-    if (process.settings.transactionalId) await process.command({ kind: 'begin' });
-    loseNextAck(context, process.clientId, () => process.kill());
-    await catchFailure(send(process, [ORDER_RECORD]));
-  }
+async function crashBeforeAck(context: ScenarioContext, process: LabProcess): Promise<void> {
+  if (process.settings.transactionalId) await process.command({ kind: 'begin' });
+  loseNextAck(context, process.clientId, () => process.kill());
+  await catchFailure(send(process, [ORDER_RECORD]));
 }

@@ -1,13 +1,7 @@
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { listBatchRefs } from '../../log-contents.ts';
-import { endStepAtRequest } from '../../step-positions.ts';
-import {
-  formatBatchOrder,
-  listBatchNames,
-  sendThreeBatches,
-  THREE_BATCHES_CONFIG,
-} from '../three-batches.ts';
+import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../three-batches.ts';
 import { text } from './text.ts';
 
 /** Claim C22: an idempotent producer preserves ordering with several requests in flight. */
@@ -16,12 +10,7 @@ export const orderKept: Scenario = {
   chapter: 'delivery',
   claims: ['C22'],
   variants: [KAFKA_4_TV2],
-  steps: ['start', 'first', 'fail', 'send', 'disk'],
-  lesson: {
-    diagram: 'sequence',
-    settings: { 'enable.idempotence': 'true', 'max.in.flight.requests.per.connection': '5' },
-  },
-  question: ['stored', 'refused', 'held'],
+  steps: ['start', 'first', 'send', 'disk'],
   text,
   run,
 };
@@ -32,20 +21,15 @@ async function run(context: ScenarioContext): Promise<void> {
     context.startReadyProducer({
       name: 'producer',
       topic,
-      config: { ...THREE_BATCHES_CONFIG, ...context.settings },
+      config: {
+        ...THREE_BATCHES_CONFIG,
+        'enable.idempotence': 'true',
+        'max.in.flight.requests.per.connection': '5',
+      },
     }),
   );
   const requests = await context.step('first', () => sendThreeBatches(context, process));
-  endStepAtRequest(context, 'first', requests[0]);
-  await context.step('fail', () => endStepAtRequest(context, 'fail', requests[1]));
-  context.askQuestion();
   await context.step('send', () => {
-    endStepAtRequest(
-      context,
-      'send',
-      requests.find(({ batch }) => listBatchNames(batch).includes('B2')),
-    );
-    context.setCorrectAnswer('refused');
     context.check('sequences', {
       expected: '0 11 21 11 21',
       observed: requests.map(({ batch }) => batch.baseSequence),
@@ -59,7 +43,6 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('disk', () => {
     const order = formatBatchOrder(context, topic);
-    context.textParams['order'] = order;
     context.check('order', {
       expected: 'B0 B1 B2',
       observed: order,

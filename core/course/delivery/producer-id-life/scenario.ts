@@ -12,12 +12,6 @@ export const producerIdLife: Scenario = {
   claims: ['C28'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['start', 'plain', 'transactional'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { restarts: { value: '1', options: ['1', '2', '3'] } },
-  },
-  question: ['newId', 'sameEpoch', 'nextEpoch'],
   text,
   run,
 };
@@ -34,18 +28,11 @@ async function run(context: ScenarioContext): Promise<void> {
     await send(started[0], [{ partition: 0, key: 'm1', value: 'm1' }]);
     return started;
   });
-  context.addPanel('plain', { clients: [nonTransactional], topics: [topic] });
-  context.addPanel('transactional', {
-    clients: [transactional],
-    settings: { 'transactional.id': transactionalId },
-  });
   await context.step('plain', async () => {
     const first = await waitForProducerId(context, mark, nonTransactional);
     const restartMark = await restart(context, nonTransactional);
     await send(nonTransactional, [{ partition: 0, key: 'm2', value: 'm2' }]);
     const second = await waitForProducerId(context, restartMark, nonTransactional);
-    context.textParams['firstId'] = first.producerId;
-    context.textParams['secondId'] = second.producerId;
     context.check('newId', {
       expected: `≠ ${first.producerId}`,
       observed: second.producerId,
@@ -55,14 +42,10 @@ async function run(context: ScenarioContext): Promise<void> {
     const onDisk = context.batches(topic, 0).map(({ producerId }) => producerId);
     context.check('onDisk', { expected: `${first.producerId} ${second.producerId}`, observed: onDisk });
   });
-  context.askQuestion();
   await context.step('transactional', async () => {
     const first = await waitForProducerId(context, mark, transactional);
     const restartMark = await restart(context, transactional);
     const second = await waitForProducerId(context, restartMark, transactional);
-    context.textParams['sameId'] = second.producerId;
-    context.textParams['epoch'] = second.producerEpoch;
-    context.setCorrectAnswer('nextEpoch');
     context.check('sameId', {
       expected: first.producerId,
       observed: second.producerId,
@@ -77,15 +60,12 @@ async function run(context: ScenarioContext): Promise<void> {
 }
 
 /**
- * Closes and restarts a producer as often as the lesson specifies. Returns the event sequence number just before its last
+ * Closes and restarts a producer. Returns the event sequence number just before its
  * start.
  */
 async function restart(context: ScenarioContext, process: LabProcess): Promise<number> {
-  let mark = context.mark();
-  for (let remaining = Number(context.getParameter('restarts')); remaining > 0; remaining--) {
-    await process.command({ kind: 'close' });
-    mark = context.mark();
-    await context.restartProducer(process);
-  }
+  await process.command({ kind: 'close' });
+  const mark = context.mark();
+  await context.restartProducer(process);
   return mark;
 }

@@ -1,16 +1,9 @@
-import { RELEASE_BY_PROFILE } from '#core/config/client/client-profile.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { createVariant, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { createFirstBatchRef, readStoredRecords } from '../../log-contents.ts';
-import {
-  BATCH_SETTINGS,
-  createKeylessRecords,
-  findAccumulatorReportSeq,
-  listTopicEvents,
-  VISIBLE_VALUE_SIZE,
-} from '../../producer-helpers.ts';
+import { createKeylessRecords, listTopicEvents, VISIBLE_VALUE_SIZE } from '../../producer-helpers.ts';
 import { text } from './text.ts';
 
 const PARTITIONS = 3;
@@ -53,9 +46,7 @@ export const keylessRoundRobin: Scenario = {
     createVariant('3.x', 2),
     KAFKA_4_TV2,
   ],
-  steps: ['default', 'named', 'sent'],
-  lesson: { diagram: 'producer', settings: { ...BATCH_SETTINGS, 'linger.ms': '100' } },
-  question: ['turn', 'one', 'chance'],
+  steps: ['default', 'named'],
   text,
   run,
 };
@@ -67,20 +58,14 @@ async function run(context: ScenarioContext): Promise<void> {
   const process = await context.startReadyProducer({
     name: 'default',
     topic,
-    config: context.settings,
+    config: { 'linger.ms': '100' },
     ...(isRoundRobin ? { release: LAST_ROUND_ROBIN_RELEASE } : {}),
   });
-  context.addPanel('default', { clients: [process], topics: [topic] });
-  context.askQuestion();
   await context.step('default', async () => {
     const observed = await sendFiveRecords(context, process, topic);
-    context.setCorrectAnswer(isRoundRobin ? 'turn' : 'one');
     checkDistribution(context, topic, 'default', isRoundRobin ? ROUND_ROBIN : SINGLE_PARTITION, observed);
   });
   await context.step('named', () => checkExplicitPartitioner(context));
-  await context.step('sent', () => {
-    context.textParams['defaultRule'] = isRoundRobin ? 'roundRobin' : 'sticky';
-  });
   context.setConclusion('C04', { kind: 'until', version: '2.4' });
 }
 
@@ -89,18 +74,15 @@ async function run(context: ScenarioContext): Promise<void> {
  * (KAFKA-9965).
  */
 async function checkExplicitPartitioner(context: ScenarioContext): Promise<void> {
-  // RoundRobinPartitioner does not exist in 2.3, so this step uses the profile's last release.
-  context.textParams['namedRelease'] = RELEASE_BY_PROFILE[context.variant.profile];
   const topic = await context.createTopic('named', { partitions: PARTITIONS });
   const process = await context.startReadyProducer({
     name: 'named',
     topic,
     config: {
-      ...context.settings,
+      'linger.ms': '100',
       'partitioner.class': 'org.apache.kafka.clients.producer.RoundRobinPartitioner',
     },
   });
-  context.addPanel('named', { clients: [process], topics: [topic] });
   const observed = await sendFiveRecords(context, process, topic);
   if (context.variant.profile === '4.x') {
     context.check('exact', { expected: '0 1 2 0 1', observed: observed.partitions });
@@ -126,11 +108,6 @@ async function sendFiveRecords(
 ): Promise<ObservedDistribution> {
   const mark = context.mark();
   const acknowledged = await send(process, createKeylessRecords(RECORD_COUNT, VISIBLE_VALUE_SIZE));
-  // Show this panel's batches as still open until the final step, which shows them being sent.
-  const { name } = process.settings;
-  for (const step of new Set([name, 'named']))
-    context.setStepPosition(step, findAccumulatorReportSeq(context, mark, process), name);
-  context.textParams[`${name}Used`] = new Set(acknowledged.map(({ partition }) => partition)).size;
   const batches = listTopicEvents(context, mark, 'producer.batchClosed', topic).map(
     ({ recordCount }) => recordCount,
   );
@@ -163,7 +140,6 @@ function checkDistribution(
   context.check(`${step}Batches`, { expected: expected.batches, observed: observed.batches, refs });
   context.check(`${step}Order`, { expected: expected.order, observed: formatPartitionChanges(observed) });
   context.check(`${step}Disk`, { expected: expected.storedValues, observed: observed.storedValues, refs });
-  context.textParams[`${step}Partitions`] = observed.partitions.map((partition) => `P${partition}`).join(' ');
 }
 
 /** Formats the distance from each record's partition to the next, which does not depend on the starting partition. */

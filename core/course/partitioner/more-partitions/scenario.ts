@@ -2,7 +2,6 @@ import { send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
-import { BatchingExample } from '../../batching-example.ts';
 import { createFirstBatchRef, readStoredRecords, type StoredTextRecord } from '../../log-contents.ts';
 import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
 import { MOVED_FROM_3_TO_5 } from '../recorded-partitions.ts';
@@ -17,23 +16,16 @@ export const morePartitions: Scenario = {
   chapter: 'partitioner',
   claims: ['C03'],
   variants: [KAFKA_4_TV2],
-  steps: ['before', 'add', 'after', 'example'],
-  lesson: {
-    diagram: 'producer',
-    settings: {},
-    parameters: { partitions: { value: '5', options: ['4', '5', '6', '12'] } },
-  },
-  question: ['none', 'some', 'most'],
+  steps: ['before', 'add', 'after'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const partitionsAfter = Number(context.getParameter('partitions'));
+  const partitionsAfter = 5;
   const topic = await context.createTopic('orders', { partitions: PARTITIONS_BEFORE });
   const sendAll = async (value: string): Promise<void> => {
     const process = await context.startReadyProducer({ name: value, topic });
-    context.addPanel(value, { clients: [process], topics: [topic], steps: ['before', 'add', 'after'] });
     await send(process, createKeyedRecords(createKeys(KEY_COUNT), value));
   };
   await context.step('before', () => sendAll('before'));
@@ -43,19 +35,9 @@ async function run(context: ScenarioContext): Promise<void> {
     const { length } = context.partitions(topic);
     context.check('count', { expected: partitionsAfter, observed: length });
   });
-  context.askQuestion();
   await context.step('after', async () => {
     await sendAll('after');
     compare(context, topic);
-  });
-  context.endIfEdited();
-  await context.step('example', async () => {
-    const example = await BatchingExample.start(context, ['example'], {
-      three: { partitions: PARTITIONS_BEFORE },
-      five: { partitions: partitionsAfter },
-    });
-    await example.send({ count: 5, key: 'order-{n}' });
-    await example.finish();
   });
 }
 
@@ -68,7 +50,6 @@ function compare(context: ScenarioContext, topic: string): void {
   const moved = createKeys(KEY_COUNT).filter(
     (key) => before.get(key)?.partition !== after.get(key)?.partition,
   );
-  context.setCorrectAnswer('most');
   context.check('moved', { sources: ['recorded'], expected: MOVED_FROM_3_TO_5, observed: moved.length });
   // Find a key whose later record has the lower offset, to show that its records are no longer ordered.
   const reordered = moved
@@ -78,12 +59,6 @@ function compare(context: ScenarioContext, topic: string): void {
       recent: after.get(key) as StoredTextRecord,
     }))
     .find(({ old, recent }) => recent.partition >= PARTITIONS_BEFORE && recent.offset < old.offset);
-  Object.assign(context.textParams, {
-    moved: moved.length,
-    key: reordered?.key ?? '',
-    oldPlace: reordered === undefined ? '' : formatPosition(reordered.old),
-    newPlace: reordered === undefined ? '' : formatPosition(reordered.recent),
-  });
   context.check('order', {
     expected: `< ${reordered?.old.offset ?? '?'}`,
     observed: reordered?.recent.offset ?? '?',
@@ -93,8 +68,4 @@ function compare(context: ScenarioContext, topic: string): void {
         ? []
         : [reordered.old, reordered.recent].map(({ partition }) => createFirstBatchRef(topic, partition)),
   });
-}
-
-function formatPosition({ partition, offset }: StoredTextRecord): string {
-  return `P${partition} @${offset}`;
 }

@@ -3,10 +3,8 @@ import type { PlannedRecord } from '#core/lab/clients/producers/producer-message
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import { BatchingExample } from '../../batching-example.ts';
 import { createBar } from '../../benchmark-helpers.ts';
 import { createFirstBatchRef } from '../../log-contents.ts';
-import { BATCH_SETTINGS } from '../../producer-helpers.ts';
 import { text } from './text.ts';
 
 const PARTITIONS = 3;
@@ -19,25 +17,15 @@ export const oneRecordOnePartition: Scenario = {
   chapter: 'partitioner',
   claims: ['C01'],
   variants: [KAFKA_4_TV2],
-  steps: ['assign', 'append', 'send', 'find'],
-  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
-  question: ['one', 'all', 'leader'],
+  steps: ['send', 'find'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  context.askQuestion();
-  const example = await BatchingExample.start(context, ['assign', 'append'], {
-    example: { partitions: PARTITIONS },
-  });
-  await context.step('assign', () => example.send({ count: 5, key: 'order-{n}' }));
-  await context.step('append', () => example.finish());
-  context.setResultStep('append');
   const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   await context.step('send', async () => {
     const process = await context.startReadyProducer({ name: 'orders', topic });
-    context.addPanel('all', { clients: [process], topics: [topic], steps: ['send', 'find'] });
     await send(process, createRecords());
   });
   await context.step('find', () => checkStoredOnce(context, topic));
@@ -71,7 +59,6 @@ async function checkStoredOnce(context: ScenarioContext, topic: string): Promise
     ),
   );
   const once = partitionsByRecord.filter((found) => found.length === 1).length;
-  context.setCorrectAnswer('one');
   context.check('once', {
     expected: RECORD_COUNT,
     observed: once,
@@ -82,7 +69,6 @@ async function checkStoredOnce(context: ScenarioContext, topic: string): Promise
   const sizes = files.map(
     (_, partition) => partitionsByRecord.filter(([found]) => found === partition).length,
   );
-  context.textParams['spread'] = sizes.join(' + ');
   context.addChart(
     'found',
     sizes.map((size, partition) => createBar(`P${partition}`, size)),

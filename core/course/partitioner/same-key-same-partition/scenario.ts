@@ -3,7 +3,6 @@ import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { partitionKeys } from '#core/lab/views/keys/partition-keys.ts';
 import type { KeyHashName } from '#core/lab-api/views/config-views.ts';
-import { BatchingExample } from '../../batching-example.ts';
 import { createBar } from '../../benchmark-helpers.ts';
 import { createFirstBatchRef, readStoredRecords } from '../../log-contents.ts';
 import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
@@ -12,15 +11,12 @@ import { text } from './text.ts';
 
 const PARTITIONS = 3;
 const KEY_COUNT = 500;
-/** One key for each partition. */
-const EXAMPLE_KEYS = ['alice', 'dave', 'carol'];
 /**
  * The number of recorded keys for which librdkafka's default partitioner matches Java's by chance: about one in three.
  */
 const CRC32_MATCHES = 156;
 /** Keys and their partitions (out of 3), taken from the Java client and its tests. */
 const JAVA_TEST_VECTORS: readonly (readonly [key: string, partition: number])[] = [
-  // The emoji comes first because the diagram shows only the last keys, and not every system has an emoji font.
   ['😀', 0],
   ['', 0],
   ['21', 0],
@@ -43,38 +39,21 @@ export const sameKeySamePartition: Scenario = {
   chapter: 'partitioner',
   claims: ['C02'],
   variants: [KAFKA_4_TV2],
-  steps: ['keys', 'repeat', 'twice', 'known', 'others'],
-  lesson: { diagram: 'producer', settings: { 'partitioner.ignore.keys': 'false' } },
-  question: ['all', 'third', 'none'],
+  steps: ['twice', 'known', 'others'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const example = await BatchingExample.start(context, ['keys', 'repeat'], {
-    example: { partitions: PARTITIONS },
-  });
-  await context.step('keys', async () => {
-    for (const key of EXAMPLE_KEYS) await example.send({ key });
-  });
-  await context.step('repeat', async () => {
-    for (const key of EXAMPLE_KEYS.slice(0, 2).toReversed()) await example.send({ key });
-    await example.finish();
-  });
-  context.setResultStep('repeat');
-  context.endIfEdited();
   const topic = await context.createTopic('orders', { partitions: PARTITIONS });
   await context.step('twice', async () => {
     const process = await context.startReadyProducer({ name: 'keys', topic });
-    context.addPanel('all', { clients: [process], topics: [topic], steps: ['twice', 'known', 'others'] });
     for (const round of ['first', 'second'])
       await send(process, createKeyedRecords(createKeys(KEY_COUNT), round));
-    context.setStepPosition('twice', context.mark());
     await send(process, createKeyedRecords(listTestVectorKeys(), 'known'));
     checkRepeatedKeys(context, topic);
   });
   await context.step('known', () => checkTestVectors(context, topic));
-  context.askQuestion();
   await context.step('others', () => compareClients(context, topic));
 }
 
@@ -91,7 +70,6 @@ function checkRepeatedKeys(context: ScenarioContext, topic: string): void {
   const keysInOnePartition = [...partitionsByKey.values()].filter(
     (partitions) => partitions.size === 1,
   ).length;
-  context.textParams['records'] = records.length;
   context.check('records', { expected: 2 * KEY_COUNT, observed: records.length });
   context.check('together', {
     expected: KEY_COUNT,
@@ -131,8 +109,6 @@ function compareClients(context: ScenarioContext, topic: string): void {
     context.check(id, { sources: ['recorded'], expected: KEY_COUNT, observed: countMatches(partitions) });
   }
   const crc32Matches = countMatches(librdkafkaConsistentRandom);
-  context.setCorrectAnswer('third');
-  context.textParams['crc32'] = crc32Matches;
   context.check('librdkafka', { sources: ['recorded'], expected: CRC32_MATCHES, observed: crc32Matches });
   context.addChart('matches', [
     createBar('Java', countMatches(java)),

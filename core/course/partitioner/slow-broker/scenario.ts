@@ -1,8 +1,6 @@
-import { requireNonNull } from '#core/base/assert.ts';
 import { measureSlowBroker } from '#core/lab/runs/benchmarks/slow-broker.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import { BatchingExample } from '../../batching-example.ts';
 import { checkBenchmarkRuns, createBar, formatMedians } from '../../benchmark-helpers.ts';
 import { text } from './text.ts';
 
@@ -14,9 +12,6 @@ const EQUAL_SHARE = 1 / BROKERS;
 const OVERLOAD_SHARE = 1.2 * EQUAL_SHARE;
 /** The minimum expected difference between the slow broker's share under the sticky and the built-in partitioner. */
 const SHARE_REDUCTION_MIN = 0.2;
-const BACKLOG_RECORDS = 4;
-/** The maximum number of records to send, in case the user allows so many in-flight requests that no backlog forms. */
-const RECORDS_MAX = 60;
 
 /** Claim C08: measures how each partitioner treats a broker whose responses are delayed by 20 ms. */
 export const slowBroker: Scenario = {
@@ -26,46 +21,12 @@ export const slowBroker: Scenario = {
   variants: [KAFKA_4_TV2],
   brokerCount: BROKERS,
   resultSources: ['emulated-client'],
-  steps: ['backlog', 'release', 'race', 'compare'],
-  lesson: { diagram: 'producer', settings: { 'max.in.flight.requests.per.connection': '1' } },
-  question: ['more', 'same', 'less'],
+  steps: ['race', 'compare'],
   text,
   run,
 };
 
-/** Holds the first Produce request, and sends records until several are waiting in the accumulator. */
-async function showBacklog(context: ScenarioContext): Promise<void> {
-  const settings = { 'linger.ms': '0' };
-  const example = await BatchingExample.start(context, ['backlog', 'release'], {
-    sticky: { partitions: BROKERS, release: '3.2', settings },
-  });
-  const { clientId } = requireNonNull(example.processes[0], 'a producer');
-  const heldFrame = await context.step('backlog', async () => {
-    const fault = context.addFault({
-      match: { api: 'Produce', clientId },
-      action: { kind: 'hold' },
-      when: { kind: 'once' },
-    });
-    await example.append();
-    const { exchange } = await context.waitForHeld(fault);
-    const slowPartition = requireNonNull(example.buildDiagrams()[0]?.batches[0], 'a batch').partition;
-    context.textParams['slowPartition'] = slowPartition;
-    for (let sent = 0; sent < RECORDS_MAX; sent++) {
-      if (example.buildDiagrams()[0]?.queues[slowPartition]?.batch?.recordCount === BACKLOG_RECORDS) break;
-      await example.append();
-      await example.settle(slowPartition);
-    }
-    return exchange.frame;
-  });
-  await context.step('release', () => {
-    context.faults.release(heldFrame, 'released');
-    return example.finish();
-  });
-}
-
 async function run(context: ScenarioContext): Promise<void> {
-  context.askQuestion();
-  await showBacklog(context);
   const { contenders: variants, slowShare } = await context.step('race', async () => {
     const result = await context.measure(measureSlowBroker, LOAD);
     const counts = result.contenders.find(({ id }) => id === 'sticky')?.runs[0]?.recordsByPartition ?? [];
@@ -79,7 +40,6 @@ async function run(context: ScenarioContext): Promise<void> {
     checkBenchmarkRuns(context, variants, LOAD.rounds);
     const share = (id: string): number => slowShare[id]?.median ?? Number.NaN;
     const percent = (id: string): string => `${(share(id) * 100).toFixed(0)} %`;
-    if (share('sticky') > EQUAL_SHARE) context.setCorrectAnswer('more');
     const counts = variants.find(({ id }) => id === 'roundRobin')?.runs[0]?.recordsByPartition ?? [];
     context.check('inTurn', {
       expected: 'max − min ≤ 1',
@@ -102,7 +62,6 @@ async function run(context: ScenarioContext): Promise<void> {
     );
     const p99 = formatMedians(variants, 'p99Ms', 1);
     context.observe('p99', { observed: p99 });
-    Object.assign(context.textParams, { sticky: percent('sticky'), builtIn: percent('builtIn') });
     context.setConclusion('C08', {
       kind: 'measured',
       value: `Sticky ${percent('sticky')}, BuiltIn ${percent('builtIn')}`,

@@ -1,10 +1,8 @@
+import type { BenchmarkVariantView, MetricName } from '#core/lab/runs/benchmarks/benchmark-results.ts';
 import { measurePartitioners } from '#core/lab/runs/benchmarks/partitioners.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
 import { addMetricChart, checkBenchmarkRuns, formatMedians, getMedian } from '../../benchmark-helpers.ts';
-import { BATCH_SETTINGS } from '../../producer-helpers.ts';
-import { compareFiveRecords } from '../partitioner-comparison.ts';
 import { text } from './text.ts';
 
 const BROKERS = 3;
@@ -27,16 +25,12 @@ export const smallBatches: Scenario = {
   variants: [KAFKA_4_TV2],
   brokerCount: BROKERS,
   resultSources: ['emulated-client'],
-  steps: ['assign', 'requests', 'race', 'compare'],
-  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
-  question: ['roundRobin', 'builtIn', 'same'],
+  steps: ['race', 'compare'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  await compareFiveRecords(context);
-  context.askQuestion();
   const load = {
     partitions: PARTITIONS,
     rounds: 1,
@@ -61,7 +55,6 @@ async function run(context: ScenarioContext): Promise<void> {
  * Checks batch sizes, request counts and compression. Each burst is awaited, so batching is the same on any machine.
  */
 function compare(context: ScenarioContext, variants: readonly BenchmarkVariantView[]): void {
-  context.setCorrectAnswer('roundRobin');
   context.check('recordsPerBatch', {
     expected: `RoundRobin ${RECORDS_PER_BURST / PARTITIONS}, Sticky ${RECORDS_PER_BURST}, BuiltIn ${RECORDS_PER_BURST}`,
     observed: formatMedians(variants, 'recordsPerBatch'),
@@ -83,6 +76,5 @@ function compare(context: ScenarioContext, variants: readonly BenchmarkVariantVi
     ok: Math.min(sizeFactor('sticky'), sizeFactor('builtIn')) > SIZE_FACTOR_MIN,
   });
   const factor = sizeFactor('builtIn').toFixed(2);
-  context.textParams['bytesFactor'] = factor;
   context.setConclusion('C05', { kind: 'measured', value: `RoundRobin .log × ${factor}` });
 }

@@ -8,22 +8,17 @@ import { assignReplicas } from '#core/lab/runs/temporary-lab.ts';
 import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import { createBar } from '../../benchmark-helpers.ts';
 import {
-  BATCH_SETTINGS,
   BATCH_SIZE,
   createKeylessRecords,
-  findAccumulatorReportSeq,
   LONG_LINGER_MS,
   listTopicEvents,
   markHandled,
   waitForClosedBatches,
 } from '../../producer-helpers.ts';
-import { startComparison } from '../partitioner-comparison.ts';
 import { text } from './text.ts';
 
 const PARTITIONS = 3;
 const VALUE_SIZE = 100;
-/** Three values of this size fill a batch exactly: 61 + 3 × (5,432 + 9) = 16,384 bytes. */
-const THIRD_OF_BATCH_BYTES = 5_432;
 /**
  * Fills about thirty batches, so it is practically impossible that all are assigned to the same partition by chance.
  */
@@ -44,27 +39,17 @@ export const stickyFillsBatches: Scenario = {
   variants: [KAFKA_4_TV2, createVariant('2.x', 2)],
   // With fewer brokers than partitions, sending one full batch would also send another partition's unfilled batch.
   brokerCount: PARTITIONS,
-  steps: ['assign', 'full', 'expiry', 'fill', 'rest', 'spread'],
-  lesson: { diagram: 'producer', settings: { ...BATCH_SETTINGS, 'linger.ms': '2000' } },
-  question: ['atOnce', 'linger', 'flush'],
+  steps: ['fill', 'rest', 'spread'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  await showFiveRecords(context);
-  context.endIfEdited();
   const topic = await context.createTopic('sticky', { partitions: PARTITIONS });
   const process = await context.startReadyProducer({
     name: 'sticky',
     topic,
     config: { 'linger.ms': String(LONG_LINGER_MS), 'batch.size': String(BATCH_SIZE) },
-  });
-  context.addPanel('load', {
-    clients: [process],
-    topics: [topic],
-    settings: { 'linger.ms': String(LONG_LINGER_MS) },
-    steps: ['fill', 'rest', 'spread'],
   });
   const mark = context.mark();
   let sent: Promise<readonly AcknowledgedRecord[]> = Promise.resolve([]);
@@ -82,27 +67,6 @@ async function run(context: ScenarioContext): Promise<void> {
   context.setConclusion('C06', { kind: 'since', version: '2.4' });
 }
 
-async function showFiveRecords(context: ScenarioContext): Promise<void> {
-  const example = await startComparison(context, ['assign', 'full', 'expiry']);
-  await context.step('assign', async () => {
-    const mark = context.mark();
-    await example.append({ count: 3, size: THIRD_OF_BATCH_BYTES });
-    for (const process of example.processes)
-      context.setStepPosition(
-        'assign',
-        findAccumulatorReportSeq(context, mark, process),
-        process.settings.name,
-      );
-  });
-  context.askQuestion();
-  await context.step('full', async () => {
-    await example.settle();
-    await example.send({ count: 2, size: THIRD_OF_BATCH_BYTES });
-  });
-  await context.step('expiry', () => example.finish());
-  context.setResultStep('full');
-}
-
 /** Checks the batches that are sent before linger.ms expires and before any flush. */
 async function checkFullBatches(context: ScenarioContext, mark: number, topic: string): Promise<void> {
   const full = await context.eventually(() => {
@@ -115,12 +79,6 @@ async function checkFullBatches(context: ScenarioContext, mark: number, topic: s
   const closedBySize = closed.filter(({ reason }) => reason === 'full' || reason === 'noRoom');
   const sizes = full.map(({ size }) => size);
   const [smallest = 0, largest = 0] = [Math.min(...sizes), Math.max(...sizes)];
-  Object.assign(context.textParams, {
-    batches: full.length,
-    partitions: full.map(({ partition }) => `P${partition}`).join(' '),
-    sizes: smallest === largest ? String(smallest) : `${smallest}–${largest}`,
-  });
-  context.setCorrectAnswer('atOnce');
   context.check('reasons', {
     expected: closed.length,
     observed: closedBySize.length,
@@ -200,7 +158,7 @@ async function measureDistribution(run: Run, { profile }: ScenarioVariant) {
 }
 
 async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
-  // On the lesson's cluster, this load would evict the events that the diagrams show.
+  // On the scenario's cluster, this load would evict the events that its log snapshot includes.
   const { acknowledged, counts } = await context.measure(
     (run, variant: ScenarioVariant) =>
       run.withCluster({ brokerCount: PARTITIONS }, (other) => measureDistribution(other, variant)),
@@ -208,7 +166,6 @@ async function checkEvenDistribution(context: ScenarioContext): Promise<void> {
   );
   const share = DISTRIBUTION_RECORD_COUNT / PARTITIONS;
   const deviation = Math.max(...counts.map((count) => Math.abs(count - share) / share));
-  context.textParams['counts'] = counts.join(' + ');
   context.addChart(
     'spread',
     counts.map((count, partition) => createBar(`P${partition}`, count)),

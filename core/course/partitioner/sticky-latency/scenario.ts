@@ -1,13 +1,10 @@
+import type { BenchmarkVariantView, MetricName } from '#core/lab/runs/benchmarks/benchmark-results.ts';
 import { measurePartitioners } from '#core/lab/runs/benchmarks/partitioners.ts';
 import { KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import type { BenchmarkVariantView, MetricName } from '#core/lab-api/views/experiment-views.ts';
 import { addMetricChart, checkBenchmarkRuns, formatMedians, getMedian } from '../../benchmark-helpers.ts';
-import { BATCH_SETTINGS } from '../../producer-helpers.ts';
-import { compareFiveRecords } from '../partitioner-comparison.ts';
 import { text } from './text.ts';
 
-/** A short version of the partitioner experiment. */
 const LOAD = { rounds: 3, burst: 64, bursts: 60 } as const;
 const PARTITIONS = 16;
 const BROKERS = 3;
@@ -20,16 +17,12 @@ export const stickyLatency: Scenario = {
   variants: [KAFKA_4_TV2],
   brokerCount: BROKERS,
   resultSources: ['emulated-client'],
-  steps: ['assign', 'requests', 'race', 'compare', 'oneBroker'],
-  lesson: { diagram: 'producer', settings: BATCH_SETTINGS },
-  question: ['roundRobin', 'sticky'],
+  steps: ['race', 'compare', 'oneBroker'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  context.askQuestion();
-  await compareFiveRecords(context);
   const load = { ...LOAD, partitions: PARTITIONS };
   const variants = await context.step('race', async () => {
     const { contenders } = await context.measure(measurePartitioners, load);
@@ -55,8 +48,6 @@ function compare(context: ScenarioContext, variants: readonly BenchmarkVariantVi
     expected: `RoundRobin ${LOAD.bursts * BROKERS}, Sticky ${LOAD.bursts}, BuiltIn ${LOAD.bursts}`,
     observed: formatMedians(variants, 'requests'),
   });
-  if (getMedian(variants, 'builtIn', 'requests') < getMedian(variants, 'roundRobin', 'requests'))
-    context.setCorrectAnswer('sticky');
   context.observe('p50', { observed: formatMedians(variants, 'p50Ms', 2) });
   context.observe('cpu', { observed: formatMedians(variants, 'cpuMs') });
   context.observe('p99', { observed: formatMedians(variants, 'p99Ms', 2) });
@@ -67,7 +58,6 @@ function compare(context: ScenarioContext, variants: readonly BenchmarkVariantVi
       ),
     );
   const [latency, cpu] = [formatChange('p50Ms'), formatChange('cpuMs')];
-  Object.assign(context.textParams, { latency, cpu });
   context.setConclusion('C07', { kind: 'measured', value: `p50 ${latency} %, CPU ${cpu} %` });
 }
 

@@ -1,9 +1,8 @@
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
-import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
-import type { LessonSettings } from '#core/lab-api/views/lesson-views.ts';
-import { consumeKeys, formatStoredKeys, getConsumerClientId } from '../../log-contents.ts';
+import { consumeKeys, formatStoredKeys } from '../../log-contents.ts';
 import { listTopicEvents } from '../../producer-helpers.ts';
 import {
   createReplicatedTopic,
@@ -29,8 +28,6 @@ export const acksAndLeaderFailure: Scenario = {
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   brokerCount: 3,
   steps: ['replicate', 'hold', 'kill', 'restart', 'holdAll', 'killAll'],
-  lesson: { diagram: 'replicas', settings: { acks: '1', retries: '2147483647' } },
-  question: ['kept', 'resent', 'lost'],
   text,
   run,
 };
@@ -45,23 +42,17 @@ interface UnreplicatedRecord {
 
 async function run(context: ScenarioContext): Promise<void> {
   await loseRecord(context);
-  context.endIfEdited();
   await keepRecord(context);
-  context.setResultStep('restart');
 }
 
 async function loseRecord(context: ScenarioContext): Promise<void> {
-  const process = await context.step('replicate', () =>
-    writeReplicatedRecords(context, 'leader', ['replicate', 'hold', 'kill', 'restart']),
-  );
+  const process = await context.step('replicate', () => writeReplicatedRecords(context, 'leader', '1'));
   const { topic } = process.settings;
   const record = await context.step('hold', async () => {
     const unreplicated = await writeToLeaderOnly(context, process);
-    if (['0', '1'].includes(context.settings['acks'] ?? ''))
-      context.check('acknowledged', { expected: 'NONE', observed: await unreplicated.outcome });
+    context.check('acknowledged', { expected: 'NONE', observed: await unreplicated.outcome });
     return unreplicated;
   });
-  context.askQuestion();
   await context.step('kill', async () => {
     await failOver(context, process, record);
     context.check('leader', { expected: 2, observed: getPartition(context, topic).leader });
@@ -74,14 +65,12 @@ async function loseRecord(context: ScenarioContext): Promise<void> {
     context.check('truncated', { expected: REPLICATED_KEYS.length, observed: truncation?.logEndOffset });
     const consumed = await consumeKeys(context, topic, 'read_uncommitted');
     context.check('lost', { expected: 'A B C E', observed: consumed });
-    Object.assign(context.textParams, { outcome: await record.outcome, consumed: formatValue(consumed) });
-    context.setCorrectAnswer('lost');
   });
 }
 
 async function keepRecord(context: ScenarioContext): Promise<void> {
   const { process, record } = await context.step('holdAll', async () => {
-    const process = await writeReplicatedRecords(context, 'all', ['holdAll', 'killAll'], { acks: 'all' });
+    const process = await writeReplicatedRecords(context, 'all', 'all');
     const mark = context.mark();
     const record = await writeToLeaderOnly(context, process);
     const responses = context.frames(mark, { clientId: process.clientId, api: 'Produce' });
@@ -96,18 +85,15 @@ async function keepRecord(context: ScenarioContext): Promise<void> {
   });
 }
 
-/** Starts a producer with its own topic and panel, and writes A, B and C to every replica. */
+/** Starts a producer with its own topic, and writes A, B and C to every replica. */
 async function writeReplicatedRecords(
   context: ScenarioContext,
-  panel: string,
-  steps: readonly string[],
-  settings: LessonSettings = {},
+  name: string,
+  acks: string,
 ): Promise<LabProcess> {
-  const topic = await createReplicatedTopic(context, panel);
-  const config = { 'enable.idempotence': 'false', ...context.settings, ...settings };
+  const topic = await createReplicatedTopic(context, name);
+  const config = { 'enable.idempotence': 'false', acks };
   const process = await context.startReadyProducer({ name: 'producer', topic, config });
-  const clients = [process, getConsumerClientId('read_uncommitted')];
-  context.addPanel(panel, { clients, topics: [topic], settings, steps });
   for (const key of REPLICATED_KEYS) await sendKey(process, key);
   await waitForReplication(context, topic, REPLICATED_KEYS.length);
   return process;

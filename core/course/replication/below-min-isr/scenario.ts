@@ -19,21 +19,15 @@ export const belowMinIsr: Scenario = {
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   brokerCount: 3,
   steps: ['three', 'two', 'one', 'send', 'recover'],
-  lesson: {
-    diagram: 'replicas',
-    settings: { acks: 'all' },
-    parameters: { minIsr: { value: '2', options: ['1', '2', '3'] } },
-  },
-  question: ['stored', 'waits', 'rejected'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const minIsr = context.getParameter('minIsr');
+  const minIsr = '2';
   const topic = await createReplicatedTopic(context, 'orders', { minIsr });
   // Without retries, send() reports the rejection at once instead of after delivery.timeout.ms.
-  const config = { ...context.settings, 'enable.idempotence': 'false', retries: '0' };
+  const config = { acks: 'all', 'enable.idempotence': 'false', retries: '0' };
   const process = await context.startReadyProducer({ name: 'producer', topic, config });
   const sendAndReplicate = async (key: string): Promise<string> => {
     const outcome = await sendKey(process, key);
@@ -52,22 +46,17 @@ async function run(context: ScenarioContext): Promise<void> {
     await killBroker(context, 2, topic);
     context.check('isr', { expected: [1], observed: getPartition(context, topic).isr });
   });
-  context.askQuestion();
   await context.step('send', async () => {
     const outcome = await sendAndReplicate('C');
     context.check('one', { expected: 'NOT_ENOUGH_REPLICAS', observed: outcome });
     context.check('stored', { expected: 'A B', observed: formatStoredKeys(context, topic) });
     const consumed = await consumeKeys(context, topic, 'read_uncommitted');
     context.check('readable', { expected: 'A B', observed: consumed });
-    Object.assign(context.textParams, { outcome, consumed: consumed.join(' ') || 'none' });
-    context.setCorrectAnswer('rejected');
   });
-  context.endIfEdited();
   await context.step('recover', async () => {
     await startBroker(context, 2, topic);
     context.check('recovered', { expected: 'NONE', observed: await sendAndReplicate('C') });
     const consumed = await consumeKeys(context, topic, 'read_uncommitted');
     context.check('readableAgain', { expected: 'A B C', observed: consumed });
   });
-  context.setResultStep('send');
 }

@@ -1,6 +1,6 @@
 import { send } from '#core/lab/runs/producer-actions.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
-import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
+import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { consumeKeys } from '../../log-contents.ts';
 import { listTopicEvents, markHandled } from '../../producer-helpers.ts';
 import { createOrders } from '../../transactions/transaction-helpers.ts';
@@ -18,15 +18,13 @@ export const failoverRetry: Scenario = {
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   brokerCount: 3,
   steps: ['send', 'hold', 'kill', 'retry'],
-  lesson: { diagram: 'replicas', settings: { 'enable.idempotence': 'true' } },
-  question: ['once', 'twice', 'error'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await createReplicatedTopic(context, 'orders');
-  const config = { ...context.settings, acks: 'all' };
+  const config = { 'enable.idempotence': 'true', acks: 'all' };
   const process = await context.startReadyProducer({ name: 'producer', topic, config });
   const match = { api: 'Produce', clientId: process.clientId };
   await context.step('send', () => sendKey(process, 'A'));
@@ -38,14 +36,13 @@ async function run(context: ScenarioContext): Promise<void> {
     return { sent, ack };
   });
   const retry = await context.step('kill', async () => {
-    // Holding the retry lets the lesson show the new leader before it responds.
+    // Holding the retry lets the scenario inspect the new leader before it responds.
     const fault = context.addFault({ match, action: { kind: 'hold' } });
     await killBroker(context, 1, topic);
     context.faults.release(ack.exchange.frame, 'dropped');
     context.check('leader', { expected: 2, observed: getPartition(context, topic).leader });
     return context.waitForHeld(fault);
   });
-  context.askQuestion();
   await context.step('retry', async () => {
     const mark = context.mark();
     context.faults.release(retry.exchange.frame, 'released');
@@ -55,7 +52,5 @@ async function run(context: ScenarioContext): Promise<void> {
     context.check('offset', { expected: 1, observed: acknowledged?.offset });
     const consumed = await consumeKeys(context, topic, 'read_uncommitted');
     context.check('consumed', { expected: 'A B', observed: consumed });
-    Object.assign(context.textParams, { offset: acknowledged?.offset, consumed: formatValue(consumed) });
-    context.setCorrectAnswer('once');
   });
 }

@@ -28,18 +28,11 @@ export const preparedCommitFailover: Scenario = {
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   brokerCount: 3,
   steps: ['write', 'prepare', 'kill', 'complete'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { decision: { value: 'COMMIT', options: ['COMMIT', 'ABORT'] } },
-  },
-  question: ['committed', 'aborted', 'open'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const isCommit = context.getParameter('decision') === 'COMMIT';
   const transactionalId = context.addPrefix('shop');
   const coordinators = await listCoordinators(context, transactionalId);
   const [coordinator = -1, successor] = coordinators;
@@ -48,18 +41,16 @@ async function run(context: ScenarioContext): Promise<void> {
   const process = await context.startReadyProducer({ name: 'service', topic, transactionalId });
   const readCommitted = () => consumeKeys(context, topic, 'read_committed');
   const readState = () => formatStates(listStateRecords(context, transactionalId).slice(-1));
-  Object.assign(context.textParams, { coordinator, successor });
 
   await context.step('write', () => runTransaction(process, createOrders(0, 'o-1', 'o-2'), 'open'));
   const fault = context.addFault(HOLD_MARKERS);
   const marker = await context.step('prepare', async () => {
-    await process.command({ kind: isCommit ? 'commit' : 'abort' });
+    await process.command({ kind: 'commit' });
     const held = await context.waitForHeld(fault);
     context.check('prepared', { expected: 'PrepareCommit', observed: readState() });
     context.check('hidden', { expected: [], observed: await readCommitted() });
     return held;
   });
-  context.askQuestion();
   await context.step('kill', async () => {
     await killBroker(context, coordinator, topic);
     context.faults.release(marker.exchange.frame, 'dropped');
@@ -70,7 +61,7 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('complete', async () => {
     context.faults.remove(fault);
-    await waitForCompletion(context, process, isCommit ? 'CompleteCommit' : 'CompleteAbort');
+    await waitForCompletion(context, process, 'CompleteCommit');
     const markers = listMarkers(context, topic, 0);
     context.check('marker', { expected: 'COMMIT@2', observed: formatMarkers(markers) });
     context.check('coordinatorEpoch', {
@@ -79,7 +70,5 @@ async function run(context: ScenarioContext): Promise<void> {
     });
     const consumed = await readCommitted();
     context.check('committed', { expected: 'o-1 o-2', observed: consumed });
-    Object.assign(context.textParams, { state: readState(), count: consumed.length });
-    context.setCorrectAnswer('committed');
   });
 }

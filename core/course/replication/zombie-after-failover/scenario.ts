@@ -7,7 +7,6 @@ import {
   checkTakeover,
   checkZombieRejected,
   createOrders,
-  SECOND_ID_PARAMETER,
   writeOrdersInTransaction,
 } from '../../transactions/transaction-helpers.ts';
 import {
@@ -28,8 +27,6 @@ export const zombieAfterFailover: Scenario = {
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   brokerCount: 3,
   steps: ['stall', 'replace', 'kill', 'continue'],
-  lesson: { diagram: 'replicas', settings: {}, parameters: SECOND_ID_PARAMETER },
-  question: ['accepted', 'coordinator', 'both'],
   text,
   run,
 };
@@ -41,7 +38,6 @@ async function run(context: ScenarioContext): Promise<void> {
   const [killed = -1, successor = -1] = replicas;
   const topic = await createReplicatedTopic(context, 'orders', { replicas });
   const zombie = await context.startReadyProducer({ name: 'service', topic, transactionalId });
-  Object.assign(context.textParams, { killed, successor });
 
   await context.step('stall', () => runTransaction(zombie, createOrders(0, 'o-1', 'o-2'), 'open'));
   await context.step('replace', async () => {
@@ -60,11 +56,9 @@ async function run(context: ScenarioContext): Promise<void> {
       ],
     });
   });
-  context.askQuestion();
   await context.step('continue', async () => {
     await checkZombieRejected(context, zombie);
     const observed = await consumeKeys(context, topic, 'read_committed');
     context.check('committed', { expected: 'o-1 o-2', observed });
-    context.setCorrectAnswer('both');
   });
 }

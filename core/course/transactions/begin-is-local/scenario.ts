@@ -15,12 +15,6 @@ export const beginIsLocal: Scenario = {
   claims: ['C32'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['init', 'begin', 'send'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { records: { value: '1', options: ['0', '1', '3'] } },
-  },
-  question: ['none', 'one', 'two'],
   text,
   run,
 };
@@ -34,7 +28,6 @@ async function run(context: ScenarioContext): Promise<void> {
       transactionalId: context.addPrefix('begin'),
     }),
   );
-  context.askQuestion();
   await context.step('begin', () => begin(context, process));
   await context.step('send', () => sendFirst(context, process));
   await process.command({ kind: 'commit' });
@@ -49,8 +42,6 @@ async function begin(context: ScenarioContext, process: LabProcess): Promise<voi
   const frames = context
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api !== 'Metadata' && api !== 'ApiVersions');
-  context.textParams['frames'] = frames.length;
-  context.setCorrectAnswer('none');
   context.check('frames', { expected: 0, observed: frames.length, process });
   context.check('coordinator', { expected: 'Empty', observed: formatCoordinatorStates(context, process) });
 }
@@ -58,8 +49,8 @@ async function begin(context: ScenarioContext, process: LabProcess): Promise<voi
 /** Checks that the first record, in contrast, moves the coordinator's state to Ongoing. */
 async function sendFirst(context: ScenarioContext, process: LabProcess): Promise<void> {
   const mark = context.mark();
-  for (let n = 1; n <= Number(context.getParameter('records')); n++)
-    await send(process, createOrders(0, `o-${n}`));
+
+  await send(process, createOrders(0, 'o-1'));
   const frames = context
     .frames(mark, { clientId: process.clientId })
     .filter(({ api }) => api === 'AddPartitionsToTxn' || api === 'Produce');

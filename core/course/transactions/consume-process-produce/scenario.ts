@@ -4,7 +4,7 @@ import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenario
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import { ScenarioFailure } from '#core/lab/runs/scenarios/scenario-run.ts';
 import { OffsetFetch } from '#core/protocol/messages/09-offset-fetch.ts';
-import { consumeKeys, formatMarkers, formatStoredKeys, listMarkers } from '../../log-contents.ts';
+import { consumeKeys, formatStoredKeys, listMarkers } from '../../log-contents.ts';
 import { formatResponseCode, waitForCompletion } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -22,13 +22,6 @@ export const consumeProcessProduce: Scenario = {
   claims: ['C42'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['firstRound', 'crash', 'restart', 'without'],
-  lesson: {
-    diagram: 'lanes',
-    valueSteps: ['firstRound', 'crash'],
-    settings: {},
-    parameters: { recordsPerRound: { value: '2', options: ['1', '2', '3'] } },
-  },
-  question: ['once', 'twice', 'never'],
   text,
   run,
 };
@@ -46,7 +39,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const input = await context.createTopic('input');
   const output = await context.createTopic('output');
   const transactionalId = context.addPrefix('pipeline');
-  const recordsPerRound = Number(context.getParameter('recordsPerRound'));
+  const recordsPerRound = 2;
   const application = {
     input,
     recordsPerRound,
@@ -54,7 +47,6 @@ async function run(context: ScenarioContext): Promise<void> {
     groupId: context.addPrefix('pipeline'),
     transactionalId,
   };
-  Object.assign(context.textParams, { id: transactionalId, input, output });
   const nonTransactional = {
     input,
     recordsPerRound,
@@ -70,14 +62,11 @@ async function run(context: ScenarioContext): Promise<void> {
     await runRound(started.nonTransactionalProcess, nonTransactional, true);
     return started;
   });
-  context.addPanel('transactional', { clients: [process], topics: [output] });
-  context.addPanel('plain', { clients: [nonTransactionalProcess], topics: [nonTransactional.output] });
   await context.step('crash', async () => {
     await crash(context, process, application);
     await runRound(nonTransactionalProcess, nonTransactional, false);
     await nonTransactionalProcess.kill();
   });
-  context.askQuestion();
   await context.step('restart', () => restart(context, process, application));
   await context.step('without', () =>
     restartWithoutTransaction(context, nonTransactionalProcess, nonTransactional),
@@ -140,14 +129,12 @@ async function restart(
   await waitForCompletion(context, process);
   const committed = await consumeKeys(context, output, 'read_committed');
   const all = await consumeKeys(context, output, 'read_uncommitted');
-  context.setCorrectAnswer('once');
   context.check('exactlyOnce', { expected: INPUT_KEYS, observed: committed });
   context.check('attempts', { expected: 'o-1 o-2 o-3 o-4 o-3 o-4 o-5 o-6', observed: all });
   context.check('offsetMoved', {
     expected: INPUT_KEYS.length,
     observed: (await fetchCommittedOffset(context, groupId, input)).offset,
   });
-  context.textParams['markers'] = formatMarkers(listMarkers(context, output, 0));
 }
 
 /** Restarts the non-transactional application, which commits its offsets after its outputs. */

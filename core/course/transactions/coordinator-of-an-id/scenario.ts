@@ -33,27 +33,15 @@ export const coordinatorOfAnId: Scenario = {
   claims: ['C30'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['find', 'hash', 'twin', 'topic'],
-  lesson: {
-    diagram: 'sequence',
-    valueSteps: ['topic'],
-    settings: {},
-    parameters: {
-      id: { value: 'c30-shop', options: ['c30-shop', 'c30-shop-a', 'c30-shop-b', 'c30-billing'] },
-    },
-  },
-  question: ['any', 'same'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.getParameter('id');
+  const transactionalId = 'c30-shop';
   const process = await context.step('find', () => checkFindCoordinator(context, topic, transactionalId));
-  context.addPanel('same', { clients: [process] });
-  context.addPanel('other', { clients: [OTHER_CLIENT_ID] });
   await context.step('hash', () => checkKnownHashes(context));
-  context.askQuestion();
   await context.step('twin', () => checkSecondInstance(context, process));
   await context.step('topic', () => checkTopicSettings(context));
 }
@@ -68,7 +56,6 @@ async function checkFindCoordinator(
   const hashed = javaStringHash(transactionalId);
   const count = context.partitions(TRANSACTION_STATE).length;
   const statePartition = getStatePartition(context, transactionalId);
-  Object.assign(context.textParams, { id: transactionalId, hash: hashed, count, partition: statePartition });
   const frame = findLastFrame(context, mark, { process, api: 'FindCoordinator' });
   context.check('asked', { expected: transactionalId, observed: frame?.transactionalId, requests: [frame] });
   context.check('home', {
@@ -94,7 +81,6 @@ async function checkKnownHashes(context: ScenarioContext): Promise<void> {
     });
     await producer.initTransactions();
     await producer.close();
-    context.textParams[check] = formatStatePartitions(context, transactionalId);
     context.check(check, {
       sources: ['recorded'],
       expected: kafkaAbs(knownHash) % count,
@@ -118,7 +104,6 @@ async function checkSecondInstance(context: ScenarioContext, first: LabProcess):
   const before = formatStatePartitions(context, transactionalId);
   const mark = context.mark();
   const process = await context.startReadyProducer(first.settings);
-  context.setCorrectAnswer('same');
   context.check('sameHome', {
     expected: before,
     observed: formatStatePartitions(context, transactionalId),
@@ -145,7 +130,6 @@ async function checkTopicSettings(context: ScenarioContext): Promise<void> {
     minIsr: topic.get('min.insync.replicas'),
     cleanup: topic.get('cleanup.policy'),
   };
-  context.textParams['numPartitions'] = broker.get('num.partitions') ?? '?';
   for (const id of ['partitions', 'replication', 'minIsr', 'cleanup'] as const) {
     context.check(id, { expected: expected[id] ?? '?', observed: observed[id] });
   }

@@ -25,12 +25,6 @@ export const coordinatorSurvives: Scenario = {
   claims: ['C43'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['life', 'open', 'halfWay', 'kill', 'restart', 'resume', 'read'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { marker: { value: 'COMMIT', options: ['COMMIT', 'ABORT'] } },
-  },
-  question: ['committed', 'aborted', 'lost'],
   text,
   run,
 };
@@ -49,12 +43,9 @@ async function run(context: ScenarioContext): Promise<void> {
   await context.step('open', () => runTransaction(setup.open, createOrders(0, 'o-2'), 'open'));
   await context.step('halfWay', () => blockMarker(context, setup));
   await context.step('kill', () => kill(context, setup));
-  context.askQuestion();
   await context.step('restart', () => restart(context, setup));
-  context.endIfEdited();
   await context.step('resume', () => commitOpenTransaction(context, setup));
   await context.step('read', () => commitNextAndConsume(context, setup));
-  context.setResultStep('restart');
 }
 
 /** Starts the producers and commits one transaction without faults. */
@@ -66,7 +57,6 @@ async function commitNormally(context: ScenarioContext): Promise<Setup> {
     context.startReadyProducer({ name: 'producer', topic, transactionalId: PREPARED_ID }),
     context.startReadyProducer({ name: 'producer', topic, transactionalId: OPEN_ID }),
   ]);
-  context.addPanel('broker', { clients: [prepared, open], topics: [topic] });
   await runTransaction(prepared, createOrders(0, 'o-1'), 'commit');
   await waitForStates(context, disk, PREPARED_ID, COMMIT_STATES);
   context.check('life', {
@@ -84,8 +74,7 @@ async function commitNormally(context: ScenarioContext): Promise<Setup> {
 async function blockMarker(context: ScenarioContext, { disk, topic, prepared }: Setup): Promise<void> {
   await runTransaction(prepared, createOrders(0, 'o-3'), 'open');
   await setMaxMessageBytes(context, topic, 'set');
-  const kind = context.getParameter('marker') === 'COMMIT' ? 'commit' : 'abort';
-  const endResult = await awaitOutcome(prepared.command({ kind }));
+  const endResult = await awaitOutcome(prepared.command({ kind: 'commit' }));
   await setMaxMessageBytes(context, topic, 'delete');
   context.check('answered', { expected: 'NONE', observed: endResult, process: prepared });
   context.check('noMarker', { expected: 'o-1 COMMIT o-2 o-3', observed: await disk.readContents(topic) });
@@ -103,11 +92,8 @@ async function kill(context: ScenarioContext, { disk, broker }: Setup): Promise<
 /** Restarts the broker, whose coordinator completes the prepared commit on its own. */
 async function restart(context: ScenarioContext, { broker, disk, topic }: Setup): Promise<void> {
   await broker.start();
-  const end = context.getParameter('marker') === 'COMMIT' ? 'Commit' : 'Abort';
-  const expectedStates = `${COMMIT_STATES} Ongoing Prepare${end} Complete${end}`;
+  const expectedStates = `${COMMIT_STATES} Ongoing PrepareCommit CompleteCommit`;
   await waitForStates(context, disk, PREPARED_ID, expectedStates);
-  context.setCorrectAnswer('committed');
-  context.textParams['log'] = await disk.readContents(topic);
   context.check('decidedAfter', { expected: expectedStates, observed: await disk.readStates(PREPARED_ID) });
   context.check('markerAfter', {
     expected: 'o-1 COMMIT o-2 o-3 COMMIT',

@@ -54,12 +54,6 @@ export const delayedEndTxn: Scenario = {
   variants: [KAFKA_4_TV2],
   resultSources: ['measured', 'emulated-client'],
   steps: ['first', 'second', 'arrive', 'abort'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { delayed: { value: 'COMMIT', options: ['COMMIT', 'ABORT'] } },
-  },
-  question: ['both', 'tv1', 'neither'],
   text,
   run,
 };
@@ -70,8 +64,6 @@ async function run(context: ScenarioContext): Promise<void> {
   const protocolCases = await context.step('first', () =>
     Promise.all(PROTOCOLS.map((protocol) => delayFirstEndTxn(context, protocol))),
   );
-  for (const { id, process, topic } of protocolCases)
-    context.addPanel(id, { clients: [process], topics: [topic] });
   const step = (
     id: string,
     action: (context: ScenarioContext, protocolCase: ProtocolCase) => Promise<void>,
@@ -80,11 +72,8 @@ async function run(context: ScenarioContext): Promise<void> {
       for (const protocolCase of protocolCases) await action(context, protocolCase);
     });
   await step('second', openSecondTransaction);
-  context.askQuestion();
   await step('arrive', releaseDelayedEndTxn);
   await step('abort', endSecondTransaction);
-  context.setResultStep('arrive');
-  context.setCorrectAnswer('tv1');
   context.setConclusion('C40', { kind: 'doesNotHold' });
 }
 
@@ -99,14 +88,13 @@ async function delayFirstEndTxn(context: ScenarioContext, protocol: (typeof PROT
     transactionalId: context.addPrefix(name),
     config: { 'request.timeout.ms': '2000' },
   });
-  const isCommit = context.getParameter('delayed') === 'COMMIT';
   const fault = context.addFault({
     match: { api: 'EndTxn', clientId: process.clientId },
     action: { kind: 'hold' },
   });
-  await writeOrdersInTransaction(context, process, ['o-1'], isCommit ? 'commit' : 'abort');
+  await writeOrdersInTransaction(context, process, ['o-1'], 'commit');
   const { exchange } = await context.waitForHeld(fault);
-  return { ...protocol, topic, process, isCommit, heldFrame: exchange.frame };
+  return { ...protocol, topic, process, heldFrame: exchange.frame };
 }
 
 async function openSecondTransaction(
@@ -123,7 +111,7 @@ async function openSecondTransaction(
 
 async function releaseDelayedEndTxn(
   context: ScenarioContext,
-  { id, process, isCommit, heldFrame, expected }: ProtocolCase,
+  { id, process, heldFrame, expected }: ProtocolCase,
 ): Promise<void> {
   const mark = context.mark();
   context.faults.release(heldFrame, 'released');
@@ -132,19 +120,17 @@ async function releaseDelayedEndTxn(
     'The broker did not handle the delayed EndTxn request.',
   );
   checkResponse(context, `late${id}`, late, expected.late);
-  if (late.errorCode === 0)
-    await waitForCompletion(context, process, isCommit ? 'CompleteCommit' : 'CompleteAbort');
+  if (late.errorCode === 0) await waitForCompletion(context, process, 'CompleteCommit');
 }
 
 /** Ends the second transaction in the opposite way to the first. */
 async function endSecondTransaction(
   context: ScenarioContext,
-  { id, process, topic, isCommit, expected }: ProtocolCase,
+  { id, process, topic, expected }: ProtocolCase,
 ): Promise<void> {
-  const error = await awaitOutcome(process.command({ kind: isCommit ? 'abort' : 'commit' }));
+  const error = await awaitOutcome(process.command({ kind: 'abort' }));
   context.check(`abort${id}`, { expected: expected.abort, observed: error, process });
-  if (error === 'NONE')
-    await waitForCompletion(context, process, isCommit ? 'CompleteAbort' : 'CompleteCommit');
+  if (error === 'NONE') await waitForCompletion(context, process, 'CompleteAbort');
   context.check(`markers${id}`, {
     expected: expected.markers,
     observed: formatMarkers(listMarkers(context, topic, 0)),

@@ -26,33 +26,24 @@ export const epochsOfASession: Scenario = {
   claims: ['C40'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1, KAFKA_3_CLIENT],
   steps: ['init', 'first', 'session', 'again'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { transactions: { value: '3', options: ['2', '3', '4', '5'] } },
-  },
-  question: ['same', 'rises'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const keys = Array.from({ length: Number(context.getParameter('transactions')) }, (_, i) => `o-${i + 1}`);
+  const keys = Array.from({ length: 3 }, (_, i) => `o-${i + 1}`);
   const topic = await context.createTopic('orders');
   const transactionalId = context.addPrefix('shop');
-  context.textParams['id'] = transactionalId;
   const process = await context.step('init', () =>
     context.startReadyProducer({ name: 'producer', topic, transactionalId }),
   );
   const initialState = process.reportedState;
-  context.askQuestion();
   await context.step('first', () => writeOrdersInTransaction(context, process, keys.slice(0, 1)));
   await context.step('session', async () => {
     for (const key of keys.slice(1)) await writeOrdersInTransaction(context, process, [key]);
     checkSession(context, topic, keys, initialState);
   });
-  await context.step('again', () => reinitialize(context, process));
-  context.setResultStep('session');
+  await context.step('again', () => reinitialize(context, process, initialState?.producerId));
 }
 
 function checkSession(
@@ -65,8 +56,6 @@ function checkSession(
   const batches = listDataBatches(context, topic, 0);
   const refs = toBatchRefs(topic, batches);
   const bumpsEpoch = usesKip890(context.variant);
-  const epochChange = bumpsEpoch ? 'rises' : 'same';
-  context.setCorrectAnswer(epochChange);
   context.check('producerIds', {
     expected: keys.map(() => producerId),
     observed: batches.map((batch) => batch.producerId),
@@ -84,19 +73,22 @@ function checkSession(
     observed: batches.map((batch) => batch.baseSequence),
     refs,
   });
-  Object.assign(context.textParams, { producerId, epochs: epochs.replaceAll(' ', ', '), epochChange });
   if (bumpsEpoch) context.setConclusion('C40', { kind: 'doesNotHold' });
 }
 
 /**
  * Initialises the same transactional ID again, and checks that the producer ID is kept and the epoch increases by one.
  */
-async function reinitialize(context: ScenarioContext, process: LabProcess): Promise<void> {
+async function reinitialize(
+  context: ScenarioContext,
+  process: LabProcess,
+  producerId: number | undefined,
+): Promise<void> {
   await process.command({ kind: 'close' });
   const storedState = listStateRecords(context, getTransactionalId(process)).at(-1)?.value;
   await context.restartProducer(process);
   context.check('afterRestart', {
-    expected: `PID=${context.textParams['producerId']}, epoch=${(storedState?.producerEpoch ?? -2) + 1}`,
+    expected: `PID=${producerId}, epoch=${(storedState?.producerEpoch ?? -2) + 1}`,
     observed: formatProducer(process.reportedState),
     process,
   });

@@ -26,8 +26,6 @@ export const firstRecordAddsPartition: Scenario = {
   claims: ['C33'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1, KAFKA_3_CLIENT],
   steps: ['begin', 'firstRecord', 'secondPartition', 'minute'],
-  lesson: { diagram: 'sequence', settings: { 'transaction.timeout.ms': '60000' } },
-  question: ['begin', 'first', 'latest'],
   text,
   run,
 };
@@ -41,13 +39,10 @@ async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders', { partitions: 2 });
   const transactionalId = context.addPrefix('shop');
   const session = await context.step('begin', () => begin(context, topic, transactionalId));
-  context.addPanel('transaction', { clients: [session.process], topics: [topic] });
-  context.askQuestion();
   await context.step('firstRecord', () => sendFirstRecord(context, session));
   await context.step('secondPartition', () => addSecondPartition(context, session));
   await context.step('minute', () => checkDefaultTimeout(context));
   await session.process.command({ kind: 'commit' });
-  context.setResultStep('firstRecord');
 }
 
 async function begin(context: ScenarioContext, topic: string, transactionalId: string): Promise<Session> {
@@ -89,12 +84,6 @@ async function sendFirstRecord(
   });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
   const startedAtMs = value?.startedAtMs ?? -1;
-  Object.assign(context.textParams, {
-    id: transactionalId,
-    startedAtMs,
-    version,
-    firstApi: frames[0]?.api ?? 'null',
-  });
   context.check('ongoing', {
     expected: `Ongoing ${topic}-0`,
     observed: `${value?.state} ${value?.partitions.join(' ')}`,
@@ -114,6 +103,7 @@ async function addSecondPartition(
   { process, transactionalId }: Session,
 ): Promise<void> {
   const { topic } = process.settings;
+  const startedAtMs = listStateRecords(context, transactionalId).at(-1)?.value?.startedAtMs ?? -1;
   await sleep(context.lab.clock, DELAY_MS);
   await send(process, createOrders(1, 'o-2'));
   const records = listStateRecords(context, transactionalId);
@@ -128,9 +118,8 @@ async function addSecondPartition(
     observed: formatStates(records),
     transactionalId,
   });
-  context.setCorrectAnswer('first');
   context.check('notRefreshed', {
-    expected: context.textParams['startedAtMs'],
+    expected: startedAtMs,
     observed: value?.startedAtMs,
     transactionalId,
   });

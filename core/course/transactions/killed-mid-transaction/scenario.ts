@@ -10,7 +10,6 @@ import {
   formatStates,
   getTransactionalId,
   listStateRecords,
-  SECOND_ID_PARAMETER,
   writeOrdersInTransaction,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
@@ -22,8 +21,6 @@ export const killedMidTransaction: Scenario = {
   claims: ['C39'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['kill', 'restart', 'again'],
-  lesson: { diagram: 'lanes', settings: {}, parameters: SECOND_ID_PARAMETER },
-  question: ['resumed', 'aborted', 'timeout'],
   text,
   run,
 };
@@ -31,9 +28,7 @@ export const killedMidTransaction: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
   const transactionalId = context.addPrefix('shop');
-  context.textParams['id'] = transactionalId;
   const killed = await context.step('kill', () => kill(context, topic, transactionalId));
-  context.askQuestion();
   const successor = await context.step('restart', () => restart(context, killed));
   await context.step('again', () => retryTransaction(context, successor));
 }
@@ -61,7 +56,6 @@ async function kill(context: ScenarioContext, topic: string, transactionalId: st
 async function restart(context: ScenarioContext, killed: LabProcess): Promise<LabProcess> {
   const openEpoch = listDataBatches(context, killed.settings.topic, 0)[0]?.producerEpoch ?? -1;
   const successor = await checkTakeover(context, killed);
-  context.setCorrectAnswer('aborted');
   context.check('epochs', {
     expected: openEpoch + 2,
     observed: successor.reportedState?.producerEpoch,

@@ -13,7 +13,7 @@ import {
 import { createOrders, waitForCompletion, writeOrdersInTransaction } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
-const ORDERS_BY_PARTITION = [createOrders(0, 'o-1', 'o-2'), createOrders(1, 'o-3'), createOrders(2, 'o-5')];
+const ORDERS_BY_PARTITION = [createOrders(0, 'o-1', 'o-2'), createOrders(1, 'o-3'), []];
 
 /**
  * Claim C36: each partition in a transaction receives a marker, which occupies an offset but is never delivered to
@@ -25,12 +25,6 @@ export const markersTakeOffsets: Scenario = {
   claims: ['C36'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['write', 'markers', 'gap'],
-  lesson: {
-    diagram: 'lanes',
-    settings: {},
-    parameters: { partitions: { value: '2', options: ['1', '2', '3'] } },
-  },
-  question: ['two', 'three', 'none'],
   text,
   run,
 };
@@ -40,11 +34,10 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.addPrefix('markers');
   const process = await context.step('write', async () => {
     const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
-    const orders = ORDERS_BY_PARTITION.slice(0, Number(context.getParameter('partitions'))).flat();
+    const orders = ORDERS_BY_PARTITION.flat();
     await runTransaction(started, orders, 'open');
     return started;
   });
-  context.askQuestion();
   await context.step('markers', () => checkMarkers(context, process));
   await context.step('gap', () => checkOffsetGap(context, process));
 }
@@ -71,13 +64,11 @@ async function checkMarkers(context: ScenarioContext, process: LabProcess): Prom
   const [marker] = listMarkers(context, topic, 0);
   const untouched = listMarkers(context, topic, 2);
   context.check('untouched', { expected: '[]', observed: formatMarkers(untouched) });
-  context.setCorrectAnswer('two');
   context.check('bytes', {
     expected: 'isControl=true, isTransactional=true, baseSequence=-1, count=1',
     observed: marker === undefined ? 'null' : describeMarkerBatch(marker),
     refs: toBatchRefs(topic, [marker?.batch]),
   });
-  context.textParams['markerOffset'] = marker?.offset ?? -1;
 }
 
 function describeMarkerBatch({ batch }: StoredMarker): string {
@@ -105,5 +96,4 @@ async function checkOffsetGap(context: ScenarioContext, process: LabProcess): Pr
       ok: endOffsets[0] === (second?.offset ?? 0) + 1 && positions[0] === endOffsets[0],
     });
   }
-  context.textParams['gap'] = first?.offset ?? -1;
 }

@@ -5,13 +5,11 @@ import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.
 import { formatStoredKeys } from '../../log-contents.ts';
 import {
   checkResponse,
-  chooseSecondId,
   createOrders,
   findLastFrame,
   formatProducer,
   formatStates,
   listStateRecords,
-  SECOND_ID_PARAMETER,
   writeOrdersInTransaction,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
@@ -26,12 +24,6 @@ export const olderEpochIsRejected: Scenario = {
   claims: ['C31'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['first', 'commit', 'second', 'late'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: SECOND_ID_PARAMETER,
-  },
-  question: ['stored', 'rejected'],
   text,
   run,
 };
@@ -41,8 +33,7 @@ async function run(context: ScenarioContext): Promise<void> {
   const transactionalId = context.addPrefix('shop');
   const older = await context.step('first', () => startFirstInstance(context, topic, transactionalId));
   await context.step('commit', () => writeOrdersInTransaction(context, older, ['o-1']));
-  await context.step('second', () => startSecondInstance(context, older, chooseSecondId(context, older)));
-  context.askQuestion();
+  await context.step('second', () => startSecondInstance(context, older, transactionalId));
   await context.step('late', () => sendWithStaleEpoch(context, older));
 }
 
@@ -55,11 +46,6 @@ async function startFirstInstance(
   const records = listStateRecords(context, transactionalId);
   const value = records[0]?.value;
   const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
-  Object.assign(context.textParams, {
-    id: transactionalId,
-    producerId,
-    partition: records[0]?.partition ?? -1,
-  });
   context.check('written', { expected: 'Empty', observed: formatStates(records), transactionalId });
   context.check('bound', {
     expected: formatProducer({ producerId, producerEpoch }),
@@ -79,10 +65,6 @@ async function startSecondInstance(
   const process = await context.startReadyProducer({ ...older.settings, name: 'newer', transactionalId });
   const value = listStateRecords(context, transactionalId).at(-1)?.value;
   const { producerId = -1, producerEpoch = -1 } = process.reportedState ?? {};
-  Object.assign(context.textParams, {
-    oldEpoch: older.reportedState?.producerEpoch ?? -1,
-    newEpoch: producerEpoch,
-  });
   context.check('raised', {
     expected: `PID=${before?.producerId}, epoch=${Number(before?.producerEpoch) + 1}`,
     observed: formatProducer(value),
@@ -109,8 +91,6 @@ async function sendWithStaleEpoch(context: ScenarioContext, older: LabProcess): 
     process: older,
     api: isTv2 ? 'Produce' : 'AddPartitionsToTxn',
   });
-  context.textParams['answered'] = frame?.api ?? 'null';
-  context.setCorrectAnswer('rejected');
   checkResponse(context, 'refused', frame, isTv2 ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED');
   context.check('thrown', {
     expected: isTv2 ? 'INVALID_PRODUCER_EPOCH' : 'PRODUCER_FENCED',

@@ -4,7 +4,6 @@ import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenario
 import { formatValue, type ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
 import type { ClaimId } from '#core/lab-api/views/scenario-views.ts';
 import { TRANSACTION_STATE } from '#core/protocol/internal-topics.ts';
-import { endStepAtEvent } from '../../step-positions.ts';
 import {
   createOrders,
   findLastFrame,
@@ -25,13 +24,7 @@ export const prepareAndComplete: Scenario = {
   chapter: 'transactions',
   claims: ['C35', 'C37'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
-  steps: ['open', 'commit', 'markers', 'complete', 'abort'],
-  lesson: {
-    diagram: 'sequence',
-    settings: {},
-    parameters: { partitions: { value: '2', options: ['1', '2', '3'] } },
-  },
-  question: ['markers', 'decision'],
+  steps: ['open', 'commit', 'complete', 'abort'],
   text,
   run,
 };
@@ -39,7 +32,7 @@ export const prepareAndComplete: Scenario = {
 type EndAction = 'commit' | 'abort';
 
 async function run(context: ScenarioContext): Promise<void> {
-  const partitions = Number(context.getParameter('partitions'));
+  const partitions = 2;
   const topic = await context.createTopic('orders', { partitions });
   const createRecords = (first: number) =>
     context.partitions(topic).flatMap((_, partition) => createOrders(partition, `o-${first + partition}`));
@@ -47,27 +40,14 @@ async function run(context: ScenarioContext): Promise<void> {
   const process = await context.step('open', async () => {
     const started = await context.startReadyProducer({ name: 'producer', topic, transactionalId });
     await runTransaction(started, createRecords(1), 'open');
-    context.textParams['id'] = transactionalId;
     return started;
   });
-  context.askQuestion();
   await context.step('commit', () => endTransaction(context, process, 'commit'));
-  context.setCorrectAnswer('decision');
-  endStepAtEvent(
-    context,
-    'commit',
-    ({ type, data }) =>
-      type === 'txn.stateChanged' && data.transactionalId === transactionalId && data.to === 'PrepareCommit',
-  );
-  await context.step('markers', () =>
-    endStepAtEvent(context, 'markers', ({ type, data }) => type === 'log.appended' && data.topic === topic),
-  );
   await context.step('complete', () => waitForCompletion(context, process));
   await context.step('abort', async () => {
     await runTransaction(process, createRecords(1 + partitions), 'open');
     await endTransaction(context, process, 'abort');
   });
-  context.setResultStep('complete');
 }
 
 async function endTransaction(

@@ -21,12 +21,6 @@ export const readersSideBySide: Scenario = {
   claims: ['C38'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['commit', 'abort', 'decided', 'begin', 'open', 'end'],
-  lesson: {
-    diagram: 'lanes',
-    settings: {},
-    parameters: { end: { value: 'COMMIT', options: ['COMMIT', 'ABORT'] } },
-  },
-  question: ['waits', 'skips', 'delivers'],
   text,
   run,
 };
@@ -42,11 +36,9 @@ async function run(context: ScenarioContext): Promise<void> {
   const setup = await context.step('commit', () => startAndCommit(context, topic));
   await context.step('abort', () => writeOrdersInTransaction(context, setup.second, ['a-1', 'a-2'], 'abort'));
   await context.step('decided', () => writeWithoutTransaction(context, topic));
-  context.askQuestion();
   await context.step('begin', () => runTransaction(setup.first, createOrders(0, 'o-1'), 'open'));
   await context.step('open', () => writeAfterOpenTransaction(context, setup));
   await context.step('end', () => endOpenTransaction(context, setup));
-  context.setResultStep('open');
 }
 
 /** Starts both producers and commits a transaction. */
@@ -58,7 +50,6 @@ async function startAndCommit(context: ScenarioContext, topic: string): Promise<
       transactionalId: context.addPrefix(name),
     });
   const [first, second] = await Promise.all([start('first'), start('second')]);
-  context.addPanel('partition', { clients: [first, second], topics: [topic] });
   await writeOrdersInTransaction(context, first, ['c-1', 'c-2'], 'commit');
   return { topic, first, second };
 }
@@ -91,8 +82,6 @@ async function writeAfterOpenTransaction(context: ScenarioContext, { topic, seco
   const openBatch = listDataBatches(context, topic, 0).at(-1);
   await writeOrdersInTransaction(context, second, ['c-3'], 'commit');
   await context.lab.writeSeedRecords(topic, [{ partition: 0, key: 'p-2', value: 'p-2' }]);
-  context.setCorrectAnswer('waits');
-  context.textParams['heldAt'] = openBatch?.baseOffset ?? -1;
   await checkConsumedKeys(context, {
     topic,
     id: 'open',
@@ -110,9 +99,8 @@ async function writeAfterOpenTransaction(context: ScenarioContext, { topic, seco
 
 /** Ends the open transaction and checks that the blocked records are delivered. */
 async function endOpenTransaction(context: ScenarioContext, { topic, first }: Setup): Promise<void> {
-  const isCommit = context.getParameter('end') === 'COMMIT';
-  await first.command({ kind: isCommit ? 'commit' : 'abort' });
-  await waitForCompletion(context, first, isCommit ? 'CompleteCommit' : 'CompleteAbort');
+  await first.command({ kind: 'commit' });
+  await waitForCompletion(context, first, 'CompleteCommit');
   await checkConsumedKeys(context, {
     topic,
     id: 'end',

@@ -22,8 +22,6 @@ export const transactionTimesOut: Scenario = {
   claims: ['C34'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['open', 'wait', 'afterwards'],
-  lesson: { diagram: 'lanes', settings: { 'transaction.timeout.ms': String(TIMEOUT_MS) } },
-  question: ['aborted', 'committed', 'stays'],
   text,
   run,
 };
@@ -39,13 +37,10 @@ async function run(context: ScenarioContext): Promise<void> {
       transactionTimeoutMs: TIMEOUT_MS,
     });
     await runTransaction(started, createOrders(0, 'o-1', 'o-2'), 'open');
-    Object.assign(context.textParams, { id: transactionalId, timeoutMs: TIMEOUT_MS });
     return started;
   });
-  context.askQuestion();
   await context.step('wait', () => waitForTimeout(context, process, transactionalId));
   await context.step('afterwards', () => continueAfterTimeout(context, process));
-  context.setResultStep('wait');
 }
 
 /** Waits for the coordinator's periodic timeout check, because forcing the abort would prove nothing. */
@@ -60,7 +55,6 @@ async function waitForTimeout(
     () => listMarkers(context, topic, 0)[0],
     'The coordinator did not end the transaction.',
   );
-  context.setCorrectAnswer('aborted');
   const last = data?.lastOffset ?? -1;
   context.check('marker', {
     expected: `ABORT@${last + 1}`,
@@ -97,7 +91,6 @@ async function continueAfterTimeout(context: ScenarioContext, process: LabProces
       ? await awaitOutcome(runTransaction(process, createOrders(0, 'o-3'), 'commit'))
       : abortResult;
   if (next === 'NONE') await waitForCompletion(context, process);
-  context.textParams['nextError'] = next;
   context.check('next', {
     expected: isTv2 ? 'NONE' : 'PRODUCER_FENCED',
     observed: next,

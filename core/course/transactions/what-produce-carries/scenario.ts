@@ -5,7 +5,6 @@ import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.
 import { ScenarioFailure } from '#core/lab/runs/scenarios/scenario-run.ts';
 import { listDataBatches, toBatchRefs } from '../../log-contents.ts';
 import { listProducedBatches, type ProducedBatch } from '../../produce-frames.ts';
-import { endStepAtRequest } from '../../step-positions.ts';
 import { createOrders, formatProducer, listStateRecords } from '../transaction-helpers.ts';
 import { text } from './text.ts';
 
@@ -16,27 +15,16 @@ export const whatProduceCarries: Scenario = {
   claims: ['C41'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['produce', 'frame', 'batch'],
-  lesson: {
-    diagram: 'sequence',
-    valueSteps: ['frame', 'batch'],
-    settings: {},
-    parameters: { id: { value: 'shop', options: ['shop', 'shop-checkout-seoul'] } },
-  },
-  question: ['neither', 'request', 'both'],
   text,
   run,
 };
 
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
-  const transactionalId = context.addPrefix(context.getParameter('id'));
-  context.askQuestion();
+  const transactionalId = context.addPrefix('shop');
   const sent = await context.step('produce', () => produce(context, topic, transactionalId));
   await context.step('frame', () => checkRequest(context, sent, transactionalId));
   await context.step('batch', () => checkStoredBatch(context, sent, { topic, transactionalId }));
-  context.setCorrectAnswer('request');
-  // End every step's diagram at the Produce request, so that the later commit is not shown.
-  for (const step of whatProduceCarries.steps) endStepAtRequest(context, step, sent);
 }
 
 async function produce(
@@ -49,7 +37,6 @@ async function produce(
   await runTransaction(process, createOrders(0, 'o-1', 'o-2'), 'commit');
   const sent = requireNonNull(listProducedBatches(context, mark, process.clientId)[0], 'a Produce request');
   const isTv2 = context.variant.transactionVersion === 2;
-  context.textParams['version'] = sent.version;
   context.check('version', {
     expected: isTv2 ? '≥ 12' : '< 12',
     observed: sent.version,
@@ -62,11 +49,6 @@ async function produce(
 function checkRequest(context: ScenarioContext, sent: ProducedBatch, transactionalId: string): void {
   const idPosition = sent.requestBytes.indexOf(transactionalId);
   const batchPosition = sent.requestBytes.indexOf(sent.batch.batchBytes);
-  Object.assign(context.textParams, {
-    id: transactionalId,
-    at: idPosition,
-    requestBytes: sent.requestBytes.length,
-  });
   context.check('field', { expected: transactionalId, observed: sent.transactionalId, requests: [sent] });
   // The transactional ID field precedes the batches.
   context.check('place', {
@@ -88,7 +70,6 @@ function checkStoredBatch(
   const assigned = listStateRecords(context, transactionalId)[0]?.value;
   const [stored] = listDataBatches(context, topic, 0);
   if (stored === undefined) throw new ScenarioFailure('The broker did not store the batch.');
-  context.textParams['batchBytes'] = stored.batchBytes.length;
   const refs = toBatchRefs(topic, [stored]);
   context.check('notInBatch', {
     expected: '−1',

@@ -11,7 +11,6 @@ import {
   createOrders,
   formatResponseCode,
   getTransactionalId,
-  SECOND_ID_PARAMETER,
   writeOrdersInTransaction,
 } from '../transaction-helpers.ts';
 import { text } from './text.ts';
@@ -27,13 +26,6 @@ export const zombieIsFenced: Scenario = {
   claims: ['C39'],
   variants: [KAFKA_4_TV2, KAFKA_4_TV1],
   steps: ['freeze', 'twin', 'rewrite', 'thaw', 'read', 'before27'],
-  lesson: {
-    diagram: 'lanes',
-    valueSteps: ['thaw', 'before27'],
-    settings: {},
-    parameters: SECOND_ID_PARAMETER,
-  },
-  question: ['both', 'zombie', 'twin'],
   text,
   run,
 };
@@ -41,20 +33,15 @@ export const zombieIsFenced: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const topic = await context.createTopic('orders');
   const transactionalId = context.addPrefix('shop');
-  context.textParams['id'] = transactionalId;
   const zombie = await context.step('freeze', () => pauseMidTransaction(context, topic, transactionalId));
-  context.askQuestion();
   const successor = await context.step('twin', () => checkTakeover(context, zombie));
   await context.step('rewrite', () => writeOrdersInTransaction(context, successor, ['o-1', 'o-2']));
   await context.step('thaw', async () => {
     await zombie.resume();
     await checkZombieRejected(context, zombie);
-    context.setCorrectAnswer('twin');
   });
   await context.step('read', () => checkRewrittenOrders(context, topic));
-  context.endIfEdited();
   await context.step('before27', () => checkOldRequestVersions(context, zombie, successor));
-  context.setResultStep('read');
 }
 
 async function pauseMidTransaction(
@@ -65,7 +52,6 @@ async function pauseMidTransaction(
   const zombie = await context.startReadyProducer({ name: 'service', topic, transactionalId });
   await runTransaction(zombie, createOrders(0, 'o-1', 'o-2'), 'open');
   const state = await zombie.pause();
-  context.textParams['osPid'] = zombie.osPid ?? -1;
   // Only Linux exposes the process state, so there is nothing to check elsewhere.
   if (state !== null) {
     context.check('stopped', { expected: 1, observed: state === 'T' ? '1' : '0', process: zombie });

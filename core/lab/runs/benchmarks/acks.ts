@@ -3,10 +3,10 @@
  * at a fixed rate. The topic has a replica on each of three brokers.
  */
 
-import type { AcksResult } from '#core/lab-api/views/experiment-views.ts';
 import type { Load } from '../producer-actions.ts';
 import type { Run } from '../runner.ts';
-import { type RunListener, type RunTimeLimit, runBenchmark } from './run-benchmark.ts';
+import type { AcksResult } from './benchmark-results.ts';
+import { type RunTimeLimit, runBenchmark } from './run-benchmark.ts';
 import type { BenchmarkVariantPlan } from './summary-stats.ts';
 
 const DEFAULTS = {
@@ -29,9 +29,6 @@ const VARIANTS: readonly BenchmarkVariantPlan[] = ['0', '1', 'all'].map((acks) =
   config: { acks, 'enable.idempotence': 'false', 'linger.ms': '0' },
 }));
 
-/** The number of measured runs with the default options. */
-export const ACKS_RUN_COUNT = 2 * VARIANTS.length * DEFAULTS.rounds;
-
 /**
  * Measures throughput and latency for each acks setting.
  * @throws {TaskCancelledError}
@@ -39,13 +36,12 @@ export const ACKS_RUN_COUNT = 2 * VARIANTS.length * DEFAULTS.rounds;
 export async function measureAcks(
   run: Run,
   options: Partial<typeof DEFAULTS> & RunTimeLimit = {},
-  onRun?: RunListener,
 ): Promise<AcksResult> {
   const { rounds, count, runMsMax, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
   const limit = runMsMax === undefined ? {} : { durationMs: runMsMax };
   const warmupCount = Math.round(count / 4);
   const measure = (load: Load) =>
-    runBenchmark(run, { experiment: 'acks', contenders: VARIANTS, ...TOPIC, rounds, load }, onRun);
+    runBenchmark(run, { experiment: 'acks', contenders: VARIANTS, ...TOPIC, rounds, load });
   return {
     throughput: await measure({ ...limit, count, warmupCount }),
     latency: await measure({

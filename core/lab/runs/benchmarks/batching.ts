@@ -4,9 +4,9 @@
  */
 
 import { requireNonNull } from '#core/base/assert.ts';
-import type { BatchingCell, BatchingResult, RunMetrics } from '#core/lab-api/views/experiment-views.ts';
 import type { Run } from '../runner.ts';
-import { type RunListener, withVariants } from './run-benchmark.ts';
+import type { BatchingCell, BatchingResult, RunMetrics } from './benchmark-results.ts';
+import { withVariants } from './run-benchmark.ts';
 import { toVariantView } from './summary-stats.ts';
 
 const DEFAULTS = {
@@ -21,9 +21,6 @@ const DEFAULTS = {
   durationMs: 1_500,
 };
 
-/** The number of measured runs with the default options. */
-export const BATCHING_RUN_COUNT = DEFAULTS.batchSizes.length * DEFAULTS.lingersMs.length * DEFAULTS.rounds;
-
 /**
  * Measures throughput and latency for each cell of the batch.size × linger.ms grid.
  * @throws {TaskCancelledError}
@@ -31,7 +28,6 @@ export const BATCHING_RUN_COUNT = DEFAULTS.batchSizes.length * DEFAULTS.lingersM
 export async function measureBatching(
   run: Run,
   options: Partial<typeof DEFAULTS> = {},
-  onRun?: RunListener,
 ): Promise<BatchingResult> {
   const { batchSizes, lingersMs, rounds, partitions, count, ...fixedRate } = { ...DEFAULTS, ...options };
   const grid = batchSizes.flatMap((batchSize) => lingersMs.map((lingerMs) => ({ batchSize, lingerMs })));
@@ -44,7 +40,6 @@ export async function measureBatching(
     await withVariants(run, { experiment: 'batching', contenders: [plan], partitions }, async ([variant]) => {
       const { measure } = requireNonNull(variant, 'the started variant');
       for (let round = 0; round < rounds; round++) {
-        onRun?.(plan.id);
         throughput.push(await measure({ count, warmupCount: round === 0 ? Math.round(count / 2) : 0 }));
         latency.push(await measure(fixedRate));
       }

@@ -6,7 +6,6 @@
 
 import type { Clock } from '#core/base/clock.ts';
 import type { Random } from '#core/base/random.ts';
-import type { CodecRow, CodecsResult } from '#core/lab-api/views/experiment-views.ts';
 import {
   CODEC,
   CODECS,
@@ -19,7 +18,8 @@ import {
 } from '#core/protocol/compression/compression.ts';
 import { LoadValues } from '../../clients/producers/load-values.ts';
 import type { Run } from '../runner.ts';
-import { type RunListener, runBenchmark } from './run-benchmark.ts';
+import type { CodecRow, CodecsResult } from './benchmark-results.ts';
+import { runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats } from './summary-stats.ts';
 
 const DEFAULTS = {
@@ -35,38 +35,27 @@ const DEFAULTS = {
 
 type BlockMetrics = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicros'>;
 
-/** The number of measured runs with the default options. */
-export const CODECS_RUN_COUNT = CODECS.length * DEFAULTS.rounds;
-
 /**
  * Measures compression ratio, speed and producer latency for each codec.
  * @throws {TaskCancelledError}
  */
-export async function measureCodecs(
-  run: Run,
-  options: Partial<typeof DEFAULTS> = {},
-  onRun?: RunListener,
-): Promise<CodecsResult> {
+export async function measureCodecs(run: Run, options: Partial<typeof DEFAULTS> = {}): Promise<CodecsResult> {
   const { blockBytes, repeats, rounds, valueSize, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
   const block = createBlock(run.lab.platform.random, valueSize, blockBytes);
   const metricsByCodec = new Map<CodecName, BlockMetrics>();
   for (const codec of CODECS) {
     metricsByCodec.set(codec, await measureBlock(run, CODEC[codec], block, repeats));
   }
-  const variants = await runBenchmark(
-    run,
-    {
-      experiment: 'codecs',
-      contenders: CODECS.map((codec) => ({
-        id: codec,
-        config: { 'compression.type': codec, 'batch.size': String(blockBytes), 'linger.ms': '5' },
-      })),
-      partitions: 1,
-      rounds,
-      load: { durationMs, warmupCount: ratePerSecond, valueSize, ratePerSecond, inFlightMax: 20_000 },
-    },
-    onRun,
-  );
+  const variants = await runBenchmark(run, {
+    experiment: 'codecs',
+    contenders: CODECS.map((codec) => ({
+      id: codec,
+      config: { 'compression.type': codec, 'batch.size': String(blockBytes), 'linger.ms': '5' },
+    })),
+    partitions: 1,
+    rounds,
+    load: { durationMs, warmupCount: ratePerSecond, valueSize, ratePerSecond, inFlightMax: 20_000 },
+  });
   const codecs = variants.map((producer) => ({
     codec: producer.id,
     ...(metricsByCodec.get(producer.id as CodecName) as BlockMetrics),

@@ -5,18 +5,13 @@
  * The cost is computed per pair. A pair consists of several short runs of each variant in ABBA order, so that drift and
  * transient background load affect both alike. A variant's throughput in a pair is the median of its runs, which
  * ignores outliers. Each pair gets new processes, because JIT optimisation can differ between processes for their whole
- * lifetime. The increase in producer CPU time per record is also reported, because it does not depend on CPU
- * contention.
+ * lifetime.
  */
 
 import { requireNonNull } from '#core/base/assert.ts';
-import type {
-  BenchmarkVariantView,
-  IdempotenceResult,
-  RunMetrics,
-} from '#core/lab-api/views/experiment-views.ts';
 import type { Run } from '../runner.ts';
-import { type RunListener, type RunTimeLimit, runBenchmark } from './run-benchmark.ts';
+import type { BenchmarkVariantView, IdempotenceResult, RunMetrics } from './benchmark-results.ts';
+import { type RunTimeLimit, runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats, mergeVariantResults } from './summary-stats.ts';
 
 const DEFAULTS = {
@@ -33,9 +28,6 @@ const DEFAULTS = {
   batchSize: 16_384,
 };
 
-/** The number of measured runs with the default options. */
-export const IDEMPOTENCE_RUN_COUNT = 2 * DEFAULTS.runsPerPair * DEFAULTS.pairs;
-
 /**
  * Measures the throughput and CPU cost of idempotence, in percent.
  * @throws {TaskCancelledError}
@@ -43,7 +35,6 @@ export const IDEMPOTENCE_RUN_COUNT = 2 * DEFAULTS.runsPerPair * DEFAULTS.pairs;
 export async function measureIdempotenceCost(
   run: Run,
   options: Partial<typeof DEFAULTS> & RunTimeLimit = {},
-  onRun?: RunListener,
 ): Promise<IdempotenceResult> {
   const {
     pairs: pairCount,
@@ -71,7 +62,7 @@ export async function measureIdempotenceCost(
       rounds: (runsPerPair * pairCount) / benchmarkCount,
       load: { ...(runMsMax === undefined ? {} : { durationMs: runMsMax }), count, warmupCount },
     };
-    const [idempotent, plain] = await runBenchmark(run, benchmark, onRun);
+    const [idempotent, plain] = await runBenchmark(run, benchmark);
     idempotentResults.push(requireNonNull(idempotent, 'the idempotent run'));
     nonIdempotentResults.push(requireNonNull(plain, 'the non-idempotent run'));
   }
@@ -84,22 +75,14 @@ export async function measureIdempotenceCost(
   const costs = pairs.map(
     (pair) => (1 - computeMedianThroughput(pair.with) / computeMedianThroughput(pair.without)) * 100,
   );
-  const cpu = pairs.map(
-    (pair) => (computeMedianCpuPerRecord(pair.with) / computeMedianCpuPerRecord(pair.without) - 1) * 100,
-  );
   return {
     idempotent,
     plain,
     pairs: costs,
     costPercent: computeSummaryStats(costs),
-    cpuPercent: computeSummaryStats(cpu),
   };
 }
 
 function computeMedianThroughput(runs: readonly RunMetrics[]): number {
   return computeSummaryStats(runs.map((run) => run.recordsPerSecond)).median;
-}
-
-function computeMedianCpuPerRecord(runs: readonly RunMetrics[]): number {
-  return computeSummaryStats(runs.map(({ cpuMs, acknowledged }) => cpuMs / acknowledged)).median;
 }

@@ -8,14 +8,10 @@
  * (KAFKA-9965).
  */
 
-import type {
-  BenchmarkVariantView,
-  MetricName,
-  PartitionersResult,
-} from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { Run } from '../runner.ts';
-import { type RunListener, runBenchmark } from './run-benchmark.ts';
+import type { PartitionersResult } from './benchmark-results.ts';
+import { runBenchmark } from './run-benchmark.ts';
 import type { BenchmarkVariantPlan } from './summary-stats.ts';
 
 const WARMUP_BURSTS = 40;
@@ -42,9 +38,6 @@ export function createPartitionerVariants(config: {
   ];
 }
 
-/** The number of measured runs with the default options. */
-export const PARTITIONERS_RUN_COUNT = createPartitionerVariants({}).length * DEFAULTS.rounds;
-
 /**
  * Measures batching, latency and CPU time for each partitioner.
  * @throws {TaskCancelledError}
@@ -52,37 +45,20 @@ export const PARTITIONERS_RUN_COUNT = createPartitionerVariants({}).length * DEF
 export async function measurePartitioners(
   run: Run,
   options: Partial<typeof DEFAULTS> = {},
-  onRun?: RunListener,
 ): Promise<PartitionersResult> {
   const { partitions, brokers, rounds, burst, bursts, compression } = { ...DEFAULTS, ...options };
   const config = { 'linger.ms': '0', 'compression.type': compression };
-  const variants = await runBenchmark(
-    run,
-    {
-      experiment: 'partitioner',
-      contenders: createPartitionerVariants(config),
-      partitions,
-      brokers,
-      rounds,
-      load: { count: bursts * burst, warmupCount: WARMUP_BURSTS * burst, burst, inFlightMax: burst },
-    },
-    onRun,
-  );
+  const variants = await runBenchmark(run, {
+    experiment: 'partitioner',
+    contenders: createPartitionerVariants(config),
+    partitions,
+    brokers,
+    rounds,
+    load: { count: bursts * burst, warmupCount: WARMUP_BURSTS * burst, burst, inFlightMax: burst },
+  });
   return {
     partitions,
     brokers,
     contenders: variants,
-    p50LowerPercent: computeReductionPercent(variants, 'p50Ms'),
-    cpuLowerPercent: computeReductionPercent(variants, 'cpuMs'),
   };
-}
-
-/** Returns the percentage by which each variant's median is lower than the first variant's. */
-function computeReductionPercent(
-  variants: readonly BenchmarkVariantView[],
-  metric: MetricName,
-): { readonly [id: string]: number } {
-  const [first, ...others] = variants;
-  const base = first?.summary[metric].median ?? Number.NaN;
-  return Object.fromEntries(others.map(({ id, summary }) => [id, (1 - summary[metric].median / base) * 100]));
 }

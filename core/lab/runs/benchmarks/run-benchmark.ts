@@ -1,5 +1,4 @@
 import type { Cancel } from '#core/base/clock.ts';
-import type { BenchmarkVariantView, RunMetrics } from '#core/lab-api/views/experiment-views.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { LabProcess } from '../../clients/producers/lab-process.ts';
 import type { LoadResult } from '../../clients/producers/load-plan.ts';
@@ -7,13 +6,11 @@ import type { Cluster } from '../../sources/cluster.ts';
 import { type Load, sendLoad } from '../producer-actions.ts';
 import type { Run } from '../runner.ts';
 import { assignReplicas } from '../temporary-lab.ts';
+import type { BenchmarkVariantView, RunMetrics } from './benchmark-results.ts';
 import { type BenchmarkVariantPlan, toVariantView } from './summary-stats.ts';
 
 /** Maximum wait for the broker to append records sent with acks=0. */
 const WRITE_WAIT_MS = 5_000;
-
-/** Called with a variant's ID before each of its measured runs. */
-export type RunListener = (label: string) => void;
 
 /** An optional time limit for each throughput run. */
 export type RunTimeLimit = { readonly runMsMax?: number };
@@ -38,17 +35,12 @@ interface BenchmarkOptions {
  * round, so that a drift in machine speed does not bias the comparison.
  * @throws {TaskCancelledError}
  */
-export function runBenchmark(
-  run: Run,
-  options: BenchmarkOptions,
-  onRun?: RunListener,
-): Promise<readonly BenchmarkVariantView[]> {
+export function runBenchmark(run: Run, options: BenchmarkOptions): Promise<readonly BenchmarkVariantView[]> {
   const { rounds, load } = options;
   return withVariants(run, options, async (variants) => {
     const entries = variants.map((variant) => ({ ...variant, runs: [] as RunMetrics[] }));
     for (let round = 0; round < rounds; round++) {
-      for (const { plan, measure, runs } of round % 2 === 0 ? entries : entries.toReversed()) {
-        onRun?.(plan.id);
+      for (const { measure, runs } of round % 2 === 0 ? entries : entries.toReversed()) {
         runs.push(await measure(round === 0 ? load : { ...load, warmupCount: 0 }));
       }
     }

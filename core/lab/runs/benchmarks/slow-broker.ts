@@ -6,14 +6,14 @@
  */
 
 import type { Cancel } from '#core/base/clock.ts';
-import type { RunMetrics, SlowBrokerResult } from '#core/lab-api/views/experiment-views.ts';
 import { PASS } from '#core/protocol/interceptor.ts';
 import { Produce } from '#core/protocol/messages/00-produce.ts';
 import type { RequestData } from '#core/protocol/schema/api.ts';
 import { type Cluster, requireCapability } from '../../sources/cluster.ts';
 import type { Run } from '../runner.ts';
+import type { RunMetrics, SlowBrokerResult } from './benchmark-results.ts';
 import { createPartitionerVariants } from './partitioners.ts';
-import { type RunListener, runBenchmark } from './run-benchmark.ts';
+import { runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats } from './summary-stats.ts';
 
 /** Each broker leads one partition. */
@@ -37,9 +37,6 @@ const CONFIG = {
 } as const;
 const SLOW_PARTITION = 0;
 
-/** The number of measured runs with the default options. */
-export const SLOW_BROKER_RUN_COUNT = createPartitionerVariants(CONFIG).length * DEFAULTS.rounds;
-
 /**
  * Measures the share of records that each partitioner sends to the slow broker.
  * @throws {TaskCancelledError}
@@ -47,22 +44,17 @@ export const SLOW_BROKER_RUN_COUNT = createPartitionerVariants(CONFIG).length * 
 export async function measureSlowBroker(
   run: Run,
   options: Partial<typeof DEFAULTS> = {},
-  onRun?: RunListener,
 ): Promise<SlowBrokerResult> {
   const { delayMs, rounds, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
-  const variants = await runBenchmark(
-    run,
-    {
-      experiment: 'slow-broker',
-      contenders: createPartitionerVariants(CONFIG),
-      partitions: BROKERS,
-      brokers: BROKERS,
-      rounds,
-      injectFault: (cluster, clientIds) => delaySlowPartition(cluster, clientIds, delayMs),
-      load: { durationMs, ratePerSecond, inFlightMax: 20_000 },
-    },
-    onRun,
-  );
+  const variants = await runBenchmark(run, {
+    experiment: 'slow-broker',
+    contenders: createPartitionerVariants(CONFIG),
+    partitions: BROKERS,
+    brokers: BROKERS,
+    rounds,
+    injectFault: (cluster, clientIds) => delaySlowPartition(cluster, clientIds, delayMs),
+    load: { durationMs, ratePerSecond, inFlightMax: 20_000 },
+  });
   const slowShare = Object.fromEntries(
     variants.map(({ id, runs }) => [id, computeSummaryStats(runs.map(computeSlowShare))] as const),
   );

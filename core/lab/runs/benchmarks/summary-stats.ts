@@ -1,10 +1,6 @@
 import { requireNonNull } from '#core/base/assert.ts';
-import type {
-  BenchmarkVariantView,
-  MetricName,
-  RunMetrics,
-  SummaryStats,
-} from '#core/lab-api/views/experiment-views.ts';
+import type { SummaryStats } from '#core/lab-api/views/scenario-views.ts';
+import type { BenchmarkVariantView, MetricName, RunMetrics } from './benchmark-results.ts';
 
 /** The producer configuration of one benchmark variant. */
 export interface BenchmarkVariantPlan {

@@ -4,23 +4,15 @@ import type { Task } from '#core/base/task.ts';
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
-import type { BrokerCount, LabFailure, ProducerSettings } from '#core/lab-api/views/lab-views.ts';
-import type {
-  LessonChart,
-  LessonOutline,
-  LessonPanel,
-  LessonSettings,
-  LessonSetup,
-  StepPosition,
-} from '#core/lab-api/views/lesson-views.ts';
+import type { BrokerCount, LabFailure } from '#core/lab-api/views/lab-views.ts';
 import {
   type Chapter,
   type ClaimConclusion,
   type ClaimId,
   type ClaimOutcome,
-  type QuestionView,
   RESULT_SOURCES,
   type ResultSource,
+  type ScenarioChart,
   type ScenarioCheckView,
   type ScenarioRunView,
   type ScenarioVariant,
@@ -38,27 +30,24 @@ export interface ScenarioOutline {
   readonly claims: readonly ClaimId[];
   /** The client and transaction versions to run with. A version-dependent claim needs a variant for each behaviour. */
   readonly variants: readonly ScenarioVariant[];
-  /** The step IDs, in order. Each has a description in the scenario's localised text. */
+  /** The step IDs, in order. */
   readonly steps: readonly string[];
-  readonly lesson: LessonOutline;
   /** The number of brokers that the script needs. Defaults to 1. */
   readonly brokerCount?: BrokerCount;
   /** Default result sources of the checks in every variant, such as an emulated older client. */
   readonly resultSources?: readonly ResultSource[];
-  /** The two to four options of the quiz question, which is shown before the step that reveals the answer. */
-  readonly question?: readonly string[];
 }
 
 /** Thrown when an event that a script expects does not occur. Its message is a diagnostic for the command line. */
 export class ScenarioFailure extends Error {
   override readonly name = 'ScenarioFailure';
-  /** See `ScenarioRunView.unawaitedSetting`. */
-  readonly unawaitedSetting: string | undefined;
+}
 
-  constructor(message: string, unawaitedSetting?: string) {
-    super(message);
-    this.unawaitedSetting = unawaitedSetting;
-  }
+/** Replaces a `ScenarioFailure` with an error that the window can translate. */
+export function toDisplayedError(error: unknown): unknown {
+  return error instanceof ScenarioFailure
+    ? labError('FAILED', labMessage('lab.scenarioStalled'), 'hint.runAgain')
+    : error;
 }
 
 interface ScenarioRunOptions {
@@ -68,34 +57,22 @@ interface ScenarioRunOptions {
   readonly scenario: ScenarioOutline;
   readonly runId: number;
   readonly variant: ScenarioVariant;
-  readonly edits: LessonSettings | null;
   readonly onChange: () => void;
 }
 
-/** The state of one scenario run: its steps, checks, quiz question and claim outcomes. */
+/** The state of one scenario run: its steps, checks and claim outcomes. */
 export class ScenarioRun {
-  readonly textParams: { [name: string]: number | string } = {};
-  readonly sources = new Set<ResultSource>();
-  readonly clientIds = new Set<string>();
-  readonly panels: LessonPanel[] = [];
-  /** The last event that each step's diagram shows. A later entry for the same step and panel replaces an earlier one. */
-  readonly positions: StepPosition[] = [];
-  resultStep: string | undefined;
-  /** Set when the script ends. Undefined if the cluster did not start. */
-  recording: Pick<ScenarioRunView, 'endSeq' | 'totals'> | undefined;
-  readonly #charts: LessonChart[] = [];
+  readonly charts: ScenarioChart[] = [];
+  /** The topics that the script has created. */
+  topics: readonly string[] = [];
   readonly #options: ScenarioRunOptions;
   readonly #startedAtMs: number;
   readonly #steps: Mutable<StepView>[];
   readonly #conclusions = new Map<ClaimId, ClaimConclusion>();
-  readonly #topics: LessonSetup['topics'][number][] = [];
-  readonly #processes = new Map<string, ProducerSettings>();
-  #question: QuestionView | null = null;
   #state: ScenarioRunView['state'] = 'running';
   #endedAtMs: number | null = null;
   #diagnosticMessage: string | null = null;
   #displayedError: LabFailure | null = null;
-  #unawaitedSetting: string | undefined;
 
   constructor(options: ScenarioRunOptions) {
     this.#options = options;
@@ -113,17 +90,8 @@ export class ScenarioRun {
     return this.#endedAtMs !== null;
   }
 
-  /** The settings that the user changed, or null if the run follows the script. */
-  get edits(): LessonSettings | null {
-    return this.#options.edits;
-  }
-
   get sourceId(): string {
     return toRunSourceId(this.#options.runId);
-  }
-
-  get topics(): readonly string[] {
-    return this.#topics.map(({ name }) => name);
   }
 
   async step<T>(id: string, action: () => Promise<T> | T): Promise<T> {
@@ -151,30 +119,10 @@ export class ScenarioRun {
     }
   }
 
-  askQuestion(): void {
-    const { question: options = [] } = this.#options.scenario;
-    const stepsBefore = this.#steps.filter(({ endedAtMs }) => endedAtMs !== null).length;
-    this.#question = { options, stepsBefore, correctOption: null };
-  }
-
-  setCorrectAnswer(option: string): void {
-    if (this.#question === null) throw new Error(`Scenario ${this.#options.scenario.id} has no question.`);
-    this.#question = { ...this.#question, correctOption: option };
-    this.#options.onChange();
-  }
-
   check(check: ScenarioCheckView): void {
     const step = this.#getRunningStep(`Check ${check.id}`);
-    for (const source of check.sources) this.sources.add(source);
-    step.checks = [
-      ...step.checks,
-      this.edits === null ? check : { ...check, expected: '', result: 'observed' },
-    ];
+    step.checks = [...step.checks, check];
     this.#options.onChange();
-  }
-
-  addChart(id: string, bars: LessonChart['bars']): void {
-    this.#charts.push({ id, step: this.#getRunningStep(`Chart ${id}`).id, bars });
   }
 
   #getRunningStep(subject: string): Mutable<StepView> {
@@ -186,17 +134,6 @@ export class ScenarioRun {
 
   setConclusion(claim: ClaimId, conclusion: ClaimConclusion): void {
     this.#conclusions.set(claim, conclusion);
-  }
-
-  addTopic(name: string, partitions: number): void {
-    this.#topics.push({ name, partitions });
-    this.#options.onChange();
-  }
-
-  addProcess(process: string, settings: ProducerSettings): void {
-    if (!(settings.release ?? settings.profile ?? '4').startsWith('4')) this.sources.add('emulated-client');
-    this.#processes.set(process, settings);
-    this.#options.onChange();
   }
 
   /** Records how the run ended. */
@@ -211,21 +148,13 @@ export class ScenarioRun {
     if (result.state === 'failed') {
       const { error } = result;
       this.#diagnosticMessage = error instanceof ScenarioFailure ? error.message : String(error);
-      this.#displayedError = this.#describeError(error);
-      if (error instanceof ScenarioFailure) this.#unawaitedSetting = error.unawaitedSetting;
+      this.#displayedError = describeFailure(toDisplayedError(error));
     }
     this.#options.onChange();
   }
 
-  #describeError(error: unknown): LabFailure | null {
-    if (!(error instanceof ScenarioFailure)) return describeFailure(error);
-    // With edited settings, a missing event is not an error, because the scenario expects it only with its default settings.
-    if (this.edits !== null) return null;
-    return labError('FAILED', labMessage('lab.scenarioStalled'), 'hint.runAgain').failure;
-  }
-
   view(): ScenarioRunView {
-    const { scenario, runId, variant, edits } = this.#options;
+    const { scenario, runId, variant } = this.#options;
     return {
       ...variant,
       runId,
@@ -234,35 +163,12 @@ export class ScenarioRun {
       startedAtMs: this.#startedAtMs,
       endedAtMs: this.#endedAtMs,
       steps: this.#steps.map((step) => ({ ...step })),
-      question: edits === null ? this.#toQuestionView() : null,
-      outcomes:
-        this.hasEnded && edits === null
-          ? scenario.claims.map((claim) => this.#decideClaimOutcome(claim))
-          : [],
-      textParams: { ...this.textParams },
-      hasData: this.hasEnded && this.#state !== 'cancelled' && this.recording !== undefined,
-      topics: this.topics,
-      processes: [...this.#processes.keys()],
-      sources: RESULT_SOURCES.filter((source) => this.sources.has(source)),
-      clientIds: [...this.clientIds],
-      edits,
-      setup: { topics: [...this.#topics], producers: [...this.#processes.values()] },
-      totals: this.recording?.totals ?? [],
-      panels: [...this.panels],
-      charts: [...this.#charts],
-      resultStep: edits === null ? this.resultStep : undefined,
-      positions: [...this.positions],
-      endSeq: this.recording?.endSeq ?? 0,
+      outcomes: this.hasEnded ? scenario.claims.map((claim) => this.#decideClaimOutcome(claim)) : [],
+      topics: [...this.topics],
+      charts: [...this.charts],
       failure: this.#diagnosticMessage,
       error: this.#displayedError,
-      unawaitedSetting: this.#unawaitedSetting,
     };
-  }
-
-  /** Omits the correct option if a check failed, because the UI shows that option as the observed result. */
-  #toQuestionView(): QuestionView | null {
-    const hasFailed = this.#steps.some(({ state }) => state === 'failed');
-    return this.#question !== null && hasFailed ? { ...this.#question, correctOption: null } : this.#question;
   }
 
   #decideClaimOutcome(claim: ClaimId): ClaimOutcome {

@@ -4,7 +4,7 @@ import type { ScenarioVariant } from '#core/lab-api/views/scenario-views.ts';
 import type { ScenarioContext } from './scenario-context.ts';
 import type { ScenarioOutline } from './scenario-run.ts';
 
-/** A guided scenario, defined in `<chapter>/<id>/scenario.ts` and exported from `all-scenarios.ts`. */
+/** A test of claims, defined in `<chapter>/<id>/scenario.ts` and exported from `all-scenarios.ts`. */
 export interface Scenario extends ScenarioOutline {
   readonly text: { readonly [L in ScenarioLanguage]: ScenarioText };
   /** Runs all steps. Checks must rely on events, frames and stored bytes, never on private state. */

@@ -38,6 +38,7 @@ export async function readScene(
   });
   const drawPanels = async <View>(draw: (panel: FigurePanel) => View | Promise<View>) => ({
     atMs,
+    omits: figure.omits,
     panels: await Promise.all(
       figure.panels.map(async (panel) => ({ title: panel.title, view: await draw(panel) })),
     ),
@@ -49,9 +50,12 @@ export async function readScene(
     case 'lanes':
       return {
         diagram,
-        ...(await drawPanels(async (panel) =>
-          listLanes(await getSource(panel.at), { ...panel, ...LANE_LIMITS }),
-        )),
+        ...(await drawPanels(async (panel) => {
+          const lanes = await listLanes(await getSource(panel.at), { ...panel, ...LANE_LIMITS });
+          return figure.omits?.includes('consumers')
+            ? lanes.map((lane) => ({ ...lane, consumers: [] }))
+            : lanes;
+        })),
       };
     case 'sequence':
       return {

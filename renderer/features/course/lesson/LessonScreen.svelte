@@ -1,215 +1,218 @@
 <script lang="ts">
-  /** A scenario run as a lesson: its settings, headline, stepper and diagrams. */
+  /** The open lesson: the text of its page above the figure, the comparison or the code. */
+
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import { untrack } from 'svelte';
-  import type { LessonPanel } from '#core/lab-api/views/lesson-views.ts';
-  import type { ScenarioText } from '#core/lab-api/views/scenario-text.ts';
-  import type { ScenarioRunView, ScenarioView } from '#core/lab-api/views/scenario-views.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
   import { formatFailureDetails } from '../../../i18n/format-errors.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Chip from '../../../ui/Chip.svelte';
   import Button from '../../../ui/controls/Button.svelte';
   import QuestionOptions from '../../../ui/controls/QuestionOptions.svelte';
   import EmptyState from '../../../ui/EmptyState.svelte';
   import ErrorBlock from '../../../ui/ErrorBlock.svelte';
-  import Stepper from '../../../ui/Stepper.svelte';
   import TermText from '../../../ui/terms/TermText.svelte';
-  import LessonDetails from './LessonDetails.svelte';
-  import LessonFooter from './LessonFooter.svelte';
-  import LessonSetup from './LessonSetup.svelte';
-  import LessonViews from './LessonViews.svelte';
-  import { formatHeadline, formatPageLabel } from './lesson-headline.ts';
-  import { isIncompleteStep, type LessonPage } from './lesson-pages.ts';
-  import ObservedValues from './ObservedValues.svelte';
-  import SettingsLine from './SettingsLine.svelte';
+  import LessonControl from './LessonControl.svelte';
+  import LessonFigure from './LessonFigure.svelte';
+  import type { LessonStore } from './lesson-store.svelte.ts';
+  import Takeaway from './Takeaway.svelte';
 
-  interface Props {
-    readonly run: ScenarioRunView;
-    readonly scenario: ScenarioView;
-    readonly messages: ScenarioText;
-    readonly page: LessonPage;
-  }
-
-  const { run, scenario, messages, page }: Props = $props();
+  const { lesson }: { readonly lesson: LessonStore } = $props();
   const labWindow = useLabWindow();
-  const { scenarios, cursor } = labWindow;
-  const { lesson } = scenarios;
+  const { course, cursor, source } = labWindow;
   const text = useText();
-  const source = $derived({ run, messages, text });
-  const headline = $derived(formatHeadline(source, page));
+  const { t } = text;
+  const { page, prediction, run, view } = $derived(lesson);
+  const messages = $derived(view.text[text.language]);
+  const { options } = $derived(messages.prediction);
+  const { headline, body } = $derived(
+    page?.text[text.language] ?? { headline: messages.question, body: messages.intro },
+  );
+  const runs = $derived(
+    (page?.kind === 'experiment' ? [lesson.original, lesson.edited] : [run]).filter((each) => each !== null),
+  );
   const nextLabel = $derived.by(() => {
-    if (page.kind === 'result')
-      return scenarios.findNext(scenario.id) ? 'lesson.nextLesson' : 'lesson.finish';
-    return lesson.isAwaitingPrediction ? 'scenarios.skip' : 'lesson.next';
+    if (page?.kind === 'takeaway') return course.isChapterEnd ? 'lesson.finish' : 'lesson.nextLesson';
+    return lesson.isAwaitingPrediction ? 'lesson.skip' : 'lesson.next';
   });
-  let visiblePanels: readonly LessonPanel[] | undefined = $state.raw();
   let controls: HTMLElement | undefined = $state();
   const focusNext = () => controls?.querySelector<HTMLElement>('[data-primary]')?.focus();
+  const hasPages = $derived(page !== undefined);
+  // Runs again with the first page, because the palette restores its own focus when it closes.
+  $effect(() => {
+    void hasPages;
+    if (!labWindow.isPresenting && !document.querySelector('dialog[open], [role="dialog"]')) focusNext();
+  });
 
-  $effect(focusNext);
-  // The page moves the cursor when it is opened or the run's cluster becomes the source. The slider then selects the page.
+  // A page moves the cursor when it is opened or its run becomes the source. Any other move of the cursor selects the page.
   $effect.pre(() => {
-    if (labWindow.source.kind !== 'run') return;
-    lesson.onPage = () => void cursor.moveTo(lesson.position);
-    untrack(lesson.onPage);
+    if (run === null || source.id !== run.source) return;
+    const shown = lesson;
+    shown.onPage = () => {
+      if (source.id === shown.run?.source) void cursor.moveTo(shown.position);
+    };
+    untrack(shown.onPage);
     $effect.pre(() => {
       const { target } = cursor;
-      untrack(() => lesson.follow(target));
+      untrack(() => shown.follow(target));
     });
-    return () => (lesson.onPage = () => undefined);
+    return () => (shown.onPage = () => undefined);
   });
 
   function predict(option: string): void {
-    lesson.next(option);
+    lesson.predict(Number(option));
     focusNext();
   }
 </script>
 
-<div class="head">
-  <div class="top">
-    <p class="path truncate">
+<div class="top" bind:this={controls}>
+  <p>
+    <button type="button" class="link" onclick={() => course.showChapter()}>
+      {t(`chapter.${course.chapter}`)}
+    </button>
+    / {messages.title}
+  </p>
+  <nav aria-label={t('lesson.pages')}>
+    {#each lesson.pages as { kind }, index (index)}
       <button
         type="button"
-        class="link"
-        aria-label={text.t('scenarios.back')}
-        onclick={() => scenarios.showList()}
+        aria-current={index === lesson.index ? 'step' : undefined}
+        onclick={() => lesson.goTo(index)}
       >
-        {text.t('area.course')}
+        {kind === 'experiment' || kind === 'takeaway' ? t(`lesson.${kind}`) : index + 1}
       </button>
-      / {text.t(`scenarios.chapter.${scenario.chapter}`)} /
-      {scenario.claims.join(', ')}
-      <!--
-        Some titles reveal the default result, so hide the title before the result is shown and if the settings
-        were edited.
-      -->
-      {run.edits !== null || (scenario.hasQuestion && lesson.isResultHidden) ? '' : messages.title}
-    </p>
-    <SettingsLine {run} {visiblePanels} lesson={scenario.lesson} labels={messages.parameters} />
-  </div>
-  <div class="headline">
-    <div class={page.kind} aria-live="polite">
-      <h1>{headline.title}</h1>
-      {#if headline.detail}
-        <p><TermText text={headline.detail} /></p>
-      {/if}
-    </div>
-    <div class="controls" bind:this={controls}>
-      <Button icon={ChevronLeft} disabled={lesson.index === 0} onclick={() => lesson.back()}>
-        {text.t('lesson.back')}
-      </Button>
-      <Button
-        kind={lesson.isAwaitingPrediction ? 'normal' : 'primary'}
-        keyHint="Space"
-        data-primary
-        isBusy={run.endedAtMs === null}
-        onclick={() => void labWindow.attempt(() => scenarios.advance())}
-      >
-        {text.t(nextLabel)}
-      </Button>
-    </div>
-  </div>
-  <Stepper
-    name={text.t('scenarios.steps')}
-    steps={lesson.pages.map((entry) => formatPageLabel(source, entry))}
-    current={lesson.index + 1}
-    reachable={lesson.reachableIndex + 1}
-    isIncomplete={(step) => isIncompleteStep(lesson.pages[step - 1])}
-    onStep={(step) => lesson.goTo(step - 1)}
-  />
+    {/each}
+  </nav>
+  <Button icon={ChevronLeft} disabled={lesson.index === 0} onclick={() => lesson.goTo(lesson.index - 1)}
+    >{t('lesson.back')}</Button
+  >
+  <Button
+    kind={lesson.isAwaitingPrediction ? 'normal' : 'primary'}
+    keyHint="Space"
+    data-primary
+    isBusy={page === undefined && lesson.isRunning}
+    onclick={() => course.advance()}
+    >{t(nextLabel)}</Button
+  >
 </div>
-{#if page.kind === 'predict' && run.question}
-  <section class="question" aria-label={text.t('scenarios.question')}>
-    <QuestionOptions
-      options={run.question.options.map((id) => ({ id, label: messages.question?.options[id]?.label ?? id }))}
-      selectedOption={lesson.prediction ?? null}
-      correctOption={lesson.isAwaitingPrediction ? null : run.question.correctOption}
-      disabled={!lesson.isAwaitingPrediction}
-      onChoose={predict}
-      columns={run.question.options.length}
-    />
-  </section>
-{/if}
-{#if run.error !== null}
-  <ErrorBlock isBar title={text.t('lesson.error')} {...formatFailureDetails(run.error, text)} />
-{/if}
-{#if lesson.isDetailsOpen}
-  <LessonDetails {run} {messages} />
-{:else if page.step === undefined}
-  <LessonSetup {run} {messages} />
-{:else if run.hasData}
-  <LessonViews
-    {run}
-    {messages}
-    {page}
-    diagram={scenario.lesson.diagram}
-    onShow={(panels) => (visiblePanels = panels)}
-  />
-  {#if page.kind === 'step' && scenario.lesson.valueSteps?.includes(page.step.id)}
-    <div class="values"><ObservedValues checks={page.step.checks} {messages} isCompact /></div>
+<div class="narration" aria-live="polite">
+  <h1>{headline}</h1>
+  {#if page?.kind === 'prediction'}
+    <section aria-label={t('lesson.prediction')}>
+      <QuestionOptions
+        options={options.map((label, index) => ({ id: String(index), label }))}
+        selectedOption={prediction?.toString() ?? null}
+        correctOption={lesson.isAwaitingPrediction ? null : String(view.prediction.answer)}
+        disabled={!lesson.isAwaitingPrediction}
+        onChoose={predict}
+        columns={options.length}
+      />
+    </section>
+  {:else}
+    <p class="body"><TermText text={body} /></p>
   {/if}
-{:else}
+  {#if page?.kind === 'answer' && typeof prediction === 'number'}
+    {@const isCorrect = prediction === view.prediction.answer}
+    <p class="feedback">
+      <Chip
+        glyph={isCorrect ? 'holds' : 'fails'}
+        label={t(isCorrect ? 'lesson.correct' : 'lesson.incorrect')}
+      />
+      <span>{t('lesson.yourAnswer', { answer: options[prediction] ?? '' })}</span>
+      {#if !isCorrect}
+        <b>{t('lesson.answer', { answer: options[view.prediction.answer] ?? '' })}</b>
+      {/if}
+    </p>
+  {:else if page?.kind === 'experiment'}
+    <LessonControl {lesson} />
+  {/if}
+</div>
+{#if lesson.failure}
+  <ErrorBlock isBar title={t('lesson.error')} {...formatFailureDetails(lesson.failure, text)}>
+    {#snippet actions()}
+      <Button onclick={() => void lesson.choose(lesson.choice)}>{t('lesson.again')}</Button>
+    {/snippet}
+  </ErrorBlock>
+{/if}
+{#if page?.kind === 'takeaway'}
+  <Takeaway lesson={view} />
+{:else if page}
+  <div class="figures">
+    {#each runs as each (each.source)}
+      <LessonFigure {lesson} run={each} />
+    {/each}
+  </div>
+{:else if lesson.isRunning}
   <EmptyState
-    title={text.t('scenarios.noData')}
-    action={{
-      label: text.t('scenarios.again'),
-      onSelect: () => void labWindow.attempt(() => scenarios.rerun(run)),
-    }}
+    title={t('lesson.running')}
+    action={{ label: t('action.cancel'), onSelect: () => course.showChapter() }}
   />
 {/if}
-<LessonFooter {run} {scenario} {messages} />
 
 <style>
-  .head,
-  .question {
-    flex: none;
-  }
-  .head {
-    margin-top: -4px;
-  }
   .top,
-  .headline,
-  .controls {
+  nav,
+  .feedback {
     display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 0 8px;
-  }
-  .top {
     flex-wrap: wrap;
-    min-height: 24px;
+    align-items: center;
+    gap: 4px 8px;
   }
-  .path {
-    flex: 1 1 260px;
+  .top p {
+    flex: 1 0 auto;
+    padding-left: 4px;
     color: var(--text-2);
-    font-size: var(--fs-dense);
   }
-  .headline {
-    gap: 24px;
-    min-height: 62px;
-    padding-bottom: 4px;
+  nav {
+    gap: 2px;
   }
-  .controls {
+  nav button {
+    min-width: 26px;
+    height: 26px;
+    padding: 0 8px;
+    border: 0;
+    border-radius: 13px;
+    background: none;
+    color: var(--text-2);
+    font: inherit;
+    cursor: pointer;
+  }
+  nav button:hover {
+    background: var(--bg-4);
+  }
+  nav button[aria-current] {
+    background: var(--accent);
+    color: var(--accent-text);
+  }
+  .narration {
+    display: grid;
     flex: none;
-  }
-  .values {
-    display: flex;
-    gap: var(--gutter);
+    align-content: start;
+    gap: 6px;
+    min-height: 5.75rem;
+    padding: 0 4px;
+    font-size: var(--fs-read);
   }
   h1 {
-    font-size: 1.5rem;
+    font-size: var(--fs-headline);
     font-weight: var(--fw-strong);
-    letter-spacing: -0.01em;
     line-height: 1.3;
-    text-wrap: pretty;
   }
-  :is(.step, .predict) h1 {
-    font-size: var(--fs-title);
-  }
-  .headline p {
+  .body {
+    max-width: 72rem;
     color: var(--text-2);
+    font-size: var(--fs-lead);
+    line-height: 1.5;
   }
-  .headline p,
-  .question {
-    font-size: var(--fs-read);
+  .feedback {
+    column-gap: 16px;
+  }
+  .figures {
+    display: grid;
+    flex: 1;
+    grid-auto-rows: minmax(26rem, 1fr);
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 540px), 1fr));
+    gap: var(--gutter);
+    min-height: 0;
   }
 </style>

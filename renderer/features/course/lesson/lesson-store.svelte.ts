@@ -1,76 +1,128 @@
-import type { ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
+import { isNarrated, type LessonPage, listPages } from '#core/lab-api/lesson-pages.ts';
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import type { LessonProgress, LessonRunView, LessonView } from '#core/lab-api/views/lesson-views.ts';
 import type { Position } from '../../../app/connection/cursor.svelte.ts';
-import { getEventRange, type LessonPage, listPages } from './lesson-pages.ts';
+import { type LabSession, toLabFailure } from '../../../app/connection/lab-session.svelte.ts';
 
-/** The user's page and prediction in the lesson on screen. Each page is a position of the window's cursor. */
+/** One visit to a lesson: its runs, the page on screen and the learner's prediction. */
 export class LessonStore {
-  /** The chosen option. Null if the question was skipped; undefined while it is unanswered. */
-  prediction: string | null | undefined = $state();
-  isDetailsOpen = $state(false);
-  /** Called when the user opens a page. */
+  readonly view: LessonView;
+  /** The run with the control's initial option. Null until it has ended. */
+  original: LessonRunView | null = $state.raw(null);
+  /** The run with another option that the learner chose. */
+  edited: LessonRunView | null = $state.raw(null);
+  /** The compared run in whose figure the learner last selected something. */
+  inspected: LessonRunView | null = $state.raw(null);
+  /** The option that the control shows. Its run may be in progress or have failed. */
+  choice = $state('');
+  failure: LabFailure | null = $state.raw(null);
+  /** The index of the predicted option. Null if the question was skipped; undefined until then. */
+  prediction: number | null | undefined = $state();
+  /** Called when the learner opens a page. */
   onPage = (): void => undefined;
-  #requestedIndex = $state(0);
-  readonly #getRun: () => ScenarioRunView | null;
+  #index = $state(0);
+  #running: AbortController | undefined = $state.raw();
+  readonly #session: LabSession;
+  readonly #onProgress: (change: LessonProgress) => void;
 
-  constructor(getRun: () => ScenarioRunView | null) {
-    this.#getRun = getRun;
+  constructor(view: LessonView, session: LabSession, onProgress: (change: LessonProgress) => void) {
+    this.view = view;
+    this.#session = session;
+    this.#onProgress = onProgress;
   }
 
-  readonly pages: readonly LessonPage[] = $derived.by(() => {
-    const run = this.#getRun();
-    return run === null ? [] : listPages(run);
-  });
-
-  /** The index of the last page that the user may open. */
-  readonly reachableIndex: number = $derived.by(() => {
-    if (this.#getRun()?.endedAtMs === null) return 0;
-    const question = this.pages.findIndex(({ kind }) => kind === 'predict');
-    return question >= 0 && this.prediction === undefined ? question : this.pages.length - 1;
-  });
-
-  readonly index: number = $derived(Math.min(this.#requestedIndex, this.reachableIndex));
-  readonly page: LessonPage | undefined = $derived(this.pages[this.index]);
-  /** True until the run has ended and its question is answered or skipped. Text that reveals the result is hidden meanwhile. */
-  readonly isResultHidden: boolean = $derived(this.reachableIndex < this.pages.length - 1);
-  readonly isAwaitingPrediction: boolean = $derived(
-    this.page?.kind === 'predict' && this.prediction === undefined,
+  readonly #narrated = $derived.by(() =>
+    this.edited && isNarrated(this.view, this.edited.choice) ? this.edited : this.original,
+  );
+  readonly pages: readonly LessonPage[] = $derived.by(() =>
+    this.#narrated ? listPages(this.view, this.#narrated) : [],
   );
 
-  /** The position of the page. */
-  readonly position: number = $derived(this.#getPosition(this.page));
-
-  /** Opens the page of the step that is in progress at a position, unless that is the position of the current page. */
-  follow(position: Position): void {
-    if (position === this.position) return;
-    const index = this.pages.findIndex((page) => this.#getPosition(page) >= (position ?? Infinity));
-    this.#requestedIndex = index < 0 ? this.reachableIndex : index;
+  get index(): number {
+    return this.#index;
   }
 
-  /** Starts a lesson at its first or last page. */
-  open(page: 'setup' | 'result'): void {
-    this.prediction = page === 'setup' ? undefined : null;
-    this.goTo(page === 'setup' ? 0 : Number.POSITIVE_INFINITY);
+  get page(): LessonPage | undefined {
+    return this.pages[this.#index];
   }
 
+  /** The run that is the window's source. */
+  readonly run: LessonRunView | null = $derived.by(() =>
+    this.page?.kind === 'experiment' ? (this.inspected ?? this.edited ?? this.original) : this.#narrated,
+  );
+
+  /** The position of the page in `run`. */
+  get position(): Position {
+    return (this.page?.kind === 'experiment' ? this.run?.steps.at(-1) : this.page)?.seq ?? null;
+  }
+
+  get isRunning(): boolean {
+    return this.#running !== undefined;
+  }
+
+  get isAwaitingPrediction(): boolean {
+    return this.page?.kind === 'prediction' && this.prediction === undefined;
+  }
+
+  /** Runs the lesson with an option of its control. An error is kept in `failure`. */
+  async choose(choice: string): Promise<void> {
+    this.cancel();
+    const running = new AbortController();
+    const run = (option: string) =>
+      this.#session.call('lessons.run', { lesson: this.view.id, choice: option }, { signal: running.signal });
+    this.#running = running;
+    this.choice = choice;
+    this.failure = null;
+    try {
+      // The lab returns the original at once, unless a lesson in another window has replaced it.
+      const original = await run(this.view.control.initial);
+      const edited = choice === original.choice ? null : await run(choice);
+      if (running.signal.aborted) return;
+      this.original = original;
+      this.edited = edited;
+      this.inspected = null;
+      // The presenter view offers the control on every slide.
+      if (!isNarrated(this.view, choice))
+        this.#setIndex(this.pages.findIndex(({ kind }) => kind === 'experiment'));
+    } catch (error) {
+      if (!running.signal.aborted) this.failure = toLabFailure(error);
+    } finally {
+      if (this.#running === running) this.#running = undefined;
+    }
+  }
+
+  /** Cancels a run in progress, and returns the control to the run on screen. */
+  cancel(): void {
+    this.#running?.abort();
+    this.#running = undefined;
+    this.choice = this.edited?.choice ?? this.view.control.initial;
+  }
+
+  /** Opens a page, if it exists. The last one finishes the lesson. */
   goTo(index: number): void {
-    this.#requestedIndex = Math.max(0, index);
-    this.isDetailsOpen = false;
+    if (this.pages[index] === undefined) return;
+    this.#setIndex(index);
     this.onPage();
+    if (this.page?.kind === 'takeaway') this.#onProgress({ isFinished: true });
   }
 
-  /** Moves to the next page. At an open question, `option` is the prediction, and null skips it. */
-  next(option: string | null = null): void {
-    const { index } = this;
-    if (this.isAwaitingPrediction) this.prediction = option;
-    if (index < this.reachableIndex) this.goTo(index + 1);
+  /** Answers the open question, and moves to the step that settles it. */
+  predict(option: number): void {
+    if (!this.isAwaitingPrediction || option >= this.view.text.en.prediction.options.length) return;
+    this.prediction = option;
+    this.#onProgress({ isMissed: option !== this.view.prediction.answer });
+    this.goTo(this.#index + 1);
   }
 
-  back(): void {
-    if (this.index > 0) this.goTo(this.index - 1);
+  /** Opens the step that is in progress at a position to which the timeline or the presenter view has moved. */
+  follow(position: Position): void {
+    if (position === this.position || this.run !== this.#narrated) return;
+    const target = Math.min(position ?? Infinity, this.pages.at(-1)?.seq ?? 0);
+    this.#setIndex(this.pages.findIndex(({ seq }) => seq >= target));
   }
 
-  #getPosition(page: LessonPage | undefined): number {
-    const run = this.#getRun();
-    return run === null || page === undefined ? 0 : getEventRange(run, page).untilSeq;
+  #setIndex(index: number): void {
+    this.#index = index;
+    if (index > this.pages.findIndex(({ kind }) => kind === 'prediction')) this.prediction ??= null;
   }
 }

@@ -1,7 +1,9 @@
 <script lang="ts">
   /** Each partition's newest batch, to scale against batch.size, above the buffer.memory gauge. */
+
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
+  import { useLayers } from '../../../drawings/figure-layers.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import BufferGauge from './BufferGauge.svelte';
   import { formatBatchResult, formatFill, formatRecordName, getTone } from './batch-labels.ts';
@@ -16,6 +18,7 @@
   }
 
   const { view, layout, nowMs, onSelect }: Props = $props();
+  const draws = useLayers();
   const text = useText();
   const LABELLED_BAR_WIDTH_MIN_PX = 70;
   const WAITING_LABEL_WIDTH_MIN_PX = 130;
@@ -28,7 +31,7 @@
   const clockPartition = $derived(focusedPartition ?? view.records.at(-1)?.record.partition);
 </script>
 
-<div class="accumulator">
+<div class="accumulator" style:padding-bottom={draws('buffer') ? undefined : '1.5rem'}>
   <div class="queues" bind:clientHeight={height} style:--limit="{(batchSize / scaleBytes) * 100}%">
     <div class="limit"></div>
     <code>batch.size<br>{text.t('batches.bytes', { bytes: batchSize })}</code>
@@ -82,7 +85,7 @@
           <div class="bar none">{isNarrow ? '' : text.t('batches.none')}</div>
         {/if}
       </div>
-      {#if batch && (layout.hasOwnClocks || partition === clockPartition)}
+      {#if batch && draws('linger') && (layout.hasOwnClocks || partition === clockPartition)}
         <div class="column" data-tone={getTone(batch)} style:left="{clockX}px">
           <LingerClock {batch} {lingerMs} {nowMs} isShared={!layout.hasOwnClocks} />
         </div>
@@ -95,7 +98,9 @@
       </div>
     {/if}
   </div>
-  <BufferGauge {view} {nowMs} />
+  {#if draws('buffer')}
+    <BufferGauge {view} {nowMs} />
+  {/if}
 </div>
 
 <style>

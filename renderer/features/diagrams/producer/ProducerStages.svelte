@@ -1,6 +1,8 @@
 <script lang="ts">
   /** The stages of the producer diagram: records, partitioner, batches and Produce requests. */
+
   import type { ProducerBatchView, ProducerDiagramView } from '#core/lab-api/views/producer-diagram-views.ts';
+  import { useLayers } from '../../../drawings/figure-layers.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Accumulator from './Accumulator.svelte';
   import { layOutColumns } from './producer-layout.ts';
@@ -15,6 +17,7 @@
   }
 
   const { view, nowMs, onSelectBatch, onSelectRequest }: Props = $props();
+  const draws = useLayers();
   const text = useText();
   let width = $state(500);
   let arrowHeight = $state(30);
@@ -56,15 +59,18 @@
     {/each}
   </div>
 
-  <div class="stage"><strong>{text.t('batches.partitioner')}</strong></div>
-  <div class="partitioner">
-    {#each rules as rule (rule)}
-      <span>{text.t(`batches.rule.${rule}`, { count: view.partitionCount })}</span>
-    {:else}
-      {text.t('batches.noRule')}
-    {/each}
-  </div>
-
+  {#if draws('partitioner')}
+    <div class="stage"><strong>{text.t('batches.partitioner')}</strong></div>
+    <div class="partitioner">
+      {#each rules as rule (rule)}
+        <span>{text.t(`batches.rule.${rule}`, { count: view.partitionCount })}</span>
+      {:else}
+        {text.t('batches.noRule')}
+      {/each}
+    </div>
+  {:else}
+    <div style:grid-column="1 / -1"></div>
+  {/if}
   <div class="arrows" bind:clientHeight={arrowHeight}>
     <svg aria-hidden="true">
       {#each layout.arrows as { record, fromX, toX, isSent } (record)}

@@ -3,6 +3,7 @@
   import Clock from '@lucide/svelte/icons/clock';
   import X from '@lucide/svelte/icons/x';
   import type { SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+  import { useLayers } from '../../../drawings/figure-layers.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import WrappableText from '../../../ui/WrappableText.svelte';
   import type { SequenceLabel } from './sequence-labels.ts';
@@ -16,6 +17,7 @@
   const MAIN_APIS = ['Produce', 'EndTxn', 'TxnOffsetCommit', 'OffsetCommit'];
 
   const { item, label, isLeftward }: Props = $props();
+  const draws = useLayers();
   const delivery = $derived('delivery' in item ? item.delivery : 'delivered');
   const isLost = $derived(delivery === 'lost');
 </script>
@@ -45,7 +47,7 @@
       <span class="line end"></span>
     {/if}
   </span>
-  {#if label.detail}
+  {#if label.detail && draws('producerIds')}
     <span class="detail mono">{label.detail}</span>
   {/if}
 </span>

@@ -1,7 +1,9 @@
 <script lang="ts">
   /** The lifelines and their items. Rows scroll below the pinned participant headers and follow the latest item. */
+
   import type { Snippet } from 'svelte';
   import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
+  import { useLayers } from '../../../drawings/figure-layers.ts';
   import { formatRunTime, formatSeconds } from '../../../i18n/format-units.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import { attachRovingTabindex } from '../../../ui/roving-buttons.ts';
@@ -41,6 +43,7 @@
     heldControls,
     future,
   }: Props = $props();
+  const draws = useLayers();
   const text = useText();
   let isFollowing = $state(true);
   let lastScroll = $state.raw({ scrollTop: 0, range: 0 });
@@ -128,7 +131,9 @@
         title="{title} {detail}"
       >
         <b>{title}</b>
-        <span class="mono truncate">{detail}</span>
+        {#if index >= view.clients.length || draws('producerIds')}
+          <span class="mono truncate">{detail}</span>
+        {/if}
         {#if remark}
           <span class="truncate">{remark}</span>
         {/if}

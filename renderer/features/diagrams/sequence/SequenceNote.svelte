@@ -1,6 +1,8 @@
 <script lang="ts">
   /** An event on one lifeline or across all of them. The leader's notes include its producer state afterwards. */
+
   import type { ProducerStateRow, SequenceItem } from '#core/lab-api/views/sequence-views.ts';
+  import { useLayers } from '../../../drawings/figure-layers.ts';
   import Glyph from '../../../drawings/glyphs/Glyph.svelte';
   import { GLYPH_COLOURS } from '../../../drawings/glyphs/glyph-name.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
@@ -14,6 +16,7 @@
   }
 
   const { item, label }: Props = $props();
+  const draws = useLayers();
   const text = useText();
 
   // Highlight the row only if the duplicate matches the producer's latest batch. The broker deduplicates against the
@@ -44,7 +47,7 @@
   {#if item.kind === 'state'}
     <span class="detail">{label.detail}</span>
   {/if}
-  {#if 'producers' in item && (item.producers.length > 0 || item.kind === 'appended')}
+  {#if draws('producerIds') && 'producers' in item && (item.producers.length > 0 || item.kind === 'appended')}
     <span class="state">
       <span class="heading" title={text.t('term.pid')}>PID</span>
       <span class="heading" title={text.t('term.epoch')}>{text.t('sequence.epoch')}</span>

@@ -23,18 +23,15 @@
   import { isTimeRangeInvalid } from './time-range.ts';
 
   const labWindow = useLabWindow();
-  const { snapshots, source, scenarios, demo, toasts } = labWindow;
+  const { snapshots, source, demo, toasts } = labWindow;
   const { draft, exportJob: job } = snapshots;
   const text = useText();
   const { t } = text;
   const id = $props.id();
   const { format, exportedFile, whyUnavailable } = $derived(snapshots);
-  const run = $derived(source.kind === 'run' ? scenarios.exportableRun : null);
   const subject = $derived(snapshots.subject ?? snapshots.story.value?.subject);
   const defaultName = $derived(
-    source.name?.replace(/\.fence$/i, '') ??
-      run?.scenario ??
-      (subject === 'demo' ? 'fencing-demo' : 'sandbox'),
+    source.name?.replace(/\.fence$/i, '') ?? (subject === 'demo' ? 'fencing-demo' : (subject ?? 'sandbox')),
   );
   const name = $derived(
     toFileName([draft.text.title, defaultName], snapshots.isRedacted ? `redacted.${format}` : format),
@@ -45,7 +42,7 @@
 
   async function save(): Promise<void> {
     const fileName = name;
-    const written = await snapshots.export(fileName, run);
+    const written = await snapshots.export(fileName);
     if (!snapshots.isDialogOpen) showSaveResult({ job, written, name: fileName }, toasts, text);
   }
 </script>

@@ -20,7 +20,7 @@
   const ids = $derived(transactions.list.value.map(({ transactionalId }) => transactionalId));
   const parts = $derived.by((): readonly SnapshotArchivePart[] => {
     const { hasHistory, isRedacted } = snapshots;
-    const hasScenario = source.kind === 'run' || Boolean(source.view?.archive?.scenario);
+    const hasScenario = Boolean(source.view?.archive?.scenario);
     const isAvailable = { logs: true, timeline: hasHistory, frames: hasHistory, scenario: hasScenario };
     return (['logs', 'timeline', 'frames', 'scenario'] as const).filter(
       (part) => isAvailable[part] && (!isRedacted || REDACTABLE_PARTS.includes(part)),

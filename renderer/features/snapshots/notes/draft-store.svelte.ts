@@ -8,6 +8,8 @@ import {
 import type { Workspace } from '#core/lab-api/workspace.ts';
 import type { LabSession } from '../../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../../app/connection/live-view.svelte.ts';
+import type { SettingsStore } from '../../../app/settings-store.svelte.ts';
+import type { CourseStore } from '../../course/course-store.svelte.ts';
 import type { DemoStore } from '../../demo/demo-store.svelte.ts';
 import type { SourceStore } from '../../sources/source-store.svelte.ts';
 import { getPinKey, type NotePin, putNote } from './note-pin.ts';
@@ -18,6 +20,8 @@ const NO_TEXT: StoryText = { title: '', description: '', notes: [] };
 export interface DraftDependencies {
   readonly session: LabSession;
   readonly source: SourceStore;
+  readonly course: CourseStore;
+  readonly settings: SettingsStore;
   readonly demo: DemoStore;
   readonly workspace: Workspace | null;
 }
@@ -161,7 +165,14 @@ export class DraftStore {
   }
 
   #read(key: string): StoryText {
-    return this.#find(key) ?? (key === this.#sourceKey ? this.original.value : NO_TEXT);
+    return this.#find(key) ?? (key === this.#sourceKey ? this.#initialText : NO_TEXT);
+  }
+
+  /** A lesson's draft starts with its title and its question. */
+  get #initialText(): StoryText {
+    const { course, settings, source } = this.#dependencies;
+    const lesson = source.kind === 'run' ? course.lesson?.view.text[settings.language] : undefined;
+    return lesson ? { title: lesson.title, description: lesson.question, notes: [] } : this.original.value;
   }
 
   #store(draft: Draft): void {

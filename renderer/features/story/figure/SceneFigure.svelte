@@ -1,8 +1,10 @@
 <script lang="ts">
-  import { isSamePartition } from '#core/base/topic-partition.ts';
   /** Draws the scene of a story's step. It needs only the translator, and fills a flex parent that has a height. */
+
+  import { isSamePartition } from '#core/base/topic-partition.ts';
   import type { LaneView } from '#core/lab-api/views/lab-views.ts';
   import type { Scene } from '#core/lab-api/views/story-views.ts';
+  import { setOmittedLayers } from '../../../drawings/figure-layers.ts';
   import LaneStack from '../../../drawings/lane/LaneStack.svelte';
   import { countLaneCells } from '../../../drawings/lane/lane-layout.ts';
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
@@ -45,11 +47,14 @@
     onSelectRequest = () => undefined,
   }: Props = $props();
   const text = useText();
+  setOmittedLayers(() => scene.omits);
   let width = $state(NARROW_WIDTH_PX);
   const isStage = $derived(size === 'stage');
   const laneSize = $derived(isStage || width < NARROW_WIDTH_PX ? 'stage' : 'normal');
   const panels = $derived(scene.diagram === 'fencing' ? [] : scene.panels);
-  const isStacked = $derived(scene.diagram === 'lanes' || (!isStage && measurePanels(scene) > width));
+  const isStacked = $derived(
+    scene.diagram === 'lanes' || (!isStage && panels.length > 1 && measurePanels(scene) > width),
+  );
   /** Counted over all panels, so that compared lanes share one scale. */
   const cellCount = $derived(
     scene.diagram === 'lanes'

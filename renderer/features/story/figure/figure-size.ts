@@ -1,9 +1,8 @@
 /** The room that a scene needs, in CSS pixels before it is enlarged. */
-import type { LaneView } from '#core/lab-api/views/lab-views.ts';
+
 import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
 import type { Scene } from '#core/lab-api/views/story-views.ts';
-import { LANE_GEOMETRY } from '../../../drawings/lane/lane-geometry.ts';
-import { getMemberY } from '../../../drawings/lane/lane-members.ts';
+import { measureStageLane } from '../../../drawings/lane/lane-layout.ts';
 
 /** On a stage of 1280×720, these widths enlarge the smallest text of a lane or of a diagram to 18 px. */
 const LANES_WIDTH = 700;
@@ -21,7 +20,7 @@ export function measureScene(scene: Scene): { readonly width: number; readonly h
   if (scene.diagram === 'lanes') {
     const heights = scene.panels.flatMap(({ title, view }) => [
       title ? TITLE_HEIGHT : 0,
-      ...view.map(measureLane),
+      ...view.map(measureStageLane),
     ]);
     return { width: LANES_WIDTH, height: sum(heights) };
   }
@@ -41,10 +40,6 @@ export function measurePanels(scene: Scene): number {
 /** Adds up the minimum widths of the columns of `SequenceGrid`. */
 function measureSequence({ clients, roles }: SequenceView): number {
   return 72 + 96 * Math.max(0, clients.length - 1) + 128 * (roles.length + 1);
-}
-
-function measureLane({ members = [] }: LaneView): number {
-  return Math.max(LANE_GEOMETRY.stage.height, getMemberY(LANE_GEOMETRY.stage, members.length));
 }
 
 function sum(values: readonly number[]): number {

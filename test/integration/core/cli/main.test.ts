@@ -20,7 +20,6 @@ describe('usage errors', () => {
     ['a missing argument', ['inspect'], 'path'],
     ['an unknown scenario', ['scenario', 'run', 'no-such-scenario'], '"no-such-scenario"'],
     ['no scenario at all', ['scenario', 'run'], '--all'],
-    ['an unknown experiment', ['bench', 'lab', '--only', 'luck'], 'partitioner'],
   ])('prints a one-line error and exits with status 2 for %s', async (_, args, expectedText) => {
     const { status, out, err } = await runCli(...args);
     expect(err).toContain(expectedText);

@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { LabContext } from '#core/lab/runs/lab-context.ts';
@@ -26,7 +27,7 @@ test.each(SCENARIO_RUNS)(
     const { ended } = running.lab.scenarios.start({ scenario: scenario.id, variant });
     const view = await ended;
     expectSuccessfulRun(scenario, view);
-    // The diagrams need every event of the run, and open its requests.
+    // A log snapshot of the run needs all of its events and requests.
     const { journal, frames } = getRunLab(view);
     expect(journal.hasAllSince(0)).toBe(true);
     const evicted = journal
@@ -48,7 +49,6 @@ test("recovers a prepared commit after its own broker is killed, not the lab's",
 }, async () => {
   const { lab } = running;
   const view = await lab.scenarios.start({ scenario: 'coordinator-survives' }).ended;
-  expect(view.totals).toMatchObject([{ records: 4, openRecords: 0, truncatedRecords: 0 }]);
   const events = getRunLab(view).listEvents();
   const changes = events.flatMap(({ type, data }) => {
     if (type === 'broker.stopped') return [data.clean ? 'stopped' : 'killed'];
@@ -59,3 +59,11 @@ test("recovers a prepared commit after its own broker is killed, not the lab's",
   expect(new Set(frames).size).toBe(frames.length);
   expect(lab.journal.since(0).filter(({ type }) => type === 'broker.stopped')).toEqual([]);
 });
+
+test.each(LESSONS)(
+  'the lesson $id goes as its text describes',
+  { timeout: 300_000 },
+  async ({ id, control, expected }) => {
+    expect((await running.lab.lessons.run(id, control.initial)).values).toMatchObject(expected);
+  },
+);

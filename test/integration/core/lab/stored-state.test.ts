@@ -33,7 +33,7 @@ describe('a corrupt state file', () => {
     expect(fs.readFileSync(corruptSettings?.backup ?? '', 'utf8')).toBe(contents);
   });
 
-  it.each(['connections', 'recentPaths', 'windowSettings', 'scenarios.progress'])(
+  it.each(['connections', 'recentPaths', 'windowSettings', 'course.progress'])(
     'is reported once, at start-up, if %s has the wrong shape',
     async (key) => {
       const sandbox = await SandboxLab.start();

@@ -165,9 +165,9 @@ describe('a lab with three brokers', () => {
   test('runs a lesson while a broker is down', async () => {
     const { sim, lab, calls, kill } = await start();
     await kill(2);
-    calls['scenarios.run']({ scenario: 'at-least-once', variant: null, settings: {} });
+    calls['scenarios.run']({ scenario: 'at-least-once', variant: null });
     await sim.waitFor(() => expect(lab.scenarios.list().current).toBeNull());
-    const runs = lab.scenarios.list().scenarios.flatMap(({ lastRuns }) => lastRuns);
+    const runs = lab.scenarios.list().lastRuns;
     expect(runs).toMatchObject([{ outcomes: [{ result: 'passed' }] }]);
   });
 

@@ -3,14 +3,13 @@ import { CATALOGUE, COURSE_TEXT } from '#core/course/catalogue.ts';
 import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
 
 describe('the scenario catalogue', () => {
-  test('gives every scenario a unique ID, variants and steps, and every question two to four options', () => {
+  test('gives every scenario a unique ID, variants and steps', () => {
     const ids = CATALOGUE.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
-    for (const { id, variants, steps, question } of CATALOGUE) {
+    for (const { id, variants, steps } of CATALOGUE) {
       expect(id).toMatch(/^[a-z0-9]+(-[a-z0-9]+)*$/);
       expect(variants.length).toBeGreaterThan(0);
       expect(steps.length).toBeGreaterThan(0);
-      if (question !== undefined) expect([2, 3, 4]).toContain(question.length);
     }
   });
 
@@ -18,27 +17,6 @@ describe('the scenario catalogue', () => {
     expect(new Set(CATALOGUE.flatMap(({ claims }) => claims))).toEqual(new Set(CLAIM_IDS));
     expect(CATALOGUE.flatMap(({ text }) => Object.keys(text.en.claims ?? {})).sort()).toEqual(CLAIM_IDS);
   });
-
-  test.each(CATALOGUE)(
-    'has text for exactly the steps and options of $id',
-    ({ text, steps, question = [] }) => {
-      for (const translation of Object.values(text)) {
-        expect(new Set(Object.keys(translation.steps))).toEqual(new Set(steps));
-        expect(new Set(Object.keys(translation.stepLabels))).toEqual(new Set(steps));
-        expect(new Set(Object.keys(translation.question?.options ?? {}))).toEqual(new Set(question));
-      }
-    },
-  );
-
-  test.each(CATALOGUE)(
-    'lets the user change a setting or a labelled parameter of $id',
-    ({ lesson, text }) => {
-      const { settings, parameters = {} } = lesson;
-      expect({ ...settings, ...parameters }).not.toEqual({});
-      expect(Object.keys(text.en.parameters ?? {})).toEqual(Object.keys(parameters));
-      for (const { value, options } of Object.values(parameters)) expect(options).toContain(value);
-    },
-  );
 
   test('starts each claim with the scenario that defines it, in course order', () => {
     const ids = CATALOGUE.map(({ id }) => id);

@@ -13,7 +13,7 @@ test.each(['acks-and-leader-failure', 'below-min-isr', 'prepared-commit-failover
     const { running, client } = await startLabWithClient();
     onTestFinished(() => running.stop().finally(() => rmSync(folder, { recursive: true, force: true })));
     const { runId, topics } = await running.lab.scenarios.start({ scenario: id }).ended;
-    const { selection, scenario } = await client.call('scenarios.snapshotInput', { runId });
+    const { selection, scenario } = running.lab.scenarios.getExport(runId);
     const path = join(folder, 'run.fence');
     const { checks } = await client.call('snapshots.export', { ...selection, path, scenario });
     expect(checks.filter(({ outcome }) => outcome !== 'good')).toEqual([]);

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { TaskCancelledError } from '#core/base/task.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { LoadPlan } from '#core/lab/clients/producers/load-plan.ts';
@@ -35,8 +34,7 @@ afterAll(() => running.stop());
 describe('a producer benchmark', () => {
   test('runs each variant once per round, excludes the warm-up, and cleans up', async () => {
     const { lab } = running;
-    const labels: string[] = [];
-    const [roundRobin, sticky] = await runBenchmark(new Run(lab), OPTIONS, (label) => labels.push(label));
+    const [roundRobin, sticky] = await runBenchmark(new Run(lab), OPTIONS);
     for (const variant of [roundRobin, sticky]) {
       expect(variant?.runs).toHaveLength(2);
       expect(variant?.summary.acknowledged).toEqual({ median: 300, min: 300, max: 300 });
@@ -46,17 +44,6 @@ describe('a producer benchmark', () => {
       }
     }
     expect(roundRobin?.runs[0]?.recordsByPartition).toEqual([100, 100, 100]);
-    expect(labels).toEqual(['turns', 'sticky', 'sticky', 'turns']);
-    expect(lab.processes.all()).toEqual([]);
-    expect(lab.topicNames()).toEqual([]);
-  });
-
-  test('removes its processes and topics when it is aborted', async () => {
-    const { lab } = running;
-    const run = new Run(lab);
-    const load = { ...LOAD, ratePerSecond: 1, count: 10_000, warmupCount: 0 };
-    const measured = runBenchmark(run, { ...OPTIONS, load }, () => setTimeout(() => run.stop(), 100));
-    await expect(measured).rejects.toThrow(TaskCancelledError);
     expect(lab.processes.all()).toEqual([]);
     expect(lab.topicNames()).toEqual([]);
   });
@@ -65,10 +52,7 @@ describe('a producer benchmark', () => {
 test('measures the cost of idempotence in paired runs that differ only in enable.idempotence', async () => {
   const { lab } = running;
   const load = { pairs: 3, runsPerPair: 2, warmupCount: 50, count: 300 };
-  const { idempotent, plain, pairs, costPercent, cpuPercent } = await measureIdempotenceCost(
-    new Run(lab),
-    load,
-  );
+  const { idempotent, plain, pairs, costPercent } = await measureIdempotenceCost(new Run(lab), load);
   expect([idempotent.config, plain.config]).toEqual([
     { acks: 'all', 'batch.size': '16384', 'enable.idempotence': 'true' },
     { acks: 'all', 'batch.size': '16384', 'enable.idempotence': 'false' },
@@ -76,21 +60,4 @@ test('measures the cost of idempotence in paired runs that differ only in enable
   expect([idempotent.runs.length, plain.runs.length, pairs.length]).toEqual([6, 6, 3]);
   const [, middle] = pairs.toSorted((a, b) => a - b);
   expect(costPercent).toEqual({ median: middle, min: Math.min(...pairs), max: Math.max(...pairs) });
-  expect(Number.isFinite(cpuPercent.median)).toBe(true);
-});
-
-test('an experiment reports its progress, and leaves no result, failure or data when cancelled', async () => {
-  const { lab } = running;
-  const progressed = new Promise((resolve) => {
-    lab.scope.add(
-      lab.bus.subscribe(({ type, data }) => {
-        if (type === 'experiment.progressed') resolve(data);
-      }),
-    );
-  });
-  lab.experiments.start('batching');
-  expect(await progressed).toEqual({ experiment: 'batching', done: 0, total: 27 });
-  await lab.experiments.cancel();
-  expect(lab.experiments.describe()).toMatchObject({ running: null, results: [], failure: null });
-  expect([lab.processes.all(), lab.workspaces.describe().topics]).toEqual([[], []]);
 });

@@ -5,7 +5,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { describeInstallation } from '#core/host/installation.ts';
 import { ProcessHost } from '#core/host/process-host.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
-import { describeMachine } from '#core/host/start-lab.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import { Lab } from '#core/lab/lab.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
@@ -209,7 +208,6 @@ describe('a system without SIGSTOP', () => {
       createClusterDirectory: () => expect.unreachable(),
       directory,
       port: 0,
-      machine: describeMachine(),
       installation: describeInstallation(),
     });
     try {

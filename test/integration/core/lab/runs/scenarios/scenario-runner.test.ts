@@ -7,7 +7,6 @@ import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
 import type { ProcessManager } from '#core/lab/clients/producers/process-manager.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ScenarioContext } from '#core/lab/runs/scenarios/scenario-context.ts';
-import { ScenarioFailure } from '#core/lab/runs/scenarios/scenario-run.ts';
 import { ScenarioRunner } from '#core/lab/runs/scenarios/scenario-runner.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { toRunSourceId } from '#core/lab-api/run-source.ts';
@@ -37,7 +36,6 @@ function createScenario(run: Scenario['run'], extra: Partial<Scenario> = {}): Sc
     claims: ['C17'],
     variants: [KAFKA_4_TV2],
     steps: ['only'],
-    lesson: { diagram: 'none', settings: {} },
     run,
     ...extra,
   };
@@ -71,9 +69,9 @@ describe('the scenario runner', () => {
     const view = await ended;
     expect(catchErrorCode(() => runner.assertIdle())).toBe('none');
     expect(view).toMatchObject({ state: 'done', outcomes: [{ claim: 'C17', ok: true }] });
-    expect(runner.list()).toMatchObject({ current: null, scenarios: [{ lastRuns: [view] }] });
+    expect(runner.list()).toMatchObject({ current: null, lastRuns: [view] });
     const second = await runner.start({ scenario: 'made-up' }).ended;
-    expect(runner.list().scenarios[0]?.lastRuns).toEqual([second]);
+    expect(runner.list().lastRuns).toEqual([second]);
   });
 
   test('rejects an unknown scenario and an unknown variant', () => {
@@ -83,7 +81,7 @@ describe('the scenario runner', () => {
     expect(catchErrorCode(() => runner.start({ scenario: 'made-up', variant }))).toBe('NO_SUCH_VARIANT');
   });
 
-  test('runs every variant of every scenario in sequence, each with its transaction version', async () => {
+  test('runs each variant with its transaction version', async () => {
     const versions: number[] = [];
     const definition = createScenario(
       async (context) => {
@@ -92,20 +90,13 @@ describe('the scenario runner', () => {
       },
       { variants: [KAFKA_4_TV2, KAFKA_4_TV1] },
     );
-    const failing = createScenario(() => Promise.reject(new ScenarioFailure('it did not come')), {
-      id: 'failing',
-    });
-    const runner = createRunner([definition, failing]);
-    runner.startAll();
-    expect(runner.list().waitingRuns).toBe(2);
-    await waitUntil(() => runner.list().current === null);
+    const runner = createRunner([definition]);
+    for (const variant of definition.variants) await runner.start({ scenario: 'made-up', variant }).ended;
     expect(versions).toEqual([2, 1]);
     expect(running.lab.cluster.metadata.transactionVersion()).toBe(2);
-    const states = runner.list().scenarios.map(({ lastRuns }) => lastRuns.map(({ state }) => state));
-    expect(states).toEqual([['done', 'done'], ['failed']]);
   });
 
-  test('removes the cluster, processes and queued runs on cancellation', async () => {
+  test('removes the cluster and processes on cancellation', async () => {
     let process: LabProcess | undefined;
     let isHeld = false;
     let directory = '';
@@ -123,24 +114,24 @@ describe('the scenario runner', () => {
       });
       await context.step('only', () => process?.command({ kind: 'send', count: 1, records: null }));
     });
-    const runner = createRunner([definition, createScenario(() => NEVER, { id: 'next' })]);
-    runner.startAll();
+    const runner = createRunner([definition]);
+    runner.start({ scenario: 'made-up' });
     await waitUntil(() => isHeld);
     const current = runner.list().current;
     await runner.cancel();
     expect(current).toMatchObject({ state: 'running' });
-    expect(runner.list()).toMatchObject({ current: null, waitingRuns: 0 });
+    expect(runner.list()).toMatchObject({ current: null });
     expect(running.lab.platform.disk.exists(directory)).toBe(false);
     await waitUntil(() => process?.state === 'dead');
-    expect(runner.list().scenarios[0]?.lastRuns).toEqual([]);
+    expect(runner.list().lastRuns).toEqual([]);
   });
 
-  test('fails a run whose cluster cannot start, and offers no data for it', async () => {
+  test('fails a run whose cluster cannot start', async () => {
     vi.spyOn(running.lab, 'startTemporaryLab').mockRejectedValueOnce(new Error('no space'));
     const runner = createRunner([createScenario((context) => runSingleStep(context, 'expected'))]);
     const run = () => runner.start({ scenario: 'made-up' }).ended;
-    expect(await run()).toMatchObject({ state: 'failed', failure: 'Error: no space', hasData: false });
-    expect(await run()).toMatchObject({ state: 'done', hasData: true });
+    expect(await run()).toMatchObject({ state: 'failed', failure: 'Error: no space' });
+    expect(await run()).toMatchObject({ state: 'done' });
   });
 
   test('fails a run whose scenario throws synchronously', async () => {
@@ -154,9 +145,7 @@ describe('the scenario runner', () => {
     const view = await runner.start({ scenario: 'made-up' }).ended;
     expect(view).toMatchObject({ state: 'failed', failure: 'Error: at once' });
     expect(runner.list().current).toBeNull();
-    runner.startAll();
-    await waitUntil(() => runner.list().current === null);
-    expect(runner.list().scenarios.map(({ lastRuns }) => lastRuns.length)).toEqual([1, 1]);
+    expect(await runner.start({ scenario: 'next' }).ended).toMatchObject({ state: 'done' });
   });
 
   test('cancels a run in the tick in which it was started', async () => {
@@ -203,7 +192,7 @@ describe('the scenario runner', () => {
     expect(processes?.all()).toEqual([]);
   });
 
-  test("deletes the previous run's data and links but keeps its result", async () => {
+  test("deletes the previous run's data but keeps its result", async () => {
     const definition = createScenario(
       (context) =>
         context.step('only', async () => {
@@ -220,19 +209,8 @@ describe('the scenario runner', () => {
     const latest = await run(KAFKA_4_TV1);
     expect(runner.findTemporaryLab(toRunSourceId(old.runId))).toBeUndefined();
     expect(latest.topics).toEqual(['c17-t']);
-    expect(runner.list().scenarios[0]?.lastRuns).toMatchObject([
-      { hasData: false, topics: [], steps: [{ checks: [{ refs: [] }] }], outcomes: old.outcomes },
-      latest,
-    ]);
+    expect(runner.list().lastRuns).toMatchObject([old, latest]);
     expect(catchErrorCode(() => runner.getExport(old.runId))).toBe('NO_SUCH_RUN');
-  });
-
-  test('stores the course progress until it is reset', async () => {
-    const load = () => createRunner([createScenario((context) => runSingleStep(context, 'wrong'))]);
-    const { outcomes } = await load().start({ scenario: 'made-up' }).ended;
-    expect(load().list().scenarios[0]?.progress).toEqual([{ variant: KAFKA_4_TV2, outcomes }]);
-    await load().reset({ includeProgress: true });
-    expect(load().list().scenarios[0]?.progress).toEqual([{ variant: KAFKA_4_TV2, outcomes: [] }]);
   });
 
   test("applies faults only to the run's client", async () => {
@@ -253,7 +231,7 @@ describe('the scenario runner', () => {
   test('cancels the current run when the lab stops', async () => {
     const other = await startLab({ port: 0 });
     const { ended } = other.lab.scenarios.start({ scenario: 'at-least-once' });
-    await waitUntil(() => other.lab.scenarios.list().current?.processes[0] !== undefined);
+    await waitUntil(() => other.lab.scenarios.list().current?.topics[0] !== undefined);
     await other.stop();
     expect(await ended).toMatchObject({ state: 'cancelled' });
   });

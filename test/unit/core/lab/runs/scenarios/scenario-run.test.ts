@@ -10,8 +10,6 @@ const SCENARIO = {
   claims: ['C17', 'C18'],
   variants: [{ profile: '4.x', transactionVersion: 2 }],
   steps: ['first', 'second'],
-  lesson: { diagram: 'none', settings: {} },
-  question: ['one', 'two'],
 } as const;
 
 const NEVER = new Promise<void>(() => undefined);
@@ -49,7 +47,6 @@ function createRun(): ScenarioRun {
     scenario: SCENARIO,
     runId: 1,
     variant,
-    edits: null,
     onChange: () => changes++,
   });
 }
@@ -84,20 +81,6 @@ describe('scenario steps', () => {
     const run = createRun();
     await expect(run.step('third', () => undefined)).rejects.toThrow('Scenario told has no step third.');
     expect(() => run.check(createCheck())).toThrow('Check count belongs to no step.');
-  });
-});
-
-describe('the prediction question', () => {
-  test('records its position among the steps and the correct option', async () => {
-    const run = createRun();
-    await run.step('first', () => undefined);
-    run.askQuestion();
-    run.setCorrectAnswer('two');
-    expect(run.view().question).toEqual({ options: ['one', 'two'], stepsBefore: 1, correctOption: 'two' });
-  });
-
-  test('must precede its correct option', () => {
-    expect(() => createRun().setCorrectAnswer('one')).toThrow('Scenario told has no question.');
   });
 });
 

@@ -1,0 +1,101 @@
+import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
+import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { BatchingExample } from '../../batching-example.ts';
+import { holdProduceRequests, markHandled } from '../../producer-helpers.ts';
+
+const en = {
+  title: 'A full buffer',
+  question: 'What if the broker cannot keep up?',
+  intro:
+    "All of a producer's batches share one buffer, whose size is buffer.memory. Here it is only 49,152 bytes (48 KiB), enough for three batches. The broker has stopped responding, and each record is almost as large as a batch.",
+  steps: {
+    three: [
+      'A batch keeps its memory until the broker responds',
+      'Three batches are in flight: sent, but not yet answered. The producer keeps them in case it must send them again, so the buffer.memory gauge is full.',
+    ],
+    fourth: [
+      'send() waits, and the application waits with it',
+      'The call is blocked until a response frees some memory. If that takes longer than max.block.ms, one minute by default, the record fails with a timeout error.',
+    ],
+  },
+  prediction: {
+    prompt: 'The application calls send() a fourth time. What happens?',
+    options: ['The buffer grows', 'The oldest batch is dropped', 'The call waits'],
+  },
+  experiment: [
+    'Does a larger buffer help?',
+    'Make room for four batches, or try the default of 32 MiB. The broker still does not respond.',
+  ],
+  control: 'buffer.memory',
+  outcome:
+    '{accepted, plural, =4 {All four records are in the buffer, and send() did not block} other {# records are in the buffer, and the next send() is blocked}}.',
+  takeaway: [
+    'send() can block, so decide how long it may',
+    'A larger buffer gets you through a short stall, but only postpones the problem if the broker stays slow. Always check the result of send(), for example in a callback.',
+  ],
+  code: `props.put("buffer.memory", 33554432); // the default, 32 MiB
+props.put("max.block.ms", 5000);      // default 60000
+producer.send(record, (metadata, error) -> {
+    if (error != null) log.error("Send failed", error);
+});`,
+} satisfies LessonText;
+
+const ko: typeof en = {
+  title: '버퍼가 가득 차면',
+  question: '브로커가 속도를 따라오지 못하면 어떻게 될까요?',
+  intro:
+    '프로듀서의 모든 배치는 buffer.memory 크기의 버퍼 하나를 함께 씁니다. 여기서는 배치 3개만 들어가는 49,152바이트(48KiB)로 줄였습니다. 브로커는 응답을 멈춘 상태이고, 레코드 하나가 배치 하나를 거의 채웁니다.',
+  steps: {
+    three: [
+      '배치는 브로커가 응답할 때까지 메모리를 차지합니다',
+      '배치 3개를 보냈지만 아직 응답이 없습니다. 다시 보내야 할 수도 있어 프로듀서가 배치를 계속 보관하므로 buffer.memory가 가득 찼습니다.',
+    ],
+    fourth: [
+      'send()가 멈추고 애플리케이션도 함께 기다립니다',
+      '응답이 와서 메모리가 빌 때까지 호출이 반환되지 않습니다. max.block.ms(기본값 1분)가 지나도 자리가 나지 않으면 이 레코드는 타임아웃 오류로 실패합니다.',
+    ],
+  },
+  prediction: {
+    prompt: 'send()를 네 번째로 호출하면 어떻게 될까요?',
+    options: ['버퍼가 늘어난다', '가장 오래된 배치를 버린다', '호출이 멈춰 기다린다'],
+  },
+  experiment: [
+    '버퍼를 키우면 나아질까요?',
+    '배치 4개가 들어가는 크기나 기본값인 32MiB로 바꿔 보세요. 브로커는 여전히 응답하지 않습니다.',
+  ],
+  control: 'buffer.memory',
+  outcome:
+    '{accepted, plural, =4 {레코드 4개가 모두 버퍼에 들어갔고 send()는 멈추지 않았습니다} other {레코드 #개가 버퍼에 들어갔고 다음 send()는 멈춰 있습니다}}.',
+  takeaway: [
+    'send()가 얼마나 기다려도 되는지 정해 두세요',
+    '버퍼가 크면 잠깐의 정체는 넘길 수 있지만, 브로커가 계속 느리면 문제를 미룰 뿐입니다. send()의 결과는 콜백 등으로 반드시 확인하세요.',
+  ],
+  code: `props.put("buffer.memory", 33554432); // 기본값, 32MiB
+props.put("max.block.ms", 5000);      // 기본값 60000
+producer.send(record, (metadata, error) -> {
+    if (error != null) log.error("Send failed", error);
+});`,
+};
+
+/** Sends four batches to a broker that does not respond. */
+export const fullBuffer: Lesson = {
+  id: 'full-buffer',
+  claims: ['C09'],
+  figure: { diagram: 'producer', omits: ['partitioner', 'linger'] },
+  control: { options: ['49152', '65536', '33554432'], initial: '49152' },
+  prediction: { step: 'fourth', answer: 2 },
+  expected: { accepted: 3 },
+  text: { en, ko },
+  async run(context, choice) {
+    const example = await BatchingExample.start(context, { 'buffer.memory': choice, 'linger.ms': '0' });
+    holdProduceRequests(context, example.process.clientId);
+    await context.show('intro');
+    await example.append({ count: 3, size: 16_000 });
+    await example.waitFor(({ requestCount }) => requestCount === 3);
+    await context.show('three');
+    void markHandled(example.append({ size: 16_000 }));
+    await example.waitFor(({ blockedSend, requestCount }) => blockedSend !== null || requestCount === 4);
+    await context.show('fourth');
+    return { accepted: example.view.accumulator.appendedRecords };
+  },
+};

@@ -1,0 +1,84 @@
+import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
+import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { sendRecord, startOnNewTopic } from '../../delivery/delivery-helpers.ts';
+import { loseNextAck } from '../../delivery/faults.ts';
+import { ORDER_RECORD } from '../../producer-helpers.ts';
+
+const en = {
+  title: 'Idempotent delivery',
+  question: 'How can the broker recognise a retry?',
+  intro:
+    'An idempotent producer labels what it sends. It first gets a producer ID (PID) from the broker with an InitProducerId request. It then numbers its records for each partition 0, 1, 2 and so on. These are their sequence numbers.',
+  steps: {
+    lost: [
+      'The broker stores the order and notes its sequence number',
+      "The table shows the last sequence number stored for this PID. (The epoch is the PID's version, which stays 0 here.) Then the ACK is lost, as in the previous lesson.",
+    ],
+    retry: [
+      'The broker acknowledges the retry without storing it',
+      'It already has sequence 0 from this PID, so it returns the original offset, {offset}. Sending twice has the same effect as sending once, which is what idempotent means.',
+    ],
+  },
+  prediction: {
+    prompt: 'The retry has the same PID and sequence number. What does the broker do?',
+    options: ['It stores it again', 'It returns an error', 'It sends an ACK and stores nothing'],
+  },
+  experiment: ['What changes without the labels?', 'Turn idempotence off, and lose the same ACK.'],
+  control: 'enable.idempotence',
+  outcome:
+    'The order is stored {copies, plural, one {once} =2 {twice} other {# times}}, and send() returned offset {offset}.',
+  takeaway: [
+    "Idempotence makes the producer's own retries safe",
+    'It is the default in current Java producers, but not in every client library. If your code calls send() again, that is a new record with a new sequence number, and it is stored again.',
+  ],
+  code: `props.put("enable.idempotence", true);`,
+} satisfies LessonText;
+
+const ko: typeof en = {
+  title: '중복 없는 전송',
+  question: '브로커는 재전송을 어떻게 알아볼까요?',
+  intro:
+    '멱등성 프로듀서는 보내는 데이터에 번호표를 붙입니다. 먼저 InitProducerId 요청으로 브로커에서 프로듀서 ID(PID)를 받습니다. 그리고 파티션별로 레코드에 0, 1, 2 순서로 번호를 매깁니다. 이것이 시퀀스 번호입니다.',
+  steps: {
+    lost: [
+      '브로커가 주문을 저장하고 시퀀스 번호를 기록합니다',
+      '그림의 표는 이 PID로 저장한 마지막 시퀀스 번호입니다. 에포크는 PID의 버전 번호인데 여기서는 계속 0입니다. 그리고 앞 레슨처럼 ACK가 유실됩니다.',
+    ],
+    retry: [
+      '브로커는 다시 저장하지 않고 ACK만 보냅니다',
+      '이 PID의 시퀀스 0은 이미 저장했으므로 처음 저장한 위치인 오프셋 {offset:을/를} 돌려줍니다. 이렇게 여러 번 해도 한 번 한 것과 결과가 같은 성질을 멱등성이라고 합니다.',
+    ],
+  },
+  prediction: {
+    prompt: '같은 PID와 시퀀스 번호로 재전송하면 브로커는 어떻게 할까요?',
+    options: ['한 번 더 저장한다', '오류를 반환한다', '저장하지 않고 ACK를 보낸다'],
+  },
+  experiment: ['번호표가 없으면 무엇이 달라질까요?', '멱등성을 끄고 똑같이 ACK가 유실되게 해 보세요.'],
+  control: 'enable.idempotence',
+  outcome: '주문은 {copies}번 저장되었고 send()는 오프셋 {offset:을/를} 반환했습니다.',
+  takeaway: [
+    '멱등성을 켜면 프로듀서의 자동 재전송이 안전해집니다',
+    '최신 Java 프로듀서에서는 기본값이지만 그렇지 않은 라이브러리도 있습니다. 코드에서 send()를 다시 호출하면 새 시퀀스 번호가 붙으므로 한 번 더 저장됩니다.',
+  ],
+  code: en.code,
+};
+
+/** Retries after a lost ACK, with or without idempotence. */
+export const idempotence: Lesson = {
+  id: 'idempotence',
+  claims: ['C20', 'C24', 'C25'],
+  figure: { diagram: 'sequence' },
+  control: { options: ['true', 'false'], initial: 'true' },
+  prediction: { step: 'retry', answer: 2 },
+  expected: { copies: 1, offset: 0 },
+  text: { en, ko },
+  async run(context, choice) {
+    const producer = await startOnNewTopic(context, 'orders', { 'enable.idempotence': choice });
+    await context.show('intro');
+    loseNextAck(context, producer.clientId);
+    const { offset = -1 } = await sendRecord(context, producer, ORDER_RECORD);
+    await context.showRequest('lost', 'Produce');
+    await context.show('retry');
+    return { offset, copies: context.endOffset('orders') };
+  },
+};

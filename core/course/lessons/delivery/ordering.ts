@@ -1,0 +1,104 @@
+import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
+import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { startOnNewTopic } from '../../delivery/delivery-helpers.ts';
+import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../../delivery/three-batches.ts';
+
+const en = {
+  title: 'Order under retries',
+  question: 'Can a retry change the order of records?',
+  intro:
+    'A producer does not wait for one ACK before it sends the next batch. This idempotent producer has three batches in flight at once: B0 with sequence numbers 0–10, B1 with 11–20, and B2 with 21–30.',
+  steps: {
+    failed: [
+      'B0 is stored, but B1 fails',
+      'The lesson makes the broker reject B1 once, with a temporary error; which one does not matter here. The producer will retry B1, but B2 is already on its way.',
+    ],
+    gap: [
+      'The broker rejects B2, because it would leave a gap',
+      'The last stored sequence number is 10, so the next must be 11. B2 starts at 21 and gets the error OUT_OF_ORDER_SEQUENCE_NUMBER.',
+    ],
+    retried: [
+      'The producer resends both, and the order is kept',
+      'B1 now continues from 10, and B2 from 20. The log holds {order}, and the application sees no error.',
+    ],
+  },
+  prediction: {
+    prompt: 'B2 arrives before the retry of B1. What does the broker do?',
+    options: ['It stores B2', 'It rejects B2', 'It holds B2 until B1 arrives'],
+  },
+  experiment: [
+    'What is the order without sequence numbers?',
+    'Turn idempotence off. B1 fails once in the same way.',
+  ],
+  control: 'enable.idempotence',
+  outcome: 'The batches are stored in the order {order}.',
+  takeaway: [
+    "Idempotence also keeps a partition's records in order",
+    'It does so with up to five requests in flight. Without it, a producer that retries keeps the order only if it sends one request at a time, which is slower.',
+  ],
+  code: `props.put("enable.idempotence", true);
+props.put("max.in.flight.requests.per.connection", 5); // the default`,
+} satisfies LessonText;
+
+const ko: typeof en = {
+  title: '재전송과 순서',
+  question: '재전송 때문에 순서가 바뀔 수 있을까요?',
+  intro:
+    '프로듀서는 ACK를 기다리지 않고 다음 배치를 보냅니다. 이 멱등성 프로듀서는 배치 3개를 연달아 보냅니다. 시퀀스 번호는 B0이 0–10, B1이 11–20, B2가 21–30입니다.',
+  steps: {
+    failed: [
+      'B0은 저장되지만 B1은 실패합니다',
+      '브로커가 일시적인 오류로 B1을 한 번 거부하게 했습니다. 오류의 종류는 여기서 중요하지 않습니다. 프로듀서는 B1을 재전송하겠지만 B2는 이미 보낸 뒤입니다.',
+    ],
+    gap: [
+      '번호가 이어지지 않으므로 브로커가 B2를 거부합니다',
+      '마지막으로 저장한 시퀀스 번호가 10이니 다음은 11이어야 합니다. 21로 시작하는 B2는 OUT_OF_ORDER_SEQUENCE_NUMBER 오류를 받습니다.',
+    ],
+    retried: [
+      '둘 다 다시 보내 순서를 지킵니다',
+      '이번에는 10 다음에 B1이, 20 다음에 B2가 이어집니다. 로그는 {order} 순서이고 애플리케이션에는 오류가 전달되지 않습니다.',
+    ],
+  },
+  prediction: {
+    prompt: 'B1을 재전송하기 전에 B2가 도착하면 브로커는 어떻게 할까요?',
+    options: ['B2를 저장한다', 'B2를 거부한다', 'B1이 올 때까지 B2를 보관한다'],
+  },
+  experiment: [
+    '시퀀스 번호가 없으면 순서는 어떻게 될까요?',
+    '멱등성을 꺼 보세요. B1은 똑같이 한 번 실패합니다.',
+  ],
+  control: 'enable.idempotence',
+  outcome: '배치가 {order} 순서로 저장되었습니다.',
+  takeaway: [
+    '멱등성은 파티션 안의 순서도 지켜 줍니다',
+    '응답을 기다리는 요청이 5개까지 있어도 순서가 유지됩니다. 멱등성 없이 재전송하면서 순서를 지키려면 요청을 하나씩 보내야 해서 느려집니다.',
+  ],
+  code: `props.put("enable.idempotence", true);
+props.put("max.in.flight.requests.per.connection", 5); // 기본값`,
+};
+
+/** Fails the second of three batches in flight. */
+export const ordering: Lesson = {
+  id: 'ordering',
+  claims: ['C21', 'C22', 'C23'],
+  figure: { diagram: 'sequence' },
+  control: { options: ['true', 'false'], initial: 'true' },
+  prediction: { step: 'gap', answer: 1 },
+  expected: { order: 'B0, B1, B2', third: 'OUT_OF_ORDER_SEQUENCE_NUMBER' },
+  text: { en, ko },
+  async run(context, choice) {
+    const producer = await startOnNewTopic(context, 'orders', {
+      ...THREE_BATCHES_CONFIG,
+      'enable.idempotence': choice,
+    });
+    await context.show('intro');
+    const requests = await sendThreeBatches(context, producer);
+    await context.showRequest('failed', 'Produce', 1);
+    await context.showRequest('gap', 'Produce', 2);
+    await context.show('retried');
+    return {
+      order: formatBatchOrder(context, 'orders').replaceAll(' ', ', '),
+      third: requests[2]?.error ?? '',
+    };
+  },
+};

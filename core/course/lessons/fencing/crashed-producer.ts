@@ -1,0 +1,113 @@
+import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
+import { runTransaction } from '#core/lab/runs/producer-actions.ts';
+import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { consumeKeys, listMarkers } from '../../log-contents.ts';
+import { createOrders, writeOrdersInTransaction } from '../../transactions/transaction-helpers.ts';
+
+const en = {
+  title: 'A crashed producer',
+  question: 'Who ends the transaction of a producer that has died?',
+  intro:
+    'Producer A, whose transactional.id is shop, has written o-1 in a transaction. Until that transaction ends, read_committed consumers cannot get past it. This chapter uses TV1, in which a commit does not change the epoch.',
+  steps: {
+    crash: [
+      'A is killed, and nothing changes in the log',
+      'A closed connection does not end a transaction, because the producer might reconnect. Left alone, the coordinator would abort it only after transaction.timeout.ms, one minute by default.',
+    ],
+    takeover: [
+      "B's start aborts the transaction that A left open",
+      'B calls initTransactions() as shop. The coordinator finds an open transaction under that name, raises the epoch and writes an ABORT marker. Only then does it let B begin.',
+    ],
+    next: [
+      'B commits, and consumers move on',
+      'The read_committed consumer skips o-1 and receives o-2 without waiting for the timeout. If o-1 is still needed, the application must send it again.',
+    ],
+  },
+  prediction: {
+    prompt: "B starts with the same transactional.id. What happens to A's transaction?",
+    options: ['B continues it', 'It is aborted', 'It is committed'],
+  },
+  experiment: [
+    'What if the replacement has another name?',
+    'Give B a new transactional.id, as an application does if it generates a random one at each start.',
+  ],
+  control: "B's transactional.id",
+  outcome:
+    "A's transaction {aborts, plural, =0 {is still open} other {was aborted}}, and the read_committed consumer received {received, plural, =0 {nothing} other {{keys}}}.",
+  takeaway: [
+    'Keep the same transactional.id across restarts',
+    'The coordinator can then clean up at once. With a new ID, consumers wait until the old transaction times out.',
+  ],
+  code: `// Stable across restarts, and different for each running instance.
+props.put("transactional.id", "shop-" + instanceNumber);
+props.put("transaction.timeout.ms", 60000); // the default`,
+} satisfies LessonText;
+
+const ko: typeof en = {
+  title: '죽은 프로듀서',
+  question: '죽은 프로듀서의 트랜잭션은 누가 끝낼까요?',
+  intro:
+    'transactional.id가 shop인 프로듀서 A가 트랜잭션 안에서 o-1을 썼습니다. 이 트랜잭션이 끝나기 전에는 read_committed 컨슈머가 더 읽지 못합니다. 이 장에서는 커밋해도 에포크가 바뀌지 않는 TV1을 씁니다.',
+  steps: {
+    crash: [
+      'A를 강제 종료해도 로그는 그대로입니다',
+      '프로듀서가 다시 접속할 수도 있으므로 연결이 끊겼다고 트랜잭션이 끝나지는 않습니다. 그대로 두면 transaction.timeout.ms(기본값 1분)가 지나야 코디네이터가 중단합니다.',
+    ],
+    takeover: [
+      'B가 시작하면서 A의 트랜잭션이 중단됩니다',
+      'B가 shop이라는 이름으로 initTransactions()를 호출합니다. 코디네이터는 이 이름으로 열린 트랜잭션을 발견하고, 에포크를 올린 뒤 ABORT 마커를 씁니다. B는 그다음에야 시작할 수 있습니다.',
+    ],
+    next: [
+      'B가 커밋하고 컨슈머도 다시 읽기 시작합니다',
+      'read_committed 컨슈머는 타임아웃을 기다릴 필요 없이 o-1을 건너뛰고 o-2를 받습니다. o-1이 여전히 필요하다면 애플리케이션이 다시 보내야 합니다.',
+    ],
+  },
+  prediction: {
+    prompt: '같은 transactional.id로 B가 시작하면 A의 트랜잭션은 어떻게 될까요?',
+    options: ['B가 이어받는다', '중단된다', '커밋된다'],
+  },
+  experiment: [
+    '새 프로듀서의 이름이 다르면 어떻게 될까요?',
+    'B에 다른 transactional.id를 줘 보세요. 시작할 때마다 ID를 무작위로 만드는 애플리케이션에서 생기는 상황입니다.',
+  ],
+  control: 'B의 transactional.id',
+  outcome:
+    'A의 트랜잭션은 {aborts, plural, =0 {아직 열려 있고} other {중단되었고}}, read_committed 컨슈머가 받은 레코드는 {received, plural, =0 {없습니다} other {{keys}입니다}}.',
+  takeaway: [
+    '재시작해도 같은 transactional.id를 쓰세요',
+    '그래야 코디네이터가 남은 트랜잭션을 바로 정리합니다. ID가 바뀌면 이전 트랜잭션이 타임아웃될 때까지 컨슈머가 기다려야 합니다.',
+  ],
+  code: `// 재시작해도 같고, 동시에 실행되는 인스턴스끼리는 달라야 합니다.
+props.put("transactional.id", "shop-" + instanceNumber);
+props.put("transaction.timeout.ms", 60000); // 기본값`,
+};
+
+/** Replaces a producer that was killed in a transaction. */
+export const crashedProducer: Lesson = {
+  id: 'crashed-producer',
+  claims: ['C34'],
+  figure: { diagram: 'lanes', omits: ['logEnd'] },
+  control: { options: ['shop', 'shop-2'], initial: 'shop' },
+  cluster: () => ({ transactionVersion: 1 }),
+  prediction: { step: 'takeover', answer: 1 },
+  expected: { keys: 'o-2', aborts: 1 },
+  text: { en, ko },
+  async run(context, choice) {
+    const topic = await context.createTopic('orders');
+    const first = await context.startReadyProducer({ name: 'producer', topic, transactionalId: 'shop' });
+    await runTransaction(first, createOrders(0, 'o-1'), 'open');
+    await context.show('intro');
+    await first.kill();
+    await context.show('crash');
+    const second = await context.startReadyProducer({ ...first.settings, transactionalId: choice });
+    await context.show('takeover');
+    await writeOrdersInTransaction(context, second, ['o-2']);
+    await context.show('next');
+    const keys = await consumeKeys(context, topic, 'read_committed');
+    return {
+      keys: keys.join(', '),
+      received: keys.length,
+      aborts: listMarkers(context, topic, 0).filter(({ type }) => type === 'ABORT').length,
+    };
+  },
+};

@@ -1,0 +1,105 @@
+import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
+import { send } from '#core/lab/runs/producer-actions.ts';
+import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { readStoredRecords } from '../../log-contents.ts';
+import { createKeyedRecords } from '../../producer-helpers.ts';
+
+const en = {
+  title: 'Record keys',
+  question: "How do one customer's orders stay in order?",
+  intro:
+    "A record has a value, such as an order, and can also have a key, such as the customer's name. The application rarely names a partition itself. It leaves the choice to the partitioner, a part of the producer.",
+  steps: {
+    hash: [
+      'The partitioner computes the partition from the key',
+      "It turns the key into a number, called a hash, and divides that by the number of partitions. The remainder is the partition. Each box shows a record's key; for alice, the remainder is {partition}.",
+    ],
+    again: [
+      'The same key goes to the same partition',
+      "A key always has the same hash, so all three of alice's orders are in partition {partition}. A consumer, which is a program that reads records, receives them in the order in which they were stored.",
+    ],
+  },
+  prediction: {
+    prompt: 'alice places two more orders. Where do they go?',
+    options: ['Both follow her first order', 'One to each of the other partitions', 'To random partitions'],
+  },
+  experiment: [
+    'What if every order has its own key?',
+    "Use the order's ID, such as alice-2, as the key, and see whether alice's orders stay together.",
+  ],
+  control: 'Key',
+  options: { customer: 'Customer', order: 'Order ID' },
+  outcome:
+    "alice's three orders are in {used, plural, one {one partition, so their order is kept} other {# partitions, so consumers can receive them out of order}}.",
+  takeaway: [
+    'Give the same key to records that must stay in order',
+    'Client libraries do not all use the same hash. If programs in different languages write to one topic, check that they choose the same partitions.',
+  ],
+  code: `// The second argument is the key.
+producer.send(new ProducerRecord<>("orders", customerId, order));`,
+} satisfies LessonText;
+
+const ko: typeof en = {
+  title: '레코드 키',
+  question: '한 고객의 주문 순서는 어떻게 지킬까요?',
+  intro:
+    '레코드에는 주문 내용 같은 값이 들어 있고, 고객 이름 같은 키도 붙일 수 있습니다. 애플리케이션이 파티션을 직접 지정하는 일은 드뭅니다. 보통은 프로듀서 안에 있는 파티셔너가 고릅니다.',
+  steps: {
+    hash: [
+      '파티셔너는 키로 파티션을 계산합니다',
+      '키를 해시라는 숫자로 바꾼 뒤 파티션 수로 나눕니다. 그 나머지가 파티션 번호입니다. 그림의 상자에 적힌 것이 레코드의 키이며, alice는 나머지가 {partition}입니다.',
+    ],
+    again: [
+      '키가 같으면 파티션도 같습니다',
+      '같은 키의 해시는 항상 같으므로 alice의 주문 3건은 모두 파티션 {partition}에 있습니다. 레코드를 읽는 프로그램인 컨슈머는 이 주문들을 저장된 순서대로 받습니다.',
+    ],
+  },
+  prediction: {
+    prompt: 'alice가 두 번 더 주문하면 어디에 저장될까요?',
+    options: ['둘 다 첫 주문 뒤에', '나머지 파티션에 하나씩', '무작위로 고른 파티션에'],
+  },
+  experiment: [
+    '주문마다 키가 다르면 어떻게 될까요?',
+    'alice-2 같은 주문 ID를 키로 써 보세요. alice의 주문이 여전히 한곳에 모일까요?',
+  ],
+  control: '키',
+  options: { customer: '고객', order: '주문 ID' },
+  outcome:
+    'alice의 주문 3건이 {used, plural, one {한 파티션에 있어 순서가 유지됩니다} other {파티션 #개에 흩어져, 컨슈머가 받는 순서가 바뀔 수 있습니다}}.',
+  takeaway: [
+    '순서를 지켜야 하는 레코드에는 같은 키를 쓰세요',
+    '해시 함수는 클라이언트 라이브러리마다 다를 수 있습니다. 여러 언어로 만든 프로그램이 한 토픽에 쓴다면 같은 파티션을 고르는지 확인하세요.',
+  ],
+  code: `// 두 번째 인자가 키입니다.
+producer.send(new ProducerRecord<>("orders", customerId, order));`,
+};
+
+/** Sends three customers' orders, keyed by customer or by order. */
+export const recordKeys: Lesson = {
+  id: 'record-keys',
+  claims: ['C02'],
+  figure: { diagram: 'lanes', omits: ['consumers'] },
+  control: { options: ['customer', 'order'], initial: 'customer' },
+  prediction: { step: 'again', answer: 0 },
+  expected: { used: 1 },
+  text: { en, ko },
+  async run(context, choice) {
+    const topic = await context.createTopic('orders', { partitions: 3 });
+    const producer = await context.startReadyProducer({ name: 'producer', topic });
+    const order = (customer: string, n: number) =>
+      send(
+        producer,
+        createKeyedRecords([choice === 'customer' ? customer : `${customer}-${n}`], `order ${n}`),
+      );
+    await context.show('intro');
+    for (const customer of ['alice', 'dave', 'carol']) await order(customer, 1);
+    await context.show('hash');
+    for (const n of [2, 3]) await order('alice', n);
+    await context.show('again');
+    const orders = readStoredRecords(context, topic).filter(({ key }) => key?.startsWith('alice'));
+    return {
+      partition: orders[0]?.partition ?? -1,
+      used: new Set(orders.map(({ partition }) => partition)).size,
+    };
+  },
+};

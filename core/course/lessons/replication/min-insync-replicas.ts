@@ -1,0 +1,100 @@
+import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
+import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
+import { formatStoredKeys } from '../../log-contents.ts';
+import { createReplicatedTopic, killBroker, sendKey } from '../../replication/replication-helpers.ts';
+
+const en = {
+  title: 'Too few replicas',
+  question: 'How many copies does acks=all guarantee?',
+  intro:
+    'acks=all waits for the in-sync replicas, and a broker that fails drops out of that set. So "all" can shrink. The topic setting min.insync.replicas, here 2, is the smallest set that is acceptable. Record A is on all three brokers.',
+  steps: {
+    two: [
+      'One broker fails, and writing continues',
+      'Broker 3 leaves the ISR. B is acknowledged as soon as the two remaining replicas have it. This producer has retries=0, so any failure shows at once.',
+    ],
+    one: [
+      'The leader rejects C instead of keeping the only copy',
+      'One in-sync replica is below the minimum, so the producer gets NOT_ENOUGH_REPLICAS and C is not stored. Broker 2 still has every acknowledged record, so Kafka lists it as an eligible leader replica (ELR), which may lead when it returns.',
+    ],
+  },
+  prediction: {
+    prompt: 'Broker 2 fails too, and the producer sends C. What does the leader do?',
+    options: ['It stores C and sends an ACK', 'It rejects C', 'It stores C and delays the ACK'],
+  },
+  experiment: [
+    'Why not a minimum of 1, or of 3?',
+    'The same two brokers fail. See which records are accepted, and how many copies each has.',
+  ],
+  control: 'min.insync.replicas',
+  outcome:
+    'The leader holds {stored}. Record C was {result, select, NONE {acknowledged with a single copy} other {rejected}}.',
+  takeaway: [
+    'Combine three replicas, a minimum of two, and acks=all',
+    'One broker can then fail without stopping writes or losing an acknowledged record. The default minimum is 1, so you must set it yourself.',
+  ],
+  code: `kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --replication-factor 3 --config min.insync.replicas=2`,
+} satisfies LessonText;
+
+const ko: typeof en = {
+  title: '레플리카가 모자랄 때',
+  question: 'acks=all은 복사본을 몇 개까지 보장할까요?',
+  intro:
+    "acks=all은 ISR 전체를 기다리지만 죽은 브로커는 ISR에서 빠집니다. 즉 '전체'가 줄어들 수 있습니다. 토픽 설정 min.insync.replicas는 허용할 수 있는 ISR의 최소 크기이며 여기서는 2입니다. 레코드 A는 세 브로커에 모두 있습니다.",
+  steps: {
+    two: [
+      '브로커 하나가 죽어도 쓰기는 계속됩니다',
+      '브로커 3이 ISR에서 빠집니다. 남은 두 레플리카에 B가 저장되면 바로 ACK를 보냅니다. 실패하면 곧바로 드러나도록 프로듀서는 retries=0으로 설정했습니다.',
+    ],
+    one: [
+      '혼자 남은 리더는 C를 거부합니다',
+      'ISR이 최소 크기보다 작으므로 C는 저장되지 않고 프로듀서는 NOT_ENOUGH_REPLICAS 오류를 받습니다. 브로커 2에는 ACK를 보낸 레코드가 모두 있으므로, 돌아오면 리더가 될 수 있는 후보(ELR)로 남습니다.',
+    ],
+  },
+  prediction: {
+    prompt: '브로커 2도 죽은 뒤 C를 보내면 리더는 어떻게 할까요?',
+    options: ['저장하고 ACK를 보낸다', '거부한다', '저장하고 ACK를 미룬다'],
+  },
+  experiment: [
+    '최솟값이 1이나 3이면 어떨까요?',
+    '똑같이 브로커 두 대가 죽습니다. 어떤 레코드가 저장되고 복사본은 몇 개인지 확인해 보세요.',
+  ],
+  control: 'min.insync.replicas',
+  outcome:
+    '리더에 저장된 레코드는 {stored}입니다. C는 {result, select, NONE {리더에만 저장된 채 ACK를 받았습니다} other {거부되었습니다}}.',
+  takeaway: [
+    '레플리카 3개, 최소 ISR 2, acks=all을 함께 쓰세요',
+    '그러면 브로커 한 대가 죽어도 쓰기를 계속할 수 있고, ACK를 받은 레코드도 잃지 않습니다. min.insync.replicas의 기본값은 1이므로 직접 설정해야 합니다.',
+  ],
+  code: en.code,
+};
+
+/** Writes with acks=all while the followers fail one by one. */
+export const minInsyncReplicas: Lesson = {
+  id: 'min-insync-replicas',
+  claims: ['C44'],
+  figure: { diagram: 'replicas' },
+  control: { options: ['1', '2', '3'], initial: '2' },
+  cluster: () => ({ brokerCount: 3 }),
+  prediction: { step: 'one', answer: 1 },
+  expected: { stored: 'A, B', result: 'NOT_ENOUGH_REPLICAS' },
+  text: { en, ko },
+  async run(context, choice) {
+    const topic = await createReplicatedTopic(context, 'orders', { minIsr: choice });
+    // Without retries, send() reports a rejection at once instead of after delivery.timeout.ms.
+    const producer = await context.startReadyProducer({
+      name: 'producer',
+      topic,
+      config: { acks: 'all', retries: '0' },
+    });
+    await sendKey(producer, 'A');
+    await context.show('intro');
+    await killBroker(context, 3, topic);
+    await sendKey(producer, 'B');
+    await context.show('two');
+    await killBroker(context, 2, topic);
+    const result = await sendKey(producer, 'C');
+    await context.show('one');
+    return { result, stored: formatStoredKeys(context, topic).replaceAll(' ', ', ') };
+  },
+};

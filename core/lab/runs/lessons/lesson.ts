@@ -1,0 +1,85 @@
+import type { LessonStep, LessonView } from '#core/lab-api/views/lesson-views.ts';
+import type { FigurePanel, FigureSpec, NarrationValues } from '#core/lab-api/views/story-views.ts';
+import type { TemporaryLabOptions } from '../lab-context.ts';
+import type { Run } from '../runner.ts';
+import { createVariant } from '../scenarios/scenario.ts';
+import { ScriptContext } from '../scenarios/script-context.ts';
+
+/** A lesson: its text, and the script that produces what the text describes. */
+export interface Lesson extends LessonView {
+  readonly figure: Omit<FigureSpec, 'panels'>;
+  /** Returns the cluster that an option needs. Defaults to one broker with transaction version 2. */
+  readonly cluster?: (choice: string) => TemporaryLabOptions;
+  /** The values on which the text of the steps relies. A run that records others fails instead of being narrated. */
+  readonly expected: NarrationValues;
+  /** Runs the lesson with one option of its control, and returns the values that it observed. */
+  readonly run: (context: LessonContext, choice: string) => Promise<NarrationValues>;
+}
+
+/** A script's context that records the steps of a lesson. */
+export class LessonContext extends ScriptContext {
+  readonly steps: LessonStep[] = [];
+  readonly #figure: Lesson['figure'];
+
+  constructor(
+    run: Run,
+    figure: Lesson['figure'],
+    { brokerCount, transactionVersion = 2 }: TemporaryLabOptions,
+  ) {
+    super(run, { variant: createVariant('4.x', transactionVersion), brokerCount, prefix: '' });
+    this.#figure = figure;
+  }
+
+  /** Records a step in the present. By default, one panel draws every producer and topic. */
+  async show(id: string, panels?: readonly Partial<FigurePanel>[]): Promise<void> {
+    const { diagram, omits } = this.#figure;
+    if ((diagram === 'lanes' || diagram === 'fencing') && !omits?.includes('consumers'))
+      await this.#waitForConsumers();
+    this.lab.stateReporter.flush();
+    this.showAt(id, this.mark(), panels);
+  }
+
+  /** Records a step at an earlier event, where a client could not be stopped, such as between a lost ACK and the retry. */
+  showAt(id: string, seq: number, panels: readonly Partial<FigurePanel>[] = [{}]): void {
+    const scope = {
+      clientIds: this.lab.processes.all().map(({ clientId }) => clientId),
+      topics: [...this.topics],
+    };
+    this.steps.push({
+      id,
+      seq,
+      figure: { ...this.#figure, panels: panels.map((panel) => ({ ...scope, ...panel })) },
+    });
+  }
+
+  /** Records a step at the end of the nth request (zero-based) of a lab producer to an API, whether it was answered or lost. */
+  async showRequest(id: string, api: string, index = 0): Promise<void> {
+    const { seq } = await this.eventually(
+      () =>
+        this.events(0)
+          .filter(
+            ({ type, data }) =>
+              type === 'frame.exchanged' &&
+              data.api === api &&
+              this.lab.processes.findProcessId(data.clientId) !== null,
+          )
+          .at(index),
+      `The ${api} request did not arrive.`,
+    );
+    this.showAt(id, seq);
+  }
+
+  /** Waits until the consumers that the lanes draw have read all that they can. */
+  async #waitForConsumers(): Promise<void> {
+    await this.eventually(async () => {
+      const partitions = this.topics.flatMap((topic) => this.partitions(topic));
+      const lanes = await Promise.all(partitions.map((log) => this.lab.lanes.read(log, 1)));
+      return lanes.every(({ consumers, highWatermark, lastStableOffset }) =>
+        consumers.every(
+          ({ position, isolation }) =>
+            position >= (isolation === 'read_committed' ? lastStableOffset : highWatermark),
+        ),
+      );
+    }, 'The consumers did not catch up.');
+  }
+}

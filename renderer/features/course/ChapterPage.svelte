@@ -1,0 +1,62 @@
+<script lang="ts">
+  /** A chapter's introduction and its lessons. */
+
+  import { CHAPTER_IDS, CHAPTER_LESSONS, type ChapterId } from '#core/lab-api/course-outline.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import ChapterFigure from './ChapterFigure.svelte';
+  import CourseRow from './CourseRow.svelte';
+
+  const { chapter }: { readonly chapter: ChapterId } = $props();
+  const labWindow = useLabWindow();
+  const { course } = labWindow;
+  const text = useText();
+  const { t } = text;
+  const lessons = $derived(CHAPTER_LESSONS[chapter].flatMap((id) => course.findLesson(id) ?? []));
+</script>
+
+<div class="intro">
+  <div class="text">
+    <h2>{CHAPTER_IDS.indexOf(chapter) + 1}. {t(`chapter.${chapter}`)}</h2>
+    <p>{t(`chapter.${chapter}.problem`)}</p>
+    <p>{t(`chapter.${chapter}.plan`)}</p>
+  </div>
+  <ChapterFigure {chapter} />
+</div>
+<ul>
+  {#each lessons as lesson, index (lesson.id)}
+    <CourseRow
+      marker={index + 1}
+      title={lesson.text[text.language].title}
+      summary={lesson.text[text.language].question}
+      isDone={course.isFinished(lesson.id)}
+      isCurrent={lesson === course.nextLesson}
+      onOpen={() => labWindow.openLesson(lesson.id)}
+    />
+  {/each}
+</ul>
+
+<style>
+  .intro {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 12px 32px;
+    padding: 16px 20px;
+    border-bottom: 1px solid var(--line);
+  }
+  .text {
+    display: grid;
+    flex: 1 1 320px;
+    gap: 8px;
+  }
+  h2 {
+    font-size: var(--fs-title);
+    font-weight: var(--fw-strong);
+  }
+  p {
+    color: var(--text-2);
+    font-size: var(--fs-read);
+    line-height: var(--lh-read);
+  }
+</style>

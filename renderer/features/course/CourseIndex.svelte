@@ -1,0 +1,118 @@
+<script lang="ts">
+  /** The chapters with the learner's progress, beside the selected chapter. */
+
+  import { CHAPTER_IDS, CHAPTER_LESSONS, LESSON_IDS } from '#core/lab-api/course-outline.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import ChapterPage from './ChapterPage.svelte';
+  import CourseRow from './CourseRow.svelte';
+
+  const labWindow = useLabWindow();
+  const { course } = labWindow;
+  const text = useText();
+  const { t } = text;
+  const { nextLesson } = $derived(course);
+  const done = $derived(LESSON_IDS.filter((id) => course.isFinished(id)).length);
+  const progress = $derived(t('course.progress', { done, count: LESSON_IDS.length }));
+  const missed = $derived(course.lessons.value.filter(({ id }) => course.progress.value[id]?.isMissed));
+
+  /** Takes the focus if it was on a page that has just closed. */
+  function adoptFocus(button: HTMLElement): void {
+    if (document.activeElement === document.body) button.focus();
+  }
+</script>
+
+<header>
+  <div>
+    <h1>{t('course.title')}</h1>
+    <p>{t('course.subtitle')}</p>
+  </div>
+  {#if nextLesson}
+    <Button kind="primary" onclick={() => labWindow.openLesson(nextLesson.id)} {@attach adoptFocus}>
+      {t(done === 0 ? 'course.start' : 'course.continue', { title: nextLesson.text[text.language].title })}
+    </Button>
+  {/if}
+</header>
+<div class="columns">
+  <section aria-label={t('course.chapters')}>
+    <ul>
+      {#each CHAPTER_IDS as chapter, index (chapter)}
+        <CourseRow
+          marker={index + 1}
+          title={t(`chapter.${chapter}`)}
+          summary={t(`chapter.${chapter}.question`)}
+          isDone={CHAPTER_LESSONS[chapter].every((id) => course.isFinished(id))}
+          isCurrent={chapter === course.chapter}
+          onOpen={() => course.showChapter(chapter)}
+        />
+      {/each}
+    </ul>
+    {#if missed.length > 0}
+      <div class="block">
+        <h2>{t('course.review')}</h2>
+        {#each missed as lesson (lesson.id)}
+          <button type="button" class="link" onclick={() => labWindow.openLesson(lesson.id)}>
+            {lesson.text[text.language].question}
+          </button>
+        {/each}
+      </div>
+    {/if}
+    <div class="block progress">
+      <Progress label={progress} value={done / LESSON_IDS.length} />
+      <p>{progress}</p>
+      <button type="button" class="link" onclick={() => (course.isClaimsPageShown = true)}>
+        {t('claims.title')}
+      </button>
+    </div>
+  </section>
+  <section aria-label={t(`chapter.${course.chapter}`)}><ChapterPage chapter={course.chapter} /></section>
+</div>
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 16px;
+    padding: 6px 4px;
+  }
+  h1 {
+    font-size: var(--fs-headline);
+    font-weight: var(--fw-strong);
+  }
+  h2 {
+    font-size: var(--fs-base);
+    font-weight: var(--fw-strong);
+  }
+  p {
+    color: var(--text-2);
+  }
+  .columns {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(220px, 2fr) 5fr;
+    gap: var(--gutter);
+    min-height: 0;
+  }
+  section {
+    display: flex;
+    flex-direction: column;
+    overflow: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+  }
+  .block {
+    display: grid;
+    gap: 8px;
+    padding: 14px;
+  }
+  .link {
+    text-align: left;
+  }
+  .progress {
+    margin-top: auto;
+  }
+</style>

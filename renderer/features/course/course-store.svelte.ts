@@ -1,0 +1,113 @@
+import {
+  CHAPTER_IDS,
+  CHAPTER_LESSONS,
+  type ChapterId,
+  LESSON_IDS,
+  type LessonId,
+} from '#core/lab-api/course-outline.ts';
+import type { CourseProgress, LessonProgress, LessonView } from '#core/lab-api/views/lesson-views.ts';
+import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
+import type { ScenariosView } from '#core/lab-api/views/scenario-views.ts';
+import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { LessonStore } from './lesson/lesson-store.svelte.ts';
+
+interface CourseDependencies {
+  readonly session: LabSession;
+  attempt(action: () => Promise<unknown>): Promise<boolean>;
+}
+
+/** The lessons, the learner's progress, and the page of the course that is on screen. */
+export class CourseStore {
+  readonly lessons: LiveView<readonly LessonView[]>;
+  readonly progress: LiveView<CourseProgress>;
+  /** The text of the claims and of the scenarios that check them. */
+  readonly claimText: LiveView<CourseText | null>;
+  readonly scenarios: LiveView<ScenariosView | null>;
+  /** The open lesson, which covers the other pages. */
+  lesson: LessonStore | null = $state.raw(null);
+  isClaimsPageShown = $state(false);
+  #chapter: ChapterId | undefined = $state();
+  readonly #labWindow: CourseDependencies;
+
+  constructor(labWindow: CourseDependencies) {
+    const { session } = labWindow;
+    this.#labWindow = labWindow;
+    this.lessons = new LiveView<readonly LessonView[]>([], () => session.call('lessons.list', null));
+    this.progress = new LiveView<CourseProgress>({}, () => session.call('lessons.progress', null));
+    this.claimText = new LiveView<CourseText | null>(null, () => session.call('scenarios.text', null));
+    this.scenarios = new LiveView<ScenariosView | null>(
+      null,
+      async () => (await session.call('scenarios.list', null)).value,
+    );
+  }
+
+  /** The selected chapter, by default that of `nextLesson`. */
+  get chapter(): ChapterId {
+    return this.#chapter ?? findChapter(this.nextLesson?.id);
+  }
+
+  /** The lesson after the furthest finished one, or else the first that was skipped. Undefined once all are finished. */
+  get nextLesson(): LessonView | undefined {
+    const all = this.lessons.value;
+    return (
+      all[all.findLastIndex(({ id }) => this.isFinished(id)) + 1] ??
+      all.find(({ id }) => !this.isFinished(id))
+    );
+  }
+
+  findLesson(id: string): LessonView | undefined {
+    return this.lessons.value.find((lesson) => lesson.id === id);
+  }
+
+  isFinished(id: LessonId): boolean {
+    return this.progress.value[id]?.isFinished === true;
+  }
+
+  /** Leaves any other page for a chapter's, and cancels a lesson that is still running. */
+  showChapter(chapter = this.chapter): void {
+    this.lesson?.cancel();
+    this.lesson = null;
+    this.isClaimsPageShown = false;
+    this.#chapter = chapter;
+  }
+
+  /** Opens and runs a lesson. Does nothing if this version has none with that ID. */
+  async open(id: string): Promise<void> {
+    const view = this.findLesson(id);
+    if (view === undefined) return;
+    this.showChapter(findChapter(view.id));
+    this.lesson = new LessonStore(view, this.#labWindow.session, (change) =>
+      this.#saveProgress(view.id, change),
+    );
+    await this.lesson.choose(view.control.initial);
+  }
+
+  /** Whether the open lesson is the last of its chapter. */
+  get isChapterEnd(): boolean {
+    return CHAPTER_LESSONS[this.chapter].at(-1) === this.lesson?.view.id;
+  }
+
+  /** Moves to the next page, the next lesson or, after a chapter's last lesson, the next chapter's introduction. */
+  advance(): void {
+    const { lesson } = this;
+    if (lesson === null) return;
+    const next = LESSON_IDS[LESSON_IDS.indexOf(lesson.view.id) + 1];
+    if (lesson.page?.kind !== 'takeaway') lesson.goTo(lesson.index + 1);
+    else if (next === undefined || this.isChapterEnd) this.showChapter(findChapter(next ?? lesson.view.id));
+    else void this.open(next);
+  }
+
+  #saveProgress(lesson: LessonId, change: LessonProgress): void {
+    void this.#labWindow.attempt(async () => {
+      await this.#labWindow.session.call('lessons.updateProgress', { lesson, ...change });
+      await this.progress.reload();
+    });
+  }
+}
+
+function findChapter(lesson: LessonId | undefined): ChapterId {
+  return (
+    CHAPTER_IDS.find((chapter) => CHAPTER_LESSONS[chapter].some((id) => id === lesson)) ?? CHAPTER_IDS[0]
+  );
+}

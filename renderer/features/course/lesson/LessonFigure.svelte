@@ -1,0 +1,125 @@
+<script lang="ts">
+  /** The figure of one run of a lesson. In a comparison, it also states the run's outcome. */
+
+  import { tick } from 'svelte';
+  import { formatMessage } from '#core/lab-api/format-message.ts';
+  import { formatChoice } from '#core/lab-api/lesson-pages.ts';
+  import type { LessonRunView } from '#core/lab-api/views/lesson-views.ts';
+  import type { Scene } from '#core/lab-api/views/story-views.ts';
+  import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import EmptyState from '../../../ui/EmptyState.svelte';
+  import { formatMermaid } from '../../diagrams/sequence/sequence-mermaid.ts';
+  import ImageMenu from '../../images/ImageMenu.svelte';
+  import SceneFigure from '../../story/figure/SceneFigure.svelte';
+  import LessonControl from './LessonControl.svelte';
+  import type { LessonStore } from './lesson-store.svelte.ts';
+
+  const { lesson, run }: { readonly lesson: LessonStore; readonly run: LessonRunView } = $props();
+  const labWindow = useLabWindow();
+  const { cursor, selection, session, source } = labWindow;
+  const text = useText();
+  let section: HTMLElement | undefined = $state();
+  const messages = $derived(lesson.view.text[text.language]);
+  const isCompared = $derived(lesson.page?.kind === 'experiment');
+  const isSource = $derived(source.id === run.source);
+  const step = $derived(isCompared ? run.steps.at(-1) : lesson.page);
+  const at = $derived((isSource ? cursor.target : null) ?? step?.seq);
+  const previousSeq = $derived(run.steps.findLast(({ seq }) => seq < (step?.seq ?? 0))?.seq ?? null);
+  const selected = $derived(isSource ? selection.current : null);
+
+  const query = new InputQuery<{ readonly at: number | undefined; readonly scene: Scene | undefined }>(
+    async () => ({
+      at,
+      scene: step && (await session.call('story.scene', { source: run.source, at, figure: step.figure })),
+    }),
+  );
+  $effect(() => void query.run());
+  const scene = $derived(query.result?.scene);
+  const sequence = $derived(scene?.diagram === 'sequence' ? scene.panels[0]?.view : undefined);
+
+  /** Makes this run the window's source, which the inspector reads, and then selects something in it. */
+  async function inspect(select: () => void): Promise<void> {
+    if (isCompared) lesson.inspected = run;
+    await tick();
+    select();
+  }
+</script>
+
+<section
+  aria-label={formatChoice(messages, run.choice)}
+  aria-busy={query.failure === null && query.result?.at !== at}
+  bind:this={section}
+>
+  <header>
+    <div>
+      {#if isCompared}
+        <h2>
+          {formatChoice(messages, run.choice)}
+          <span>{text.t(run === lesson.original ? 'lesson.original' : 'lesson.edited')}</span>
+        </h2>
+        <p role="status">{formatMessage(messages.outcome, run.values)}</p>
+      {:else if lesson.view.control.appliesToSteps}
+        <LessonControl {lesson} />
+      {/if}
+    </div>
+    <ImageMenu
+      name={lesson.view.id}
+      getTarget={() => section?.querySelector('figure') ?? undefined}
+      toMermaid={sequence && (() => formatMermaid(sequence, text.t))}
+    />
+  </header>
+  {#if query.failure}
+    <EmptyState
+      title={text.t('lesson.noRecording')}
+      action={{ label: text.t('lesson.again'), onSelect: () => void lesson.choose(lesson.choice) }}
+    />
+  {:else if scene}
+    {@const hasLanes = scene.diagram === 'lanes' || scene.diagram === 'fencing'}
+    <div class={['fill-column', { padded: hasLanes }]}>
+      <SceneFigure
+        {scene}
+        size={hasLanes ? 'stage' : 'normal'}
+        highlightAfterSeq={isCompared ? null : previousSeq}
+        selected={selected?.kind === 'batch' || selected?.kind === 'rejectedWrite' ? selected : null}
+        onSelect={(target) => inspect(() => selection.select(target))}
+        onSelectRequest={(frame) => inspect(() => labWindow.selectFrame(frame))}
+      />
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: var(--r-3);
+    background: var(--bg-2);
+  }
+  header {
+    display: flex;
+    align-items: start;
+    justify-content: space-between;
+    gap: 8px;
+    padding: 6px 6px 2px 12px;
+  }
+  h2,
+  p {
+    font-size: var(--fs-read);
+  }
+  h2 {
+    font-weight: var(--fw-strong);
+  }
+  h2 span {
+    margin-left: 6px;
+    color: var(--text-2);
+    font-weight: normal;
+  }
+  .padded {
+    padding: 0 12px 8px;
+  }
+</style>

@@ -1,0 +1,136 @@
+/** Runs every lesson with every option of its control, on simulated time. */
+import { expect, test } from 'vitest';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
+import { createLabHandlers } from '#core/lab/calls/handlers.ts';
+import type { LessonId } from '#core/lab-api/course-outline.ts';
+import { formatMessage } from '#core/lab-api/format-message.ts';
+import { isNarrated } from '#core/lab-api/lesson-pages.ts';
+import { SimLab } from '../support/lab/sim-lab.ts';
+
+const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
+  'partitions-and-offsets': {
+    '1': 'E is in partition 0, at offset 4.',
+    '2': 'E is in partition 0, at offset 2.',
+    '3': 'E is in partition 1, at offset 1.',
+  },
+  'record-keys': {
+    customer: "alice's three orders are in one partition, so their order is kept.",
+    order: "alice's three orders are in 2 partitions, so consumers can receive them out of order.",
+  },
+  'keyless-records': {
+    roundRobin: 'The five records are in 3 batches (2 + 2 + 1).',
+    sticky: 'The five records are in one batch.',
+  },
+  'batch-size': {
+    '1024': 'The broker stored the five records in 5 batches (1 + 1 + 1 + 1 + 1).',
+    '16384': 'The broker stored the five records in 3 batches (3 + 1 + 1).',
+    '65536': 'The broker stored the five records in one batch.',
+  },
+  'linger-time': {
+    '0': 'The first record waited 0 ms, and the three records needed 3 batches.',
+    '5': 'The first record waited 5 ms, and the three records needed 3 batches.',
+    '500': 'The first record waited 500 ms, and the three records needed one batch.',
+    '2000': 'The first record waited 2,000 ms, and the three records needed one batch.',
+  },
+  'full-buffer': {
+    '49152': '3 records are in the buffer, and the next send() is blocked.',
+    '65536': 'All four records are in the buffer, and send() did not block.',
+    '33554432': 'All four records are in the buffer, and send() did not block.',
+  },
+  'lost-records': {
+    'acks=0': 'The log holds A, C. For B, send() reported success.',
+    'retries=0': 'The log holds A, C. For B, send() reported an error.',
+    'retries=3': 'The log holds A, B, C. For B, send() reported success.',
+  },
+  duplicates: {
+    ack: 'The producer sent 2 requests, and the order is stored twice.',
+    request: 'The producer sent 2 requests, and the order is stored once.',
+  },
+  idempotence: {
+    true: 'The order is stored once, and send() returned offset 0.',
+    false: 'The order is stored twice, and send() returned offset 1.',
+  },
+  ordering: {
+    true: 'The batches are stored in the order B0, B1, B2.',
+    false: 'The batches are stored in the order B0, B2, B1.',
+  },
+  'idempotence-settings': {
+    default: 'The producer started, and the order is stored once.',
+    implicit: 'The producer started, and the order is stored twice.',
+    explicit: 'The producer did not start: ConfigException. Nothing was sent.',
+  },
+  'producer-restart': {
+    process: 'The order is stored 2 times, under PIDs 0 and 1.',
+    connection: 'The order is stored once, under PID 0.',
+  },
+  'atomic-writes': {
+    abort: '2 records are stored, and the read_committed consumer received neither.',
+    commit: '2 records are stored, and the read_committed consumer received both.',
+  },
+  'transaction-protocol': {
+    TV1: 'The producer sent one AddPartitionsToTxn request, and the epoch after the commit is 0.',
+    TV2: 'The producer sent no AddPartitionsToTxn request, and the epoch after the commit is 1.',
+  },
+  'read-committed': {
+    commit: 'The read_committed consumer received a-1, b-1.',
+    abort: 'The read_committed consumer received b-1.',
+    open: 'The read_committed consumer received nothing.',
+  },
+  'exactly-once': {
+    on: 'The read_committed consumer received invoices for o-1, o-2.',
+    off: 'The read_committed consumer received invoices for o-1, o-2, o-2.',
+  },
+  'crashed-producer': {
+    shop: "A's transaction was aborted, and the read_committed consumer received o-2.",
+    'shop-2': "A's transaction is still open, and the read_committed consumer received nothing.",
+  },
+  'zombie-producer': {
+    replaced: 'A failed with PRODUCER_FENCED. The read_committed consumer received o-1.',
+    alone: 'A committed its transaction. The read_committed consumer received o-1, o-2.',
+  },
+  'leader-failure': {
+    '1': 'For B, send() reported success. The log holds A, C.',
+    all: 'For B, send() reported success. The log holds A, B, C.',
+  },
+  'min-insync-replicas': {
+    '1': 'The leader holds A, B, C. Record C was acknowledged with a single copy.',
+    '2': 'The leader holds A, B. Record C was rejected.',
+    '3': 'The leader holds A. Record C was rejected.',
+  },
+  'adding-partitions': {
+    4: /759 change/,
+    5: /moves from .* 794 change/,
+    6: /(4[5-9]|5[0-4])\d change/,
+    12: /7\d\d change/,
+  },
+  compression: {
+    none: /of 11,892 bytes/,
+    gzip: /of 1,\d+ bytes/,
+    snappy: /of 3,\d+ bytes/,
+    lz4: /of 3,\d+ bytes/,
+    zstd: /of 1,\d+ bytes/,
+  },
+};
+
+test.each(LESSONS)('$id states what happened with each option', async (lesson) => {
+  const sim = await SimLab.start();
+  const calls = createLabHandlers(sim.lab);
+  expect(Object.keys(OUTCOMES[lesson.id])).toEqual(lesson.control.options);
+  for (const [choice, outcome] of Object.entries(OUTCOMES[lesson.id])) {
+    const { source, steps, values } = await sim.runLesson(lesson.id, choice);
+    expect(formatMessage(lesson.text.en.outcome, values)).toMatch(outcome);
+    expect(formatMessage(lesson.text.ko.outcome, values)).not.toMatch(/[{}]/);
+    if (isNarrated(lesson, choice)) {
+      expect(steps.map(({ id }) => id)).toEqual(['intro', ...Object.keys(lesson.text.en.steps)]);
+      expect(steps.filter(({ seq }, i) => seq <= (steps[i - 1]?.seq ?? 0))).toEqual([]);
+    }
+    const story = await calls['story.read']({ source });
+    expect(story).toMatchObject({ subject: 'lesson', isPartial: false });
+    for (const { seq, narration, figure } of story?.steps ?? []) {
+      expect(JSON.stringify(narration)).not.toMatch(/\{\w+\}|NaN/);
+      expect(JSON.stringify(await calls['story.scene']({ source, at: seq, figure }))).not.toMatch(
+        /"view":(null|\[\])/,
+      );
+    }
+  }
+});
