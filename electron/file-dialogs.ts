@@ -10,12 +10,18 @@ import { isFromPage } from './window.ts';
 type FolderKey = 'openFolder' | 'saveFolder';
 
 /** Shows the open dialog and returns the chosen path, or null if the user cancels. */
-export async function choosePath(window: BrowserWindow, kind: 'file' | 'directory'): Promise<string | null> {
+export async function choosePath(
+  window: BrowserWindow,
+  kind: 'file' | 'directory' | 'workingFolder',
+): Promise<string | null> {
   const labels = getCurrentLabels();
   const { canceled, filePaths } = await dialog.showOpenDialog(window, {
     defaultPath: await findStartFolder('openFolder'),
-    ...(kind === 'directory'
-      ? { title: labels.openDirectoryTitle, properties: ['openDirectory'] }
+    ...(kind !== 'file'
+      ? {
+          title: kind === 'directory' ? labels.openDirectoryTitle : labels.workingFolderTitle,
+          properties: ['openDirectory'],
+        }
       : { title: labels.openFileTitle, properties: ['openFile', 'showHiddenFiles'] }),
   });
   return acceptChoice('openFolder', canceled ? undefined : filePaths[0]);
@@ -70,7 +76,8 @@ function getFileFilters(
 /** Registers the IPC handlers for file dialogs. They accept requests only from the application's page in `window`. */
 export function registerDialogHandlers(window: BrowserWindow): void {
   ipcMain.handle('fencepost:choosePath', (event, kind: unknown) => {
-    if (!isFromPage(event, window) || (kind !== 'file' && kind !== 'directory')) return null;
+    if (!isFromPage(event, window) || (kind !== 'file' && kind !== 'directory' && kind !== 'workingFolder'))
+      return null;
     return choosePath(window, kind);
   });
   ipcMain.handle('fencepost:chooseTarget', (event, name: unknown) => {

@@ -124,8 +124,8 @@
       {#if session.lab === null}
         <ConnectingScreen />
       {:else if screen}
-        <!-- A lesson stays mounted when its temporary cluster becomes the source. -->
-        {#key labWindow.area === 'course' || source.id}
+        <!-- A lesson or a search stays mounted when its own recording becomes the source. -->
+        {#key labWindow.area === 'course' || labWindow.area === 'verify' || source.id}
           <PanelBoundary subject={screen.component}><screen.component {...screen.props} /></PanelBoundary>
         {/key}
       {/if}

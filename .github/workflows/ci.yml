@@ -114,4 +114,5 @@ jobs:
             release/*.deb
             release/*.dmg
             release/*.exe
+            release/*.tgz
           if-no-files-found: error

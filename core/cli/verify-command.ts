@@ -28,10 +28,10 @@ import {
   printError,
   printLine,
   resolvePath,
-  runInterruptibly,
   UsageError,
   writeStderr,
 } from './command.ts';
+import { runStoppably, sendToLab } from './lab-channel.ts';
 import { ProgressLine } from './progress-line.ts';
 import { accessFile, parseSearchOptions, parseWorkload, type VerifyArguments } from './verify-arguments.ts';
 
@@ -44,7 +44,7 @@ const LOG_INTERVAL_MS = 30_000;
 export function runVerify(command: readonly string[], args: VerifyArguments): Promise<number> {
   const search = parseSearchOptions(args);
   const out = args.out ?? (args.replay === undefined ? DEFAULT_OUT : join(DEFAULT_OUT, 'replay'));
-  return runInterruptibly(async (signal) => {
+  return runStoppably(async (signal) => {
     const host = new ApplicationHost(command, signal);
     const line = new ProgressLine(process.stderr);
     try {
@@ -53,7 +53,8 @@ export function runVerify(command: readonly string[], args: VerifyArguments): Pr
           ? { workload: parseWorkload(args) }
           : await loadReplay(host, args.replay, args);
       prepareOutput(host, out, args);
-      const onProgress = args.json ? undefined : createProgressPrinter(line);
+      const print = args.json ? undefined : createProgressPrinter(line);
+      const onProgress = process.connected ? (report: VerifyReport) => void sendToLab({ report }) : print;
       const report = await verifyApplication(host, {
         ...search,
         ...subject,
@@ -61,6 +62,7 @@ export function runVerify(command: readonly string[], args: VerifyArguments): Pr
         signal,
         onProgress,
       }).finally(() => line.clear());
+      await sendToLab({ report });
       if (args.json) printLine(JSON.stringify(report));
       else printReport(report, out, command, args);
       if (args.junit !== undefined) writeFileSync(args.junit, formatJUnit(report));
@@ -69,6 +71,7 @@ export function runVerify(command: readonly string[], args: VerifyArguments): Pr
       if (report.result === 'failed') return EXIT_FAILED;
       return report.result === 'passed' ? EXIT_OK : EXIT_INCONCLUSIVE;
     } catch (error) {
+      await sendToLab({ failure: describeError(error) });
       if (error instanceof CommandError) throw error;
       if (error instanceof UnsafeOutputPathError) throw new UsageError(`--out ${out}: ${error.message}`);
       throw error instanceof SetupError

@@ -35,7 +35,7 @@ interface RunningLabOptions {
   ): Promise<Lab>;
   /** Rejects with the listen error if a port that a switch from `from` to `to` brokers needs is unavailable. */
   checkPorts(from: BrokerCount, to: BrokerCount): Promise<void>;
-  onStopped(): void;
+  onStopped(): Promise<void> | void;
 }
 
 /**
@@ -86,13 +86,15 @@ export class RunningLab {
 
   /** Stops the processes and the brokers and removes temporary files. Idempotent. */
   readonly stop = (): Promise<void> => {
-    this.#stopped ??= this.#queue.enqueue(() =>
-      this.lab.stop().finally(() => {
+    this.#stopped ??= this.#queue.enqueue(async () => {
+      try {
+        await this.lab.stop();
+      } finally {
         this.lab.copy?.remove();
         this.#windows.close();
-        this.#options.onStopped();
-      }),
-    );
+        await this.#options.onStopped();
+      }
+    });
     return this.#stopped;
   };
 

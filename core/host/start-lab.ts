@@ -8,6 +8,7 @@ import { CATALOGUE } from '#core/course/catalogue.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import type { EventPayload } from '#core/events/events.ts';
 import { Lab, type LabOptions } from '#core/lab/lab.ts';
+import { SearchService } from '#core/lab/runs/verify/search-service.ts';
 import type { BrokerCount, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import { NodeArchiveCodecs } from '#core/platform/node/node-archive-codecs.ts';
 import { createNodePlatform } from '#core/platform/node/node-platform.ts';
@@ -22,6 +23,7 @@ import { describeInstallation } from './installation.ts';
 import { ProcessHost } from './process-host.ts';
 import { ProcessScanWorker } from './process-scan-worker.ts';
 import { isListenError, RunningLab } from './running-lab.ts';
+import { createSearchHost } from './search-process.ts';
 
 /** Progress of log recovery. */
 export type LogRecoveryEvent = EventPayload<'log.recovering'>;
@@ -51,18 +53,20 @@ export interface StartLabOptions {
  */
 export async function startLab(options: StartLabOptions = {}): Promise<RunningLab> {
   const temporary = options.data === undefined ? createTemporaryDirectory('lab') : undefined;
-  const onStopped = (): void => {
+  const host = options.platform ?? createNodePlatform();
+  const searches = new SearchService(host.disk, createSearchHost());
+  const onStopped = async (): Promise<void> => {
+    await searches.close();
     if (temporary !== undefined) removeTemporaryDirectory(temporary);
   };
   // A subdirectory, so that the sibling for another broker count is removed with it.
   const directory = temporary === undefined ? resolve(options.data ?? '.') : join(temporary, 'data');
-  const host = options.platform ?? createNodePlatform();
   try {
     const running = await RunningLab.start({
       disk: host.disk,
       directory,
       brokerCount: options.brokerCount,
-      startLab: (launch) => startWithProcesses(options, { ...launch, platform: host, directory }),
+      startLab: (launch) => startWithProcesses(options, { ...launch, platform: host, directory, searches }),
       async checkPorts(from, to) {
         // Without a fixed port, the brokers fall back to free ones.
         if (!options.port) return;
@@ -74,7 +78,7 @@ export async function startLab(options: StartLabOptions = {}): Promise<RunningLa
     removeStaleTemporaryDirectories();
     return running;
   } catch (error) {
-    onStopped();
+    await onStopped();
     throw error;
   }
 }
@@ -83,7 +87,7 @@ async function startWithProcesses(
   options: StartLabOptions,
   launch: Pick<
     LabOptions,
-    'platform' | 'directory' | 'brokerCount' | 'copy' | 'previous' | 'restart' | 'diskReserve'
+    'platform' | 'directory' | 'brokerCount' | 'copy' | 'previous' | 'restart' | 'diskReserve' | 'searches'
   >,
 ): Promise<Lab> {
   const launcher = new ProcessHost();

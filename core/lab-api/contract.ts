@@ -54,6 +54,7 @@ import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
 import { snapshotContract } from './snapshot-contract.ts';
 import { FIGURE } from './story-schema.ts';
+import { verifyContract } from './verify-contract.ts';
 import type { ExternalClientView } from './views/client-views.ts';
 import type { KeyPartitionsView, ProducerValidationView } from './views/config-views.ts';
 import { DEMO_ACTION_KINDS, type DemoView } from './views/demo-views.ts';
@@ -147,6 +148,7 @@ const recordQuery = { offset: integerBetween(0, OFFSET_MAX), bytesMax: integerBe
 export const labContract = {
   ...challengeContract,
   ...snapshotContract,
+  ...verifyContract,
   'app.about': query(noInput).returns<AboutView>(),
   /** Returns the licences of the bundled third-party software, or null if the build has none. */
   'app.notices': query(noInput).returns<string | null>(),

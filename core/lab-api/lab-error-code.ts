@@ -55,5 +55,6 @@ export type LabErrorCode =
   | 'UNKNOWN_CALL'
   | 'UNKNOWN_SELECTION'
   | 'UNSAFE_OUTPUT_PATH'
+  | 'UNSAVED_RESULTS'
   | 'UPLOAD_INCOMPLETE'
   | 'WINDOW';

@@ -44,6 +44,7 @@ import { LessonRunner } from './runs/lessons/lesson-runner.ts';
 import type { Scenario } from './runs/scenarios/scenario.ts';
 import { ScenarioRunner } from './runs/scenarios/scenario-runner.ts';
 import { startTemporaryLab, type TemporaryDirectory } from './runs/temporary-lab.ts';
+import type { SearchService } from './runs/verify/search-service.ts';
 import { createFaultInjector } from './sandbox/create-fault-injector.ts';
 import { BROKER_DISK_LIMITS } from './sandbox/disk-limits.ts';
 import { Workspaces } from './sandbox/workspaces.ts';
@@ -109,6 +110,8 @@ export interface LabOptions {
   readonly onRecovering?: ((recovering: EventPayload<'log.recovering'>) => void) | undefined;
   /** Host support for log snapshots, which are unavailable if this is omitted. */
   readonly snapshotPlatform?: SnapshotPlatform;
+  /** The fault searches of the Verify area. The host closes it. */
+  readonly searches?: SearchService;
   /** Runs long scans. If omitted, they run on this thread and yield periodically. */
   readonly scanWorker?: ScanWorker;
   /** If omitted, the OS processes of external clients are unknown. */
@@ -144,6 +147,7 @@ export class Lab implements LabContext {
   /** The user's faults. They apply to sandbox and external clients only. */
   readonly faults: FaultInjector;
   readonly snapshots: SnapshotService | undefined;
+  readonly searches: LabOptions['searches'];
   readonly history: History;
   readonly processes: ProcessManager;
   readonly workspaces: Workspaces;
@@ -276,6 +280,7 @@ export class Lab implements LabContext {
       (clientId) => isLabConsumer(clientId) || this.workspaces.isTemporaryClient(clientId),
     );
     this.snapshots = snapshotPlatform && new SnapshotService(this, snapshotPlatform);
+    this.searches = options.searches;
     this.history = history;
     this.processes = new ProcessManager({
       clock,

@@ -2,7 +2,7 @@
 export const INSPECT_TABS = ['logs', 'transactions', 'groups', 'requests', 'doctor'] as const;
 
 /** The entries of the navigation rail, in the order of their number shortcuts. */
-export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect'] as const;
+export const RAIL_ENTRIES = ['course', 'demo', 'sandbox', 'inspect', 'verify'] as const;
 
 /** One of `INSPECT_TABS`. */
 export type InspectTab = (typeof INSPECT_TABS)[number];

@@ -221,7 +221,8 @@ export class LabWindow {
   #findStorySubject(): StorySubject | 'replay' | null {
     const { workspace, source, session } = this;
     if (session.lab === null || this.trace.isOpen) return null;
-    if (source.kind === 'snapshot') return this.area === 'demo' && !this.lacksTimeline ? 'replay' : null;
+    if (source.kind === 'snapshot')
+      return (this.area === 'demo' || this.area === 'verify') && !this.lacksTimeline ? 'replay' : null;
     if (source.kind === 'run') return this.isLessonShown ? 'lesson' : null;
     return (workspace === 'demo' || workspace === 'sandbox') && !session.isReadOnly ? workspace : null;
   }

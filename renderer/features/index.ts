@@ -18,6 +18,7 @@ import { createSourcesFeature } from './sources/feature.ts';
 import { createTimelineFeature } from './timeline/feature.ts';
 import { createTraceFeature } from './trace/feature.ts';
 import { createTransactionsFeature } from './transactions/feature.ts';
+import { createVerifyFeature } from './verify/feature.ts';
 
 /** All features, in the order of the palette and the shortcuts dialog. If two shortcuts apply, the earlier one runs. */
 export const FEATURES: readonly FeatureFactory[] = [
@@ -37,6 +38,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createSnapshotsFeature,
   createGroupsFeature,
   createRequestsFeature,
+  createVerifyFeature,
   createSettingsFeature,
   createTraceFeature,
   createTimelineFeature,

@@ -1,9 +1,12 @@
 import { spawn } from 'node:child_process';
+import fs from 'node:fs';
 import { expect } from '@playwright/test';
 import { getBuiltPath } from '#core/host/entries.ts';
 import { sendExternally } from '../support/lab/external-client.ts';
+import { expectNoViolations } from './accessibility.ts';
 import { test } from './lab-fixture.ts';
 import { LabPage } from './pages/lab-page.ts';
+import { SEARCH_TIMEOUT_MS, VerifyPage } from './pages/verify-page.ts';
 
 for (const [example, api] of [
   ['faulty', 'OffsetCommit'],
@@ -36,3 +39,62 @@ for (const [example, api] of [
     }
   });
 }
+
+test('explains the faulty example, and keeps its results until they are saved', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  test.setTimeout(SEARCH_TIMEOUT_MS);
+  const ui = new LabPage(page);
+  const verify = new VerifyPage(page);
+  await ui.open(lab.url);
+  await ui.goTo('Verify');
+  await verify.press('Run the faulty example');
+  await verify.waitForDuplicate();
+  await verify.stop();
+  await page.reload();
+  await expect(verify.main.getByRole('region', { name: 'Cause' })).toContainText('OffsetCommit');
+  await expect(verify.cell('twice')).toBeVisible();
+  await expect(verify.trial.getByRole('figure')).toContainText('instance-2');
+  await expectNoViolations(page, 'a violation');
+  await verify.trial.getByRole('tab', { name: 'Sequence' }).click();
+  await expect(verify.trial.getByRole('figure')).toContainText('EndTxn');
+  await verify.trial.getByRole('tab', { name: 'Application output' }).click();
+  await expect(verify.trial.getByRole('textbox')).toHaveValue(/instance-2 +billed/);
+
+  await verify.press('Open the lesson');
+  await expect(ui.area('Course')).toHaveAttribute('aria-current', 'page');
+  await ui.goTo('Verify');
+  await expect(verify.trial.getByRole('figure')).toBeVisible();
+  await ui.goTo('Sandbox');
+  await expect(ui.button('Add producer')).toBeEnabled();
+  await ui.goTo('Verify');
+  await verify.press('Run again');
+  await verify.press('Cancel');
+  await expect(verify.trial.getByRole('figure')).toBeVisible();
+
+  await verify.press('Run again');
+  const [download] = await Promise.all([page.waitForEvent('download'), verify.press('Save and start')]);
+  const zip = fs.readFileSync(await download.path());
+  for (const name of ['report.html', 'failure-1.fence']) expect(zip.includes(name), name).toBe(true);
+  await expect(verify.headline).toContainText('Searching');
+  await verify.stop();
+  await expect(verify.headline).toContainText('inconclusive');
+});
+
+test('reports a missing folder and a missing command, and keeps the form', async ({ page, lab }) => {
+  const ui = new LabPage(page);
+  const verify = new VerifyPage(page);
+  const command = page.getByRole('textbox', { name: 'Command' });
+  await ui.open(lab.url);
+  await ui.goTo('Verify');
+  await command.fill('no-such-program');
+  await page.getByLabel('Working folder').fill(`${lab.dataDirectory}-missing`);
+  await verify.press('Start search');
+  await expect(verify.main).toContainText('is not a folder');
+  await page.getByLabel('Working folder').fill(lab.dataDirectory);
+  await verify.press('Start search');
+  await expect(verify.main).toContainText(/not found/);
+  await verify.press('Change application');
+  await expect(command).toHaveValue('no-such-program');
+});

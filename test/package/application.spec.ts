@@ -5,6 +5,7 @@ import { test as base, expect } from '@playwright/test';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';
 import { SourceMenu } from '../e2e/pages/source-menu.ts';
+import { SEARCH_TIMEOUT_MS, VerifyPage } from '../e2e/pages/verify-page.ts';
 import { LOG_DIRECTORY } from '../electron/desktop-window.ts';
 import { connectToLab, PackagedApp } from './packaged-app.ts';
 
@@ -51,6 +52,23 @@ test('plays the pause demo and the kill demo', async ({ start }) => {
     await ui.step(step).click();
   await expect(ui.lane('demo-orders-0').getByRole('gridcell', { name: /ABORT/ })).toBeVisible();
   await expect(ui.step('Try pausing A')).toBeEnabled();
+});
+
+test('searches both bundled examples for faults', async ({ start }) => {
+  test.setTimeout(SEARCH_TIMEOUT_MS);
+  const { app, ui } = await start();
+  const verify = new VerifyPage(ui.page);
+  await ui.goTo('Verify');
+  await verify.press('Run the faulty example');
+  await verify.waitForDuplicate();
+  await verify.stop();
+  await expect(verify.trial.getByRole('figure')).toBeVisible();
+
+  for (const name of ['Change application', 'Run the correct example', 'Discard and start'])
+    await verify.press(name);
+  await expect(verify.cell('no violation')).toBeVisible({ timeout: SEARCH_TIMEOUT_MS });
+  await expect(verify.main).toContainText(', 0 with a violation');
+  expect(await app.quit()).toBe(0);
 });
 
 test('produces with gzip, snappy, lz4 and zstd', async ({ start }) => {

@@ -46,7 +46,8 @@ export class PackagedApp {
     // Chromium's sandbox does not run as root.
     if (process.getuid?.() === 0) options.push('--no-sandbox');
     this.process = spawn(findPackagedExecutable(), [...options, ...args], {
-      env: { ...process.env, ...createUserEnvironment(home), XAUTHORITY },
+      // The application must not need Node or any other program on the user's PATH.
+      env: { ...process.env, ...createUserEnvironment(home), XAUTHORITY, PATH: home },
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     this.process.stderr?.on('data', (chunk) => {

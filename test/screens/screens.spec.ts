@@ -5,6 +5,7 @@ import { expect, type Page } from '@playwright/test';
 import { test } from '../e2e/lab-fixture.ts';
 import { LabPage } from '../e2e/pages/lab-page.ts';
 import { LessonPage } from '../e2e/pages/lesson-page.ts';
+import { SEARCH_TIMEOUT_MS } from '../e2e/pages/verify-page.ts';
 import { type GuideLanguage, GuidePage, SUFFIXES } from './guide-page.ts';
 import { isUpdatingPictures, savePicture, saveRecording } from './pictures.ts';
 
@@ -149,6 +150,20 @@ async function testApplication({ page, guide, choose, draw }: Part): Promise<voi
   await expect(page.getByRole('row', { name: /Produce/ }).first()).toBeVisible();
 }
 
+async function searchForFaults({ page, guide }: Part): Promise<void> {
+  test.setTimeout(SEARCH_TIMEOUT_MS);
+  await guide.goTo('Verify');
+  for (const label of ['Command', 'Working folder']) await expect(guide.find('textbox', label)).toBeEmpty();
+  await expect(guide.find('button', 'Start search')).toBeEnabled();
+  await guide.press('Run the faulty example');
+  await expect(guide.find('region', 'Cause')).toContainText('OffsetCommit', { timeout: SEARCH_TIMEOUT_MS });
+  await guide.press('Stop');
+  await expect(guide.find('button', 'Save results')).toBeEnabled();
+  await expect(guide.find('button', 'Run again')).toBeEnabled();
+  await expect(page.getByRole('figure')).toBeVisible();
+  await guide.press('Change application');
+}
+
 async function investigate({ page, guide, draw }: Part): Promise<void> {
   await guide.press('Source');
   for (const label of ['Open a directory or file', 'Connect to a remote cluster'])
@@ -180,6 +195,7 @@ const PARTS = {
   'Give the demo': giveDemo,
   'Kill a leader': killLeader,
   'Test your application': testApplication,
+  'Search for faults': searchForFaults,
   'Investigate an incident': investigate,
 };
 

@@ -21,6 +21,7 @@ import { createSnapshotCalls } from './snapshot-calls.ts';
 import { createStoryCalls } from './story-calls.ts';
 import { createTraceCalls } from './trace-calls.ts';
 import { createTransactionCalls } from './transaction-calls.ts';
+import { createVerifyCalls } from './verify-calls.ts';
 
 /** Returns the handlers of all lab API calls. */
 export function createLabHandlers(lab: Lab): LabHandlers {
@@ -45,6 +46,7 @@ export function createLabHandlers(lab: Lab): LabHandlers {
     ...createStoryCalls(lab),
     ...createDoctorCalls(lab),
     ...createTraceCalls(lab),
+    ...createVerifyCalls(lab),
     ...createConnectionCalls(lab.state),
     ...createConfigCalls(),
   };

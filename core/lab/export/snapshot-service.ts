@@ -29,7 +29,8 @@ import { selectHistory, writeArchive } from '#core/snapshot/archive/write-archiv
 import { InvalidSnapshotError } from '#core/snapshot/invalid-snapshot-error.ts';
 import { writeRedactedArchive } from '#core/snapshot/redact/redact-archive.ts';
 import { assertNotSource, isWithin, UnsafeOutputPathError } from '#core/snapshot/save/output-path.ts';
-import { SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
+import { writeZip } from '#core/snapshot/save/write-file.ts';
+import { readPrefix, SnapshotChangedError } from '#core/snapshot/source/log-snapshot.ts';
 import { type ResolvedSelection, resolveSelection } from '#core/snapshot/source/resolve-selection.ts';
 import type { Installation } from '../installation.ts';
 import type { DirectoryLogSource, ExtractedFile } from '../sources/files/directory-log-source.ts';
@@ -217,6 +218,23 @@ export class SnapshotService {
   ): Promise<ExportedFileView> {
     return this.#runExport(options, getExportFileName(part), async (path, task) => {
       return exportLogPart(this.#lab, this.#host, { ...part, path, task });
+    });
+  }
+
+  /** Writes the files of a directory without subdirectories to a ZIP file. */
+  saveDirectory(
+    directory: string,
+    options: Pick<ExportOptions, 'path' | 'control'>,
+  ): Promise<ExportedFileView> {
+    const { disk } = this.#lab.platform;
+    return this.#runExport(options, `${baseName(directory)}.zip`, async (path, task) => {
+      const files = disk.list(directory).map(({ name }) => {
+        const file = `${directory}/${name}`;
+        const { size = 0, modifiedMs = 0 } = disk.stat(file) ?? {};
+        return { path: name, sizeBytes: size, modifiedMs, contents: () => readPrefix(disk, file, size) };
+      });
+      await writeZip({ disk, codecs: this.#host.codecs, path, task }, files);
+      return [];
     });
   }
 

@@ -4,7 +4,7 @@ export interface DesktopApi {
   /** Path of a file that was dropped or chosen; empty when it has none. */
   readonly pathOf: (file: File) => string;
   /** Shows the native open dialog. Resolves with null if the user cancels. */
-  readonly choosePath: (kind: 'file' | 'directory') => Promise<string | null>;
+  readonly choosePath: (kind: 'file' | 'directory' | 'workingFolder') => Promise<string | null>;
   /** Shows the native save dialog. Resolves with null if the user cancels. */
   readonly chooseTarget: (name: string) => Promise<string | null>;
   /** Shows the native save dialog and writes an SVG file, whose extension it adds to `name`. */

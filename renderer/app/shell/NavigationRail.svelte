@@ -10,6 +10,8 @@
   const labWindow = useLabWindow();
   const text = useText();
   const current = $derived(isInspectTab(labWindow.area) ? 'inspect' : labWindow.area);
+  /** Leaving a trial returns to the lab, so no area is unavailable. */
+  const showsTrial = $derived(current === 'verify' && labWindow.source.kind === 'snapshot');
 </script>
 
 <nav class="rail" aria-label={text.t('areas.label')} data-region>
@@ -19,7 +21,7 @@
     <button
       type="button"
       aria-current={current === entry ? 'page' : undefined}
-      title={area?.whyUnavailable?.()}
+      title={showsTrial ? undefined : area?.whyUnavailable?.()}
       aria-keyshortcuts={getAreaKey(entry)}
       onclick={() => labWindow.goTo(entry)}
     >

@@ -21,8 +21,8 @@
   const text = useText();
   const lab = $derived(session.lab);
   const isStart = $derived(labWindow.area === 'start');
-  /** Lessons run on clusters of their own, so the course does not show the settings of the lab's cluster. */
-  const hasClusterControls = $derived(!isStart && labWindow.area !== 'course');
+  /** Lessons and trials run on clusters of their own, so their areas do not show the settings of the lab's cluster. */
+  const hasClusterControls = $derived(!isStart && labWindow.area !== 'course' && labWindow.area !== 'verify');
 </script>
 
 <div class="bar">

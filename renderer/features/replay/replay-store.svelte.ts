@@ -49,9 +49,10 @@ export class ReplayStore {
     });
   }
 
-  /** Whether the replay screen or the presenter view shows the story. The demo has its own steps. */
+  /** Whether the replay screen, Verify or the presenter view shows the story. The demo has its own steps. */
   readonly isActive: boolean = $derived.by(() => {
-    const { presented } = this.#labWindow;
+    const { presented, area, source } = this.#labWindow;
+    if (area === 'verify') return source.kind === 'snapshot';
     return this.isScreenShown || (presented !== null && presented !== 'demo');
   });
 

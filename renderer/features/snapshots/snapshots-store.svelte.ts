@@ -214,6 +214,16 @@ export class SnapshotsStore {
     );
   }
 
+  /** Saves the file that `call` writes to a path chosen by the user, or as a download. Returns null if cancelled or failed. */
+  async saveFile(
+    job: BackgroundJob,
+    name: string,
+    call: (path: string | null, control: TaskControl) => Promise<ExportedFileView>,
+  ): Promise<ExportedFileView | null> {
+    const path = await this.#chooseTarget(name);
+    return path === undefined ? null : this.#write(job, (control) => call(path, control), name);
+  }
+
   /** Runs a write job and downloads its result if needed. `fileName` overrides the download's default name. */
   #write(
     job: BackgroundJob,

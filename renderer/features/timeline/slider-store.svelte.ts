@@ -125,6 +125,7 @@ export class SliderStore {
   get isPresentOnly(): boolean {
     const { area, isLessonShown, source, trace } = this.#window;
     if (trace.isOpen) return !source.isLive;
+    if (area === 'verify') return source.kind !== 'snapshot';
     return PRESENT_AREAS.includes(area) || (area === 'course' && !isLessonShown);
   }
 

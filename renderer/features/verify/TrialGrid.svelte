@@ -104,6 +104,7 @@
     padding: 2px;
   }
   thead th {
+    padding-inline: 5px;
     color: var(--text-2);
     font-weight: var(--fw-medium);
     line-height: 1.2;

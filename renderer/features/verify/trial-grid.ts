@@ -4,9 +4,9 @@ const STATUSES = [
   'running',
   'inconclusive',
   'pending',
+  'notTried',
   'passed',
   'notReached',
-  'notTried',
 ] as const;
 
 /** One run with injected faults. Trials with the same row and column share a cell. */
@@ -21,7 +21,7 @@ export interface GridTrial {
   readonly anomaly?: string | undefined;
 }
 
-/** Returns the trials of a cell. The first represents the cell, so that a pass never hides a failure. */
+/** Returns the trials of a cell. The first represents the cell, so that a pass never hides a failure or an untried fault. */
 export function listCellTrials(
   trials: readonly GridTrial[],
   { row, column }: Pick<GridTrial, 'row' | 'column'>,

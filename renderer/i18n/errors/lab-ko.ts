@@ -63,6 +63,14 @@ export const labMessagesKo: Translation<typeof labMessage> = {
   'lab.noVariant': '{id} 시나리오는 선택한 Kafka 버전을 지원하지 않습니다.',
   'lab.emptySelection': '빈 로그 스냅샷은 내보낼 수 없습니다.',
   'lab.tooManyDownloads': '대기 중인 다운로드가 이미 {count}개 있습니다.',
+  'lab.unclosedQuote': '"{word}"의 따옴표가 닫히지 않았습니다. 닫는 따옴표를 추가하세요.',
+  'lab.shellOperator':
+    '"{word}" 연산자에는 셸이 필요합니다. 명령을 스크립트에 넣고 그 스크립트를 실행하세요.',
+  'lab.noWorkingDirectory': '"{directory}" 폴더가 없습니다. 명령을 실행할 폴더의 전체 경로를 입력하세요.',
+  'lab.searchRunning': '탐색이 진행 중입니다. 중지하거나 끝날 때까지 기다리세요.',
+  'lab.searchExited': '탐색 프로세스가 결과 없이 종료되었습니다({status}). 다시 실행하세요.',
+  'lab.unsavedResults': '지난 탐색 결과를 저장하지 않았습니다. 먼저 저장하거나 버리세요.',
+  'lab.noSearchResult': '최근 탐색에는 해당 결과가 없습니다. 다시 실행하세요.',
   'lab.tooManyUploads': '진행 중인 업로드가 이미 {count}개 있습니다.',
   'lab.uploadTooLarge': '파일 크기는 {size}바이트이지만 여유 공간은 {free}바이트입니다.',
   'lab.invalidChunk':

@@ -180,6 +180,7 @@ const SOURCE_CALLS: { readonly [N in SourceCallName]: (found: Discovered) => rea
   'doctor.diagnose': ({ source }) => [false, true].map((verifiesFiles) => ({ source, verifiesFiles })),
   'producers.list': forSource,
   'clients.external': forSource,
+  'verify.output': forSource,
   'source.describe': forSource,
   'faults.list': forSource,
   'topics.list': forSource,

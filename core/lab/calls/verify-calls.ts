@@ -1,0 +1,56 @@
+import { assert } from '#core/base/assert.ts';
+import { labError } from '#core/lab-api/lab-error.ts';
+import { labMessage } from '#core/lab-api/lab-messages.ts';
+import type { SearchView } from '#core/lab-api/verify-contract.ts';
+import type { Lab } from '../lab.ts';
+import type { SearchService } from '../runs/verify/search-service.ts';
+import type { NamespaceHandlers } from './handler-support.ts';
+import { requireSnapshots } from './snapshot-calls.ts';
+
+const OUTPUT_LINES_MAX = 500;
+
+/** Returns the handlers of the Verify area. */
+export function createVerifyCalls(lab: Lab): NamespaceHandlers<'verify'> {
+  return {
+    'verify.describe': () => {
+      const view = lab.searches?.view();
+      return view ? { ...view, opened: listOpened(lab) } : null;
+    },
+    'verify.start': ({ target, discardsResults }) => {
+      const previous = listOpened(lab);
+      getService(lab).start(target, discardsResults);
+      for (const { source } of previous) lab.opened.close(source);
+    },
+    'verify.stop': () => getService(lab).stop(),
+    'verify.open': async ({ snapshot }) => {
+      const path = getService(lab).listSnapshots().get(snapshot);
+      if (path === undefined) throw labError('NO_SUCH_FILE', labMessage('lab.noSearchResult'));
+      const existing = listOpened(lab).find((opened) => opened.snapshot === snapshot);
+      return existing?.source ?? (await requireSnapshots(lab).open({ path, upload: null })).archiveId;
+    },
+    'verify.output': async (ref) => {
+      const source = await lab.getSource(ref);
+      const entries = (await source.readRecording())?.history.listEntries(source.at) ?? [];
+      return entries
+        .flatMap((entry) =>
+          entry.kind === 'processPrinted' ? { process: entry.process, text: entry.text } : [],
+        )
+        .slice(-OUTPUT_LINES_MAX);
+    },
+    'verify.save': ({ path }, control) =>
+      getService(lab).save((directory) => requireSnapshots(lab).saveDirectory(directory, { path, control })),
+  };
+}
+
+function getService({ searches }: Lab): SearchService {
+  assert(searches !== undefined, 'A lab that serves a window can run fault searches');
+  return searches;
+}
+
+function listOpened(lab: Lab): SearchView['opened'] {
+  const sources = new Map(lab.opened.list().map(({ id }) => [lab.opened.get(id).filePath, id]));
+  return [...getService(lab).listSnapshots()].flatMap(([snapshot, path]) => {
+    const source = sources.get(path);
+    return source === undefined ? [] : { snapshot, source };
+  });
+}

@@ -1,0 +1,115 @@
+<script lang="ts">
+  /** A running or finished search: its result, the grid, the cause and the selected trial. */
+  import Square from '@lucide/svelte/icons/square';
+  import { EXAMPLE_APPLICATION, type SearchView } from '#core/lab-api/verify-contract.ts';
+  import type { TrialStatus } from '#core/lab-api/views/verify-views.ts';
+  import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { useText } from '../../i18n/use-text.svelte.ts';
+  import Button from '../../ui/controls/Button.svelte';
+  import Panel from '../../ui/Panel.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import ApplicationOutput from './ApplicationOutput.svelte';
+  import Findings from './Findings.svelte';
+  import TrialGrid from './TrialGrid.svelte';
+  import TrialPanel from './TrialPanel.svelte';
+  import { toGridTrials } from './trial-labels.ts';
+  import VerifyHeader from './VerifyHeader.svelte';
+  import { useVerify } from './verify-store.svelte.ts';
+
+  const { search, onSave }: { readonly search: SearchView; readonly onSave: () => void } = $props();
+  const labWindow = useLabWindow();
+  const verify = useVerify();
+  const text = useText();
+  const { t } = text;
+  const { target, report, failure } = $derived(search);
+  const grid = $derived(toGridTrials(verify.trials, t));
+  const subject = $derived.by(() => {
+    const { command, input, outputs, guarantee } =
+      typeof target === 'string'
+        ? { ...EXAMPLE_APPLICATION, command: t(`verify.example.${target}`) }
+        : target;
+    return `${command} · ${input} → ${outputs} · ${t(`verify.guarantee.${guarantee}`)}`;
+  });
+  const headline = $derived.by(() => {
+    if (failure) return t('verify.headline.error');
+    const violation = verify.violation ?? verify.violations[0];
+    return violation ? text.format(violation.headline) : t(`verify.headline.${report?.result ?? 'running'}`);
+  });
+  const detail = $derived.by(() => {
+    if (failure) return text.format(failure);
+    if (report?.result === 'failed')
+      return t('verify.failed', { failed: count('failed'), total: report.trials });
+    if (report && report.result !== 'running') return text.format(report.summary);
+    if (grid.length === 0) return t('verify.cleanRuns');
+    const total = verify.trials.length;
+    return t('verify.progress', {
+      done: total - count('pending', 'running'),
+      total,
+      failed: count('failed'),
+    });
+  });
+
+  function count(...statuses: TrialStatus[]): number {
+    return verify.trials.filter(({ status }) => statuses.includes(status)).length;
+  }
+
+  function stop(): void {
+    void labWindow.attempt(() => labWindow.session.call('verify.stop', null));
+  }
+</script>
+
+<VerifyHeader {subject} {headline} {detail}>
+  {#if verify.isRunning}
+    <Spinner />
+    <Button icon={Square} isBusy={search.state === 'stopping'} onclick={stop}>{t('verify.stop')}</Button>
+  {:else}
+    <Button onclick={() => (verify.isEditing = true)}>{t('verify.edit')}</Button>
+    <Button disabled={!report?.trials} isBusy={verify.saving.isRunning} onclick={onSave}
+      >{t('verify.save')}</Button
+    >
+    <Button kind="primary" onclick={() => verify.start(target)}>{t('verify.again')}</Button>
+  {/if}
+</VerifyHeader>
+{#if report && (grid.length > 0 || verify.trial)}
+  <div class="columns">
+    <div class="summary">
+      {#if grid.length > 0}
+        <Panel title={t('trials.title')} subtitle={t('trials.about')} isPadded>
+          <TrialGrid
+            trials={grid}
+            selectedId={verify.trial?.id ?? null}
+            onSelect={(id) => verify.selectTrial(id)}
+          />
+        </Panel>
+      {/if}
+      <Findings {report} {target} />
+    </div>
+    <TrialPanel {grid} />
+  </div>
+{:else if report && report.applicationOutput.length > 0}
+  <Panel title={t('verify.tab.output')} isFilled>
+    <ApplicationOutput
+      lines={report.applicationOutput.map(({ instance, text }) => ({
+        process: `instance-${instance}`,
+        text,
+      }))}
+    />
+  </Panel>
+{/if}
+
+<style>
+  .columns {
+    display: grid;
+    flex: 1;
+    grid-template: minmax(0, 1fr) / minmax(0, 2fr) minmax(0, 3fr);
+    gap: var(--gutter);
+    min-height: 0;
+  }
+  .summary {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    grid-auto-rows: max-content;
+    gap: var(--gutter);
+    overflow-y: auto;
+  }
+</style>

@@ -1,0 +1,55 @@
+import { describeSchedule } from '#core/lab-api/verify-messages.ts';
+import type { FaultKind, TrialView } from '#core/lab-api/views/verify-views.ts';
+import type { Translate, Translator } from '../../i18n/use-text.svelte.ts';
+import type { GridTrial } from './trial-grid.ts';
+
+/** The grid's column for each fault. One column each would not fit. */
+const COLUMNS = {
+  'hold-then-kill': 'kill',
+  restart: 'kill',
+  'kill-before': 'kill',
+  'kill-after': 'kill',
+  'kill-then-timeout': 'kill',
+  pause: 'pause',
+  'hold-response': 'network',
+  'lose-response': 'network',
+  'lose-request': 'network',
+  'delay-request': 'network',
+  'fatal-error': 'error',
+  'repeated-error': 'error',
+  'error-after-write': 'error',
+  'retriable-error': 'error',
+  'transaction-timeout': 'timeout',
+  'session-timeout': 'timeout',
+  'lose-leader': 'broker',
+  'crash-broker': 'broker',
+  'aborted-input': 'input',
+  'open-input': 'input',
+} as const satisfies Record<FaultKind, string>;
+
+/** The order of the rows, which is that of a consume-transform-produce loop. Other rows follow. */
+const APIS = [
+  ...['InitProducerId', 'JoinGroup', 'SyncGroup', 'OffsetFetch', 'Fetch', 'AddPartitionsToTxn', 'Produce'],
+  ...['AddOffsetsToTxn', 'TxnOffsetCommit', 'EndTxn', 'OffsetCommit'],
+];
+
+/** Places the trials that have faults in the grid. A pair is in the column of its first fault. */
+export function toGridTrials(trials: readonly TrialView[], t: Translate): readonly GridTrial[] {
+  const rank = ({ row }: GridTrial) => (APIS.includes(row) ? APIS.indexOf(row) : APIS.length);
+  const placed = trials.flatMap(({ id, schedule: [fault, second], status, anomaly }) => {
+    if (fault === undefined) return [];
+    return {
+      id,
+      row: second ? t('trials.row.pair') : (fault.api ?? t('trials.row.noRequest')),
+      column: t(`trials.column.${COLUMNS[fault.kind]}`),
+      status,
+      anomaly: status === 'failed' && anomaly !== null ? t(`trials.anomaly.${anomaly}`) : undefined,
+    };
+  });
+  return placed.sort((a, b) => rank(a) - rank(b));
+}
+
+/** Describes a trial's number, result and faults in one line. */
+export function describeTrial({ id, status, schedule }: TrialView, text: Translator): string {
+  return `${id} · ${text.t(`trials.status.${status}`)} · ${text.format(describeSchedule(schedule))}`;
+}

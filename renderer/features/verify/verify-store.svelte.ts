@@ -1,0 +1,163 @@
+import { createContext, untrack } from 'svelte';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import type { OutputOf } from '#core/lab-api/contract.ts';
+import {
+  type ApplicationSettings,
+  DEFAULT_APPLICATION,
+  type SearchTarget,
+  type SearchView,
+} from '#core/lab-api/verify-contract.ts';
+import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
+import type { Scene } from '#core/lab-api/views/story-views.ts';
+import type { Area } from '../../app/areas.ts';
+import { BackgroundJob } from '../../app/connection/background-job.svelte.ts';
+import { toLabFailure } from '../../app/connection/lab-session.svelte.ts';
+import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
+import type { LabWindow } from '../../app/lab-window.svelte.ts';
+
+const POLL_INTERVAL_MS = 400;
+const LAB_AREAS: readonly Area[] = ['course', 'demo', 'sandbox'];
+
+/** The parts of a trial that its story does not draw. */
+interface TrialDetails {
+  readonly partitions: Scene;
+  readonly output: OutputOf<'verify.output'>;
+}
+
+/** The form, the latest fault search and its selected trial. Create it during component initialisation. */
+export class VerifyStore {
+  readonly search: LiveView<SearchView | null>;
+  readonly details: SourceView<TrialDetails | null>;
+  readonly saving = new BackgroundJob();
+  form: ApplicationSettings = $state({ ...DEFAULT_APPLICATION });
+  /** Whether the form is shown although there is a search. */
+  isEditing = $state(false);
+  isOpeningTrial = $state(false);
+  startFailure: LabFailure | null = $state.raw(null);
+  /** The search that starts if the user agrees to discard the results. */
+  targetToConfirm: SearchTarget | null = $state.raw(null);
+  #chosenId: number | undefined = $state();
+  /** Tail of the queue that opens one trial at a time. */
+  #opening: Promise<unknown> = Promise.resolve();
+  readonly #labWindow: LabWindow;
+
+  constructor(labWindow: LabWindow) {
+    const { session, source } = labWindow;
+    this.#labWindow = labWindow;
+    this.search = new LiveView<SearchView | null>(null, () => session.call('verify.describe', null));
+    this.details = new SourceView(source, null, (ref) => this.#readDetails(ref));
+    $effect(() => {
+      if (!this.isRunning || !session.isOpen) return;
+      const timer = setInterval(() => this.search.invalidate(), POLL_INTERVAL_MS);
+      return () => clearInterval(timer);
+    });
+    // The window selected the trial, so it also leaves it for an area that needs the lab. A source that the user has just chosen stays.
+    let previousId = source.id;
+    $effect.pre(() => {
+      const leavesTrial = LAB_AREAS.includes(labWindow.area) && source.id === previousId;
+      previousId = source.id;
+      untrack(() => {
+        if (leavesTrial && this.#sourceSnapshot !== undefined) source.select(undefined);
+      });
+    });
+  }
+
+  readonly isRunning = $derived.by(() => (this.search.value?.state ?? 'ended') !== 'ended');
+  readonly trials = $derived.by(() => this.search.value?.report?.trialDetails ?? []);
+  readonly violations = $derived.by(() => this.search.value?.report?.violations ?? []);
+
+  /** The trial that the user chose, or else the one that explains the first violation. */
+  readonly trial = $derived.by(() => {
+    const wanted = this.#chosenId ?? this.violations[0]?.trialIds[0];
+    return this.trials.find(({ id }) => id === wanted);
+  });
+
+  /** The violation that the selected trial is an instance of. */
+  readonly violation = $derived(
+    this.violations.find(({ trialIds }) => trialIds.some((id) => id === this.trial?.id)),
+  );
+
+  /** The name of the selected trial's log snapshot, once it is written. */
+  readonly snapshot = $derived(this.trial?.snapshot ?? null);
+
+  /** Whether the selected trial is the window's source. */
+  get isTrialOpen(): boolean {
+    return this.#sourceSnapshot === this.snapshot;
+  }
+
+  /** Restores the form and the selected trial after the page has reloaded. */
+  restore(): void {
+    const target = this.search.value?.target;
+    if (typeof target === 'object') this.form = { ...target };
+    this.#chosenId = this.trials.find(({ snapshot }) => snapshot === this.#sourceSnapshot)?.id;
+  }
+
+  /** Starts a search. If it does not start, sets `targetToConfirm` or `startFailure`. */
+  async start(target: SearchTarget, discardsResults = false): Promise<void> {
+    const { session, source } = this.#labWindow;
+    this.startFailure = null;
+    this.targetToConfirm = null;
+    // The lab closes the trials of the search that it replaces.
+    const isReplaced = discardsResults || !this.search.value?.hasUnsavedResults;
+    if (isReplaced && this.#sourceSnapshot !== undefined) source.select(undefined);
+    try {
+      await session.call('verify.start', { target, discardsResults });
+      await this.search.reload();
+      this.#chosenId = undefined;
+      this.isEditing = false;
+    } catch (error) {
+      const failure = toLabFailure(error);
+      if (failure.code === 'UNSAVED_RESULTS') this.targetToConfirm = target;
+      else this.startFailure = failure;
+      // Another window may have started a search.
+      this.search.invalidate();
+    }
+  }
+
+  selectTrial(id: number): void {
+    this.#chosenId = id;
+  }
+
+  /** Makes the selected trial the window's source, and closes the others. */
+  openTrial(): void {
+    this.#opening = this.#opening.then(async () => {
+      this.isOpeningTrial = true;
+      await this.#labWindow.attempt(() => this.#open());
+      this.isOpeningTrial = false;
+    });
+  }
+
+  async #open(): Promise<void> {
+    const { session, source } = this.#labWindow;
+    const { snapshot } = this;
+    if (snapshot === null) return;
+    if (this.isTrialOpen) return this.details.reload();
+    const id = await session.call('verify.open', { snapshot });
+    await Promise.all([source.opened.reload(), this.search.reload()]);
+    if (this.#labWindow.area !== 'verify') return;
+    source.select(id);
+    for (const other of this.search.value?.opened ?? [])
+      if (other.source !== id) await source.close(other.source);
+  }
+
+  /** The name of the search's log snapshot that is the window's source, if any. */
+  get #sourceSnapshot(): string | undefined {
+    return this.search.value?.opened.find(({ source }) => source === this.#labWindow.source.id)?.snapshot;
+  }
+
+  async #readDetails(ref: SourceRef): Promise<TrialDetails | null> {
+    if (this.#sourceSnapshot === undefined) return null;
+    const { session } = this.#labWindow;
+    const [partitions, output] = await Promise.all([
+      session.call('story.scene', {
+        ...ref,
+        figure: { diagram: 'lanes', panels: [{ clientIds: [], topics: [] }] },
+      }),
+      session.call('verify.output', ref),
+    ]);
+    return { partitions, output };
+  }
+}
+
+/** Gets and sets the `VerifyStore` in the Svelte context. */
+export const [useVerify, setVerify] = createContext<VerifyStore>();
