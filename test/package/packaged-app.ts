@@ -45,9 +45,10 @@ export class PackagedApp {
     ];
     // Chromium's sandbox does not run as root.
     if (process.getuid?.() === 0) options.push('--no-sandbox');
+    // The application must not need an installed Node. On Windows it needs taskkill.
+    const PATH = process.platform === 'win32' ? `${process.env['SystemRoot']}\\System32` : home;
     this.process = spawn(findPackagedExecutable(), [...options, ...args], {
-      // The application must not need Node or any other program on the user's PATH.
-      env: { ...process.env, ...createUserEnvironment(home), XAUTHORITY, PATH: home },
+      env: { ...process.env, ...createUserEnvironment(home), XAUTHORITY, PATH },
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     this.process.stderr?.on('data', (chunk) => {
