@@ -110,6 +110,8 @@ export const verifyMessage = defineMessages({
   'verify.matching.total':
     'The last total of each output key was compared with that of the runs without faults.',
   'verify.matching.check': 'The output was judged only by your check.',
+  'verify.note.baseline':
+    'The run without faults is assumed to be correct (input records: {inputs}, output records: {outputs}).',
   'verify.note.timers':
     'Shortened timers: the session and transaction timeouts of dead or paused instances, group.initial.rebalance.delay.ms=0, group.consumer.assignment.interval.ms=0 and group.consumer.heartbeat.interval.ms=500.',
   'verify.note.restarted':
@@ -266,6 +268,8 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.matching.content': '출력의 키와 값을 장애 없는 실행과 비교했습니다.',
   'verify.matching.total': '출력 키별 마지막 합계를 장애 없는 실행과 비교했습니다.',
   'verify.matching.check': '출력은 사용자 검사로만 판정했습니다.',
+  'verify.note.baseline':
+    '장애 없는 실행의 결과를 정답으로 삼았습니다(입력 레코드 {inputs}개, 출력 레코드 {outputs}개).',
   'verify.note.timers':
     '단축한 타이머: 종료되거나 일시 정지된 인스턴스의 세션 타임아웃과 트랜잭션 타임아웃, group.initial.rebalance.delay.ms=0, group.consumer.assignment.interval.ms=0, group.consumer.heartbeat.interval.ms=500.',
   'verify.note.restarted':

@@ -9,6 +9,7 @@ import type {
   TrialView,
   ViolationView,
 } from '#core/lab-api/views/verify-views.ts';
+import { Semaphore } from './semaphore.ts';
 
 const REPLAYS = 3;
 
@@ -32,6 +33,8 @@ export class FaultSearch {
   readonly trials: Mutable<TrialView>[] = [];
   readonly #violations = new Map<string, Mutable<ViolationView>>();
   readonly #options: FaultSearchOptions;
+  /** Shared by the planned trials and the replays. */
+  #jobs = new Semaphore(1);
 
   constructor(options: FaultSearchOptions) {
     this.#options = options;
@@ -69,12 +72,13 @@ export class FaultSearch {
         if (failure !== undefined) await this.#investigate(failure, trial.purpose !== 'replay');
       }
     };
-    for (const worker of await Promise.allSettled(Array.from({ length: jobs }, work)))
-      if (worker.status === 'rejected') throw worker.reason;
+    this.#jobs = new Semaphore(jobs);
+    await runConcurrently(jobs, work);
   }
 
   async #run(trial: Mutable<TrialView>): Promise<Failure | undefined> {
     const { clock, runTrial, onChange } = this.#options;
+    const release = await this.#jobs.acquire();
     const startedMs = clock.monotonicMs();
     const previous = trial.status === 'pending' ? 'notTried' : trial.status;
     trial.status = 'running';
@@ -91,6 +95,7 @@ export class FaultSearch {
       if (error instanceof TaskCancelledError) return undefined;
       throw error;
     } finally {
+      release();
       onChange();
     }
   }
@@ -121,11 +126,19 @@ export class FaultSearch {
       reproduce(this.plan('shrink', smaller)),
     );
     Object.assign(violation, explanation, { schedule, trialIds: [...new Set([id, ...violation.trialIds])] });
-    for (let of = 1; of <= REPLAYS; of++) {
+    const replay = async (): Promise<void> => {
       const trial = this.plan('replay', schedule);
-      const times = violation.reproduced.times + ((await reproduce(trial)) ? 1 : 0);
-      if (trial.status === 'notTried') return;
-      violation.reproduced = { times, of };
-    }
+      const failure = await reproduce(trial);
+      const { times, of } = violation.reproduced;
+      if (trial.status !== 'notTried')
+        violation.reproduced = { times: times + (failure ? 1 : 0), of: of + 1 };
+    };
+    await runConcurrently(REPLAYS, replay);
   }
+}
+
+/** Runs copies of a task. Unlike `Promise.all`, it waits for all of them before it throws, so that no trial is left running. */
+async function runConcurrently(count: number, task: () => Promise<void>): Promise<void> {
+  for (const result of await Promise.allSettled(Array.from({ length: count }, task)))
+    if (result.status === 'rejected') throw result.reason;
 }

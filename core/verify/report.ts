@@ -16,6 +16,8 @@ export interface SearchState
   readonly obstacle: Message | undefined;
   /** Undefined until the clean runs agree. */
   readonly matching: Expectation['matching'] | 'check' | undefined;
+  /** The numbers of records in a clean run. */
+  readonly cleanCounts: { readonly inputs: number; readonly outputs: number };
   readonly hasSignals: boolean;
   readonly brokerCount: number;
   readonly shard: Shard;
@@ -37,11 +39,19 @@ export function createReport(state: SearchState): VerifyReport {
     notes:
       matching === undefined
         ? []
-        : [verifyMessage(`verify.matching.${matching}`), verifyMessage('verify.note.timers'), ...restarted],
+        : [
+            verifyMessage(`verify.matching.${matching}`),
+            verifyMessage('verify.note.baseline', state.cleanCounts),
+            verifyMessage('verify.note.timers'),
+            ...restarted,
+          ],
     applicationOutput,
     seed,
     elapsedMs,
-    trialDetails: trialDetails.map((trial) => ({ ...trial })),
+    // Pairs never run out, so those that the budget cut short are of no interest.
+    trialDetails: trialDetails
+      .filter(({ purpose, status }) => purpose !== 'pair' || status !== 'notTried')
+      .map((trial) => ({ ...trial })),
   };
 }
 

@@ -19,10 +19,10 @@ import { FaultSearch, type TrialResult } from './fault-search.ts';
 import { formatOverview } from './format-report.ts';
 import { adaptSchedule, isInShard, planFaults, planPairs, type Shard } from './plan.ts';
 import { createReport } from './report.ts';
+import { Semaphore } from './semaphore.ts';
 import { type Baseline, type CleanRun, runClean } from './trial/clean-run.ts';
 import { Judge } from './trial/judge.ts';
 import { ScheduleRunner } from './trial/schedule-runner.ts';
-import { StartGate } from './trial/start-gate.ts';
 import { type Trial, type TrialContext, withTrial } from './trial/trial.ts';
 import { saveTrial, writeReportPage } from './trial-snapshot.ts';
 import { SetupError, type VerifyHost } from './verify-host.ts';
@@ -63,7 +63,7 @@ class Verification {
   readonly #host: VerifyHost;
   readonly #options: VerifyOptions;
   readonly #search: FaultSearch;
-  readonly #gate: StartGate;
+  readonly #gate: Semaphore;
   readonly #budget = new AbortController();
   readonly #startedMs: number;
   readonly #snapshotDirectory: string;
@@ -79,7 +79,7 @@ class Verification {
     this.#host = host;
     this.#options = options;
     this.#jobs = options.port === 0 ? options.jobs : 1;
-    this.#gate = new StartGate(host.cores);
+    this.#gate = new Semaphore(host.cores);
     this.#startedMs = clock.monotonicMs();
     this.#snapshotDirectory = options.keepsTrials ? options.outDirectory : host.createDirectory().path;
     this.#search = new FaultSearch({
@@ -215,6 +215,7 @@ class Verification {
       hasSignals: this.#host.hasSignals,
       trialDetails: this.#search.trials,
       violations: this.#search.violations,
+      cleanCounts: { inputs: workload.count, outputs: this.#baseline?.output.length ?? 0 },
       obstacle: this.#obstacle,
       matching: this.#baseline && (this.#baseline.expectation?.matching ?? 'check'),
       applicationOutput: this.#baseline ? [] : this.#applicationOutput,

@@ -38,7 +38,7 @@ export class Activity {
   sessionTimeoutMs = 0;
   /** True if it has sent offsets to a transaction without a group generation (before KIP-447). */
   omitsGeneration = false;
-  /** Set from a fencing error until its next successful write. `retries` counts further errors and deliveries of input. */
+  /** Set from a fencing error until its producer works again. `retries` counts further errors and deliveries of input. */
   fenced:
     | { readonly seq: number; readonly error: ErrorName; retries: number; lastFetchMs: number }
     | undefined;
@@ -142,7 +142,7 @@ export class Traffic {
     if (activity.fenced && (isFencing || delivered.length > 0)) activity.fenced.retries++;
     if (isFencing) activity.fenced ??= { seq, error, retries: 0, lastFetchMs: 0 };
     if (error !== 'NONE') return;
-    if (api === 'Produce' || api === 'InitProducerId') activity.fenced = undefined;
+    if (['Produce', 'InitProducerId', 'EndTxn'].includes(api)) activity.fenced = undefined;
     if (api === 'Produce') {
       for (const topic of new Set(data.partitions.map((name) => parsePartitionName(name)?.topic)))
         if (topic !== this.#inputTopic) this.#addPoint(api, topic);

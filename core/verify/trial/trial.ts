@@ -8,10 +8,10 @@ import { type BrokerControl, requireCapability } from '#core/lab/sources/cluster
 import type { ClusterTransaction } from '#core/lab-api/cluster-transaction.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
+import type { Semaphore } from '../semaphore.ts';
 import type { VerifyHost } from '../verify-host.ts';
 import { createInput, type InputRecord, type Workload } from '../workload.ts';
 import { Instance } from './instance.ts';
-import type { StartGate } from './start-gate.ts';
 import { type Activity, Traffic } from './traffic.ts';
 import { TrialTopics, UPSTREAM_ID, type WrittenInput } from './trial-topics.ts';
 
@@ -40,7 +40,11 @@ const BROKER_CONFIG = {
 export interface TrialContext {
   readonly host: VerifyHost;
   readonly workload: Workload;
-  readonly gate: StartGate;
+  /**
+   * Limits the instances that start at once. Starting takes most of a trial's CPU time and the rest is mostly waiting, so there can be
+   * more trials than cores without making healthy applications time out.
+   */
+  readonly gate: Semaphore;
   /** 0 picks a free port. */
   readonly port: number;
   /** The user's own check, which replaces the built-in one. */

@@ -1,10 +1,7 @@
 import type { Cancel } from '#core/base/clock.ts';
 
-/**
- * Limits the instances that start at once. Starting takes most of a trial's CPU time and the rest is mostly waiting, so there can be
- * more trials than cores without making healthy applications time out.
- */
-export class StartGate {
+/** A counting semaphore. */
+export class Semaphore {
   readonly #limit: number;
   readonly #holders = new Set<object>();
   readonly #waiting: (() => void)[] = [];

@@ -1,0 +1,78 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { expect, test } from 'vitest';
+import { NodeNetwork } from '#core/platform/node/node-network.ts';
+import { isProcessAlive } from '#core/platform/node/process-info.ts';
+import { CLI_ARGS, runCli } from '../../../support/system/cli.ts';
+import { createDirectory, runSchedule } from '../../../support/verify/run-schedule.ts';
+
+const VERIFY = ['verify', '--input', 'orders', '--output', 'invoices', '--json', '--jobs', '1'];
+const posixTest = test.skipIf(process.platform === 'win32');
+
+test('tells the story of a duplicated record', async (context) => {
+  const { violations, outDirectory } = await runSchedule(
+    context,
+    'at-least-once',
+    'kill-before OffsetCommit',
+  );
+  expect(violations[0]?.story.map(({ text }) => text.text)).toEqual(
+    expect.arrayContaining([
+      'instance-1 writes output to invoices-0, offset 1.',
+      'instance-1 is killed.',
+      'instance-2 fetches rec0002x from orders-0, offset 1.',
+      'instance-2 writes output to invoices-0, offset 2.',
+    ]),
+  );
+  expect(violations[0]?.applicationOutput).toContainEqual({ instance: 2, text: 'processing rec0002x' });
+  expect(fs.readFileSync(`${outDirectory}/report.html`, 'utf8')).toContain('instance-1 is killed.');
+});
+
+posixTest('rejects an unknown command', async (context) => {
+  const result = await runCli(...VERIFY, '--out', createDirectory(context), '--', 'no-such-program');
+  expect(result).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('"no-such-program" was not found'),
+  });
+});
+
+test('rejects a busy port', async (context) => {
+  const { port, close } = await new NodeNetwork().listen(0, (socket) => socket.destroy());
+  context.onTestFinished(close);
+  const result = await runCli(
+    ...VERIFY,
+    '--out',
+    createDirectory(context),
+    '--port',
+    `${port}`,
+    '--',
+    'node',
+  );
+  expect(result).toMatchObject({ status: 2, err: expect.stringContaining(`Port ${port} is unavailable`) });
+});
+
+test('shows the output of an application that exits at once', async (context) => {
+  const command = [process.execPath, '-e', 'console.log("no config"); process.exitCode = 7'];
+  const result = await runCli(...VERIFY, '--out', createDirectory(context), '--', ...command);
+  expect(result).toMatchObject({ status: 3, err: expect.stringContaining('exited with status 7') });
+  expect(JSON.parse(result.out).applicationOutput).toMatchObject([{ text: 'no config' }]);
+});
+
+posixTest.for(['SIGINT', 'SIGKILL'] as const)(
+  'leaves no process or temporary data after %s',
+  async (signal, context) => {
+    const directory = createDirectory(context);
+    const pidFile = `${directory}/pid`;
+    const wrapper = ['sh', '-c', 'yes & echo $! > "$0.new"; mv "$0.new" "$0"; wait', pidFile];
+    const child = spawn(process.execPath, [...CLI_ARGS, ...VERIFY, '--out', directory, '--', ...wrapper], {
+      env: { ...process.env, TMPDIR: directory },
+    });
+    const listTemporary = () => fs.readdirSync(directory).filter((name) => name.startsWith('fencepost-'));
+    await expect.poll(() => fs.existsSync(pidFile)).toBe(true);
+    expect(listTemporary()).toHaveLength(1);
+    child.kill(signal);
+    expect(await once(child, 'exit')).toEqual(signal === 'SIGINT' ? [130, null] : [null, signal]);
+    await expect.poll(() => isProcessAlive(Number(fs.readFileSync(pidFile, 'utf8')))).toBe(false);
+    await expect.poll(listTemporary).toEqual([]);
+  },
+);
