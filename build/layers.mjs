@@ -56,6 +56,7 @@ export const LAYERS = {
     'core/lab',
   ],
   'core/verify': [
+    'core/course',
     'core/base',
     'core/protocol',
     'core/events',

@@ -5,6 +5,8 @@ import type { Schedule, ScheduledFault } from './views/verify-views.ts';
 export const verifyMessage = defineMessages({
   'verify.summary.running': 'Searching for a fault that breaks the guarantee.',
   'verify.summary.passed': 'No violation in {trials} trials.',
+  'verify.summary.partial':
+    'No violation in {trials} trials, but the budget ended before {skipped} of the single faults.',
   'verify.summary.stopped': 'The search was stopped before it finished.',
   'verify.summary.undecided':
     '{count} of {total} trials had no result. If the machine is busy, run again with fewer --jobs.',
@@ -29,7 +31,7 @@ export const verifyMessage = defineMessages({
   'verify.fault.kill-after': 'Kill after {request} is handled',
   'verify.fault.hold-response': 'Hold the response to {request} for up to 32 s',
   'verify.fault.lose-response': 'Lose the response to {request}',
-  'verify.fault.transaction-timeout': 'Pause at {request} until the transaction times out',
+  'verify.fault.transaction-timeout': 'Pause after {request} until the transaction times out',
   'verify.fault.session-timeout': 'Pause at {request} until the group session expires',
   'verify.fault.repeated-error': 'Fail {request} with a retriable error for up to 15 s',
   'verify.fault.error-after-write': 'Store {request} but return REQUEST_TIMED_OUT',
@@ -100,6 +102,9 @@ export const verifyMessage = defineMessages({
     'OffsetCommit moved past the record although its output had not been committed.',
   'verify.fix.earlyCommit':
     'Turn off automatic commits, and commit an offset only after its output is acknowledged, or in the same transaction.',
+  'verify.cause.reusedSequence':
+    'The client reused a sequence number for other records, so the broker acknowledged them as a retry without storing them.',
+  'verify.fix.reusedSequence': 'Update the client library, or create a new producer after a send fails.',
   'verify.cause.weakAcks':
     'The producer does not use acks=all, and a batch that it regarded as stored is not in the log.',
   'verify.fix.weakAcks': 'Set acks=all.',
@@ -172,6 +177,8 @@ export const verifyMessage = defineMessages({
 export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.summary.running': '전송 보장을 깨는 장애를 찾고 있습니다.',
   'verify.summary.passed': '{trials}번 시도하는 동안 위반을 찾지 못했습니다.',
+  'verify.summary.partial':
+    '{trials}번 시도하는 동안 위반을 찾지 못했지만, 시간이 부족해 단일 장애 {skipped}개는 시도하지 못했습니다.',
   'verify.summary.stopped': '탐색을 끝내기 전에 중지했습니다.',
   'verify.summary.undecided':
     '{total}번의 시도 중 {count}번은 판정하지 못했습니다. 컴퓨터 부하가 높다면 --jobs를 줄여 다시 실행하세요.',
@@ -196,7 +203,7 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.fault.kill-after': '{request} 요청이 처리된 뒤 강제 종료',
   'verify.fault.hold-response': '{request} 응답을 최대 32초 보류',
   'verify.fault.lose-response': '{request} 응답 유실',
-  'verify.fault.transaction-timeout': '{request} 요청에서 트랜잭션이 타임아웃될 때까지 일시 정지',
+  'verify.fault.transaction-timeout': '{request} 요청 뒤 트랜잭션이 타임아웃될 때까지 일시 정지',
   'verify.fault.session-timeout': '{request} 요청에서 그룹 세션이 만료될 때까지 일시 정지',
   'verify.fault.repeated-error': '{request} 요청에 재시도 가능한 오류를 최대 15초 동안 반환',
   'verify.fault.error-after-write': '{request} 요청을 저장하고 REQUEST_TIMED_OUT 반환',
@@ -262,6 +269,10 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
   'verify.cause.earlyCommit': '출력이 커밋되지 않았는데 OffsetCommit이 그 레코드를 넘어갔습니다.',
   'verify.fix.earlyCommit':
     '자동 커밋을 끄고, 출력의 ACK를 받은 뒤나 같은 트랜잭션 안에서만 오프셋을 커밋하세요.',
+  'verify.cause.reusedSequence':
+    '클라이언트가 다른 레코드에 같은 시퀀스 번호를 다시 써서, 브로커가 재시도로 보고 저장하지 않은 채 ACK를 보냈습니다.',
+  'verify.fix.reusedSequence':
+    '클라이언트 라이브러리를 업데이트하거나, 전송이 실패하면 프로듀서를 새로 만드세요.',
   'verify.cause.weakAcks': '프로듀서가 acks=all을 쓰지 않으며, 저장되었다고 여긴 배치가 로그에 없습니다.',
   'verify.fix.weakAcks': 'acks=all로 설정하세요.',
   'verify.matching.id': '출력 레코드는 그 안에 든 입력 ID별로 세었습니다. 나머지 내용은 비교하지 않았습니다.',

@@ -3,7 +3,7 @@ import type { Message } from '#core/base/message.ts';
 import { isSamePartition, partitionName } from '#core/base/topic-partition.ts';
 import type { DeliveryFinding } from '#core/checks/check-delivery.ts';
 import { getFate } from '#core/history/batch.ts';
-import type { Copy, Request } from '#core/history/entities.ts';
+import type { Attempt, Copy, Request } from '#core/history/entities.ts';
 import type { Entry } from '#core/history/entry.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import { describeFault, verifyMessage } from '#core/lab-api/verify-messages.ts';
@@ -26,6 +26,7 @@ const LESSONS_BY_CAUSE = {
   repeatedCommit: 'transaction-protocol',
   noRewind: 'exactly-once',
   earlyCommit: 'lost-records',
+  reusedSequence: 'idempotence',
   weakAcks: 'leader-failure',
 } as const;
 const LESSONS_BY_ANOMALY: Record<Anomaly, string> = {
@@ -185,6 +186,9 @@ function findLossCause({ requests, input, reads, commits }: RecordTrail): Cause 
   const isLostWithWeakAcks = ({ arrival, attempts }: Request) =>
     arrival?.acks !== -1 && attempts.some(({ batch }) => getFate(batch, PRESENT).outcome === 'lost');
   if (requests.some(isLostWithWeakAcks)) return 'weakAcks';
+  const isWronglyDeduplicated = ({ batch, original }: Attempt) =>
+    original?.attempt !== undefined && original.attempt.batch !== batch;
+  if (requests.some(({ attempts }) => attempts.some(isWronglyDeduplicated))) return 'reusedSequence';
   if (!commit.isPending) return 'earlyCommit';
   const between = requests.filter(
     ({ clientId, seq }) => clientId === read.clientId && read.seq < seq && seq < commit.seq,

@@ -2,6 +2,7 @@
 import { escapeUnprintable } from '#core/base/escape-unprintable.ts';
 import { groupBy } from '#core/base/group-by.ts';
 import { pluralize } from '#core/base/pluralize.ts';
+import { LESSONS } from '#core/course/lessons/all-lessons.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
 import type { TrialView, VerifyReport, ViolationView } from '#core/lab-api/views/verify-views.ts';
 
@@ -17,7 +18,7 @@ export function formatViolation(violation: ViolationView): string {
     '',
     `  Cause:  ${cause?.text ?? 'The recorded requests do not prove a cause.'}`,
     ...(fix ? [`  Fix:    ${fix.text}`] : []),
-    `  Lesson: fencepost scenario run ${lesson}`,
+    `  Lesson: "${LESSONS.find(({ id }) => id === lesson)?.text.en.title ?? lesson}", in the Fencepost course`,
   ].join('\n');
 }
 

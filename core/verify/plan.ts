@@ -12,7 +12,8 @@ import {
 import type { Workload } from './workload.ts';
 
 const WRITES = ['Produce', 'OffsetCommit', 'EndTxn', 'TxnOffsetCommit'];
-const TRANSACTION_APIS = ['Produce', 'EndTxn', 'TxnOffsetCommit', 'AddOffsetsToTxn'];
+const COMMITS_FIRST = ['OffsetCommit', 'EndTxn', 'Produce', 'TxnOffsetCommit'];
+const TRANSACTION_APIS = ['Produce', 'TxnOffsetCommit', 'AddOffsetsToTxn', 'AddPartitionsToTxn'];
 const START_APIS = ['InitProducerId', 'SyncGroup', 'OffsetFetch'];
 /** The requests at which faults are injected, most productive first. */
 export const POINT_APIS = [...WRITES, 'Fetch', 'AddOffsetsToTxn', 'AddPartitionsToTxn', ...START_APIS];
@@ -24,16 +25,16 @@ const APIS_BY_KIND: Record<FaultKind, readonly string[]> = {
   restart: [],
   'fatal-error': ['Produce'],
   pause: [...WRITES, 'Fetch', 'AddOffsetsToTxn', 'InitProducerId'],
-  'kill-before': WRITES,
-  'kill-after': POINT_APIS,
-  'hold-response': WRITES,
+  'kill-before': COMMITS_FIRST,
+  'kill-after': [...new Set([...COMMITS_FIRST, ...POINT_APIS])],
+  'hold-response': COMMITS_FIRST,
   'lose-response': POINT_APIS,
   'transaction-timeout': TRANSACTION_APIS,
   'session-timeout': [...WRITES, 'Fetch'],
   'repeated-error': WRITES,
   'error-after-write': ['Produce'],
   'lose-leader': ['Produce'],
-  'crash-broker': WRITES,
+  'crash-broker': COMMITS_FIRST,
   'kill-then-timeout': ['EndTxn'],
   'retriable-error': [...WRITES, 'AddOffsetsToTxn', 'AddPartitionsToTxn', 'InitProducerId'],
   'lose-request': WRITES,

@@ -75,7 +75,17 @@ function decide(
       }),
     };
   if (passed === 0) return { result: 'inconclusive', summary: verifyMessage('verify.summary.noFault') };
-  return { result: 'passed', summary: verifyMessage('verify.summary.passed', { trials }) };
+  const skipped = count(
+    faulty.filter(({ purpose }) => purpose === 'single'),
+    'notTried',
+  );
+  return {
+    result: 'passed',
+    summary:
+      skipped > 0
+        ? verifyMessage('verify.summary.partial', { trials, skipped })
+        : verifyMessage('verify.summary.passed', { trials }),
+  };
 }
 
 function* listNotTried({

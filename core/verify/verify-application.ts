@@ -197,7 +197,7 @@ class Verification {
       return { status: 'passed', note: null };
     }
     const injected = await new ScheduleRunner(trial, baseline).run(schedule);
-    const { finding, rejection, note = null } = await new Judge(trial, baseline).decide();
+    const { finding, rejection, note = null } = await new Judge(trial, baseline, injected.length).decide();
     if (finding === undefined)
       return { status: injected.length < schedule.length ? 'notReached' : 'passed', note };
     if (injected.length === 0) throw new MessageError(verifyMessage('verify.error.nondeterministic'));

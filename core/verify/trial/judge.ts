@@ -30,8 +30,11 @@ export interface Judgement {
 export class Judge {
   readonly #trial: Trial;
   readonly #baseline: Baseline;
+  readonly #stuckRetriesMin: number;
 
-  constructor(trial: Trial, baseline: Baseline) {
+  constructor(trial: Trial, baseline: Baseline, faultCount: number) {
+    // After several faults, a client that fetches in the background may hang because of another one than its fencing.
+    this.#stuckRetriesMin = faultCount > 1 ? LOOP_RETRIES : 1;
     this.#trial = trial;
     this.#baseline = baseline;
   }
@@ -121,7 +124,7 @@ export class Judge {
     return (
       current.state === 'running' &&
       fenced !== undefined &&
-      fenced.retries > 0 &&
+      fenced.retries >= this.#stuckRetriesMin &&
       nowMs - fenced.lastFetchMs < STALL_MS
     );
   }

@@ -172,7 +172,7 @@ export class ScheduleRunner {
     }
   }
 
-  /** The held request is delivered afterwards, as if the instance had been paused just before sending it. */
+  /** The held message is delivered afterwards, as if the instance had been paused just before sending or reading it. */
   async #whilePaused(instance: Instance, action: () => Promise<boolean>): Promise<boolean> {
     const { clock } = this.#trial.lab;
     instance.pause();
@@ -245,6 +245,7 @@ function toAction({ kind, api }: ScheduledFault): FaultRule['action'] {
     case 'lose-response':
       return { kind: 'disconnect', phase: 'response' };
     case 'kill-after':
+    case 'transaction-timeout':
     case 'hold-response':
     case 'crash-broker':
       return { kind: 'hold', phase: 'response' };
