@@ -8,7 +8,7 @@ import { UNFENCED_ZOMBIE } from './catalogue/unfenced-zombie.ts';
 import { UNREPLICATED_ACK } from './catalogue/unreplicated-ack.ts';
 import type { Challenge } from './challenge.ts';
 
-/** The challenges in course order. Their IDs are stored with the learner's progress and must not change. */
+/** The challenges in course order. */
 export const CHALLENGES: readonly Challenge[] = [
   LOST_ACK,
   REORDERED_RETRY,

@@ -52,10 +52,10 @@ const ko: Record<keyof typeof en, string> = {
   'challenge.effect.killBroker': '리더가 요청을 처리한 뒤, 팔로워가 레코드를 복제하기 전에 죽습니다.',
   'challenge.effect.release': '보류했던 요청이 지금 브로커에 도착합니다.',
   'challenge.effect.resume': 'A가 멈췄던 곳에서 다시 실행되고, 보내려던 요청이 브로커에 도착합니다.',
-  'challenge.anomaly.duplicate': '{value} 레코드가 오프셋 {offsets}에 중복 저장됐습니다.',
+  'challenge.anomaly.duplicate': '{value} 레코드가 오프셋 {offsets}에 중복 저장되었습니다.',
   'challenge.anomaly.lost': '{value} 레코드가 출력 토픽에 없습니다.',
-  'challenge.anomaly.reordered': '{value} 레코드보다 뒤의 레코드가 먼저 저장됐습니다(오프셋 {offsets}).',
-  'challenge.anomaly.aborted-read': '보이면 안 되는 {value} 레코드가 오프셋 {offsets}에 커밋됐습니다.',
+  'challenge.anomaly.reordered': '{value} 레코드보다 뒤의 레코드가 먼저 저장되었습니다(오프셋 {offsets}).',
+  'challenge.anomaly.aborted-read': '보이면 안 되는 {value} 레코드가 오프셋 {offsets}에 커밋되었습니다.',
 };
 
 /** The messages by language. */

@@ -48,7 +48,7 @@ import {
   topic,
   transactionalId,
 } from './common-schemas.ts';
-import { LESSON_IDS } from './course-outline.ts';
+import { CHALLENGE_IDS, LESSON_IDS } from './course-outline.ts';
 import { ERROR_REPORT } from './diagnostics.ts';
 import { diagramScope } from './diagram-scope.ts';
 import { SAVED_CONNECTION, type SavedConnection } from './saved-connection.ts';
@@ -256,7 +256,11 @@ export const labContract = {
   ).returns<LessonRunView>(),
   'lessons.progress': query(noInput).returns<CourseProgress>(),
   'lessons.updateProgress': command(
-    object({ lesson: picklist(LESSON_IDS), isFinished: optional(boolean()), isMissed: optional(boolean()) }),
+    object({
+      lesson: picklist([...LESSON_IDS, ...CHALLENGE_IDS]),
+      isFinished: optional(boolean()),
+      isMissed: optional(boolean()),
+    }),
   ).returns<null>(),
 
   /** Starts a consumer or processor, creating missing topics. The `producers.*` calls list and control it. */

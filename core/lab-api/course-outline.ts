@@ -35,3 +35,18 @@ export type LessonId = (typeof CHAPTER_LESSONS)[ChapterId][number];
 
 /** All lessons, in course order. */
 export const LESSON_IDS: readonly LessonId[] = CHAPTER_IDS.flatMap((chapter) => CHAPTER_LESSONS[chapter]);
+
+/** The challenges that end the chapters. They share the saved progress with the lessons, so no lesson may have one of these IDs. */
+export const CHALLENGE_IDS = [
+  'lost-ack',
+  'reordered-retry',
+  'early-commit',
+  'offsets-outside-transaction',
+  'abort-without-rewind',
+  'unfenced-zombie',
+  'late-end-txn',
+  'unreplicated-ack',
+] as const;
+
+/** One of `CHALLENGE_IDS`. */
+export type ChallengeId = (typeof CHALLENGE_IDS)[number];

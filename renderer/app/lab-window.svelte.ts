@@ -1,6 +1,6 @@
 import { createContext, untrack } from 'svelte';
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
-import type { LessonId } from '#core/lab-api/course-outline.ts';
+import type { ChallengeId, LessonId } from '#core/lab-api/course-outline.ts';
 import type { CommandTarget } from '#core/lab-api/kafka-commands.ts';
 import type { TransactionVersion } from '#core/lab-api/views/lab-views.ts';
 import type { StorySubject } from '#core/lab-api/views/story-views.ts';
@@ -339,6 +339,13 @@ export class LabWindow {
     void this.course.open(id);
   }
 
+  /** Leaves any opened files and shows a challenge. */
+  openChallenge(id: ChallengeId): void {
+    if (this.source.openedId !== undefined) this.source.select(undefined);
+    this.goTo('course');
+    this.course.openChallenge(id);
+  }
+
   async openTransaction(transactionalId: string): Promise<void> {
     this.goTo('transactions');
     this.selection.select({ kind: 'transaction', transactionalId });
@@ -360,7 +367,8 @@ export class LabWindow {
     if (area === undefined) return;
     const open = this.course.lesson;
     const lesson = open && area === 'course' ? { id: open.view.id, page: open.index } : undefined;
-    saveView({ area, lesson, source: this.source.openedId, isPresenting: this.isPresenting });
+    const challenge = this.course.challenge?.challenge.id;
+    saveView({ area, lesson, challenge, source: this.source.openedId, isPresenting: this.isPresenting });
     if (area === 'start' || area === 'settings') return;
     // If this fails, the next launch only opens an earlier area, which is not worth an error message.
     untrack(() => this.session.call('lab.updateWindowSettings', { area }).catch(() => undefined));

@@ -1,4 +1,4 @@
-/** Keeps the current area, source, lesson and presenter view across a page reload, in the history entry. A new window has none. */
+/** Keeps the current area, source, lesson, challenge and presenter view across a page reload, in the history entry. A new window has none. */
 import * as v from 'valibot';
 import { type Area, parseArea } from './areas.ts';
 
@@ -6,6 +6,7 @@ const STORED_VIEW = v.object({
   area: v.string(),
   source: v.optional(v.string()),
   lesson: v.optional(v.object({ id: v.string(), page: v.number() })),
+  challenge: v.optional(v.string()),
   isPresenting: v.optional(v.boolean()),
   /** Written by versions in which the demo and the sandbox shared the area `lab`. */
   isSandbox: v.optional(v.boolean()),
@@ -15,6 +16,7 @@ interface SavedView {
   readonly area: Area;
   readonly source?: string | undefined;
   readonly lesson?: { readonly id: string; readonly page: number } | undefined;
+  readonly challenge?: string | undefined;
   readonly isPresenting?: boolean | undefined;
 }
 
@@ -28,11 +30,12 @@ export function loadView(): SavedView | null {
     ['lab', stored.isSandbox ? 'sandbox' : 'demo'],
     ['scenarios', 'course'],
   ]);
-  const { source, lesson, isPresenting } = stored;
+  const { source, lesson, challenge, isPresenting } = stored;
   return {
     area: parseArea(renamed.get(stored.area) ?? stored.area) ?? 'start',
     source,
     lesson,
+    challenge,
     isPresenting,
   };
 }

@@ -72,6 +72,9 @@ test('a chapter can be taken with the keyboard alone', { tag: '@long' }, async (
     await expect(lesson.headline).toHaveText(text.en.takeaway[0]);
     await keyboard.press('Space');
   }
+  await expect(lesson.headline).toHaveText('Let a zombie commit');
+  await expect(page.getByRole('button', { name: 'Deliver' })).toBeFocused();
+  await activate(page.getByRole('button', { name: 'Zombie fencing' }), 'Shift+Tab');
   await expect(page.getByRole('button', { name: /^Zombie fencing.*finished/ })).toBeVisible();
 });
 

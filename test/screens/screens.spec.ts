@@ -40,6 +40,25 @@ async function study({ page, guide, choose, draw }: Part): Promise<void> {
   expect(await guide.runCommand()).toContain('C17');
 }
 
+async function solveChallenge({ page, guide, choose, draw }: Part): Promise<void> {
+  const main = page.getByRole('main');
+  await guide.goTo('Course');
+  await guide.press(
+    'Delivery guarantees',
+    'Challenge: Charge the customer twice',
+    'Hint',
+    'Lose the response',
+  );
+  await expect(guide.find('button', 'Undo')).toBeEnabled();
+  await draw('challenge');
+  await guide.press('Deliver', 'Now fix it');
+  await main.getByRole('radio', { name: 'true' }).click();
+  await guide.press('Test the fix');
+  await expect(main).toContainText(choose('Solved', '해결했습니다'));
+  const [download] = await Promise.all([page.waitForEvent('download'), guide.press('Export replay')]);
+  expect(download.suggestedFilename()).toBe('challenge-lost-ack.html');
+}
+
 async function giveDemo({ page, guide, choose, draw }: Part): Promise<void> {
   const headline = page.getByRole('heading', { level: 1 });
   await guide.goTo('Demo');
@@ -192,6 +211,7 @@ async function investigate({ page, guide, draw }: Part): Promise<void> {
 /** The steps of each part, by its heading in the English guide. */
 const PARTS = {
   Study: study,
+  'Solve a challenge': solveChallenge,
   'Give the demo': giveDemo,
   'Kill a leader': killLeader,
   'Test your application': testApplication,

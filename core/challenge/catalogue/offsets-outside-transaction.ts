@@ -38,7 +38,7 @@ export const OFFSETS_OUTSIDE_TRANSACTION: Challenge = {
         'commitSync() is not part of the producer’s transaction. sendOffsetsToTransaction() adds the offset to it, so the invoice and the offset are committed together or aborted together.',
     },
     ko: {
-      title: '트랜잭션을 써도 두 번 청구하기',
+      title: '트랜잭션이 있어도 두 번 청구하기',
       intro:
         '애플리케이션이 트랜잭션 안에서 청구서를 씁니다. 강제 종료되면 커밋된 오프셋부터 다시 시작합니다.',
       breakGoal: 'order-1의 청구서가 두 번 커밋되게 하세요.',

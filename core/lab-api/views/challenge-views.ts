@@ -1,5 +1,5 @@
 /** View types for challenges. A game is identified by its challenge, its program and its list of moves. */
-import type { ChapterId } from '../course-outline.ts';
+import type { ChallengeId, ChapterId } from '../course-outline.ts';
 import type { SequenceView } from './sequence-views.ts';
 import type { Bilingual } from './story-views.ts';
 import type { Anomaly } from './verify-views.ts';
@@ -75,7 +75,7 @@ export type ChallengeText = {
 
 /** A challenge as the window lists and edits it. */
 export type ChallengeView = {
-  readonly id: string;
+  readonly id: ChallengeId;
   readonly chapter: ChapterId;
   readonly text: Bilingual<ChallengeText>;
   readonly settings: readonly ChallengeSetting[];

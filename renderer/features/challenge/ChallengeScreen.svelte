@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A challenge: its two parts, hints and program beside the game or the test of the fix. */
-  import { type Snippet, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import type { Move } from '#core/lab-api/views/challenge-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import Glyph from '../../drawings/glyphs/Glyph.svelte';
@@ -14,17 +14,9 @@
   import MoveBar from './MoveBar.svelte';
   import ProgramPanel from './ProgramPanel.svelte';
 
-  interface Props {
-    readonly store: ChallengeStore;
-    /** The breadcrumb up to the chapter. */
-    readonly path: Snippet;
-    readonly onSolved: (id: string) => void;
-    readonly onClose: () => void;
-  }
-
   const PARTS = ['break', 'fix'] as const;
 
-  const { store, path, onSolved, onClose }: Props = $props();
+  const { store }: { readonly store: ChallengeStore } = $props();
   const labWindow = useLabWindow();
   const text = useText();
   const { t } = text;
@@ -40,7 +32,12 @@
 </script>
 
 <header>
-  <p class="path">{@render path()} / {t('challenge.name')}</p>
+  <p class="path">
+    <button type="button" class="link" onclick={() => labWindow.course.showChapter()}>
+      {t(`chapter.${challenge.chapter}`)}
+    </button>
+    / {t('challenge.name')}
+  </p>
   <h1>{messages.title}</h1>
   <p class="intro"><TermText text={messages.intro} /></p>
   <div class="button-row">
@@ -111,7 +108,7 @@
         </div>
       </GameBoard>
     {:else if part === 'fix'}
-      <FixResults {store} {onSolved} {onClose} />
+      <FixResults {store} />
     {:else if game.view}
       <GameBoard {game} view={game.view}><MoveBar {store} view={game.view} /></GameBoard>
     {:else if game.isBusy}

@@ -10,15 +10,9 @@
   import type { GridTrial } from '../verify/trial-grid.ts';
   import type { ChallengeStore } from './challenge-store.svelte.ts';
 
-  interface Props {
-    readonly store: ChallengeStore;
-    readonly onSolved: (id: string) => void;
-    readonly onClose: () => void;
-  }
-
   const NAMED_TRIALS = ['baseline', 'attack'] as const;
 
-  const { store, onSolved, onClose }: Props = $props();
+  const { store }: { readonly store: ChallengeStore } = $props();
   const labWindow = useLabWindow();
   const text = useText();
   const { t } = text;
@@ -50,20 +44,15 @@
   function open(trial: ChallengeTrial | null | undefined): void {
     if (trial) void labWindow.attempt(() => store.openTrial(trial));
   }
-
-  async function test(): Promise<void> {
-    // The learner may leave this screen while the test runs.
-    const { id } = store.challenge;
-    if (await store.testFix()) onSolved(id);
-  }
 </script>
 
-<section>
+<section aria-busy={status === 'running'}>
   <header>
     <h2 aria-live="polite">{t(`challenge.search.${status}`, counts)}</h2>
     <Button
       kind={status === 'idle' ? 'primary' : 'normal'}
-      onclick={() => (status === 'running' ? store.discardSearch() : labWindow.attempt(test))}
+      onclick={() =>
+        status === 'running' ? store.discardSearch() : labWindow.attempt(() => store.testFix())}
       {@attach (button) => {
         if (document.activeElement === document.body) button.focus();
       }}
@@ -93,7 +82,9 @@
   {#if status === 'passed'}
     <div class="explanation">
       <p><TermText text={store.challenge.text[text.language].explanation} /></p>
-      <Button kind="primary" onclick={onClose}>{t('challenge.toChapter')}</Button>
+      <Button kind="primary" onclick={() => labWindow.course.showChapter()}
+        >{t('challenge.toChapter')}</Button
+      >
     </div>
   {/if}
 </section>

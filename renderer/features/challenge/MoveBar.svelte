@@ -32,6 +32,11 @@
   let pointedMove: Move | undefined = $state();
   let bar: HTMLElement | undefined = $state();
 
+  // The control that opened the challenge is gone.
+  $effect(() => {
+    if (document.activeElement === document.body) bar?.querySelector('button')?.focus();
+  });
+
   async function play(move: Move): Promise<void> {
     await labWindow.attempt(() => store.play(move));
     await tick();
@@ -76,7 +81,7 @@
       {#if faultCount >= GAME_LIMITS.faults}
         {t('challenge.noFaultsLeft', { count: faultCount })}
       {:else}
-        {t(pointedMove ? `challenge.effect.${pointedMove}` : 'challenge.rules')}
+        {t(pointedMove && pointedMove !== 'deliver' ? `challenge.effect.${pointedMove}` : 'challenge.rules')}
       {/if}
     </p>
   {/if}

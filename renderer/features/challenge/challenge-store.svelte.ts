@@ -25,9 +25,11 @@ export class ChallengeStore {
   /** The trial that is open as a replay. */
   replay: GameStore | undefined = $state.raw();
   readonly #session: LabSession;
+  readonly #onSolved: () => void;
   #searching: AbortController | undefined;
 
-  constructor(session: LabSession, challenge: ChallengeView) {
+  constructor(session: LabSession, challenge: ChallengeView, onSolved: () => void) {
+    this.#onSolved = onSolved;
     this.#session = session;
     this.challenge = challenge;
     this.program = $state.raw(challenge.program);
@@ -54,8 +56,8 @@ export class ChallengeStore {
     this.replay = undefined;
   }
 
-  /** Tests the edited program, and returns true if it passed. */
-  async testFix(): Promise<boolean> {
+  /** Tests the edited program. The test continues if the learner leaves the screen. */
+  async testFix(): Promise<void> {
     this.discardSearch();
     this.#searching = new AbortController();
     const { signal } = this.#searching;
@@ -70,11 +72,11 @@ export class ChallengeStore {
         searchId,
       };
       const search = await this.#session.call('challenges.search', input, { signal });
-      if (signal.aborted) return false;
+      if (signal.aborted) return;
       this.search = search;
-      return search.status === 'passed';
+      if (search.status === 'passed') this.#onSolved();
     } catch (error) {
-      if (signal.aborted) return false;
+      if (signal.aborted) return;
       this.discardSearch();
       throw error;
     } finally {

@@ -4,6 +4,8 @@ import { CHALLENGE_TEXT } from '#core/lab-api/challenge-text.ts';
 export const challengeEn = {
   ...CHALLENGE_TEXT.en,
   'challenge.name': 'Challenge',
+  'challenge.open': 'Try a challenge',
+  'challenge.progress': '{solved} of {count} challenges solved',
   'challenge.part.break': 'Break it',
   'challenge.part.fix': 'Fix it',
   'challenge.best': 'Best: {count, plural, one {# fault} other {# faults}}.',

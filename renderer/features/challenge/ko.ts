@@ -5,6 +5,8 @@ import type { challengeEn } from './en.ts';
 export const challengeKo: Record<keyof typeof challengeEn, string> = {
   ...CHALLENGE_TEXT.ko,
   'challenge.name': '도전 과제',
+  'challenge.open': '도전 과제 풀기',
+  'challenge.progress': '도전 과제 {count}개 중 {solved}개 해결',
   'challenge.part.break': '깨뜨리기',
   'challenge.part.fix': '고치기',
   'challenge.best': '장애 {count}번이면 충분합니다.',
@@ -65,5 +67,5 @@ export const challengeKo: Record<keyof typeof challengeEn, string> = {
   'challenge.result.reordered': '순서 바뀜',
   'challenge.result.aborted-read': '잘못된 커밋',
   'challenge.toResults': '결과로 돌아가기',
-  'challenge.toChapter': '장으로 돌아가기',
+  'challenge.toChapter': '목차로 돌아가기',
 };

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A chapter's introduction and its lessons. */
+  /** A chapter's introduction, lessons and challenges. */
 
   import { CHAPTER_IDS, CHAPTER_LESSONS, type ChapterId } from '#core/lab-api/course-outline.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
@@ -32,6 +32,15 @@
       isDone={course.isFinished(lesson.id)}
       isCurrent={lesson === course.nextLesson}
       onOpen={() => labWindow.openLesson(lesson.id)}
+    />
+  {/each}
+  {#each course.chapterChallenges as challenge, index (challenge.id)}
+    <CourseRow
+      marker={lessons.length + index + 1}
+      title="{t('challenge.name')}: {challenge.text[text.language].title}"
+      summary={challenge.text[text.language].breakGoal}
+      isDone={course.isFinished(challenge.id)}
+      onOpen={() => course.openChallenge(challenge.id)}
     />
   {/each}
 </ul>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The chapters with the learner's progress, beside the selected chapter. */
 
-  import { CHAPTER_IDS, CHAPTER_LESSONS, LESSON_IDS } from '#core/lab-api/course-outline.ts';
+  import { CHALLENGE_IDS, CHAPTER_IDS, CHAPTER_LESSONS, LESSON_IDS } from '#core/lab-api/course-outline.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
@@ -16,6 +16,7 @@
   const { nextLesson } = $derived(course);
   const done = $derived(LESSON_IDS.filter((id) => course.isFinished(id)).length);
   const progress = $derived(t('course.progress', { done, count: LESSON_IDS.length }));
+  const solved = $derived(CHALLENGE_IDS.filter((id) => course.isFinished(id)).length);
   const missed = $derived(course.lessons.value.filter(({ id }) => course.progress.value[id]?.isMissed));
 
   /** Takes the focus if it was on a page that has just closed. */
@@ -62,6 +63,7 @@
     <div class="block progress">
       <Progress label={progress} value={done / LESSON_IDS.length} />
       <p>{progress}</p>
+      <p>{t('challenge.progress', { solved, count: CHALLENGE_IDS.length })}</p>
       <button type="button" class="link" onclick={() => (course.isClaimsPageShown = true)}>
         {t('claims.title')}
       </button>

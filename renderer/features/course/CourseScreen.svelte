@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** The Course area: a lesson, the table of claims, or the chapters. */
+  /** The Course area: a lesson, a challenge, the table of claims, or the chapters. */
 
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import ChallengeScreen from '../challenge/ChallengeScreen.svelte';
   import CourseIndex from './CourseIndex.svelte';
   import ClaimsPage from './claims/ClaimsPage.svelte';
   import LessonScreen from './lesson/LessonScreen.svelte';
@@ -12,6 +13,10 @@
 {#if course.lesson}
   {#key course.lesson}
     <LessonScreen lesson={course.lesson} />
+  {/key}
+{:else if course.challenge}
+  {#key course.challenge}
+    <ChallengeScreen store={course.challenge} />
   {/key}
 {:else if course.isClaimsPageShown}
   <ClaimsPage />

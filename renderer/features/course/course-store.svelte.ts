@@ -1,15 +1,18 @@
 import {
   CHAPTER_IDS,
   CHAPTER_LESSONS,
+  type ChallengeId,
   type ChapterId,
   LESSON_IDS,
   type LessonId,
 } from '#core/lab-api/course-outline.ts';
+import type { ChallengeView } from '#core/lab-api/views/challenge-views.ts';
 import type { CourseProgress, LessonProgress, LessonView } from '#core/lab-api/views/lesson-views.ts';
 import type { CourseText } from '#core/lab-api/views/scenario-text.ts';
 import type { ScenariosView } from '#core/lab-api/views/scenario-views.ts';
 import type { LabSession } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView } from '../../app/connection/live-view.svelte.ts';
+import { ChallengeStore } from '../challenge/challenge-store.svelte.ts';
 import { LessonStore } from './lesson/lesson-store.svelte.ts';
 
 interface CourseDependencies {
@@ -20,20 +23,26 @@ interface CourseDependencies {
 /** The lessons, the learner's progress, and the page of the course that is on screen. */
 export class CourseStore {
   readonly lessons: LiveView<readonly LessonView[]>;
+  readonly challenges: LiveView<readonly ChallengeView[]>;
   readonly progress: LiveView<CourseProgress>;
   /** The text of the claims and of the scenarios that check them. */
   readonly claimText: LiveView<CourseText | null>;
   readonly scenarios: LiveView<ScenariosView | null>;
   /** The open lesson, which covers the other pages. */
   lesson: LessonStore | null = $state.raw(null);
+  /** The open challenge. Null while a lesson is open. */
+  challenge: ChallengeStore | null = $state.raw(null);
   isClaimsPageShown = $state(false);
   #chapter: ChapterId | undefined = $state();
+  /** Keeps the work on each challenge while the learner rereads a lesson. */
+  readonly #attempts = new Map<ChallengeId, ChallengeStore>();
   readonly #labWindow: CourseDependencies;
 
   constructor(labWindow: CourseDependencies) {
     const { session } = labWindow;
     this.#labWindow = labWindow;
     this.lessons = new LiveView<readonly LessonView[]>([], () => session.call('lessons.list', null));
+    this.challenges = new LiveView<readonly ChallengeView[]>([], () => session.call('challenges.list', null));
     this.progress = new LiveView<CourseProgress>({}, () => session.call('lessons.progress', null));
     this.claimText = new LiveView<CourseText | null>(null, () => session.call('scenarios.text', null));
     this.scenarios = new LiveView<ScenariosView | null>(
@@ -60,7 +69,17 @@ export class CourseStore {
     return this.lessons.value.find((lesson) => lesson.id === id);
   }
 
-  isFinished(id: LessonId): boolean {
+  /** The challenges of the selected chapter. */
+  get chapterChallenges(): readonly ChallengeView[] {
+    return this.challenges.value.filter(({ chapter }) => chapter === this.chapter);
+  }
+
+  /** The first unsolved challenge of the selected chapter. */
+  get nextChallenge(): ChallengeView | undefined {
+    return this.chapterChallenges.find(({ id }) => !this.isFinished(id));
+  }
+
+  isFinished(id: LessonId | ChallengeId): boolean {
     return this.progress.value[id]?.isFinished === true;
   }
 
@@ -68,6 +87,7 @@ export class CourseStore {
   showChapter(chapter = this.chapter): void {
     this.lesson?.cancel();
     this.lesson = null;
+    this.challenge = null;
     this.isClaimsPageShown = false;
     this.#chapter = chapter;
   }
@@ -83,22 +103,43 @@ export class CourseStore {
     await this.lesson.choose(view.control.initial);
   }
 
+  /** Opens a challenge where the learner left it. Does nothing if this version has none with that ID. */
+  openChallenge(id: string): void {
+    const view = this.challenges.value.find((challenge) => challenge.id === id);
+    if (view === undefined) return;
+    this.showChapter(view.chapter);
+    this.challenge =
+      this.#attempts.get(view.id) ??
+      new ChallengeStore(this.#labWindow.session, view, () =>
+        this.#saveProgress(view.id, { isFinished: true }),
+      );
+    this.#attempts.set(view.id, this.challenge);
+  }
+
+  /** Closes the open page and discards the work on challenges, after the lab was reset. */
+  reset(): void {
+    this.showChapter();
+    for (const attempt of this.#attempts.values()) attempt.discardSearch();
+    this.#attempts.clear();
+  }
+
   /** Whether the open lesson is the last of its chapter. */
   get isChapterEnd(): boolean {
     return CHAPTER_LESSONS[this.chapter].at(-1) === this.lesson?.view.id;
   }
 
-  /** Moves to the next page, the next lesson or, after a chapter's last lesson, the next chapter's introduction. */
+  /** Moves to the next page, the next lesson or, after a chapter's last lesson, an unsolved challenge or the next chapter. */
   advance(): void {
     const { lesson } = this;
     if (lesson === null) return;
     const next = LESSON_IDS[LESSON_IDS.indexOf(lesson.view.id) + 1];
     if (lesson.page?.kind !== 'takeaway') lesson.goTo(lesson.index + 1);
+    else if (this.isChapterEnd && this.nextChallenge) this.openChallenge(this.nextChallenge.id);
     else if (next === undefined || this.isChapterEnd) this.showChapter(findChapter(next ?? lesson.view.id));
     else void this.open(next);
   }
 
-  #saveProgress(lesson: LessonId, change: LessonProgress): void {
+  #saveProgress(lesson: LessonId | ChallengeId, change: LessonProgress): void {
     void this.#labWindow.attempt(async () => {
       await this.#labWindow.session.call('lessons.updateProgress', { lesson, ...change });
       await this.progress.reload();

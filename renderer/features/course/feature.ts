@@ -1,7 +1,11 @@
+import Flag from '@lucide/svelte/icons/flag';
 import GraduationCap from '@lucide/svelte/icons/graduation-cap';
 import { hasReset } from '../../app/connection/event-batch.ts';
 import type { FeatureFactory } from '../../app/feature.ts';
+import type { LabWindow } from '../../app/lab-window.svelte.ts';
+import { findMatches } from '../../app/palette/palette-search.ts';
 import { createStepKeys } from '../../app/step-keys.ts';
+import type { Translator } from '../../i18n/use-text.svelte.ts';
 import CourseScreen from './CourseScreen.svelte';
 import { searchLessons } from './course-search.ts';
 
@@ -17,6 +21,7 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
   });
   const predict = (option: number) => () => course.lesson?.predict(option);
   const restore = async (): Promise<void> => {
+    if (savedView?.challenge !== undefined) course.openChallenge(savedView.challenge);
     if (savedView?.lesson === undefined || !source.isBuiltIn) return;
     await course.open(savedView.lesson.id);
     course.lesson?.goTo(savedView.lesson.page);
@@ -30,13 +35,14 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
     },
     views: [
       { view: course.lessons },
+      { view: course.challenges },
       { view: course.claimText },
       { view: course.progress, invalidatedBy: ['lab'] },
       { view: course.scenarios, invalidatedBy: ['scenario'] },
     ],
     onLoaded: (isFirstLoad) => void (isFirstLoad ? restore() : course.lesson?.choose(course.lesson.choice)),
     onEvents(batch) {
-      if (hasReset(batch)) course.showChapter();
+      if (hasReset(batch)) course.reset();
     },
     shortcuts: [
       stepKeys.shortcut,
@@ -62,6 +68,18 @@ export const createCourseFeature: FeatureFactory = (labWindow, text) => {
             run: () => labWindow.openLesson(lesson.id),
           })),
       },
+      { title: text.t('challenge.name'), search: (query) => searchChallenges(labWindow, text, query) },
     ],
   };
 };
+
+function searchChallenges(labWindow: LabWindow, text: Translator, query: string) {
+  if (query === '') return [];
+  const entries = labWindow.course.challenges.value.map((challenge) => ({
+    title: `${text.t('challenge.name')}: ${challenge.text[text.language].title}`,
+    hint: text.t(`chapter.${challenge.chapter}`),
+    icon: Flag,
+    run: () => labWindow.openChallenge(challenge.id),
+  }));
+  return findMatches(query, entries);
+}

@@ -41,7 +41,7 @@ export class ChallengePage {
     await this.main.waitFor();
     await this.#page.keyboard.press('ControlOrMeta+k');
     await this.#page.getByRole('dialog').getByRole('combobox').fill(title);
-    await this.#page.getByRole('option', { name: title }).click();
+    await this.#page.getByRole('option', { name: `: ${title}` }).click();
     await this.result.waitFor();
   }
 

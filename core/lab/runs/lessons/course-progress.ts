@@ -1,7 +1,7 @@
-/** Stores which lessons the learner has finished, and which predictions were wrong. */
+/** Stores which lessons and challenges the learner has finished, and which predictions were wrong. */
 
 import * as v from 'valibot';
-import type { LessonId } from '#core/lab-api/course-outline.ts';
+import type { ChallengeId, LessonId } from '#core/lab-api/course-outline.ts';
 import type { CourseProgress, LessonProgress } from '#core/lab-api/views/lesson-views.ts';
 import type { StateStore } from '../../state-store.ts';
 
@@ -53,8 +53,12 @@ export function readProgress(state: StateStore): CourseProgress {
   );
 }
 
-/** Saves a change to one lesson's progress. @throws {DiskError} */
-export function updateProgress(state: StateStore, lesson: LessonId, change: LessonProgress): void {
+/** Saves a change to the progress of a lesson or challenge. @throws {DiskError} */
+export function updateProgress(
+  state: StateStore,
+  lesson: LessonId | ChallengeId,
+  change: LessonProgress,
+): void {
   const progress = readProgress(state);
   state.write(KEY, { ...progress, [lesson]: { ...progress[lesson], ...change } });
 }

@@ -32,6 +32,7 @@
     (page?.kind === 'experiment' ? [lesson.original, lesson.edited] : [run]).filter((each) => each !== null),
   );
   const nextLabel = $derived.by(() => {
+    if (page?.kind === 'takeaway' && course.isChapterEnd && course.nextChallenge) return 'challenge.open';
     if (page?.kind === 'takeaway') return course.isChapterEnd ? 'lesson.finish' : 'lesson.nextLesson';
     return lesson.isAwaitingPrediction ? 'lesson.skip' : 'lesson.next';
   });

@@ -1,0 +1,79 @@
+import { pathToFileURL } from 'node:url';
+import { expect } from '@playwright/test';
+import { SOLUTIONS } from '../support/challenge-solutions.ts';
+import { expectNoViolations } from './accessibility.ts';
+import { test } from './lab-fixture.ts';
+import { ChallengePage } from './pages/challenge-page.ts';
+
+test.beforeEach(({ page, lab }) => page.goto(lab.url));
+
+for (const [index, { id, attack, fix, wrongFix }] of SOLUTIONS.entries()) {
+  test(`breaks and fixes ${id}`, { tag: index === 0 ? [] : '@long' }, async ({ page }) => {
+    const game = new ChallengePage(page, id);
+    const { main, challenge } = game;
+    await game.open();
+    while (await game.button('challenge.move.deliver').isVisible()) await game.play(['deliver']);
+    await expect(main).toContainText('the goal was not reached');
+    await expect(main.getByRole('button', { name: /Fix it/ })).toBeDisabled();
+
+    await game.press('challenge.startOver');
+    await game.play(attack);
+    await expect(main).toContainText('You broke it with 1 fault.');
+    await game.button('challenge.toFix').click();
+
+    await game.test(wrongFix);
+    await expect(main).toContainText(/Not fixed yet: \d+ of \d+ trials failed/);
+    await main.getByRole('table').getByRole('button').filter({ hasText: /\w/ }).first().click();
+    await expect(game.result).toContainText(
+      /duplicated|missing|overtaken|must not be visible|did not finish/,
+    );
+
+    const sends = challenge.statements.flatMap(({ code }, line) => (code.includes('.send(') ? line : []));
+    await game.test({ ...fix, toggle: [...(fix.toggle ?? []), ...sends] });
+    await expect(main).toContainText('it fails even without a fault');
+
+    await game.test(fix);
+    await expect(main).toContainText('Solved: the guarantee held');
+    await game.button('challenge.toChapter').click();
+    await expect(main).toContainText('1 of 8 challenges solved');
+    await main.getByRole('button', { name: new RegExp(`${challenge.text.en.title}.*finished`) }).click();
+    await expect(main).toContainText('Solved: the guarantee held');
+  });
+}
+
+test(
+  'plays by keyboard, undoes a move, and exports the attack with its program',
+  { tag: '@long' },
+  async ({ page }, testInfo) => {
+    const game = new ChallengePage(page, 'lost-ack');
+    await game.open();
+    await page.reload();
+    await expect(game.button('challenge.move.deliver')).toBeFocused();
+    await game.play(['loseResponse']);
+    await expectNoViolations(page, 'part 1');
+    await game.press('challenge.back');
+    await expect(game.result).toContainText('receives: none');
+    await expect(game.button('challenge.move.deliver')).toBeHidden();
+    await game.press('challenge.toLatest');
+    await game.button('challenge.move.deliver').press('Enter');
+    await expect(game.result).toContainText('charge-1 is duplicated, at offsets 0, 1.');
+    await expect(game.button('challenge.toFix')).toBeFocused();
+    await game.press('challenge.undo');
+    await expect(game.result).toContainText('No violation so far.');
+    await game.play(['deliver']);
+    await page.keyboard.press('Enter');
+    await expect(game.button('challenge.test')).toBeFocused();
+    await game.test({});
+    await expectNoViolations(page, 'part 2');
+
+    const download = page.waitForEvent('download');
+    await game.button('challenge.export').click();
+    const file = testInfo.outputPath('replay.html');
+    await (await download).saveAs(file);
+    await page.goto(pathToFileURL(file).href);
+    await expect(page.getByRole('banner')).toContainText('Store charge-1 twice.');
+    await expect(page.getByText('producer.send(record("charge-1")).get();')).toBeVisible();
+    await page.getByRole('slider').fill('2');
+    await expect(page.getByRole('main')).toContainText('charge-1 is duplicated');
+  },
+);

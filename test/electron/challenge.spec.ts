@@ -1,0 +1,24 @@
+import fs from 'node:fs';
+import { expect } from '@playwright/test';
+import { ChallengePage } from '../e2e/pages/challenge-page.ts';
+import { test } from './desktop-window.ts';
+
+test('solves a challenge and saves its replay', { tag: '@long' }, async ({ desktop }) => {
+  const { app, page } = await desktop.start();
+  const game = new ChallengePage(page, 'unreplicated-ack');
+  await game.open();
+  await game.play(['killBroker']);
+  await game.button('challenge.toFix').click();
+  await game.test({ settings: { acks: 'all' } });
+  await expect(game.main).toContainText('Solved');
+
+  const path = desktop.path('replay.html');
+  await app.evaluate(({ BrowserWindow }, target) => {
+    const [window] = BrowserWindow.getAllWindows();
+    window?.webContents.session.once('will-download', (_, item) => item.setSavePath(target));
+  }, path);
+  await game.button('challenge.export').click();
+  await expect
+    .poll(() => fs.existsSync(path) && fs.readFileSync(path, 'utf8').includes('// acks=1'))
+    .toBe(true);
+});
