@@ -6,6 +6,7 @@ import { test } from './lab-fixture.ts';
 import { ExportDialog } from './pages/export-dialog.ts';
 import { LabPage } from './pages/lab-page.ts';
 import { LessonPage } from './pages/lesson-page.ts';
+import { PresenterPage } from './pages/presenter-page.ts';
 
 const TAB_STOPS_MAX = 100;
 
@@ -105,7 +106,10 @@ test('every kind of page passes axe in both themes', { tag: '@long' }, async ({ 
   await check('claims');
 });
 
-test('inspects and exports either of two compared runs', { tag: '@long' }, async ({ page, lab }) => {
+test('inspects, presents and exports either of two compared runs', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
   const [ui, lesson, dialog] = [new LabPage(page), new LessonPage(page), new ExportDialog(page)];
   const source = page.getByRole('banner').getByRole('button', { name: /^Source/ });
   await ui.open(lab.url);
@@ -131,6 +135,10 @@ test('inspects and exports either of two compared runs', { tag: '@long' }, async
   await expect(source).toContainText('This lab');
   await ui.goTo('Course');
   await lesson.waitForFigures(2);
+  const presenter = new PresenterPage(page);
+  await presenter.open();
+  await expect(presenter.main.getByRole('radio', { name: 'ACK' })).toBeChecked();
+  await page.keyboard.press('p');
   await dialog.open();
   const file = test.info().outputPath('lesson.fence');
   await (await dialog.download()).saveAs(file);

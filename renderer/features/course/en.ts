@@ -76,7 +76,7 @@ export const courseEn = {
   'claims.changed': 'Changed in Kafka {release}',
   'claims.inexact': 'Only partly true in any version',
   'claims.others': 'The other {count} claims',
-  'claims.says': 'Claim {claim}',
+  'claims.says': 'Often taught ({claim})',
   'claims.actual': 'In Kafka',
   'claims.check': 'Check on this computer',
   'claims.checkVariant': 'Check with {variant}',

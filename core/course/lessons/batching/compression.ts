@@ -38,7 +38,7 @@ const en = {
   },
   experiment: [
     'Which codec makes the batch smallest?',
-    "Every run sends the same three orders. Size is only half of the choice: on the next page, you can measure each codec's speed.",
+    "Every run sends the same three orders. Size is only half of the choice: under Go deeper on the next page, you can measure each codec's speed.",
   ],
   control: 'compression.type',
   outcome: '{valueBytes, number} bytes of orders were stored as a batch of {storedBytes, number} bytes.',
@@ -71,7 +71,7 @@ const ko: typeof en = {
   },
   experiment: [
     '어느 코덱이 배치를 가장 작게 만들까요?',
-    '매번 같은 주문 3건을 보냅니다. 크기만큼 속도도 중요합니다. 코덱별 속도는 다음 페이지에서 측정할 수 있습니다.',
+    '매번 같은 주문 3건을 보냅니다. 크기만큼 속도도 중요합니다. 코덱별 속도는 다음 페이지의 ‘더 알아보기’에서 측정할 수 있습니다.',
   ],
   control: 'compression.type',
   outcome: '주문 {valueBytes, number}바이트가 {storedBytes, number}바이트짜리 배치로 저장되었습니다.',

@@ -83,7 +83,7 @@ const ko: typeof en = {
 export const addingPartitions: Lesson = {
   id: 'adding-partitions',
   claims: ['C03'],
-  figure: { diagram: 'lanes', omits: ['consumers'] },
+  figure: { diagram: 'lanes', omits: ['consumers', 'logEnd'] },
   control: { options: ['4', '5', '6', '12'], initial: '5' },
   prediction: { step: 'after', answer: 2 },
   expected: { used: 2 },

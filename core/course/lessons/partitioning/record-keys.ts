@@ -78,7 +78,7 @@ producer.send(new ProducerRecord<>("orders", customerId, order));`,
 export const recordKeys: Lesson = {
   id: 'record-keys',
   claims: ['C02'],
-  figure: { diagram: 'lanes', omits: ['consumers'] },
+  figure: { diagram: 'lanes', omits: ['consumers', 'logEnd'] },
   control: { options: ['customer', 'order'], initial: 'customer' },
   prediction: { step: 'again', answer: 0 },
   expected: { used: 1 },

@@ -212,7 +212,7 @@
     display: grid;
     flex: 1;
     grid-auto-rows: minmax(26rem, 1fr);
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 540px), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 420px), 1fr));
     gap: var(--gutter);
     min-height: 0;
   }

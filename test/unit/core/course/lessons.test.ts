@@ -20,7 +20,7 @@ test.each(LESSONS)(
 
 test.each([
   ['적어도 한번', 'duplicates'],
-  ['LSO', 'read-committed'],
+  ['LSO', 'atomic-writes'],
   ['C39', 'zombie-producer'],
   ['linger.ms', 'linger-time'],
   ['what is sticky?', 'keyless-records'],
