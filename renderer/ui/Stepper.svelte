@@ -1,6 +1,6 @@
 <script lang="ts">
   /**
-   * Step navigation for the demo and lessons. Each button's accessible name is its step number, and the step's label is
+   * Step navigation for the demo. Each button's accessible name is its step number, and the step's label is
    * its accessible description. This keeps the name distinct from that of the demo's main button, which uses the label.
    */
   import { useText } from '../i18n/use-text.svelte.ts';
@@ -16,11 +16,9 @@
     readonly onStep: (step: number) => void;
     /** Highest enabled step. */
     readonly reachable: number;
-    /** Returns true for a step, numbered from 1, that gets no check mark because it failed or did not finish. */
-    readonly isIncomplete?: (step: number) => boolean;
   }
 
-  const { name, steps, slotCount = 0, current, onStep, reachable, isIncomplete }: Props = $props();
+  const { name, steps, slotCount = 0, current, onStep, reachable }: Props = $props();
   const text = useText();
   const id = $props.id();
   let width = $state(0);
@@ -40,7 +38,7 @@
     {#each steps as label, index (index)}
       {@const step = index + 1}
       {@const isCurrent = step === current}
-      {@const isDone = step < current && !isIncomplete?.(step)}
+      {@const isDone = step < current}
       {@const transform = step > 9 && !isDone ? 'scale(1.5 1)' : undefined}
       <li>
         <button

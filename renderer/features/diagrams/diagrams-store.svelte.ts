@@ -42,7 +42,7 @@ export class DiagramsStore {
         refreshFailures.delete(view);
       };
     });
-    // A lesson's cluster is deleted when the next lesson starts, so a load that is still pending may fail.
+    // A load that is still pending must not report a failure for a diagram that is gone.
     onDestroy(() => view.clear());
     return view;
   }

@@ -1,7 +1,7 @@
 import type { FeatureFactory } from '../../app/feature.ts';
 import { DiagramsStore, setDiagrams } from './diagrams-store.svelte.ts';
 
-/** Registers the producer, sequence and replica diagrams, which lessons and the sandbox embed. */
+/** Registers the producer, sequence and replica diagrams, which the sandbox embeds. */
 export const createDiagramsFeature: FeatureFactory = ({ source }) => {
   const diagrams = setDiagrams(new DiagramsStore(source));
   return {

@@ -9,7 +9,6 @@ const PAIR_COUNT = 7;
 const LOAD = {
   pairs: PAIR_COUNT,
   runsPerPair: 4,
-  reusesProcesses: true,
   warmupCount: 60_000,
   count: 100_000,
   runMsMax: 250,

@@ -4,22 +4,19 @@
  *
  * The cost is computed per pair. A pair consists of several short runs of each variant in ABBA order, so that drift and
  * transient background load affect both alike. A variant's throughput in a pair is the median of its runs, which
- * ignores outliers. Each pair gets new processes, because JIT optimisation can differ between processes for their whole
- * lifetime.
+ * ignores outliers.
  */
 
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Run } from '../runner.ts';
-import type { BenchmarkVariantView, IdempotenceResult, RunMetrics } from './benchmark-results.ts';
+import type { IdempotenceResult, RunMetrics } from './benchmark-results.ts';
 import { type RunTimeLimit, runBenchmark } from './run-benchmark.ts';
-import { computeSummaryStats, mergeVariantResults } from './summary-stats.ts';
+import { computeSummaryStats } from './summary-stats.ts';
 
 const DEFAULTS = {
   pairs: 7,
   /** Runs per variant in a pair. Should be even, so that each variant goes first equally often. */
   runsPerPair: 6,
-  /** Reuses the same processes for all pairs. Faster, but a poorly optimised process then biases every pair. */
-  reusesProcesses: false,
   /** Records that each variant sends before its first measured run. */
   warmupCount: 300_000,
   /** Records per run. */
@@ -39,35 +36,25 @@ export async function measureIdempotenceCost(
   const {
     pairs: pairCount,
     runsPerPair,
-    reusesProcesses,
     warmupCount,
     count,
     runMsMax,
     partitions,
     batchSize,
   } = { ...DEFAULTS, ...options };
-  const benchmarkCount = reusesProcesses ? 1 : pairCount;
-  const [idempotentResults, nonIdempotentResults]: [BenchmarkVariantView[], BenchmarkVariantView[]] = [
-    [],
-    [],
-  ];
-  for (let i = 0; i < benchmarkCount; i++) {
-    const benchmark = {
-      experiment: 'idempotence',
-      contenders: ['true', 'false'].map((enabled) => ({
-        id: enabled === 'true' ? 'idempotent' : 'plain',
-        config: { acks: 'all', 'enable.idempotence': enabled, 'batch.size': String(batchSize) },
-      })),
-      partitions,
-      rounds: (runsPerPair * pairCount) / benchmarkCount,
-      load: { ...(runMsMax === undefined ? {} : { durationMs: runMsMax }), count, warmupCount },
-    };
-    const [idempotent, plain] = await runBenchmark(run, benchmark);
-    idempotentResults.push(requireNonNull(idempotent, 'the idempotent run'));
-    nonIdempotentResults.push(requireNonNull(plain, 'the non-idempotent run'));
-  }
-  const idempotent = mergeVariantResults(idempotentResults);
-  const plain = mergeVariantResults(nonIdempotentResults);
+  const benchmark = {
+    experiment: 'idempotence',
+    contenders: ['true', 'false'].map((enabled) => ({
+      id: enabled === 'true' ? 'idempotent' : 'plain',
+      config: { acks: 'all', 'enable.idempotence': enabled, 'batch.size': String(batchSize) },
+    })),
+    partitions,
+    rounds: runsPerPair * pairCount,
+    load: { ...(runMsMax === undefined ? {} : { durationMs: runMsMax }), count, warmupCount },
+  };
+  const variants = await runBenchmark(run, benchmark);
+  const idempotent = requireNonNull(variants[0], 'the idempotent run');
+  const plain = requireNonNull(variants[1], 'the non-idempotent run');
   const pairs = Array.from({ length: pairCount }, (_, i) => {
     const [from, to] = [i * runsPerPair, (i + 1) * runsPerPair];
     return { with: idempotent.runs.slice(from, to), without: plain.runs.slice(from, to) };

@@ -1,4 +1,3 @@
-import { requireNonNull } from '#core/base/assert.ts';
 import type { SummaryStats } from '#core/lab-api/views/scenario-views.ts';
 import type { BenchmarkVariantView, MetricName, RunMetrics } from './benchmark-results.ts';
 
@@ -33,12 +32,6 @@ function summarizeRuns(runs: readonly RunMetrics[]): BenchmarkVariantView['summa
     (metric) => [metric, computeSummaryStats(runs.map((run) => run[metric]))] as const,
   );
   return Object.fromEntries(entries) as BenchmarkVariantView['summary'];
-}
-
-/** Merges the results of one variant that was run in several successive processes. */
-export function mergeVariantResults(parts: readonly BenchmarkVariantView[]): BenchmarkVariantView {
-  const runs = parts.flatMap((part) => part.runs);
-  return { ...requireNonNull(parts[0], 'at least one process'), runs, summary: summarizeRuns(runs) };
 }
 
 /** Returns a variant's configuration, runs and summary statistics. */

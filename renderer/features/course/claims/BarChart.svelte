@@ -11,11 +11,10 @@
     readonly unit: string | undefined;
     readonly bars: ScenarioChart['bars'];
     readonly note?: string | undefined;
-    /** Pixels. */
-    readonly barHeight?: number;
   }
 
-  const { title, unit, bars, note, barHeight = 16 }: Props = $props();
+  const { title, unit, bars, note }: Props = $props();
+  const BAR_HEIGHT = 16;
   const SERIES_COLOUR_COUNT = 8;
   /** Caps the scale at this multiple of the largest median, so that an outlier does not flatten the bars. */
   const SCALE_CAP = 2.5;
@@ -45,11 +44,11 @@
     {#each bars as { label, stats }, i (label)}
       <li>
         <span class="label mono truncate">{label}</span>
-        <svg width="100%" height={barHeight} aria-hidden="true">
+        <svg width="100%" height={BAR_HEIGHT} aria-hidden="true">
           <rect
             x="0"
             y="2"
-            height={barHeight - 4}
+            height={BAR_HEIGHT - 4}
             width="{toPercent(stats.median)}%"
             rx="2"
             style:fill="var(--series-{(i % SERIES_COLOUR_COUNT) + 1})"
@@ -58,11 +57,11 @@
             <line
               x1="{toPercent(stats.min)}%"
               x2="{toPercent(stats.max)}%"
-              y1={barHeight / 2}
-              y2={barHeight / 2}
+              y1={BAR_HEIGHT / 2}
+              y2={BAR_HEIGHT / 2}
             />
             {#each [stats.min, stats.max].filter((end) => end <= scaleMax) as end, side (side)}
-              <line x1="{toPercent(end)}%" x2="{toPercent(end)}%" y1="4" y2={barHeight - 4} />
+              <line x1="{toPercent(end)}%" x2="{toPercent(end)}%" y1="4" y2={BAR_HEIGHT - 4} />
             {/each}
           {/if}
         </svg>

@@ -22,16 +22,11 @@
 
   /**
    * Selects a request in the inspector. If the request has not completed (`frame` is null), selects the producer
-   * instead. A lesson's producer has only its state after the run, which would contradict the step on screen.
+   * instead.
    */
   function selectRequest(frame: number | null): void {
     if (frame !== null) labWindow.selectFrame(frame);
-    else if (view && labWindow.source.isLive)
-      labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
-    else {
-      labWindow.selection.clear();
-      labWindow.toasts.add({ glyph: 'waiting', title: '', titleKey: 'batches.notInspectable' });
-    }
+    else if (view) labWindow.selection.select({ kind: 'process', process: view.accumulator.process });
   }
 
   function selectBatch({ partition, baseOffset, frame }: ProducerBatchView, recordIndex = 0): void {

@@ -50,8 +50,6 @@ export const producerDiagramEn = {
   'batches.bufferHint': 'Each batch reserves at least batch.size bytes until it is acknowledged or fails.',
   'batches.blocked': 'send() is blocked; max.block.ms expires in {ms, number} ms',
   'batches.exhausted': 'send() failed after max.block.ms: BufferExhaustedException',
-  'batches.notInspectable':
-    'At this step, the batch is still in the producer’s buffer, so it has no offset or completed request to inspect.',
   'batches.noRequest': 'No Produce request sent yet',
   'batches.wait': 'Batch wait',
   'batches.waitHint': 'Time from adding the first record to closing the batch',

@@ -51,8 +51,6 @@ export const producerDiagramKo: Record<keyof typeof producerDiagramEn, string> =
   'batches.bufferHint': '배치는 ACK를 받거나 실패할 때까지 최소 batch.size만큼의 메모리를 차지합니다.',
   'batches.blocked': 'send() 블로킹 중: max.block.ms 만료까지 {ms, number} ms',
   'batches.exhausted': 'max.block.ms가 지나 send() 실패: BufferExhaustedException',
-  'batches.notInspectable':
-    '이 단계에서는 배치가 아직 프로듀서 버퍼에 있어서, 살펴볼 오프셋이나 완료된 요청이 없습니다.',
   'batches.noRequest': '아직 보낸 요청이 없습니다',
   'batches.wait': '배치 대기',
   'batches.waitHint': '첫 레코드를 추가한 뒤 배치가 닫힐 때까지 걸린 시간',

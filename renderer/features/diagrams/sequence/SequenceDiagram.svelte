@@ -20,15 +20,13 @@
 
   interface Props {
     readonly scope: DiagramScope;
-    /** The items after the event with this sequence number belong to the current lesson step and are shaded. */
-    readonly highlightAfterSeq?: number | null;
   }
 
   const EXPANDED_RANGES_MAX = 20;
   /** Shorter transactions get no countdown, which would flicker while a producer runs automatically. */
   const COUNTDOWN_AFTER_MS = 1000;
 
-  const { scope, highlightAfterSeq = null }: Props = $props();
+  const { scope }: Props = $props();
   const text = useText();
   const labWindow = useLabWindow();
   const { session, selection, cursor, ticker } = labWindow;
@@ -146,7 +144,7 @@
       {view}
       {followKey}
       isRecorded={scope.source !== undefined}
-      {highlightAfterSeq}
+      highlightAfterSeq={null}
       {selectedKey}
       onSelect={select}
       heldControls={isLive && !cursor.isPast ? heldControls : undefined}
