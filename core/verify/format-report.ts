@@ -48,7 +48,7 @@ export function formatCoverage({ trialDetails, notTried, notes }: VerifyReport):
 export function formatOverview(report: VerifyReport): string {
   const lines = report.violations.map(
     (violation) =>
-      `${violation.snapshot} (${violation.anomaly}): ${describeSchedule(violation.schedule).text}. Seen ${formatFrequency(violation)}.`,
+      `${violation.snapshot} (${violation.anomaly}): ${describeSchedule(violation.schedule).text}. Seen ${formatFrequency(violation)}. ${violation.cause?.text ?? ''}`,
   );
   return lines.join('\n') || formatCoverage(report) || report.summary.text;
 }

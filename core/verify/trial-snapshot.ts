@@ -7,7 +7,13 @@ import type { SnapshotService } from '#core/lab/export/snapshot-service.ts';
 import { integerBetween } from '#core/lab-api/common-schemas.ts';
 import { describeSchedule, verifyMessage, verifyMessagesKo } from '#core/lab-api/verify-messages.ts';
 import { STORY_LIMITS, type StoryStep } from '#core/lab-api/views/story-views.ts';
-import { type Explanation, FAULT_KINDS, type Schedule } from '#core/lab-api/views/verify-views.ts';
+import {
+  type Explanation,
+  FAULT_KINDS,
+  type Schedule,
+  type VerifyReport,
+} from '#core/lab-api/views/verify-views.ts';
+import { formatOverview } from './format-report.ts';
 import { POINT_APIS } from './plan.ts';
 import type { Trial } from './trial/trial.ts';
 import type { VerifyHost } from './verify-host.ts';
@@ -33,15 +39,12 @@ const STORED_TRIAL = v.object({
   ),
 });
 
-/** Writes a trial's log snapshot. Its story ends at the violation, or else at `seq`. */
+/** Writes a trial's log snapshot. Its story ends at the violation, if there is one. */
 export async function saveTrial(
   trial: Trial,
   path: string,
-  {
-    schedule,
-    seq: endSeq,
-    explanation,
-  }: { readonly schedule: Schedule; readonly seq: number; readonly explanation: Explanation | undefined },
+  schedule: Schedule,
+  explanation: Explanation | undefined,
 ): Promise<void> {
   const { lab, instances, context } = trial;
   const { workload, checkCommand } = context;
@@ -50,7 +53,7 @@ export async function saveTrial(
     topics: [workload.input, ...workload.outputs].map(({ name }) => name),
   };
   const faults = describeSchedule(schedule);
-  const lines = explanation?.story ?? [{ seq: endSeq, text: faults }];
+  const lines = explanation?.story ?? [{ seq: trial.endSeq ?? lab.history.last, text: faults }];
   const conclusion = [explanation?.cause, explanation?.fix].flatMap((message) => message ?? []);
   const steps = lines.map(
     ({ seq, text }, index): StoryStep => ({
@@ -89,23 +92,24 @@ export function readTrial(host: VerifyHost, path: string): Promise<v.InferOutput
   });
 }
 
-/** Draws a trial's log snapshot as a replay page with another title and description. */
+/** Draws a trial's log snapshot as a replay page under a report's summary. The application's last lines are a note on the violation. */
 export function writeReportPage(
   host: VerifyHost,
-  {
-    snapshot,
-    path,
-    title,
-    description,
-  }: Readonly<Record<'snapshot' | 'path' | 'title' | 'description', string>>,
+  report: VerifyReport,
+  { snapshot, path }: { readonly snapshot: string; readonly path: string },
 ): Promise<void> {
+  const [violation] = report.violations;
+  const seq = violation?.story.at(-1)?.seq;
+  const output = violation?.applicationOutput
+    .map(({ instance, text }) => `instance-${instance}: ${text}`)
+    .join('\n');
+  const story = {
+    title: report.summary.text.slice(0, STORY_LIMITS.title),
+    description: formatOverview(report).slice(0, STORY_LIMITS.text),
+    notes: seq !== undefined && output ? [{ seq, text: output.slice(-STORY_LIMITS.text) }] : [],
+  };
   return withSnapshots(host, async (snapshots) => {
     const { archiveId: source } = await snapshots.open({ path: snapshot, upload: null });
-    const story = {
-      title: title.slice(0, STORY_LIMITS.title),
-      description: description.slice(0, STORY_LIMITS.text),
-      notes: [],
-    };
     await snapshots.export(EVERYTHING, { path, source, format: 'html', story, scenario: null });
   });
 }

@@ -16,7 +16,6 @@ import { SeededRandom } from '#core/sim/seeded-random.ts';
 import { learnExpectation } from './expectation.ts';
 import { explain } from './explain.ts';
 import { FaultSearch, type TrialResult } from './fault-search.ts';
-import { formatOverview } from './format-report.ts';
 import { adaptSchedule, isInShard, planFaults, planPairs, type Shard } from './plan.ts';
 import { createReport } from './report.ts';
 import { Semaphore } from './semaphore.ts';
@@ -182,10 +181,9 @@ class Verification {
         if (purpose === 'clean') this.#applicationOutput = trial.current.lastLines;
         return { status: 'inconclusive', note: describeError(error) };
       });
-      const seq = trial.lab.history.last;
       await trial.stopApplication();
       if (keepsTrials || result.status === 'failed' || id === 1)
-        await saveTrial(trial, this.#getSnapshotPath(id), { schedule, seq, explanation: result.explanation });
+        await saveTrial(trial, this.#getSnapshotPath(id), schedule, result.explanation);
       return { ...result, snapshot: keepsTrials ? getSnapshotName(id) : null };
     });
   }
@@ -234,12 +232,7 @@ class Verification {
       );
     const snapshot = this.#getSnapshotPath(report.violations[0]?.trialIds[0] ?? 1);
     if (!disk.exists(snapshot)) return;
-    await writeReportPage(this.#host, {
-      snapshot,
-      path: `${outDirectory}/${REPORT_PAGE}`,
-      title: report.summary.text,
-      description: formatOverview(report),
-    });
+    await writeReportPage(this.#host, report, { snapshot, path: `${outDirectory}/${REPORT_PAGE}` });
   }
 
   #getSnapshotPath(id: number): string {

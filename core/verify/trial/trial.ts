@@ -89,6 +89,8 @@ export class Trial {
   readonly instances: Instance[] = [];
   /** The longest time for which the application made no progress and then continued. */
   longestPauseMs = 0;
+  /** The position of the history before the final kill, which is not a fault. */
+  endSeq: number | undefined;
   readonly #directory: string;
   readonly #startedMs: number;
   #progress = '';
@@ -96,7 +98,6 @@ export class Trial {
   #hasNewInput = false;
   #releasePermit: Cancel | undefined;
   #poll: Promise<void> | undefined;
-  #isClosed = false;
 
   constructor(context: TrialContext, lab: Lab, directory: string) {
     this.context = context;
@@ -253,7 +254,7 @@ export class Trial {
 
   /** Kills the application for good. The cluster stays readable. */
   async stopApplication(): Promise<void> {
-    this.#isClosed = true;
+    this.endSeq ??= this.lab.history.last;
     await Promise.allSettled([this.#poll]);
     await Promise.all(this.instances.map((instance) => instance.kill()));
     this.#releasePermit?.();
@@ -271,7 +272,7 @@ export class Trial {
   }
 
   #throwIfEnded(): void {
-    if (this.#isClosed || this.context.signal?.aborted) throw new TaskCancelledError();
+    if (this.endSeq !== undefined || this.context.signal?.aborted) throw new TaskCancelledError();
     if (this.nowMs - this.#startedMs > TRIAL_TIMEOUT_MS)
       throw new MessageError(verifyMessage('verify.error.endless', { seconds: TRIAL_TIMEOUT_MS / 1000 }));
   }

@@ -25,7 +25,9 @@ test('tells the story of a duplicated record', async (context) => {
     ]),
   );
   expect(violations[0]?.applicationOutput).toContainEqual({ instance: 2, text: 'processing rec0002x' });
-  expect(fs.readFileSync(`${outDirectory}/report.html`, 'utf8')).toContain('instance-1 is killed.');
+  expect(fs.readFileSync(`${outDirectory}/report.html`, 'utf8')).toMatch(
+    /instance-2: processing rec0002x.+instance-1 is killed/s,
+  );
 });
 
 posixTest('rejects an unknown command', async (context) => {
