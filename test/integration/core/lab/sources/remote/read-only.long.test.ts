@@ -1,6 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { LOST_ACK } from '#core/challenge/catalogue/lost-ack.ts';
+import { toChallengeView } from '#core/challenge/challenge.ts';
 import { describeFailure } from '#core/lab/describe-failure.ts';
 import { requireCapability } from '#core/lab/sources/cluster.ts';
 import type { LabClient } from '#core/lab-api/client.ts';
@@ -25,15 +27,18 @@ function createInput(name: string, topic: string): unknown {
     ...fill('partition fromOffset baseOffset offset segment position timestampMs startOffset sinceSeq', 0),
     ...fill('runId frame recordsMax bytesMax partitions', 1),
     ...fill('partitionsAfter untilFrame error', null),
-    ...fill('clientIds apis keys', []),
+    ...fill('clientIds apis keys moves', []),
     ...fill('onlyErrors includeIdle verifiesFiles', true),
-    ...fill('text file download archiveId groupId clientId', topic),
+    ...fill('text file download archiveId groupId clientId searchId', topic),
     ...fill('a b', {}),
     id: name.startsWith('opened.') ? 'o1' : 1,
     source: name === 'snapshots.planCopy' ? 'o1' : undefined,
     figure: { diagram: 'lanes', panels: [{ clientIds: [], topics: [topic] }] },
     step: name.startsWith('demo.') ? 0 : '',
     topics: [topic],
+    challenge: LOST_ACK.id,
+    program: toChallengeView(LOST_ACK).program,
+    language: 'en',
     direction: 'up',
     side: 'request',
     target: { kind: 'record', topic, partition: 0, offset: 0 },
