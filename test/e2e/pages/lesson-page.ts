@@ -27,7 +27,7 @@ export class LessonPage {
     const language = (await this.#page.locator('html').getAttribute('lang')) === 'ko' ? 'ko' : 'en';
     const question = LESSONS.find((lesson) => lesson.id === id)?.text[language].question ?? id;
     await this.#page.keyboard.press('ControlOrMeta+k');
-    await this.#page.getByRole('combobox').fill(id);
+    await this.#page.getByRole('dialog').getByRole('combobox').fill(id);
     await this.#page.getByRole('option', { name: question }).click();
     await expect(this.headline).toHaveText(question);
     await this.waitForFigures();
