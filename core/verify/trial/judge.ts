@@ -1,5 +1,6 @@
 import { type Message, MessageError } from '#core/base/message.ts';
 import type { DeliveryFinding } from '#core/checks/check-delivery.ts';
+import type { StoredRecord } from '#core/checks/stored-records.ts';
 import { verifyMessage } from '#core/lab-api/verify-messages.ts';
 import { ANOMALIES, type Guarantee } from '#core/lab-api/views/verify-views.ts';
 import { findInputIds, LAST_STEP } from '../workload.ts';
@@ -153,14 +154,12 @@ export class Judge {
     );
   }
 
-  /** Returns a retry, dead-letter or repartition topic that has the record. */
+  /** Returns a retry, dead-letter or repartition topic that has the record. It can be an output topic for other records. */
   #findOtherTopic({ id }: DeliveryFinding): string | undefined {
-    const { topics, context } = this.#trial;
-    return topics.records.find(
-      (record) =>
-        record.isCommitted &&
-        context.workload.outputs.every(({ name }) => name !== record.topic) &&
-        findInputIds(record).includes(id ?? ''),
+    const hasId = (record: StoredRecord) => findInputIds(record).includes(id ?? '');
+    const expected = new Set(this.#baseline.output.filter(hasId).map(({ topic }) => topic));
+    return this.#trial.topics.records.find(
+      (record) => record.isCommitted && !expected.has(record.topic) && hasId(record),
     )?.topic;
   }
 }

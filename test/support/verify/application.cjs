@@ -29,6 +29,10 @@ const HANDLERS = {
   transactional: transact,
   'random-id': transact,
   'at-least-once': (messages, next) => send(messages).then(() => commit(next)),
+  'at-least-once-dead-letter': (messages, next) =>
+    (next.offset === '1' ? Promise.reject(new Error('Invalid order')) : send(messages))
+      .catch(() => plain.send({ topic: 'audit', messages }))
+      .then(() => commit(next)),
   'at-most-once': (messages, next) => commit(next).then(() => send(messages)),
   'offset-behind': (messages, next) => transact(messages, { ...next, offset: String(next.offset - 1) }),
   'two-transactions': (messages, next) => transact(messages).then(() => transact(messages, next, 'audit')),

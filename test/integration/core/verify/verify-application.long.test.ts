@@ -44,6 +44,16 @@ describe.concurrent('one fault', () => {
     });
   });
 
+  test('a record that a fault diverts to another output topic is not lost', async (context) => {
+    const { result, trialDetails } = await runSchedule(
+      context,
+      'at-least-once-dead-letter',
+      'fatal-error Produce',
+      { outputs, guarantee: 'at-least-once' },
+    );
+    expect([result, trialDetails.at(-1)?.note?.key]).toEqual(['inconclusive', 'verify.error.diverted']);
+  });
+
   test("the user's check decides", async (context) => {
     const script = `${createDirectory(context)}/check.cjs`;
     fs.writeFileSync(
