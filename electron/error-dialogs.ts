@@ -117,7 +117,7 @@ function summarize(error: unknown): string {
 }
 
 /** Shows a message box on the visible window, if any. On macOS, a dialog without a parent window blocks the main process. */
-function showMessageBox(options: MessageBoxOptions): ReturnType<typeof dialog.showMessageBox> {
+export function showMessageBox(options: MessageBoxOptions): ReturnType<typeof dialog.showMessageBox> {
   const window = findVisibleWindow();
   const titled = { title: app.name, noLink: true, ...options };
   return window ? dialog.showMessageBox(window, titled) : dialog.showMessageBox(titled);

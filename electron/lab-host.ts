@@ -1,14 +1,23 @@
 /** Runs the lab in Electron's main process and stops it before the application quits. */
 
-import { app, MessageChannelMain, type MessagePortMain, type WebContents } from 'electron';
+import {
+  app,
+  type BrowserWindow,
+  MessageChannelMain,
+  type MessagePortMain,
+  type WebContents,
+} from 'electron';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { getChosenDataDirectory, getDefaultDataDirectory, startUserLab } from '#core/host/start-lab.ts';
 import type { LabTransport } from '#core/lab-api/transport.ts';
 import type { CommandLine } from './command-line.ts';
+import { showMessageBox } from './error-dialogs.ts';
+import { getCurrentLabels } from './language.ts';
 import { exitAfterDialog, monitorStartup, showStartFailure } from './startup.ts';
 
 export class LabHost {
   readonly #running: RunningLab;
+  #isQuitting = false;
   #isStopped = false;
 
   /**
@@ -43,11 +52,13 @@ export class LabHost {
     app.on('before-quit', (event) => {
       if (this.#isStopped) return;
       event.preventDefault();
-      void running.stop().finally(() => {
-        this.#isStopped = true;
-        app.quit();
-      });
+      void this.#quit();
     });
+  }
+
+  /** True from a request to quit, unless the user cancels it. */
+  get isQuitting(): boolean {
+    return this.#isQuitting;
   }
 
   get lab(): RunningLab['lab'] {
@@ -67,6 +78,46 @@ export class LabHost {
     contents.on('dom-ready', sendPort);
     contents.once('destroyed', () => disconnect());
   }
+
+  /** Keeps the window open while the user decides about unsaved results, because closing it quits the application. */
+  guardClosing(window: BrowserWindow): void {
+    window.on('close', (event) => {
+      if (this.#isStopped || !this.#hasUnsavedSearch) return;
+      event.preventDefault();
+      app.quit();
+    });
+  }
+
+  /** The results of a bundled example need no confirmation. */
+  get #hasUnsavedSearch(): boolean {
+    const search = this.lab.searches?.view();
+    return typeof search?.target === 'object' && search.hasUnsavedResults;
+  }
+
+  async #quit(): Promise<void> {
+    if (this.#isQuitting) return;
+    this.#isQuitting = true;
+    if (this.#hasUnsavedSearch && !(await confirmDiscardingSearch())) {
+      this.#isQuitting = false;
+      return;
+    }
+    await this.#running.stop().finally(() => {
+      this.#isStopped = true;
+      app.quit();
+    });
+  }
+}
+
+async function confirmDiscardingSearch(): Promise<boolean> {
+  const labels = getCurrentLabels();
+  const { response } = await showMessageBox({
+    type: 'warning',
+    message: labels.unsavedSearch,
+    detail: labels.unsavedSearchDetail,
+    buttons: [labels.cancel, labels.discardAndQuit],
+    cancelId: 0,
+  });
+  return response !== 0;
 }
 
 /** Creates the lab's transport over a window's MessagePort. */

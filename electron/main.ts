@@ -75,10 +75,11 @@ async function start(): Promise<void> {
 
   await waitForPageLoad(window.webContents, page.ready);
   host.connect(window.webContents);
+  host.guardClosing(window);
   showWindow(window);
   mainWindow = window;
   reportStarted();
-  offerPageRecovery(window.webContents);
+  offerPageRecovery(window.webContents, () => host.isQuitting);
   reportCorruptState();
 }
 

@@ -6,15 +6,13 @@ import { getCurrentLabels } from './language.ts';
  * Offers to reload the page when its process crashes or hangs. The lab runs in the main process and is unaffected. Every reload
  * needs the user's confirmation, so a page that keeps crashing cannot cause a loop.
  */
-export function offerPageRecovery(contents: WebContents): void {
+export function offerPageRecovery(contents: WebContents, isQuitting: () => boolean): void {
   let hangDialog: AbortController | undefined;
   let isKillRequested = false;
-  let isQuitting = false;
-  app.on('before-quit', () => (isQuitting = true));
 
   contents.on('render-process-gone', async (_event, { reason, exitCode }) => {
     hangDialog?.abort();
-    if (isQuitting) return;
+    if (isQuitting()) return;
     const labels = getCurrentLabels();
     const choice = isKillRequested
       ? 'reload'
