@@ -1,15 +1,8 @@
 /** `fencepost verify`: searches for a fault that makes the user's application break its delivery guarantee. */
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  unlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describeError } from '#core/base/message.ts';
+import { pluralize } from '#core/base/pluralize.ts';
 import { ApplicationHost } from '#core/host/application-host.ts';
 import { formatCommandLine } from '#core/host/command-line.ts';
 import { describeSchedule } from '#core/lab-api/verify-messages.ts';
@@ -105,7 +98,7 @@ async function loadReplay(
   return { workload, replay: schedule };
 }
 
-/** Fails before the search if its results cannot be written, and removes an earlier search's, which would look like new ones. */
+/** Fails before the search if its results cannot be written. */
 function prepareOutput({ platform }: VerifyHost, out: string, { junit, replay }: VerifyArguments): void {
   if (replay !== undefined && resolvePath(dirname(replay)) === resolvePath(out))
     throw new UsageError(`--out ${out}: the results would replace ${replay}. Choose another directory.`);
@@ -118,8 +111,6 @@ function prepareOutput({ platform }: VerifyHost, out: string, { junit, replay }:
     mkdirSync(out, { recursive: true });
     accessSync(out, constants.W_OK);
     assertSafeOutputPath(platform.disk, resolvePath(join(out, REPORT_PAGE)), 'html');
-    for (const name of readdirSync(out))
-      if (name === REPORT_PAGE || /^(failure|trial)-\d+\.fence$/.test(name)) unlinkSync(join(out, name));
   });
 }
 
@@ -155,7 +146,7 @@ function printReport(
   command: readonly string[],
   { port, check }: VerifyArguments,
 ): void {
-  const { result, summary, violations, trials, trialDetails, applicationOutput } = report;
+  const { result, summary, violations, trials, applicationOutput } = report;
   const options = [
     ...(port === '0' ? [] : ['--port', port]),
     ...(check === undefined ? [] : ['--check', check]),
@@ -179,8 +170,7 @@ function printReport(
       ["The application's last output:", ...applicationOutput.map(({ text }) => text)].join('\n  '),
     existsSync(page) && `Report: ${page}`,
     result === 'passed' && summary.text,
-    result === 'failed' &&
-      `${trialDetails.filter(({ status }) => status === 'failed').length} of ${trials} trials failed.`,
+    result === 'failed' && `${pluralize(violations.length, 'distinct violation')} in ${trials} trials.`,
   ];
   for (const section of sections) if (section) printLine(`\n${section}`);
 }

@@ -25,7 +25,7 @@ import {
 import { formatCommandLine } from './command-line.ts';
 import { describeInstallation } from './installation.ts';
 import { splitLines } from './line-splitter.ts';
-import { signalProcessTree } from './process-tree.ts';
+import { createProcessTag, PROCESS_TAG, signalProcessTree, signalTaggedProcesses } from './process-tree.ts';
 import { isListenError } from './running-lab.ts';
 import { Watchdog } from './watchdog.ts';
 
@@ -47,6 +47,7 @@ export class ApplicationHost implements VerifyHost {
   readonly #signal: AbortSignal;
   readonly #root = createTemporaryDirectory('verify');
   readonly #watchdog = new Watchdog(this.#root);
+  #spawnCount = 0;
 
   /** @param signal Kills a running check. */
   constructor(command: readonly string[], signal: AbortSignal) {
@@ -149,9 +150,11 @@ export class ApplicationHost implements VerifyHost {
     onLine: (line: string) => void,
   ): Promise<ApplicationProcess> {
     await this.#watchdog.ensureStarted();
+    const tagPath = `${this.#root}/${++this.#spawnCount}`;
     // Standard input stays open, because some applications run until it ends.
     const child = spawn(program, args, {
       ...options,
+      env: { ...(options.env ?? process.env), [PROCESS_TAG]: createProcessTag(tagPath) },
       stdio: 'pipe',
       detached: this.hasSignals,
       windowsHide: true,
@@ -179,6 +182,7 @@ export class ApplicationHost implements VerifyHost {
         hasExited = true;
         // A wrapper such as `npm start` can leave its children behind.
         if (this.hasSignals) signalProcessTree(osPid, 'SIGKILL');
+        signalTaggedProcesses(tagPath, 'SIGKILL');
         this.#watchdog.unwatch(-osPid);
         const finish = () => resolve({ exitCode, signal });
         child.once('close', finish);
@@ -189,7 +193,9 @@ export class ApplicationHost implements VerifyHost {
       osPid,
       exited,
       signal(name) {
-        if (!hasExited) signalProcessTree(osPid, name);
+        if (hasExited) return;
+        signalProcessTree(osPid, name);
+        if (name !== 'SIGKILL') signalTaggedProcesses(tagPath, name, osPid);
       },
     };
   }

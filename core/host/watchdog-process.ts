@@ -3,11 +3,12 @@
  * itself.
  *
  * The lab writes `+<pid>` and `-<pid>` lines to stdin to add and remove OS processes. When the lab exits for any
- * reason, stdin closes and every listed process is killed. Then the temporary directories in its arguments are removed.
+ * reason, stdin closes and every listed process is killed. Then the temporary directories in its arguments are removed,
+ * with the processes that are tagged with them.
  */
 import { removeTemporaryDirectory } from '#core/platform/node/temporary-directory.ts';
 import { splitLines } from './line-splitter.ts';
-import { signalProcessTree } from './process-tree.ts';
+import { signalProcessTree, signalTaggedProcesses } from './process-tree.ts';
 
 const pids = new Set<number>();
 
@@ -25,7 +26,10 @@ process.stdin.on('close', () => {
       // The process has already exited.
     }
   }
-  process.argv.slice(2).forEach(removeTemporaryDirectory);
+  for (const directory of process.argv.slice(2)) {
+    signalTaggedProcesses(directory, 'SIGKILL');
+    removeTemporaryDirectory(directory);
+  }
   process.exit(0);
 });
 process.stdin.on('error', () => process.stdin.destroy());

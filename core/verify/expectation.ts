@@ -11,6 +11,8 @@ type Output = readonly StoredRecord[];
 export interface Expectation {
   /** `id`: by the input ID in each record. `content`: as a multiset. `total`: by the last number of each key. */
   readonly matching: 'id' | 'content' | 'total';
+  /** False if every input causes the same number of records in each topic, which rules out output that is written once per batch. */
+  readonly mayDependOnBatching: boolean;
   /**
    * Returns the anomalies in a committed output, or null if it differs in a way that proves nothing.
    * @param inputs The records that were written, including any aborted ones.
@@ -52,20 +54,27 @@ function expectIds(
     clean.some((record) => findInputIds(record).length > 1) &&
     [...byId.values()].some(({ length }) => length > 1);
   if (byId.size === 0 || skipsUpdates || accumulates) return undefined;
+  const countExpected = (id: string) => countByTopic(byId.get(id) ?? []);
   return {
     matching: 'id',
-    check: (inputs, output, guarantee) =>
-      checkDelivery(
+    mayDependOnBatching: new Set(cleanInputs.map(({ id }) => [...countExpected(id)].sort().join())).size > 1,
+    check(inputs, output, guarantee) {
+      const attributed = attribute(output);
+      const findings = checkDelivery(
         inputs.map(({ id, key, isAborted }) => ({
           id,
           isAborted,
-          expected: countByTopic(byId.get(id) ?? []),
+          expected: countExpected(id),
           // An application may process different keys concurrently.
           orderKey: isOrdered ? key?.toString('latin1') : undefined,
         })),
-        attribute(output),
+        attributed,
         guarantee,
-      ),
+      );
+      // A record in another topic than without faults can be a second copy, or only the report of an error.
+      const hasUnexpected = attributed.some(({ id, topic }) => !countExpected(id).has(topic));
+      return findings.length === 0 && hasUnexpected && isForbidden('duplicate', guarantee) ? null : findings;
+    },
   };
 }
 
@@ -98,6 +107,7 @@ function compareGroups(
   const expected = groupBy(clean, getGroup);
   return {
     matching,
+    mayDependOnBatching: true,
     check(inputs, output, guarantee) {
       const actual = groupBy(output, getGroup);
       const hasAborted = inputs.some(({ isAborted }) => isAborted);

@@ -128,7 +128,11 @@ class Verification {
         1,
       );
     }
-    if (this.#cleanRuns.size === CLEAN_RUNS && checkCommand === undefined && learn()?.matching !== 'id')
+    if (
+      this.#cleanRuns.size === CLEAN_RUNS &&
+      checkCommand === undefined &&
+      learn()?.mayDependOnBatching !== false
+    )
       await search.runAll([search.plan('clean', [])], 1);
     const failed = search.trials.find(({ status }) => status !== 'passed');
     const expectation = checkCommand === undefined ? learn() : undefined;
@@ -225,6 +229,7 @@ class Verification {
   async #writeFiles(report: VerifyReport): Promise<void> {
     const { disk } = this.#host.platform;
     const { outDirectory } = this.#options;
+    this.#removeEarlierResults(report);
     for (const { snapshot, trialIds } of report.violations)
       disk.replace(
         `${outDirectory}/${snapshot}`,
@@ -233,6 +238,17 @@ class Verification {
     const snapshot = this.#getSnapshotPath(report.violations[0]?.trialIds[0] ?? 1);
     if (!disk.exists(snapshot)) return;
     await writeReportPage(this.#host, report, { snapshot, path: `${outDirectory}/${REPORT_PAGE}` });
+  }
+
+  /** Removes files that would look like this search's. An inconclusive search, as after a mistyped command, keeps the failures. */
+  #removeEarlierResults({ result, trialDetails }: VerifyReport): void {
+    const { disk } = this.#host.platform;
+    const { outDirectory } = this.#options;
+    const current = new Set(trialDetails.map(({ snapshot }) => snapshot));
+    const pattern = result === 'inconclusive' ? /^trial-\d+\.fence$/ : /^(failure|trial)-\d+\.fence$/;
+    for (const { name } of disk.list(outDirectory))
+      if (name === REPORT_PAGE || (pattern.test(name) && !current.has(name)))
+        disk.remove(`${outDirectory}/${name}`);
   }
 
   #getSnapshotPath(id: number): string {

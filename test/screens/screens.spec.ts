@@ -169,7 +169,7 @@ async function testApplication({ page, guide, choose, draw }: Part): Promise<voi
   await expect(page.getByRole('row', { name: /Produce/ }).first()).toBeVisible();
 }
 
-async function searchForFaults({ page, guide }: Part): Promise<void> {
+async function searchForFaults({ page, guide, draw }: Part): Promise<void> {
   test.setTimeout(SEARCH_TIMEOUT_MS);
   await guide.goTo('Verify');
   for (const label of ['Command', 'Working folder']) await expect(guide.find('textbox', label)).toBeEmpty();
@@ -180,6 +180,7 @@ async function searchForFaults({ page, guide }: Part): Promise<void> {
   await expect(guide.find('button', 'Save results')).toBeEnabled();
   await expect(guide.find('button', 'Run again')).toBeEnabled();
   await expect(page.getByRole('figure')).toBeVisible();
+  await draw('verify');
   await guide.press('Change application');
 }
 

@@ -4,6 +4,7 @@ import type { OutputOf } from '#core/lab-api/contract.ts';
 import {
   type ApplicationSettings,
   DEFAULT_APPLICATION,
+  EXAMPLE_APPLICATION,
   type SearchTarget,
   type SearchView,
 } from '#core/lab-api/verify-contract.ts';
@@ -145,13 +146,20 @@ export class VerifyStore {
     return this.search.value?.opened.find(({ source }) => source === this.#labWindow.source.id)?.snapshot;
   }
 
+  /** The search's topics. The outputs come first, because they show the anomaly. */
+  get #topics(): string[] {
+    const target = this.search.value?.target;
+    const { input, outputs } = typeof target === 'object' ? target : EXAMPLE_APPLICATION;
+    return `${outputs} ${input}`.replaceAll(/:\d+/g, '').match(/[^\s,]+/g) ?? [];
+  }
+
   async #readDetails(ref: SourceRef): Promise<TrialDetails | null> {
     if (this.#sourceSnapshot === undefined) return null;
     const { session } = this.#labWindow;
     const [partitions, output] = await Promise.all([
       session.call('story.scene', {
         ...ref,
-        figure: { diagram: 'lanes', panels: [{ clientIds: [], topics: [] }] },
+        figure: { diagram: 'lanes', panels: [{ clientIds: [], topics: this.#topics }] },
       }),
       session.call('verify.output', ref),
     ]);

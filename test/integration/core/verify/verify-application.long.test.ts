@@ -83,12 +83,14 @@ describe.concurrent('one fault', () => {
         ...APPLICATION,
         mode,
       );
+    fs.cpSync(`${out}/failure-1.fence`, `${out}/transactional/failure-1.fence`);
     const [faulty, fixed] = await Promise.all([replay('at-least-once'), replay('transactional')]);
     expect(faulty).toMatchObject({ status: 1, out: expect.stringMatching(/DUPLICATE.+Cause.+--replay/s) });
     expect(fixed).toMatchObject({
       status: 0,
       out: expect.stringMatching(/Not tried.+No violation in 3 trials/s),
     });
+    expect(fs.readdirSync(`${out}/transactional`)).toEqual(['report.html']);
     expect(fs.readFileSync(`${out}/at-least-once.xml`, 'utf8')).toContain('<failure message="duplicate">');
   });
 });

@@ -30,8 +30,11 @@ test('tells the story of a duplicated record', async (context) => {
   );
 });
 
-posixTest('rejects an unknown command', async (context) => {
-  const result = await runCli(...VERIFY, '--out', createDirectory(context), '--', 'no-such-program');
+posixTest('rejects an unknown command, and keeps the earlier results', async (context) => {
+  const out = createDirectory(context);
+  for (const name of ['failure-1.fence', 'report.html']) fs.writeFileSync(`${out}/${name}`, '');
+  const result = await runCli(...VERIFY, '--out', out, '--', 'no-such-program');
+  expect(fs.readdirSync(out)).toHaveLength(2);
   expect(result).toMatchObject({
     status: 2,
     err: expect.stringContaining('"no-such-program" was not found'),
@@ -53,9 +56,13 @@ test('rejects a busy port', async (context) => {
   expect(result).toMatchObject({ status: 2, err: expect.stringContaining(`Port ${port} is unavailable`) });
 });
 
-test('shows the output of an application that exits at once', async (context) => {
+test('shows the output of an application that exits at once, and keeps the earlier failures', async (context) => {
+  const out = createDirectory(context);
+  for (const name of ['failure-1.fence', 'report.html']) fs.writeFileSync(`${out}/${name}`, '');
   const command = [process.execPath, '-e', 'console.log("no config"); process.exitCode = 7'];
-  const result = await runCli(...VERIFY, '--out', createDirectory(context), '--', ...command);
+  const result = await runCli(...VERIFY, '--out', out, '--', ...command);
+  expect(fs.existsSync(`${out}/failure-1.fence`)).toBe(true);
+  expect(fs.readFileSync(`${out}/report.html`, 'utf8')).toContain('exited with status 7');
   expect(result).toMatchObject({ status: 3, err: expect.stringContaining('exited with status 7') });
   expect(JSON.parse(result.out).applicationOutput).toMatchObject([{ text: 'no config' }]);
 });
@@ -65,7 +72,13 @@ posixTest.for(['SIGINT', 'SIGKILL'] as const)(
   async (signal, context) => {
     const directory = createDirectory(context);
     const pidFile = `${directory}/pid`;
-    const wrapper = ['sh', '-c', 'yes & echo $! > "$0.new"; mv "$0.new" "$0"; wait', pidFile];
+    // With job control, the second child gets its own process group.
+    const wrapper = [
+      'bash',
+      '-c',
+      'yes & first=$!; set -m; sleep 100 & echo $first $! > "$0.new"; mv "$0.new" "$0"; wait',
+      pidFile,
+    ];
     const child = spawn(process.execPath, [...CLI_ARGS, ...VERIFY, '--out', directory, '--', ...wrapper], {
       env: { ...process.env, TMPDIR: directory },
     });
@@ -74,7 +87,8 @@ posixTest.for(['SIGINT', 'SIGKILL'] as const)(
     expect(listTemporary()).toHaveLength(1);
     child.kill(signal);
     expect(await once(child, 'exit')).toEqual(signal === 'SIGINT' ? [130, null] : [null, signal]);
-    await expect.poll(() => isProcessAlive(Number(fs.readFileSync(pidFile, 'utf8')))).toBe(false);
+    const pids = fs.readFileSync(pidFile, 'utf8').split(' ').map(Number);
+    await expect.poll(() => pids.map((pid) => isProcessAlive(pid))).toEqual([false, false]);
     await expect.poll(listTemporary).toEqual([]);
   },
 );

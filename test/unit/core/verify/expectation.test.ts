@@ -40,3 +40,20 @@ test.each([
 ])('learns nothing from %s', (_, ...runs) => {
   expect(learnExpectation(INPUTS, runs.map(parseOutput))).toBeUndefined();
 });
+
+test('draws no conclusion from a second copy in another output topic, unless duplicates are allowed', () => {
+  const clean = parseOutput('#1= #2= #3=');
+  const output = [...clean, ...parseOutput('#2=').map((record) => ({ ...record, topic: 'rejected' }))];
+  const expectation = learnExpectation(INPUTS, [clean]);
+  expect(expectation?.check(INPUTS, output, 'exactly-once')).toBeNull();
+  expect(expectation?.check(INPUTS, output, 'at-least-once')).toEqual([]);
+});
+
+test.each([
+  ['one record per input', '#1= #2= #3=', false],
+  ['two records per input', '#1=a #1=b #2=a #2=b #3=a #3=b', false],
+  ['summaries that name the first input of a batch', '#1= #1=count #2= #3= #2=count', true],
+  ['records without IDs', 'a=x b=y c=z', true],
+])('finds whether %s may depend on batching', (_, clean, mayDependOnBatching) => {
+  expect(learnExpectation(INPUTS, [parseOutput(clean)])).toMatchObject({ mayDependOnBatching });
+});
