@@ -40,9 +40,9 @@ export const batchingGrid: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const { cells } = await context.step('grid', async () => {
+  const cells = await context.step('grid', async () => {
     const result = await context.measure(measureBatching, GRID);
-    addMetricChart(context, listVariants(result.cells, 'throughput'), 'recordsPerSecond');
+    addMetricChart(context, listVariants(result, 'throughput'), 'recordsPerSecond');
     return result;
   });
   await context.step('compare', () => compare(context, cells));

@@ -19,15 +19,15 @@ export const codecs: Scenario = {
 };
 
 async function run(context: ScenarioContext): Promise<void> {
-  const result = await context.step('measure', async () => {
+  const rows = await context.step('measure', async () => {
     const measured = await context.measure(measureCodecs, LOAD);
     context.addChart(
       'ratio',
-      measured.codecs.map(({ codec, ratio }) => createBar(codec, ratio)),
+      measured.map(({ codec, ratio }) => createBar(codec, ratio)),
     );
     return measured;
   });
-  await context.step('compare', () => compare(context, result.codecs));
+  await context.step('compare', () => compare(context, rows));
 }
 
 function compare(context: ScenarioContext, rows: readonly CodecRow[]): void {

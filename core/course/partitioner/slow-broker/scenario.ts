@@ -5,7 +5,7 @@ import { checkBenchmarkRuns, createBar, formatMedians } from '../../benchmark-he
 import { text } from './text.ts';
 
 const BROKERS = 3;
-const LOAD = { delayMs: 20, rounds: 1, durationMs: 2_000 };
+const LOAD = { delayMs: 20, rounds: 1, ratePerSecond: 1_000, durationMs: 2_000 };
 /** Each broker's share under round robin, exact to within one record. */
 const EQUAL_SHARE = 1 / BROKERS;
 /** The share above which sticky counts as overloading the slow broker. */

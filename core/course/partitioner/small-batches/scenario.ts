@@ -38,7 +38,7 @@ async function run(context: ScenarioContext): Promise<void> {
     bursts: BURST_COUNT,
   };
   const variants = await context.step('race', async () => {
-    const { contenders } = await context.measure(measurePartitioners, { ...load, compression: 'zstd' });
+    const contenders = await context.measure(measurePartitioners, { ...load, compression: 'zstd' });
     addMetricChart(context, contenders, 'recordsPerBatch');
     addMetricChart(context, contenders, 'requests');
     return contenders;

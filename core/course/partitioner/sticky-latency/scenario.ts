@@ -25,7 +25,7 @@ export const stickyLatency: Scenario = {
 async function run(context: ScenarioContext): Promise<void> {
   const load = { ...LOAD, partitions: PARTITIONS };
   const variants = await context.step('race', async () => {
-    const { contenders } = await context.measure(measurePartitioners, load);
+    const contenders = await context.measure(measurePartitioners, load);
     addMetricChart(context, contenders, 'requests');
     return contenders;
   });
@@ -37,8 +37,8 @@ async function run(context: ScenarioContext): Promise<void> {
   });
   await context.step('oneBroker', async () => {
     const single = await context.measure(measurePartitioners, { ...load, brokers: 1 });
-    addMetricChart(context, single.contenders, 'p50Ms', 'oneBroker');
-    context.observe('p50OneBroker', { observed: formatMedians(single.contenders, 'p50Ms', 2) });
+    addMetricChart(context, single, 'p50Ms', 'oneBroker');
+    context.observe('p50OneBroker', { observed: formatMedians(single, 'p50Ms', 2) });
   });
 }
 

@@ -5,9 +5,7 @@ const MICROS_PER_MS = 1000;
 /** Latency percentiles in milliseconds; all 0 if nothing was recorded. */
 export type LatencySummary = {
   readonly p50: number;
-  readonly p90: number;
   readonly p99: number;
-  readonly max: number;
 };
 
 /** An HDR histogram of latencies, with microsecond resolution and three significant digits. */
@@ -21,6 +19,6 @@ export class LatencyHistogram {
 
   summary(): LatencySummary {
     const toMs = (percentile: number): number => this.#micros.percentile(percentile) / MICROS_PER_MS;
-    return { p50: toMs(50), p90: toMs(90), p99: toMs(99), max: toMs(100) };
+    return { p50: toMs(50), p99: toMs(99) };
   }
 }

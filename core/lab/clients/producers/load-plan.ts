@@ -6,8 +6,6 @@ export type LoadPlan = {
   readonly count?: number;
   /** Time limit. At least one of `count` and `durationMs` must be set; the load stops at whichever is reached first. */
   readonly durationMs?: number;
-  /** Records sent before the measurement starts, in addition to `count`. */
-  readonly warmupCount?: number;
   /** Size of each record value in bytes. */
   readonly valueSize: number;
   /** `json`: realistically compressible orders. `padded`: the value's size, followed by spaces. */
@@ -23,7 +21,7 @@ export type LoadPlan = {
   readonly burst?: number;
 };
 
-/** The measurements of a load, excluding its warm-up. */
+/** The measurements of a load. */
 export type LoadResult = {
   readonly acknowledged: number;
   readonly failed: number;

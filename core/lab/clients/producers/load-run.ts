@@ -26,7 +26,7 @@ export interface LoadContext {
   readonly requests: () => number;
 }
 
-/** The counters of the current measurement. */
+/** The counters of a load. */
 interface LoadCounters {
   acknowledged: number;
   failed: number;
@@ -36,12 +36,8 @@ interface LoadCounters {
 }
 
 /** Sends the load to `topic`; resolves when every record is acknowledged or has failed. */
-export async function runLoad(context: LoadContext, topic: string, plan: LoadPlan): Promise<LoadResult> {
-  const run = new LoadRun(context, topic, plan);
-  if (plan.warmupCount !== undefined && plan.warmupCount > 0) {
-    await run.send({ count: plan.warmupCount, untilMs: Number.POSITIVE_INFINITY });
-  }
-  return run.measure();
+export function runLoad(context: LoadContext, topic: string, plan: LoadPlan): Promise<LoadResult> {
+  return new LoadRun(context, topic, plan).measure();
 }
 
 class LoadRun {
@@ -49,7 +45,7 @@ class LoadRun {
   readonly #topic: string;
   readonly #plan: LoadPlan;
   readonly #values: LoadValues;
-  #counters = createCounters();
+  readonly #counters = createCounters();
   #outstanding = 0;
   #onCapacity: (() => void) | undefined;
 
@@ -63,11 +59,10 @@ class LoadRun {
   async measure(): Promise<LoadResult> {
     const { clock, cpu, requests } = this.#context;
     const { count = Number.POSITIVE_INFINITY, durationMs = Number.POSITIVE_INFINITY } = this.#plan;
-    this.#counters = createCounters();
     const requestsBefore = requests();
     const cpuBefore = cpu.usage();
     const startedMs = clock.monotonicMs();
-    await this.send({ count, untilMs: startedMs + durationMs });
+    await this.#send({ count, untilMs: startedMs + durationMs });
     const elapsedMs = clock.monotonicMs() - startedMs;
     const cpuAfter = cpu.usage();
     const { acknowledged, failed, bytes, errors, latency } = this.#counters;
@@ -85,7 +80,7 @@ class LoadRun {
   }
 
   /** Sends up to `count` records until the monotonic time `untilMs`, and waits for the last acknowledgement. */
-  async send({ count, untilMs }: { readonly count: number; readonly untilMs: number }): Promise<void> {
+  async #send({ count, untilMs }: { readonly count: number; readonly untilMs: number }): Promise<void> {
     const { clock } = this.#context;
     const { burst } = this.#plan;
     if (burst !== undefined) return this.#sendInBursts({ count, untilMs, burst });

@@ -3,20 +3,21 @@
  * at a fixed rate. The topic has a replica on each of three brokers.
  */
 
-import type { Load } from '../producer-actions.ts';
 import type { Run } from '../runner.ts';
 import type { AcksResult } from './benchmark-results.ts';
-import { type RunTimeLimit, runBenchmark } from './run-benchmark.ts';
+import { type BenchmarkLoad, runBenchmark } from './run-benchmark.ts';
 import type { BenchmarkVariantPlan } from './summary-stats.ts';
 
-const DEFAULTS = {
-  rounds: 5,
+interface AcksOptions {
+  readonly rounds: number;
   /** Records per throughput run. */
-  count: 200_000,
+  readonly count: number;
   /** Records per second in a latency run, which lasts `durationMs`. */
-  ratePerSecond: 1_000,
-  durationMs: 2_000,
-};
+  readonly ratePerSecond: number;
+  readonly durationMs: number;
+  /** Time limit of each throughput run. */
+  readonly runMsMax: number;
+}
 
 const TOPIC = { partitions: 1, brokers: 3, replicationFactor: 3 } as const;
 
@@ -33,17 +34,13 @@ const VARIANTS: readonly BenchmarkVariantPlan[] = ['0', '1', 'all'].map((acks) =
  * Measures throughput and latency for each acks setting.
  * @throws {TaskCancelledError}
  */
-export async function measureAcks(
-  run: Run,
-  options: Partial<typeof DEFAULTS> & RunTimeLimit = {},
-): Promise<AcksResult> {
-  const { rounds, count, runMsMax, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
-  const limit = runMsMax === undefined ? {} : { durationMs: runMsMax };
+export async function measureAcks(run: Run, options: AcksOptions): Promise<AcksResult> {
+  const { rounds, count, runMsMax, ratePerSecond, durationMs } = options;
   const warmupCount = Math.round(count / 4);
-  const measure = (load: Load) =>
+  const measure = (load: BenchmarkLoad) =>
     runBenchmark(run, { experiment: 'acks', contenders: VARIANTS, ...TOPIC, rounds, load });
   return {
-    throughput: await measure({ ...limit, count, warmupCount }),
+    throughput: await measure({ durationMs: runMsMax, count, warmupCount }),
     latency: await measure({
       durationMs,
       ratePerSecond,

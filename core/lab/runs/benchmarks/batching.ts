@@ -5,31 +5,29 @@
 
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Run } from '../runner.ts';
-import type { BatchingCell, BatchingResult, RunMetrics } from './benchmark-results.ts';
+import type { BatchingCell, RunMetrics } from './benchmark-results.ts';
 import { withVariants } from './run-benchmark.ts';
 import { toVariantView } from './summary-stats.ts';
 
-const DEFAULTS = {
-  batchSizes: [1_024, 16_384, 131_072],
-  lingersMs: [0, 5, 50],
-  rounds: 3,
-  partitions: 3,
+const PARTITIONS = 3;
+
+interface BatchingOptions {
+  readonly batchSizes: readonly number[];
+  readonly lingersMs: readonly number[];
+  readonly rounds: number;
   /** Records per throughput run. */
-  count: 100_000,
+  readonly count: number;
   /** Records per second in a latency run, which lasts `durationMs`. */
-  ratePerSecond: 2_000,
-  durationMs: 1_500,
-};
+  readonly ratePerSecond: number;
+  readonly durationMs: number;
+}
 
 /**
  * Measures throughput and latency for each cell of the batch.size × linger.ms grid.
  * @throws {TaskCancelledError}
  */
-export async function measureBatching(
-  run: Run,
-  options: Partial<typeof DEFAULTS> = {},
-): Promise<BatchingResult> {
-  const { batchSizes, lingersMs, rounds, partitions, count, ...fixedRate } = { ...DEFAULTS, ...options };
+export async function measureBatching(run: Run, options: BatchingOptions): Promise<readonly BatchingCell[]> {
+  const { batchSizes, lingersMs, rounds, count, ...fixedRate } = options;
   const grid = batchSizes.flatMap((batchSize) => lingersMs.map((lingerMs) => ({ batchSize, lingerMs })));
   const cells: BatchingCell[] = [];
   for (const { batchSize, lingerMs } of grid) {
@@ -37,7 +35,8 @@ export async function measureBatching(
     const plan = { id: `${batchSize}-${lingerMs}`, config };
     const throughput: RunMetrics[] = [];
     const latency: RunMetrics[] = [];
-    await withVariants(run, { experiment: 'batching', contenders: [plan], partitions }, async ([variant]) => {
+    const setup = { experiment: 'batching', contenders: [plan], partitions: PARTITIONS };
+    await withVariants(run, setup, async ([variant]) => {
       const { measure } = requireNonNull(variant, 'the started variant');
       for (let round = 0; round < rounds; round++) {
         throughput.push(await measure({ count, warmupCount: round === 0 ? Math.round(count / 2) : 0 }));
@@ -51,5 +50,5 @@ export async function measureBatching(
       latency: toVariantView(plan, latency),
     });
   }
-  return { cells };
+  return cells;
 }

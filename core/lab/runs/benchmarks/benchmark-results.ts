@@ -3,27 +3,20 @@
  * sizes in bytes.
  */
 
-import type { ClientMajorVersion, SummaryStats } from '#core/lab-api/views/scenario-views.ts';
+import type { SummaryStats } from '#core/lab-api/views/scenario-views.ts';
 
 /** The metrics of one run of one variant. */
 export type RunMetrics = {
   readonly acknowledged: number;
   readonly failed: number;
-  readonly elapsedMs: number;
   readonly recordsPerSecond: number;
-  /** Throughput of keys and values, in 10^6 bytes per second. */
-  readonly megabytesPerSecond: number;
   /** Median latency from `send()` to the acknowledgement. */
   readonly p50Ms: number;
-  readonly p90Ms: number;
   readonly p99Ms: number;
-  readonly maxMs: number;
   /** User and system CPU time of the producer process, across all threads. */
   readonly cpuMs: number;
   /** Number of Produce requests. */
   readonly requests: number;
-  /** Number of batches that the broker appended. */
-  readonly batches: number;
   readonly recordsPerBatch: number;
   /** Total size of the batches in the log. */
   readonly bytesOnDisk: number;
@@ -36,14 +29,11 @@ export type RunMetrics = {
 /** A metric that is summarised across runs. */
 export type MetricName = Exclude<keyof RunMetrics, 'recordsByPartition'>;
 
-/** One producer configuration in an experiment, with all its runs. */
+/** One producer configuration in a benchmark, with all its runs. */
 export type BenchmarkVariantView = {
   readonly id: string;
   /** The producer settings that distinguish this variant. */
   readonly config: { readonly [key: string]: string };
-  readonly profile: ClientMajorVersion;
-  /** The exact client release, or null for the profile's latest. */
-  readonly release: string | null;
   readonly runs: readonly RunMetrics[];
   readonly summary: { readonly [F in MetricName]: SummaryStats };
 };
@@ -67,19 +57,8 @@ export type IdempotenceResult = {
   readonly pairs: readonly number[];
 };
 
-/** A comparison of partitioners on the same keyless records (claims C05 and C07). */
-export type PartitionersResult = {
-  readonly partitions: number;
-  /** Number of advertised brokers, all served by the lab's single broker. */
-  readonly brokers: number;
-  /** The compared partitioners: `roundRobin`, `sticky` (Kafka 2.4 to 3.2) and `builtIn` (since 3.3). */
-  readonly contenders: readonly BenchmarkVariantView[];
-};
-
 /** A comparison of partitioners while one broker responds slowly (claim C08). */
 export type SlowBrokerResult = {
-  readonly delayMs: number;
-  readonly brokers: number;
   readonly contenders: readonly BenchmarkVariantView[];
   /** Share of the records, 0 to 1, that went to the slow broker. */
   readonly slowShare: { readonly [id: string]: SummaryStats };
@@ -94,8 +73,6 @@ export type BatchingCell = {
   /** Runs at a fixed rate. */
   readonly latency: BenchmarkVariantView;
 };
-/** The results for all combinations of `batch.size` and `linger.ms`. */
-export type BatchingResult = { readonly cells: readonly BatchingCell[] };
 
 /** The result for one compression codec (claim C16). */
 export type CodecRow = {
@@ -108,5 +85,3 @@ export type CodecRow = {
   /** Fixed-rate runs of a producer that uses the codec. */
   readonly producer: BenchmarkVariantView;
 };
-/** The results of all codecs on an uncompressed block of `blockBytes` bytes. */
-export type CodecsResult = { readonly blockBytes: number; readonly codecs: readonly CodecRow[] };

@@ -18,20 +18,21 @@ import {
 } from '#core/protocol/compression/compression.ts';
 import { LoadValues } from '../../clients/producers/load-values.ts';
 import type { Run } from '../runner.ts';
-import type { CodecRow, CodecsResult } from './benchmark-results.ts';
+import type { CodecRow } from './benchmark-results.ts';
 import { runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats } from './summary-stats.ts';
 
-const DEFAULTS = {
-  /** Size of the uncompressed block; also used as batch.size. */
-  blockBytes: 16_384,
+/** Size of the uncompressed block; also used as batch.size. */
+const BLOCK_BYTES = 16_384;
+const VALUE_SIZE = 200;
+
+interface CodecsOptions {
   /** Number of times the block is compressed and decompressed. */
-  repeats: 200,
-  rounds: 3,
-  valueSize: 200,
-  ratePerSecond: 5_000,
-  durationMs: 2_000,
-};
+  readonly repeats: number;
+  readonly rounds: number;
+  readonly ratePerSecond: number;
+  readonly durationMs: number;
+}
 
 type BlockMetrics = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicros'>;
 
@@ -39,9 +40,9 @@ type BlockMetrics = Pick<CodecRow, 'ratio' | 'compressMicros' | 'decompressMicro
  * Measures compression ratio, speed and producer latency for each codec.
  * @throws {TaskCancelledError}
  */
-export async function measureCodecs(run: Run, options: Partial<typeof DEFAULTS> = {}): Promise<CodecsResult> {
-  const { blockBytes, repeats, rounds, valueSize, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
-  const block = createBlock(run.lab.platform.random, valueSize, blockBytes);
+export async function measureCodecs(run: Run, options: CodecsOptions): Promise<readonly CodecRow[]> {
+  const { repeats, rounds, ratePerSecond, durationMs } = options;
+  const block = createBlock(run.lab.platform.random);
   const metricsByCodec = new Map<CodecName, BlockMetrics>();
   for (const codec of CODECS) {
     metricsByCodec.set(codec, await measureBlock(run, CODEC[codec], block, repeats));
@@ -50,25 +51,30 @@ export async function measureCodecs(run: Run, options: Partial<typeof DEFAULTS> 
     experiment: 'codecs',
     contenders: CODECS.map((codec) => ({
       id: codec,
-      config: { 'compression.type': codec, 'batch.size': String(blockBytes), 'linger.ms': '5' },
+      config: { 'compression.type': codec, 'batch.size': String(BLOCK_BYTES), 'linger.ms': '5' },
     })),
     partitions: 1,
     rounds,
-    load: { durationMs, warmupCount: ratePerSecond, valueSize, ratePerSecond, inFlightMax: 20_000 },
+    load: {
+      durationMs,
+      warmupCount: ratePerSecond,
+      valueSize: VALUE_SIZE,
+      ratePerSecond,
+      inFlightMax: 20_000,
+    },
   });
-  const codecs = variants.map((producer) => ({
+  return variants.map((producer) => ({
     codec: producer.id,
     ...(metricsByCodec.get(producer.id as CodecName) as BlockMetrics),
     producer,
   }));
-  return { blockBytes, codecs };
 }
 
-/** Concatenates generated record values into a block of `blockBytes` bytes. */
-function createBlock(random: Random, valueSize: number, blockBytes: number): Buffer {
-  const values = new LoadValues(random, 'json', valueSize);
-  const parts = Array.from({ length: Math.ceil(blockBytes / valueSize) }, () => values.next());
-  return Buffer.concat(parts).subarray(0, blockBytes);
+/** Concatenates generated record values into a block of `BLOCK_BYTES` bytes. */
+function createBlock(random: Random): Buffer {
+  const values = new LoadValues(random, 'json', VALUE_SIZE);
+  const parts = Array.from({ length: Math.ceil(BLOCK_BYTES / VALUE_SIZE) }, () => values.next());
+  return Buffer.concat(parts).subarray(0, BLOCK_BYTES);
 }
 
 async function measureBlock(

@@ -10,47 +10,39 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import type { Run } from '../runner.ts';
 import type { IdempotenceResult, RunMetrics } from './benchmark-results.ts';
-import { type RunTimeLimit, runBenchmark } from './run-benchmark.ts';
+import { runBenchmark } from './run-benchmark.ts';
 import { computeSummaryStats } from './summary-stats.ts';
 
-const DEFAULTS = {
-  pairs: 7,
+interface IdempotenceOptions {
+  readonly pairs: number;
   /** Runs per variant in a pair. Should be even, so that each variant goes first equally often. */
-  runsPerPair: 6,
+  readonly runsPerPair: number;
   /** Records that each variant sends before its first measured run. */
-  warmupCount: 300_000,
+  readonly warmupCount: number;
   /** Records per run. */
-  count: 100_000,
-  partitions: 3,
-  batchSize: 16_384,
-};
+  readonly count: number;
+  /** Time limit of each throughput run. */
+  readonly runMsMax: number;
+}
 
 /**
- * Measures the throughput and CPU cost of idempotence, in percent.
+ * Measures the throughput cost of idempotence, in percent.
  * @throws {TaskCancelledError}
  */
 export async function measureIdempotenceCost(
   run: Run,
-  options: Partial<typeof DEFAULTS> & RunTimeLimit = {},
+  options: IdempotenceOptions,
 ): Promise<IdempotenceResult> {
-  const {
-    pairs: pairCount,
-    runsPerPair,
-    warmupCount,
-    count,
-    runMsMax,
-    partitions,
-    batchSize,
-  } = { ...DEFAULTS, ...options };
+  const { pairs: pairCount, runsPerPair, warmupCount, count, runMsMax } = options;
   const benchmark = {
     experiment: 'idempotence',
     contenders: ['true', 'false'].map((enabled) => ({
       id: enabled === 'true' ? 'idempotent' : 'plain',
-      config: { acks: 'all', 'enable.idempotence': enabled, 'batch.size': String(batchSize) },
+      config: { acks: 'all', 'enable.idempotence': enabled, 'batch.size': '16384' },
     })),
-    partitions,
+    partitions: 3,
     rounds: runsPerPair * pairCount,
-    load: { ...(runMsMax === undefined ? {} : { durationMs: runMsMax }), count, warmupCount },
+    load: { durationMs: runMsMax, count, warmupCount },
   };
   const variants = await runBenchmark(run, benchmark);
   const idempotent = requireNonNull(variants[0], 'the idempotent run');

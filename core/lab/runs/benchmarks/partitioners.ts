@@ -10,22 +10,23 @@
 
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
 import type { Run } from '../runner.ts';
-import type { PartitionersResult } from './benchmark-results.ts';
+import type { BenchmarkVariantView } from './benchmark-results.ts';
 import { runBenchmark } from './run-benchmark.ts';
 import type { BenchmarkVariantPlan } from './summary-stats.ts';
 
 const WARMUP_BURSTS = 40;
 
-const DEFAULTS = {
-  partitions: 16,
-  brokers: 3 as BrokerCount,
-  rounds: 5,
+interface PartitionersOptions {
+  readonly partitions: number;
+  /** Defaults to 3. */
+  readonly brokers?: BrokerCount;
+  readonly rounds: number;
   /** Records per burst. */
-  burst: 64,
+  readonly burst: number;
   /** Bursts per run. */
-  bursts: 300,
-  compression: 'none',
-};
+  readonly bursts: number;
+  readonly compression?: string;
+}
 
 /** Returns a benchmark variant for each of the three partitioners, based on a shared `config`. */
 export function createPartitionerVariants(config: {
@@ -42,13 +43,13 @@ export function createPartitionerVariants(config: {
  * Measures batching, latency and CPU time for each partitioner.
  * @throws {TaskCancelledError}
  */
-export async function measurePartitioners(
+export function measurePartitioners(
   run: Run,
-  options: Partial<typeof DEFAULTS> = {},
-): Promise<PartitionersResult> {
-  const { partitions, brokers, rounds, burst, bursts, compression } = { ...DEFAULTS, ...options };
+  options: PartitionersOptions,
+): Promise<readonly BenchmarkVariantView[]> {
+  const { partitions, brokers = 3, rounds, burst, bursts, compression = 'none' } = options;
   const config = { 'linger.ms': '0', 'compression.type': compression };
-  const variants = await runBenchmark(run, {
+  return runBenchmark(run, {
     experiment: 'partitioner',
     contenders: createPartitionerVariants(config),
     partitions,
@@ -56,9 +57,4 @@ export async function measurePartitioners(
     rounds,
     load: { count: bursts * burst, warmupCount: WARMUP_BURSTS * burst, burst, inFlightMax: burst },
   });
-  return {
-    partitions,
-    brokers,
-    contenders: variants,
-  };
 }

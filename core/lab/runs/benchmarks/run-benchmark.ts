@@ -12,8 +12,8 @@ import { type BenchmarkVariantPlan, toVariantView } from './summary-stats.ts';
 /** Maximum wait for the broker to append records sent with acks=0. */
 const WRITE_WAIT_MS = 5_000;
 
-/** An optional time limit for each throughput run. */
-export type RunTimeLimit = { readonly runMsMax?: number };
+/** A load that is preceded by `warmupCount` unmeasured records. */
+export type BenchmarkLoad = Load & { readonly warmupCount?: number };
 
 interface BenchmarkOptions {
   readonly experiment: string;
@@ -27,7 +27,7 @@ interface BenchmarkOptions {
   readonly injectFault?: (cluster: Cluster, clientIds: ReadonlySet<string | null>) => Cancel;
   /** Number of runs per variant. */
   readonly rounds: number;
-  readonly load: Load;
+  readonly load: BenchmarkLoad;
 }
 
 /**
@@ -53,7 +53,7 @@ type VariantOptions = Omit<BenchmarkOptions, 'rounds' | 'load'>;
 /** A started variant. Its process and topic are reused across runs, so that the process stays warmed up. */
 interface Variant {
   readonly plan: BenchmarkVariantPlan;
-  readonly measure: (load: Load) => Promise<RunMetrics>;
+  readonly measure: (load: BenchmarkLoad) => Promise<RunMetrics>;
 }
 
 /** Starts a temporary cluster with a process and a topic for each variant, awaits `use`, and removes them again. */
@@ -114,7 +114,7 @@ async function measureLoad(
   run: Run,
   process: LabProcess,
   partitions: number,
-  { warmupCount = 0, ...load }: Load,
+  { warmupCount = 0, ...load }: BenchmarkLoad,
 ): Promise<RunMetrics> {
   // Warm up in a separate load, so that its appends are not counted.
   if (warmupCount > 0) await sendLoad(process, { ...load, ratePerSecond: 0, count: warmupCount });
@@ -143,16 +143,11 @@ function toRunMetrics(result: LoadResult, written: Appends): RunMetrics {
   return {
     acknowledged,
     failed,
-    elapsedMs,
     recordsPerSecond: (acknowledged * 1000) / elapsedMs,
-    megabytesPerSecond: bytes / 1000 / elapsedMs,
     p50Ms: latencyMs.p50,
-    p90Ms: latencyMs.p90,
     p99Ms: latencyMs.p99,
-    maxMs: latencyMs.max,
     cpuMs: cpuUserMs + cpuSystemMs,
     requests,
-    batches,
     recordsPerBatch: written.records / batches,
     bytesOnDisk,
     ratio: bytes / bytesOnDisk,

@@ -19,12 +19,12 @@ import { computeSummaryStats } from './summary-stats.ts';
 /** Each broker leads one partition. */
 const BROKERS = 3;
 
-const DEFAULTS = {
-  delayMs: 20,
-  rounds: 3,
-  ratePerSecond: 1_000,
-  durationMs: 3_000,
-};
+interface SlowBrokerOptions {
+  readonly delayMs: number;
+  readonly rounds: number;
+  readonly ratePerSecond: number;
+  readonly durationMs: number;
+}
 
 /**
  * With one in-flight request, a 20 ms delay creates a backlog even on a busy machine. Small batches produce enough
@@ -41,11 +41,8 @@ const SLOW_PARTITION = 0;
  * Measures the share of records that each partitioner sends to the slow broker.
  * @throws {TaskCancelledError}
  */
-export async function measureSlowBroker(
-  run: Run,
-  options: Partial<typeof DEFAULTS> = {},
-): Promise<SlowBrokerResult> {
-  const { delayMs, rounds, ratePerSecond, durationMs } = { ...DEFAULTS, ...options };
+export async function measureSlowBroker(run: Run, options: SlowBrokerOptions): Promise<SlowBrokerResult> {
+  const { delayMs, rounds, ratePerSecond, durationMs } = options;
   const variants = await runBenchmark(run, {
     experiment: 'slow-broker',
     contenders: createPartitionerVariants(CONFIG),
@@ -58,7 +55,7 @@ export async function measureSlowBroker(
   const slowShare = Object.fromEntries(
     variants.map(({ id, runs }) => [id, computeSummaryStats(runs.map(computeSlowShare))] as const),
   );
-  return { delayMs, brokers: BROKERS, contenders: variants, slowShare };
+  return { contenders: variants, slowShare };
 }
 
 function computeSlowShare({ recordsByPartition }: RunMetrics): number {

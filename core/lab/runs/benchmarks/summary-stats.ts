@@ -10,9 +10,16 @@ export interface BenchmarkVariantPlan {
 }
 
 const METRICS = [
-  ...(['acknowledged', 'failed', 'elapsedMs', 'recordsPerSecond', 'megabytesPerSecond'] as const),
-  ...(['p50Ms', 'p90Ms', 'p99Ms', 'maxMs', 'cpuMs'] as const),
-  ...(['requests', 'batches', 'recordsPerBatch', 'bytesOnDisk', 'ratio'] as const),
+  'acknowledged',
+  'failed',
+  'recordsPerSecond',
+  'p50Ms',
+  'p99Ms',
+  'cpuMs',
+  'requests',
+  'recordsPerBatch',
+  'bytesOnDisk',
+  'ratio',
 ] satisfies readonly MetricName[];
 
 /**
@@ -36,8 +43,8 @@ function summarizeRuns(runs: readonly RunMetrics[]): BenchmarkVariantView['summa
 
 /** Returns a variant's configuration, runs and summary statistics. */
 export function toVariantView(
-  { id, config, release }: BenchmarkVariantPlan,
+  { id, config }: BenchmarkVariantPlan,
   runs: readonly RunMetrics[],
 ): BenchmarkVariantView {
-  return { id, config, profile: '4.x', release: release ?? null, runs, summary: summarizeRuns(runs) };
+  return { id, config, runs, summary: summarizeRuns(runs) };
 }

@@ -1,12 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
-import type { LoadPlan } from '#core/lab/clients/producers/load-plan.ts';
 import { measureIdempotenceCost } from '#core/lab/runs/benchmarks/idempotence-cost.ts';
-import { runBenchmark } from '#core/lab/runs/benchmarks/run-benchmark.ts';
+import { type BenchmarkLoad, runBenchmark } from '#core/lab/runs/benchmarks/run-benchmark.ts';
 import { Run } from '#core/lab/runs/runner.ts';
 
-const LOAD: LoadPlan = {
+const LOAD: BenchmarkLoad = {
   count: 300,
   warmupCount: 50,
   valueSize: 100,
@@ -51,7 +50,7 @@ describe('a producer benchmark', () => {
 
 test('measures the cost of idempotence in paired runs that differ only in enable.idempotence', async () => {
   const { lab } = running;
-  const load = { pairs: 3, runsPerPair: 2, warmupCount: 50, count: 300 };
+  const load = { pairs: 3, runsPerPair: 2, warmupCount: 50, count: 300, runMsMax: 60_000 };
   const { idempotent, plain, pairs, costPercent } = await measureIdempotenceCost(new Run(lab), load);
   expect([idempotent.config, plain.config]).toEqual([
     { acks: 'all', 'batch.size': '16384', 'enable.idempotence': 'true' },

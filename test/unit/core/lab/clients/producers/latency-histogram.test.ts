@@ -5,19 +5,17 @@ describe('LatencyHistogram', () => {
   test('returns quantiles and the maximum within 0.1%', () => {
     const histogram = new LatencyHistogram();
     for (let ms = 1; ms <= 1_000; ms++) histogram.record(ms);
-    const { p50, p90, p99, max } = histogram.summary();
+    const { p50, p99 } = histogram.summary();
     for (const [quantile, exact] of [
       [p50, 500],
-      [p90, 900],
       [p99, 990],
-      [max, 1_000],
     ] as const) {
       expect(Math.abs(quantile - exact) / exact).toBeLessThan(0.001);
     }
   });
 
   test('returns zeros when empty', () => {
-    expect(new LatencyHistogram().summary()).toEqual({ p50: 0, p90: 0, p99: 0, max: 0 });
+    expect(new LatencyHistogram().summary()).toEqual({ p50: 0, p99: 0 });
   });
 
   test('accepts zero and very large latencies', () => {
@@ -25,6 +23,6 @@ describe('LatencyHistogram', () => {
     histogram.record(0);
     histogram.record(1e12);
     expect(histogram.summary().p50).toBe(0.001);
-    expect(histogram.summary().max / 1e12).toBeCloseTo(1);
+    expect(histogram.summary().p99 / 1e12).toBeCloseTo(1);
   });
 });

@@ -53,12 +53,6 @@ describe('runLoad', () => {
     expect(acknowledged).toBe(50);
   });
 
-  test('excludes warm-up records from the result', async () => {
-    const harness = new ClientHarness();
-    expect(await simulateLoad(harness, { warmupCount: 30 })).toMatchObject({ acknowledged: 200 });
-    expect(countRecords(harness)).toBe(230);
-  });
-
   test('batches deterministically by waiting for each burst to be acknowledged', async () => {
     const harness = new ClientHarness({ topics: { t: 3 } });
     const roundRobin = { 'partitioner.class': 'RoundRobinPartitioner', 'linger.ms': '0' };
