@@ -65,7 +65,7 @@ export function formatMarkers(markers: readonly Pick<StoredMarker, 'type' | 'off
   return markers.map(({ type, offset }) => `${type}@${offset}`).join(' ') || '[]';
 }
 
-/** Returns links through which the window can open batches. Undefined entries are skipped. */
+/** Returns a reference to each batch. Undefined entries are skipped. */
 export function toBatchRefs(
   topic: string,
   batches: readonly (RecordBatch | undefined)[],

@@ -57,15 +57,12 @@ export function waitForClosedBatches(
   }, 'The producer did not report its batches.');
 }
 
-/** Returns the sequence number of the accumulator report that follows a producer's first `type` event after `mark`. */
-export function findAccumulatorReportSeq(
-  context: ScriptContext,
-  mark: number,
-  { id }: LabProcess,
-  type: EventType = 'producer.recordAppended',
-): number {
+/** Returns the sequence number of the accumulator report that follows a producer's first appended record after `mark`. */
+export function findAccumulatorReportSeq(context: ScriptContext, mark: number, { id }: LabProcess): number {
   const processEvents = context.events(mark).filter(({ data }) => 'process' in data && data.process === id);
-  const laterEvents = processEvents.slice(processEvents.findIndex((event) => event.type === type));
+  const laterEvents = processEvents.slice(
+    processEvents.findIndex(({ type }) => type === 'producer.recordAppended'),
+  );
   return laterEvents.find((event) => event.type === 'producer.accumulatorChanged')?.seq ?? context.mark();
 }
 

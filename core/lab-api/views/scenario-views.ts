@@ -92,9 +92,7 @@ export type ScenarioCheckView = {
 /** The progress and checks of one step of a run. */
 export type StepView = {
   readonly id: string;
-  readonly state: 'waiting' | 'running' | 'done' | 'failed' | 'inconclusive';
-  readonly startedAtMs: number | null;
-  readonly endedAtMs: number | null;
+  readonly state: 'waiting' | 'running' | 'ended';
   readonly checks: readonly ScenarioCheckView[];
 };
 

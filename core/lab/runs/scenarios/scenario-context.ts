@@ -19,7 +19,7 @@ type CheckValue = string | number | null | undefined | readonly (string | number
 /** Captured exchanges. Undefined entries are skipped. */
 type Frames = readonly ({ readonly frame: number } | undefined)[];
 
-/** The data that the window can open from a check. */
+/** The data that supports a check. A log snapshot stores the links with the result. */
 interface CheckLinks {
   readonly process?: LabProcess;
   readonly transactionalId?: string | null;

@@ -77,13 +77,7 @@ export class ScenarioRun {
   constructor(options: ScenarioRunOptions) {
     this.#options = options;
     this.#startedAtMs = options.clock.nowMs();
-    this.#steps = options.scenario.steps.map((id) => ({
-      id,
-      state: 'waiting',
-      startedAtMs: null,
-      endedAtMs: null,
-      checks: [],
-    }));
+    this.#steps = options.scenario.steps.map((id) => ({ id, state: 'waiting', checks: [] }));
   }
 
   get hasEnded(): boolean {
@@ -98,22 +92,17 @@ export class ScenarioRun {
     this.#options.task.throwIfCancelled();
     const step = this.#steps.find((candidate) => candidate.id === id);
     if (step === undefined) throw new Error(`Scenario ${this.#options.scenario.id} has no step ${id}.`);
-    const { clock, onChange } = this.#options;
+    const { onChange } = this.#options;
     step.state = 'running';
-    step.startedAtMs = clock.nowMs();
     onChange();
     try {
       const value = await action();
       this.#options.task.throwIfCancelled();
-      step.state = summariseChecks(step.checks);
       return value;
-    } catch (error) {
-      step.state = 'inconclusive';
-      throw error;
     } finally {
       // A cancelled run can end before its pending step settles.
       if (!this.hasEnded) {
-        step.endedAtMs = clock.nowMs();
+        step.state = 'ended';
         onChange();
       }
     }
@@ -140,9 +129,7 @@ export class ScenarioRun {
   end(result: RunResult): void {
     this.#endedAtMs = this.#options.clock.nowMs();
     for (const step of this.#steps) {
-      if (step.state !== 'running') continue;
-      step.state = 'inconclusive';
-      step.endedAtMs = this.#endedAtMs;
+      if (step.state === 'running') step.state = 'ended';
     }
     this.#state = result.state;
     if (result.state === 'failed') {
@@ -178,11 +165,6 @@ export class ScenarioRun {
       isComplete: this.#state === 'done',
     });
   }
-}
-
-function summariseChecks(checks: readonly ScenarioCheckView[]): StepView['state'] {
-  if (checks.some(({ result }) => result === 'failed')) return 'failed';
-  return checks.some(({ result }) => result === 'inconclusive') ? 'inconclusive' : 'done';
 }
 
 /** The part of an ended run that concerns one claim. */

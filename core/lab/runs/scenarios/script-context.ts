@@ -1,6 +1,5 @@
 import { requireNonNull } from '#core/base/assert.ts';
 import { KafkaAdmin } from '#core/client/admin/kafka-admin.ts';
-import type { ClientObserver } from '#core/client/client-observer.ts';
 import { KafkaConsumer } from '#core/client/consumer/kafka-consumer.ts';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import type { AnyEvent, LabEvent } from '#core/events/event-bus.ts';
@@ -110,7 +109,7 @@ export class ScriptContext {
   }
 
   /** Creates a producer in the lab's own process, for cases that do not need a separate process. */
-  createProducer(config: Config, observer?: ClientObserver): KafkaProducer {
+  createProducer(config: Config): KafkaProducer {
     const { platform, cluster, workspaces } = this.lab;
     const clientId = workspaces.registerClient(config['client.id'] ?? 'scenario-producer');
     const producer = new KafkaProducer({
@@ -120,7 +119,6 @@ export class ScriptContext {
         'bootstrap.servers': getClientBootstrap(cluster),
         'client.id': clientId,
       },
-      observer,
       clientVersion: this.variant.profile,
     });
     this.#run.onStop(() => void producer.close(0));
@@ -204,9 +202,9 @@ export class ScriptContext {
   }
 
   /** Returns the stored batches of a partition. */
-  batches(topic: string, partition: number, fromOffset = 0): readonly RecordBatch[] {
-    if (fromOffset >= this.endOffset(topic, partition)) return [];
-    return requireCapability(this.lab.cluster, 'files').readBatches({ topic, partition }, fromOffset);
+  batches(topic: string, partition: number): readonly RecordBatch[] {
+    if (this.endOffset(topic, partition) <= 0) return [];
+    return requireCapability(this.lab.cluster, 'files').readBatches({ topic, partition }, 0);
   }
 
   /** Returns the current event sequence number, for use with `events` and `frames`. */

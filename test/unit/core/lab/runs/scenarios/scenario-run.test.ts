@@ -52,7 +52,7 @@ function createRun(): ScenarioRun {
 }
 
 describe('scenario steps', () => {
-  test('go from waiting to running to done and record their start and end times', async () => {
+  test('go from waiting to running to ended', async () => {
     const run = createRun();
     const step = run.step('first', async () => {
       await clock.advance(20);
@@ -60,21 +60,15 @@ describe('scenario steps', () => {
     });
     expect(run.view().steps.map(({ state }) => state)).toEqual(['running', 'waiting']);
     expect(await step).toBe('value');
-    expect(run.view().steps[0]).toMatchObject({ state: 'done', startedAtMs: 1000, endedAtMs: 1020 });
+    expect(run.view().steps[0]?.state).toBe('ended');
     expect(changes).toBe(2);
   });
 
-  test('fail when one of their checks fails', async () => {
-    const run = createRun();
-    await run.step('first', () => void run.check(createCheck({ observed: '2', result: 'failed' })));
-    expect(run.view().steps[0]?.state).toBe('failed');
-  });
-
-  test('are inconclusive when they throw, and rethrow the error', async () => {
+  test('end when they throw, and rethrow the error', async () => {
     const run = createRun();
     const failure = new ScenarioFailure('it did not come');
     await expect(run.step('first', () => Promise.reject(failure))).rejects.toBe(failure);
-    expect(run.view().steps[0]?.state).toBe('inconclusive');
+    expect(run.view().steps[0]?.state).toBe('ended');
   });
 
   test('must be declared in the outline, and must be running to record a check', async () => {
@@ -135,7 +129,7 @@ describe('cancelling a scenario run', () => {
     run.end({ state: 'cancelled' });
     const view = run.view();
     expect(view).toMatchObject({ state: 'cancelled', failure: null });
-    expect(view.steps.map(({ state }) => state)).toEqual(['inconclusive', 'waiting']);
+    expect(view.steps.map(({ state }) => state)).toEqual(['ended', 'waiting']);
   });
 
   test('ignores later updates from the interrupted step', async () => {
