@@ -25,9 +25,9 @@ function compile(message: string): IntlMessageFormat {
   return format;
 }
 
-function resolveArgument(params: MessageParams, argument: string, fallback?: string): unknown {
+function resolveArgument(params: MessageParams, argument: string): unknown {
   const [name = '', ...particles] = argument.split('__');
-  const value = params[name] ?? fallback ?? `{${name}}`;
+  const value = params[name] ?? `{${name}}`;
   const text = typeof value === 'number' ? formatId(value) : value;
   if (particles.length > 0) return text + selectParticle(text, particles.join('/'));
   // An approximate number is displayed with its prefix but must stay numeric for `number` and `plural`.
@@ -38,15 +38,12 @@ function resolveArgument(params: MessageParams, argument: string, fallback?: str
  * Formats an ICU message. Use `{count, number}` for counts and plain `{offset}` for offsets and IDs.
  *
  * Unlike in standard ICU, apostrophes are literal, `{name:이/가}` appends the matching Korean particle, and a missing
- * parameter is displayed as `fallback` or `{name}` so that it cannot break the screen.
+ * parameter is displayed as `{name}` so that it cannot break the screen.
  *
  * @throws {SyntaxError} If the message is malformed.
  */
-export function formatMessage(message: string, params: MessageParams = {}, fallback?: string): string {
-  const values = new Proxy(
-    {},
-    { has: () => true, get: (_, name) => resolveArgument(params, String(name), fallback) },
-  );
+export function formatMessage(message: string, params: MessageParams = {}): string {
+  const values = new Proxy({}, { has: () => true, get: (_, name) => resolveArgument(params, String(name)) });
   return compile(message)
     .formatToParts(values)
     .map((part) => String(part.value))

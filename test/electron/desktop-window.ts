@@ -162,11 +162,6 @@ export class DesktopWindow {
   get sources(): SourceMenu {
     return new SourceMenu(this.page);
   }
-
-  /** Locates the selected file tab of the hex view. */
-  hexViewTab(name: string | RegExp): ReturnType<Page['getByRole']> {
-    return this.page.getByRole('tab', { name, selected: true });
-  }
 }
 
 /** Launches instances of the application that share a temporary user profile. */

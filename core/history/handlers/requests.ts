@@ -37,11 +37,6 @@ export class Requests {
     return this.#open.get(frame);
   }
 
-  /** Returns the requests that brokers have not completed, oldest first. */
-  listOpen(): readonly Request[] {
-    return [...this.#open.values()];
-  }
-
   handle(event: AnyEvent): void {
     const { type, data } = event;
     if (type === 'frame.received') this.#onReceived(event);

@@ -60,7 +60,6 @@ async function annotateDecompressed(batch: RecordBatch | LegacyMessage, options:
     const decompressed: ByteView = {
       file: formatCodec(batch.codec),
       position: 0,
-      fileSize: bytes.length,
       totalSizeBytes: bytes.length,
       hex: bytes.toString('hex', 0, Math.min(bytes.length, options.shownBytesMax)),
       ...(await annotateAsync(bytes, walk, options)),

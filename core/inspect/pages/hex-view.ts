@@ -106,7 +106,6 @@ export async function toFetchedHexView(
   return {
     file: partitionName(partition),
     position: 0,
-    fileSize: bytes.length,
     totalSizeBytes: bytes.length,
     hex: bytes.toString('hex', 0, HEX_VIEW_BYTES_MAX),
     ...(await explainBatch(bytes, { shownBytesMax: HEX_VIEW_BYTES_MAX, topic: partition.topic, yieldIfDue })),
@@ -123,7 +122,6 @@ export function toFrameHexView(
   return {
     file: `frame ${frame} ${side}`,
     position: 0,
-    fileSize: bytes.length,
     totalSizeBytes: bytes.length,
     hex: bytes.toString('hex', 0, HEX_VIEW_BYTES_MAX),
     ...annotateFrame(bytes, { apiKey, version, side, shownBytesMax: HEX_VIEW_BYTES_MAX }),
@@ -148,8 +146,7 @@ async function readByteRange(
   { readMax, shownBytesMax }: { readonly readMax: number; readonly shownBytesMax: number },
   { yieldIfDue }: Task,
 ) {
-  const fileSize = file.size();
-  const totalSizeBytes = Math.max(0, fileSize - position);
+  const totalSizeBytes = Math.max(0, file.size() - position);
   const bytes = Buffer.allocUnsafe(Math.min(readMax, totalSizeBytes));
   let read = 0;
   while (read < bytes.length) {
@@ -160,7 +157,7 @@ async function readByteRange(
     await yieldIfDue();
   }
   const hex = bytes.toString('hex', 0, Math.min(read, shownBytesMax));
-  return { bytes: bytes.subarray(0, read), file: baseName(path), position, fileSize, totalSizeBytes, hex };
+  return { bytes: bytes.subarray(0, read), file: baseName(path), position, totalSizeBytes, hex };
 }
 
 /**

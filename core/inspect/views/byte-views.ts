@@ -19,7 +19,6 @@ export type ByteView = {
   readonly file: string;
   /** Position of the first byte in the file. */
   readonly position: number;
-  readonly fileSize: number;
   /** Size in bytes of the batch, frame or rest of the file from `position`. `hex` may hold only a prefix. */
   readonly totalSizeBytes: number;
   readonly hex: string;

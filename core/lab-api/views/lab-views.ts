@@ -113,8 +113,6 @@ export type LabView = {
   readonly windowSettings: WindowSettings;
   readonly kafkaVersion: string;
   readonly transactionVersion: TransactionVersion;
-  /** False on platforms without SIGSTOP, where a process is paused by blocking on a pipe. */
-  readonly hasSignals: boolean;
   /** The broker's addresses that other machines can reach without authentication. */
   readonly exposedAddresses: readonly string[];
   /** The ID of the log source passed on the command line, which a new window shows first. Null if none. */

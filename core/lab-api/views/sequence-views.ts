@@ -81,8 +81,6 @@ type ItemFields = {
       /** Null if unknown, because the response was not sent. */
       readonly errorCode: number | null;
       readonly isInjected: boolean;
-      /** True if the client had closed the connection before the broker responded. */
-      readonly isDisconnected?: boolean | undefined;
       /** The base offsets that a Produce response acknowledges. */
       readonly offsets: readonly number[];
       /** The first record of the matching request. Set only if other requests were in flight at the same time. */

@@ -156,9 +156,7 @@ export type SnapshotPlanView = {
   readonly selection: SnapshotSelection;
   readonly atMs: number;
   readonly partitions: readonly SnapshotPartitionView[];
-  /** Number of files in the log directory. Like `logBytes`, it is −1 if unknown. */
-  readonly fileCount: number;
-  /** Uncompressed size of the logs. */
+  /** Uncompressed size of the logs, or −1 if unknown. */
   readonly logBytes: number;
   readonly timelineEvents: number;
   readonly frameCount: number;

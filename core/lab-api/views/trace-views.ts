@@ -71,8 +71,6 @@ export type TransactionTraceView = {
   readonly producerId: number;
   /** Producer epoch of the data batches. */
   readonly epoch: number;
-  /** Producer epoch of the markers, or null if there are none yet. */
-  readonly markerEpoch: number | null;
   readonly outcome: 'committed' | 'aborted' | 'open' | 'plain';
   /** The target record, or null if the target is a transaction. */
   readonly record: {

@@ -105,7 +105,6 @@ function toLabView(lab: Lab): LabView {
     windowSettings,
     kafkaVersion: KAFKA_VERSION,
     transactionVersion: metadata.transactionVersion(),
-    hasSignals: lab.processes.pauseMethod === 'signal',
     exposedAddresses: lab.cluster.control?.exposedAddresses() ?? [],
     launchSourceId: lab.launchTarget,
   };

@@ -22,7 +22,7 @@ export interface ExportSource extends KnownTopics {
   /** Describes the selected logs without reading their batches. */
   estimate(
     partitionFilter: PartitionFilter,
-  ): Promise<Pick<SnapshotPlanView, 'partitions' | 'fileCount' | 'logBytes' | 'checks'>>;
+  ): Promise<Pick<SnapshotPlanView, 'partitions' | 'logBytes' | 'checks'>>;
   /** Returns the files to write. The caller must release them. */
   snapshot(partitionFilter: PartitionFilter, task: Task): Promise<LogSnapshot>;
 }

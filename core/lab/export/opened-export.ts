@@ -45,11 +45,8 @@ export async function createOpenedExport(
         (view) =>
           partitionFilter(view) && !isMetadataTopic(view.topic) && (!view.isInternal || view.sizeBytes > 0),
       );
-      const countFiles = ({ segments }: (typeof partitions)[number]) =>
-        new Set(segments.flatMap(({ files }) => files.map(({ name }) => name))).size;
       return {
         partitions,
-        fileCount: partitions.reduce((sum, view) => sum + countFiles(view), 0),
         logBytes: partitions.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
         checks: [],
       };

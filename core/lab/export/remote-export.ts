@@ -47,7 +47,6 @@ export function createRemoteExport(context: RemoteExportContext): ExportSource {
         partitions: views.filter(
           ({ topic, highWatermark }) => !isCoordinatorTopic(topic) || highWatermark !== 0,
         ),
-        fileCount: -1,
         logBytes: sumSizesIfAllKnown(views),
         checks: [{ check: 'fetched', outcome: 'note', params: {} }, ...checks, ...checkOffline(views)],
       };

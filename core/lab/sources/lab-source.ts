@@ -88,7 +88,7 @@ function createEmbeddedExport(lab: LabContext): ExportSource {
     async estimate(partitionFilter) {
       const { partitions, files, checks, release } = await snapshot(partitionFilter);
       release();
-      return { partitions, fileCount: files.length, logBytes: sumSizeBytes(files), checks };
+      return { partitions, logBytes: sumSizeBytes(files), checks };
     },
     ...listClusterTopics(cluster, clock),
   };

@@ -4,19 +4,18 @@
 
   interface Props {
     readonly title?: string;
-    readonly isMono?: boolean;
     /** Buttons beside the heading. */
     readonly tools?: Snippet;
     readonly children: Snippet;
   }
 
-  const { title, isMono = false, tools, children }: Props = $props();
+  const { title, tools, children }: Props = $props();
 </script>
 
 <section>
   {#if title}
     <div class="heading">
-      <h3 class={{ mono: isMono }}>{title}</h3>
+      <h3>{title}</h3>
       {@render tools?.()}
     </div>
   {/if}

@@ -45,8 +45,6 @@ export interface LaneLayoutOptions {
   readonly t: Translate;
   /** Number of cells to fit. Defaults to the lane's own count. */
   readonly cellCount?: number | undefined;
-  /** Fixed width of one offset in pixels, at least 4. Overrides the fitted width. */
-  readonly cellWidth?: number | undefined;
   readonly incoming?: IncomingBatch | null;
 }
 
@@ -96,7 +94,7 @@ export function layoutLane(lane: LaneView, options: LaneLayoutOptions): LaneScen
   const visible = Math.max(0, width - left);
   const cellWidth = Math.max(
     showsValues ? CELL_WIDTH_WITH_VALUE : 4,
-    options.cellWidth ?? fitCellWidth({ trackWidth: visible, cells }),
+    fitCellWidth({ trackWidth: visible, cells }),
   );
   const unfolded = new LaneColumns(lane.batches, lane, cellWidth);
   // On a phone, a short lane would be scrolled past its records if it were as long as its neighbours.

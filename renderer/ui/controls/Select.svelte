@@ -6,7 +6,7 @@
 
   interface Props {
     readonly label: string;
-    readonly options: readonly { readonly value: V; readonly label: string; readonly disabled?: boolean }[];
+    readonly options: readonly { readonly value: V; readonly label: string }[];
     value: V;
     readonly onChange?: (value: V) => void;
     readonly isMono?: boolean;
@@ -36,7 +36,7 @@
           <div {...wrapperProps}>
             <div {...props} class={['list', { mono: isMono }]}>
               {#each options as option (option.value)}
-                <Select.Item value={option.value} label={option.label} disabled={option.disabled ?? false}>
+                <Select.Item value={option.value} label={option.label}>
                   {#snippet child({ props: item, selected })}
                     <div {...item} class="item">
                       <span class="tick"
@@ -129,9 +129,5 @@
   }
   .item[data-highlighted] {
     background: var(--bg-3);
-  }
-  .item[data-disabled] {
-    color: var(--text-off);
-    cursor: default;
   }
 </style>

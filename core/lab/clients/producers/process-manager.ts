@@ -61,10 +61,6 @@ export class ProcessManager {
     });
   }
 
-  get pauseMethod(): 'signal' | 'pipe' {
-    return this.#options.launcher.pauseMethod;
-  }
-
   /** Returns the processes of all workspaces in start order, including dead ones that have not been removed. */
   all(): readonly LabProcess[] {
     return [...this.#processes.values()];

@@ -206,7 +206,6 @@ async function buildTrace(
     missingFiles.push({ topicPartition, files: await addPartition(graph, source, partitionTxn, history) });
     batches.set(topicPartition, { from: transaction.firstOffset, to: marker?.baseOffset ?? Infinity });
   }
-  const markers = partitionTxns.flatMap(({ marker }) => marker ?? []);
   const write = { transactionalId, producerId, epoch, batches, states };
   const { recorded } = source;
   const traced = recorded && selectTracedEntries(recorded.history, write);
@@ -216,7 +215,6 @@ async function buildTrace(
     transactionalId,
     producerId,
     epoch,
-    markerEpoch: markers[0]?.epoch ?? null,
     outcome,
     record,
     origin: recordNodeId ?? findOriginNodeId(graph, target, primary),

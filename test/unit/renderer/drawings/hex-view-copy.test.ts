@@ -20,7 +20,6 @@ const BATCH =
 const BYTES: ByteView = {
   file: 'x.log',
   position: 106,
-  fileSize: 247,
   totalSizeBytes: BATCH.length,
   hex: BATCH.toString('hex'),
   ...(await annotateBatch(BATCH)),

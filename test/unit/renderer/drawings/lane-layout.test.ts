@@ -145,8 +145,8 @@ describe('lane dimensions', () => {
 
 describe('offset columns', () => {
   it('are evenly spaced', () => {
-    const { cells } = layoutLane(demoLane(), { ...OPTIONS, cellWidth: 60 });
-    const starts = cells.map((cell) => Math.round(cell.x / 60));
+    const { cells, cellWidth } = layoutLane(demoLane(), OPTIONS);
+    const starts = cells.map((cell) => Math.round(cell.x / cellWidth));
     expect(starts).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
   });
 

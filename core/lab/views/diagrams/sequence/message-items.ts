@@ -98,10 +98,9 @@ function toRequestItem(request: Request, { participants, at }: SequenceScope): S
 function toCompletionItem(entry: Entry<'requestCompleted'>, scope: SequenceScope): SequenceItem | undefined {
   const { request, completion } = entry;
   if (completion.responseSize < 0 || isBy(request.interrupted, entry.seq)) return undefined;
-  const isDisconnected = isBy(request.abandoned, entry.seq) || undefined;
   const action = request.faults.findLast(({ phase }) => phase === 'response')?.action;
   let delivery: MessageDelivery = 'delivered';
-  if (isDisconnected) delivery = 'lost';
+  if (isBy(request.abandoned, entry.seq)) delivery = 'lost';
   else if (action === 'hold') delivery = 'released';
   else if (action === 'delay') delivery = 'delayed';
   const { assigned, fetchedBytes, coordinatorId } = completion;
@@ -111,7 +110,6 @@ function toCompletionItem(entry: Entry<'requestCompleted'>, scope: SequenceScope
     assigned,
     fetchedBytes,
     coordinatorId,
-    isDisconnected,
   };
 }
 
