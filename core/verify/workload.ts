@@ -9,7 +9,8 @@ import { GUARANTEES } from '#core/lab-api/views/verify-views.ts';
 export const WORKLOAD_LIMITS = { records: 500, partitions: 32, outputs: 8 } as const;
 /** The input is released in three steps. The last has no faults, and its output shows that the application is past the others. */
 export const LAST_STEP = 3;
-const ID_PATTERN = /rec\d{4}x/gi;
+/** An ID is short enough to be shown in full in a diagram's record. */
+const ID_PATTERN = /rec\d{3}x/gi;
 
 const TOPIC = v.object({
   name: v.pipe(v.string(), v.regex(/^(?!\.\.?$|__)[\w.-]{1,249}$/)),
@@ -57,7 +58,7 @@ export function createInput({ input, templates, count }: Workload): InputRecord[
   const records = Array.from({ length: count + partitionCount }, (_, index) => {
     const template = requireNonNull(templates[index % templates.length], 'template');
     const n = String(index + 1);
-    const id = `rec${n.padStart(4, '0')}x`;
+    const id = `rec${n.padStart(3, '0')}x`;
     const fill = (data: typeof template.value) =>
       typeof data === 'string'
         ? Buffer.from(data.replaceAll('{id}', id).replaceAll('{n}', n))

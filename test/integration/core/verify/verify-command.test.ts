@@ -20,13 +20,13 @@ test('tells the story of a duplicated record', async (context) => {
     expect.arrayContaining([
       'instance-1 writes output to invoices-0, offset 1.',
       'instance-1 is killed.',
-      'instance-2 fetches rec0002x from orders-0, offset 1.',
+      'instance-2 fetches rec002x from orders-0, offset 1.',
       'instance-2 writes output to invoices-0, offset 2.',
     ]),
   );
-  expect(violations[0]?.applicationOutput).toContainEqual({ instance: 2, text: 'processing rec0002x' });
+  expect(violations[0]?.applicationOutput).toContainEqual({ instance: 2, text: 'processing rec002x' });
   expect(fs.readFileSync(`${outDirectory}/report.html`, 'utf8')).toMatch(
-    /instance-2: processing rec0002x.+instance-1 is killed/s,
+    /instance-2: processing rec002x.+instance-1 is killed/s,
   );
 });
 

@@ -8,7 +8,7 @@ const INPUTS = createInput({ ...WORKLOAD, count: 3 }).filter(({ isAborted }) => 
 /** Parses `key=value` pairs, in which `#1` is the first input's ID. */
 function parseOutput(text: string) {
   return text
-    .replaceAll(/#(\d)/g, 'rec000$1x')
+    .replaceAll(/#(\d)/g, 'rec00$1x')
     .split(' ')
     .map((record, offset) => {
       const [key = '', value = ''] = record.split('=');
