@@ -224,7 +224,7 @@ export class Partition implements TopicPartition {
     this.#producers.set(producerId, { producerId, producerEpoch, lastSequence });
   }
 
-  /** Discards the state of producers whose latest batches were not recorded. */
+  /** Discards the state of producers whose latest batches were not recorded, or are no longer on the leader. */
   forgetProducers(producerIds: readonly number[]): void {
     for (const producerId of producerIds) this.#producers.delete(producerId);
   }

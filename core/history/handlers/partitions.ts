@@ -118,9 +118,9 @@ export class Partitions {
     transaction?.copies.push(copy);
     if (partition.leader.latest === undefined) partition.leader.set(seq, replica);
     partition.copies.push(copy);
-    partition.updateProducer(append);
     // A crash can also remove the end of a log without an event, if that end had not reached the disk.
     this.#reportRemoval({ seq, atMs }, partition, replica.truncate(seq, append.baseOffset));
+    partition.updateProducer(append);
     replica.store(seq, copy);
     const { logEndOffset, highWatermark, lastStableOffset } = append;
     replica.setOffsets(seq, { logEndOffset, highWatermark, lastStableOffset });
@@ -239,8 +239,10 @@ export class Partitions {
   }
 
   #reportRemoval({ seq, atMs }: Stamp, partition: Partition, missingFromOffset: number | undefined): void {
-    if (missingFromOffset !== undefined)
-      this.#add({ kind: 'copiesRemoved', seq, atMs, partition, missingFromOffset });
+    if (missingFromOffset === undefined) return;
+    const removed = partition.copies.filter(({ append }) => append.lastOffset >= missingFromOffset);
+    partition.forgetProducers(removed.map(({ append }) => append.producerId));
+    this.#add({ kind: 'copiesRemoved', seq, atMs, partition, missingFromOffset });
   }
 
   #findAttempt(effect: TopicPartition & { readonly frame?: number | undefined }): Attempt | undefined {
