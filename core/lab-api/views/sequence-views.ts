@@ -109,7 +109,11 @@ type ItemFields = {
     readonly baseSequence: number;
     readonly lastSequence: number | null;
   };
-  rejected: LeaderNote & { readonly check: ProduceCheck['check'] | null };
+  rejected: LeaderNote & {
+    readonly check: ProduceCheck['check'] | null;
+    /** A lower sequence number that the leader saw while verifying the transaction, and requires first (KIP-890). */
+    readonly earliestSequence?: number;
+  };
   state: { readonly change: EventPayload<'txn.stateChanged'>; readonly fencing: FencingView | undefined };
   offsetCommitted: PartitionNote & {
     readonly frame: number;

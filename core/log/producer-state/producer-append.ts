@@ -60,9 +60,11 @@ export function checkDataBatch(
   }
   if (origin === 'client') {
     const error = checkSequence(batch, context);
+    const earliestSequence = context.verification?.lowestSequence ?? baseSequence;
     checks?.record('sequence', error === undefined, {
       baseSequence,
       lastSequence: entry?.lastSequence,
+      ...(earliestSequence < baseSequence && { earliestSequence }),
       error,
     });
     if (error !== undefined) return reject('OUT_OF_ORDER_SEQUENCE_NUMBER', error);

@@ -49,6 +49,8 @@ export const sequenceEn = {
   'sequence.appendedAgain': 'Appended again, at {count, plural, one {offset} other {offsets}} {offsets}',
   'sequence.deduplicated': 'Duplicate sequence {sequence}: not appended',
   'sequence.rejected': 'Batch rejected: not appended',
+  'sequence.earliestSequence':
+    'Sequence {sequence} arrived earlier, so the leader expects this transaction to start with it',
   'sequence.epoch': 'Epoch',
   'sequence.lastSequence': 'Last sequence',
   'sequence.match': '{sequence} (match)',

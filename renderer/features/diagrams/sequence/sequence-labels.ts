@@ -133,7 +133,7 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
       return {
         title: t('sequence.rejected'),
         detail,
-        remark: item.check ? t(`rejection.check.${item.check}`) : undefined,
+        remark: describeFailedCheck(item, t),
         glyph: 'rejected',
       };
     case 'state':
@@ -149,6 +149,14 @@ export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Tra
     default:
       return describeNotice(item, t);
   }
+}
+
+function describeFailedCheck(
+  { check, earliestSequence }: SequenceItem<'rejected'>,
+  t: Translate,
+): string | undefined {
+  if (earliestSequence !== undefined) return t('sequence.earliestSequence', { sequence: earliestSequence });
+  return check ? t(`rejection.check.${check}`) : undefined;
 }
 
 function describeNotice(

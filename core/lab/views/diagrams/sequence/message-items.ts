@@ -144,8 +144,16 @@ function toLeaderNote(
   const note = { seq, atMs, frame, ...producers };
   if (entry.kind === 'rejected') {
     const { topic, partition, checks } = entry.write;
-    const check = checks.find(({ outcome }) => outcome === 'failed')?.check ?? null;
-    return { kind: 'rejected', topic, partition, check, ...note };
+    const { check = null, inputs = {} } = checks.find(({ outcome }) => outcome === 'failed') ?? {};
+    const { earliestSequence } = inputs;
+    return {
+      kind: 'rejected',
+      topic,
+      partition,
+      check,
+      ...note,
+      ...(typeof earliestSequence === 'number' && { earliestSequence }),
+    };
   }
   if (entry.kind === 'deduplicated') {
     const { topic, partition, baseOffset, baseSequence } = entry.duplicate;
