@@ -15,7 +15,7 @@ export interface Challenge extends Omit<ChallengeView, 'statements' | 'program'>
   readonly output: string;
   /** The values that the output must have in the end, in order. They are also a processor's input. */
   readonly expected: readonly string[];
-  /** The values that the program must send, but that must never become visible. */
+  /** The values that the program must send and then abort. */
   readonly aborted?: readonly string[];
   /** True if the guarantee is at least once instead of exactly once. */
   readonly allowsDuplicates?: boolean;

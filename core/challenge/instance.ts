@@ -37,6 +37,7 @@ export class Instance {
   #state: InstanceView['state'] = 'running';
   #statement: number | null = null;
   #error: string | null = null;
+  #hasFatalError = false;
 
   /** Starts the program in a process with a label such as `A`. */
   constructor(process: string, context: InstanceContext) {
@@ -107,10 +108,13 @@ export class Instance {
     });
   }
 
-  /** Reports request timeouts, which a broker cannot observe. */
+  /** Reports request timeouts and fatal errors, which a broker cannot observe. */
   #createObserver(origin: { readonly process: string; readonly clientId: string }): ClientObserver {
     const { bus } = this.#context.cluster;
     return {
+      onStateChange: ({ state }) => {
+        this.#hasFatalError = state === 'FATAL_ERROR';
+      },
       onResponse({ api, correlationId, nodeId, sizeBytes, errors: [failure] }) {
         if (sizeBytes === 0 && failure)
           bus.publish('producer.requestFailed', {
@@ -127,7 +131,7 @@ export class Instance {
   #exit(error: string | null): void {
     this.#state = error === null ? 'finished' : 'failed';
     this.#error = error;
-    this.#publishState(error === null ? 'dead' : 'fenced');
+    this.#publishState(this.#hasFatalError ? 'fenced' : 'dead');
     this.#process.kill();
   }
 

@@ -22,12 +22,14 @@ export function judgeGame(
       offsets: outputs.map(({ offset }) => offset),
     }));
   const hasFinished = game.instances.some(({ state }) => state === 'finished');
-  const hasSentAll = aborted.every((value) => stored.some((record) => record.value === value));
+  const hasAbortedAll = aborted.every((value) =>
+    stored.some((record) => record.value === value && record.isAborted),
+  );
   return {
     visibleValues: visible.map(({ value }) => value),
     anomalies,
     isGoalReached: anomalies.some(({ kind }) => kind === goal),
-    isIncomplete: isOver && !(hasFinished && hasSentAll && hasCommittedInput(game)),
+    isIncomplete: isOver && !(hasFinished && hasAbortedAll && hasCommittedInput(game)),
   };
 }
 
@@ -48,11 +50,12 @@ function readRecords(history: History, topic: string) {
   const { lastStableOffset } = partition.getOffsets(PRESENT);
   return partition.read(PRESENT).flatMap((copy) => {
     const { baseOffset } = copy.append;
-    const isVisible =
-      baseOffset < (lastStableOffset ?? 0) && partition.getStatus(copy, PRESENT) !== 'aborted';
+    const isAborted = partition.getStatus(copy, PRESENT) === 'aborted';
+    const isVisible = baseOffset < (lastStableOffset ?? 0) && !isAborted;
     return (copy.attempt?.sent.records ?? []).map(({ value }, index) => ({
       value: value ?? '',
       offset: baseOffset + index,
+      isAborted,
       isVisible,
     }));
   });

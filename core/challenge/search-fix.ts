@@ -1,5 +1,11 @@
 import type { Task } from '#core/base/task.ts';
-import type { ChallengeTrial, FixSearchView, Move, Program } from '#core/lab-api/views/challenge-views.ts';
+import {
+  type ChallengeTrial,
+  type FixSearchView,
+  isFaultMove,
+  type Move,
+  type Program,
+} from '#core/lab-api/views/challenge-views.ts';
 import { Game, isApplicable } from './game.ts';
 import { judgeGame } from './judge-game.ts';
 
@@ -68,8 +74,11 @@ function toPlan({ played }: Game): readonly PlannedMove[] {
 
 function toTrial(game: Game): ChallengeTrial {
   const { anomalies, isIncomplete } = judgeGame(game);
-  return {
-    moves: game.played.map(({ move }) => move),
-    result: anomalies[0]?.kind ?? (isIncomplete ? 'incomplete' : 'passed'),
-  };
+  const moves = game.played.map(({ move }) => move);
+  // A missing record is not lost if the program is still retrying, or has failed without a fault.
+  const isStuck = game.instances.some(
+    ({ state }) => state === 'running' || (state === 'failed' && !moves.some(isFaultMove)),
+  );
+  const anomaly = anomalies.find(({ kind }) => !(kind === 'lost' && isStuck && isIncomplete));
+  return { moves, result: anomaly?.kind ?? (isIncomplete ? 'incomplete' : 'passed') };
 }

@@ -26,7 +26,7 @@ export function listProgram(
     lines = [
       fixed('try {'),
       ...indent(lines),
-      fixed('} catch (KafkaException e) {'),
+      fixed('} catch (ExecutionException | KafkaException e) {'),
       ...indent(handler),
       fixed('}'),
     ];

@@ -3,7 +3,7 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { TaskCancelledError } from '#core/base/task.ts';
 import { describeInstallation } from '#core/host/installation.ts';
 import { createChallengeCalls } from '#core/lab/calls/challenge-calls.ts';
-import { isFaultMove } from '#core/lab-api/views/challenge-views.ts';
+import { isFaultMove, type Move } from '#core/lab-api/views/challenge-views.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
 import { applyEdit, type Edit, SOLUTIONS } from '../support/challenge-solutions.ts';
 
@@ -33,6 +33,10 @@ function createInput(challenge: string, edit: Edit = {}) {
 const search = async (challenge: string, edit?: Edit) =>
   calls['challenges.search'](createInput(challenge, edit));
 
+async function listItems(challenge: string, moves: readonly Move[], edit?: Edit) {
+  return (await calls['challenges.play']({ ...createInput(challenge, edit), moves })).sequence.items;
+}
+
 describe.each(challenges)('$id', ({ id, fewestFaults }) => {
   it('is broken with the stated number of faults, and the search finds the same flaw', async () => {
     const input = createInput(id);
@@ -61,6 +65,11 @@ it('rejects a fix that omits the aborted transaction', async () => {
   expect((await search('late-end-txn', { toggle: [3, 4, 5] })).baseline?.result).toBe('incomplete');
 });
 
+it('rejects a fix that leaves its transaction open', async () => {
+  const edit = { ...getSolution('late-end-txn').fix, toggle: [5] };
+  expect((await search('late-end-txn', edit)).baseline?.result).toBe('incomplete');
+});
+
 it('rejects a zombie that sends its offsets first, because it can be paused before that', async () => {
   expect((await search('unfenced-zombie', { moveUp: 2 })).status).toBe('failed');
 });
@@ -77,13 +86,40 @@ it('rejects a processor that never commits its offsets', async () => {
 
 it('rejects a fix that cannot write after a broker failure', async () => {
   const settings = { acks: 'all', 'min.insync.replicas': '3' };
-  expect((await search('unreplicated-ack', { settings })).status).toBe('failed');
+  expect(await search('unreplicated-ack', { settings })).toMatchObject({
+    status: 'failed',
+    attack: { result: 'incomplete' },
+  });
+});
+
+it('draws no producer state for a batch that the new leader does not have', async () => {
+  const settings = { acks: 'all', 'min.insync.replicas': '3' };
+  const items = await listItems('unreplicated-ack', ['killBroker', 'deliver'], { settings });
+  expect(items.find(({ kind }) => kind === 'rejected')).toMatchObject({ check: 'minIsr', producers: [] });
+});
+
+it('reports the late duplicate that makes a leader reject the next sequence number', async () => {
+  const items = await listItems('late-end-txn', ['hold', 'deliver', 'deliver', 'release', 'deliver']);
+  expect(items.find(({ kind }) => kind === 'rejected')).toMatchObject({ earliestSequence: 0 });
+});
+
+it('draws an uncaught exception as fatal only if the producer cannot continue', async () => {
+  const timedOut = await listItems('lost-ack', ['loseRequest'], { settings: { retries: '0' } });
+  expect(timedOut.findLast(({ kind }) => kind === 'process')).toMatchObject({ change: 'exited' });
+  const { fix } = getSolution('unfenced-zombie');
+  const fenced = await listItems(
+    'unfenced-zombie',
+    ['deliver', 'deliver', 'pause', 'deliver', 'deliver', 'deliver', 'resume'],
+    fix,
+  );
+  expect(fenced.findLast(({ kind }) => kind === 'process')).toMatchObject({ change: 'failed' });
 });
 
 it("reports the producer's exception for conflicting settings", async () => {
   const input = createInput('lost-ack', { settings: { 'enable.idempotence': 'true', acks: '1' } });
   const { instances } = await calls['challenges.play']({ ...input, moves: [] });
   expect(instances[0]?.error).toMatch(/^ConfigException: .*acks/);
+  expect((await calls['challenges.search'](input)).baseline?.result).toBe('incomplete');
 });
 
 it('rejects a move or a setting that the challenge does not offer', async () => {

@@ -30,7 +30,7 @@ export const EARLY_COMMIT: Challenge = {
         'Use the arrows to move commitSync() below send().',
       ],
       explanation:
-        'A restarted consumer skips everything below its committed offset. Committing before the work is at most once. Committing after it is at least once: a crash between the two repeats the order, and only a transaction prevents that duplicate.',
+        'A restarted consumer skips everything below its committed offset. Committing before the work is at most once. Committing after it is at least once: a crash between the two repeats the order. A transaction prevents that duplicate, but enable.idempotence does not.',
     },
     ko: {
       title: '주문을 사라지게 하기',
@@ -47,7 +47,7 @@ export const EARLY_COMMIT: Challenge = {
         '화살표를 눌러 commitSync()를 send() 아래로 옮기세요.',
       ],
       explanation:
-        '다시 시작한 컨슈머는 커밋된 오프셋 이전의 레코드를 건너뜁니다. 처리 전에 커밋하면 최대 한 번, 처리 후에 커밋하면 적어도 한 번 처리됩니다. 처리와 커밋 사이에 죽으면 같은 주문을 다시 처리하는데, 이 중복까지 막으려면 트랜잭션이 필요합니다.',
+        '다시 시작한 컨슈머는 커밋된 오프셋 이전의 레코드를 건너뜁니다. 처리 전에 커밋하면 최대 한 번, 처리 후에 커밋하면 적어도 한 번 처리됩니다. 처리와 커밋 사이에 죽으면 같은 주문을 다시 처리하는데, 이 중복은 enable.idempotence로는 막을 수 없고 트랜잭션으로 막을 수 있습니다.',
     },
   },
 };

@@ -41,7 +41,7 @@ export const LATE_END_TXN: Challenge = {
         'Set transaction.version to 2.',
       ],
       explanation:
-        'Under TV1, a producer’s transactions share one epoch, so a late EndTxn ends whichever is open. TV2, the default since Kafka 4.0, raises the epoch at every commit and abort, so a late request cannot end the next transaction (KIP-890).',
+        'With transaction.version=1 (TV1), a producer’s transactions share one epoch, so a late EndTxn ends whichever is open. TV2 raises the epoch at every commit and abort, so a late request cannot end the next transaction (KIP-890). It is the default for new clusters since Kafka 4.0, and the producer must support it too.',
     },
     ko: {
       title: '거절된 결제를 커밋시키기',
@@ -50,7 +50,7 @@ export const LATE_END_TXN: Challenge = {
       breakGoal: 'declined 레코드가 커밋되게 하세요.',
       fixGoal: '두 결제를 모두 보내되 approved만 커밋하세요.',
       breakHints: [
-        'EndTxn에는 PID와 에포크만 있고 몇 번째 트랜잭션인지는 없습니다. COMMIT이 다음 트랜잭션 도중에 도착하면 어떻게 될까요?',
+        'EndTxn에는 PID와 에포크가 있지만 몇 번째 트랜잭션인지는 없습니다. COMMIT이 다음 트랜잭션 도중에 도착하면 어떻게 될까요?',
         'EndTxn: COMMIT에서 ‘요청 보류’를 고르고, 재전송 요청과 declined를 ‘전달’하세요. EndTxn: ABORT가 기다릴 때 ‘보류 해제’를 누르세요.',
       ],
       fixHints: [
@@ -58,7 +58,7 @@ export const LATE_END_TXN: Challenge = {
         'transaction.version을 2로 바꾸세요.',
       ],
       explanation:
-        'TV1에서는 한 프로듀서의 트랜잭션이 모두 같은 에포크를 쓰므로, 늦게 도착한 EndTxn이 그때 열려 있는 트랜잭션을 끝내 버립니다. Kafka 4.0부터 기본값인 TV2는 커밋하거나 중단할 때마다 에포크를 올리므로 늦은 요청이 다음 트랜잭션을 끝낼 수 없습니다(KIP-890).',
+        'transaction.version=1(TV1)에서는 한 프로듀서의 트랜잭션이 모두 같은 에포크를 쓰므로, 늦게 도착한 EndTxn이 그때 열려 있는 트랜잭션을 끝내 버립니다. TV2는 커밋하거나 중단할 때마다 에포크를 올리므로 늦은 요청이 다음 트랜잭션을 끝낼 수 없습니다(KIP-890). Kafka 4.0부터 새 클러스터의 기본값이며, 프로듀서도 TV2를 지원해야 합니다.',
     },
   },
 };

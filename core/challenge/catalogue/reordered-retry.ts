@@ -23,14 +23,14 @@ export const REORDERED_RETRY: Challenge = {
       title: 'Ship the order before it is paid',
       intro:
         'The application sends three events to one partition. It sends the last two without waiting for an ACK.',
-      breakGoal: 'Store shipped before paid.',
+      breakGoal: 'Store “shipped” before “paid”.',
       fixGoal: 'Keep all three events in order. Duplicates are allowed.',
       breakHints: [
-        'paid and shipped are in flight together. What happens to shipped while paid waits for a retry?',
-        'Deliver created and return an error for paid. Then deliver shipped and the retry.',
+        '“paid” and “shipped” are in flight together. What happens to “shipped” while “paid” waits for a retry?',
+        'Deliver “created” and return an error for “paid”. Then deliver “shipped” and the retry.',
       ],
       fixHints: [
-        'Either the producer must not send shipped early, or the broker must notice that a batch is missing.',
+        'Either the producer must not send “shipped” early, or the broker must notice that a batch is missing.',
         'Set enable.idempotence to true, or max.in.flight.requests.per.connection to 1.',
       ],
       explanation:

@@ -123,7 +123,7 @@ export type GameView = {
   readonly anomalies: readonly AnomalyView[];
   /** True if an anomaly is the one that part 1 asks for. */
   readonly isGoalReached: boolean;
-  /** True if the game is over, but the program has not run to its end, sent every record and committed its offsets. */
+  /** True if the game is over, but the program has not run to its end, sent every record, ended its transactions and committed its offsets. */
   readonly isIncomplete: boolean;
 };
 
