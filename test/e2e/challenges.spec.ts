@@ -77,3 +77,29 @@ test(
     await expect(page.getByRole('main')).toContainText('charge-1 is duplicated');
   },
 );
+
+test('keeps the keyboard focus when the pressed button is disabled or removed', { tag: '@long' }, async ({
+  page,
+}) => {
+  const game = new ChallengePage(page, 'lost-ack');
+  await game.open();
+  for (const key of ['challenge.undo', 'challenge.startOver', 'challenge.retry'] as const) {
+    await game.play(['deliver']);
+    await game.button(key).press('Enter');
+    await expect(game.button('challenge.move.deliver')).toBeFocused();
+  }
+});
+
+test('ignores the second click of a double click on a button that has changed', { tag: '@long' }, async ({
+  page,
+}) => {
+  const game = new ChallengePage(page, 'lost-ack');
+  await game.open();
+  await game.button('challenge.hint').dblclick();
+  await expect(game.button('challenge.solution')).toBeEnabled();
+  await game.play(['loseResponse', 'deliver']);
+  await game.button('challenge.toFix').dispatchEvent('click', { detail: 2 });
+  await game.button('challenge.toFix').click();
+  await game.button('challenge.test').dblclick();
+  await expect(game.main).toContainText('Not fixed yet');
+});

@@ -7,6 +7,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import { ignoreRepeatedClicks } from '../../ui/repeated-click.ts';
   import TermText from '../../ui/terms/TermText.svelte';
   import type { ChallengeStore } from './challenge-store.svelte.ts';
   import FixResults from './FixResults.svelte';
@@ -46,7 +47,10 @@
         >{t('challenge.export')}</Button
       >
     {/if}
-    <Button disabled={hintCounts[part] >= hints.length} onclick={() => hintCounts[part]++}>
+    <Button
+      disabled={hintCounts[part] >= hints.length}
+      onclick={ignoreRepeatedClicks(() => hintCounts[part]++)}
+    >
       {t(hintCounts[part] < hints.length - 1 ? 'challenge.hint' : 'challenge.solution')}
     </Button>
     {#if part === 'break'}

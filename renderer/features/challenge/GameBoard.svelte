@@ -29,7 +29,7 @@
 />
 <div class="result" role="status">
   <span
-    >{t('challenge.visible')}
+    >{t('transactional.id' in game.program.settings ? 'challenge.visibleCommitted' : 'challenge.visible')}
     <span class="mono">{view.visibleValues.join(', ') || t('sequence.none')}</span></span
   >
   {#each view.anomalies as anomaly}

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The moves of part 1 or, once there are none, its result. */
-  import { tick } from 'svelte';
   import { GAME_LIMITS, type GameView, isFaultMove, type Move } from '#core/lab-api/views/challenge-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
+  import { ignoreRepeatedClicks } from '../../ui/repeated-click.ts';
   import { describeItem } from '../diagrams/sequence/sequence-labels.ts';
   import type { ChallengeStore } from './challenge-store.svelte.ts';
 
@@ -32,17 +32,12 @@
   let pointedMove: Move | undefined = $state();
   let bar: HTMLElement | undefined = $state();
 
-  // The control that opened the challenge is gone.
+  // A new view can remove or disable the control that requested it.
   $effect(() => {
-    if (document.activeElement === document.body) bar?.querySelector('button')?.focus();
-  });
-
-  async function play(move: Move): Promise<void> {
-    await labWindow.attempt(() => store.play(move));
-    await tick();
-    if (!bar?.querySelector('button:focus:enabled'))
+    void view;
+    if (document.activeElement?.matches('body, :disabled'))
       bar?.querySelector<HTMLElement>('button:enabled')?.focus();
-  }
+  });
 </script>
 
 <section
@@ -56,10 +51,14 @@
     <Button onclick={() => labWindow.attempt(() => game.show(game.moves))}>{t('challenge.toLatest')}</Button>
   {:else if view.isGoalReached}
     <b>{t('challenge.broken', { count: faultCount, best: store.challenge.fewestFaults })}</b>
-    <Button kind="primary" onclick={() => (store.part = 'fix')}>{t('challenge.toFix')}</Button>
+    <Button kind="primary" onclick={ignoreRepeatedClicks(() => (store.part = 'fix'))}
+      >{t('challenge.toFix')}</Button
+    >
   {:else if view.legalMoves.length === 0}
     <b>{t('challenge.notBroken')}</b>
-    <Button onclick={() => labWindow.attempt(() => game.show([]))}>{t('challenge.retry')}</Button>
+    <Button onclick={ignoreRepeatedClicks(() => labWindow.attempt(() => game.show([])))}
+      >{t('challenge.retry')}</Button
+    >
   {:else}
     <b aria-live="polite">{prompt}</b>
     <div class="button-row">
@@ -67,7 +66,7 @@
         <Button
           kind={move === 'deliver' ? 'primary' : 'normal'}
           disabled={!view.legalMoves.includes(move)}
-          onclick={() => play(move)}
+          onclick={() => labWindow.attempt(() => store.play(move))}
           onpointerenter={() => (pointedMove = move)}
           onpointerleave={() => (pointedMove = undefined)}
           onfocus={() => (pointedMove = move)}

@@ -48,10 +48,10 @@
   isFilled
 >
   <dl class="mono">
-    {#each challenge.settings as { name, choices } (name)}
+    {#each challenge.settings as { name, scope, choices } (name)}
       {@const value = program.settings[name] ?? choices[0]}
       <div>
-        <dt>{name}</dt>
+        <dt>{name} {scope === 'producer' ? '' : t(`challenge.scope.${scope}`)}</dt>
         <dd>
           {#if onEdit && choices.length > 1}
             <SegmentedControl
