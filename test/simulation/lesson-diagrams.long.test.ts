@@ -22,8 +22,8 @@ async function draw(id: LessonId, choice: string, step: string) {
 }
 
 test.each([
-  ['lost-records', 'retries=0', 'last', 'A C: lost'],
-  ['lost-records', 'acks=0', 'last', 'A C: lost'],
+  ['lost-records', 'retries=0', 'last', 'm1 m3: lost'],
+  ['lost-records', 'acks=0', 'last', 'm1 m3: lost'],
   ['duplicates', 'ack', 'lost', 'order-1: none'],
   ['duplicates', 'ack', 'retry', 'order-1 order-1: duplicated'],
   ['duplicates', 'request', 'lost', ': lost'],

@@ -38,9 +38,9 @@ const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
     '33554432': 'All four records are in the buffer, and send() did not block.',
   },
   'lost-records': {
-    'acks=0': 'The log holds A, C. For B, send() reported success.',
-    'retries=0': 'The log holds A, C. For B, send() reported an error.',
-    'retries=3': 'The log holds A, B, C. For B, send() reported success.',
+    'acks=0': 'The log holds m1, m3. For m2, send() reported success.',
+    'retries=0': 'The log holds m1, m3. For m2, send() reported an error.',
+    'retries=3': 'The log holds m1, m2, m3. For m2, send() reported success.',
   },
   duplicates: {
     ack: 'The producer sent 2 requests, and the order is stored twice.',
@@ -95,7 +95,7 @@ const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
   'min-insync-replicas': {
     '1': 'The leader holds A, B, C. Record C was acknowledged with a single copy.',
     '2': 'The leader holds A, B. Record C was rejected.',
-    '3': 'The leader holds A. Record C was rejected.',
+    '3': 'The leader holds A. B and C were rejected: one failure stopped all writes.',
   },
   'adding-partitions': {
     4: /759 change/,

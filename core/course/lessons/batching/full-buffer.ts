@@ -27,6 +27,7 @@ const en = {
     'Make room for four batches, or try the default of 32 MiB. The broker still does not respond.',
   ],
   control: 'buffer.memory',
+  options: { 49152: '48 KiB', 65536: '64 KiB', 33554432: '32 MiB' },
   outcome:
     '{accepted, plural, =4 {All four records are in the buffer, and send() did not block} other {# records are in the buffer, and the next send() is blocked}}.',
   takeaway: [
@@ -64,6 +65,7 @@ const ko: typeof en = {
     '배치 4개가 들어가는 크기나 기본값인 32MiB로 바꿔 보세요. 브로커는 여전히 응답하지 않습니다.',
   ],
   control: 'buffer.memory',
+  options: en.options,
   outcome:
     '{accepted, plural, =4 {레코드 4개가 모두 버퍼에 들어갔고 send()는 멈추지 않았습니다} other {레코드 #개가 버퍼에 들어갔고 다음 send()는 멈춰 있습니다}}.',
   takeaway: [

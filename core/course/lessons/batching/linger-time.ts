@@ -18,7 +18,7 @@ const en = {
     ],
     sent: [
       'The batch leaves {waitedMs, number} ms after its first record',
-      'Later records join the batch without restarting the timer. A batch is ready as soon as it is full or linger.ms has passed, whichever comes first.',
+      'Later records join the batch without restarting the timer. A batch is ready as soon as it is full or linger.ms has passed, whichever comes first. “ACKed” means that the broker has confirmed storing it.',
     ],
   },
   prediction: {
@@ -27,7 +27,7 @@ const en = {
   },
   experiment: [
     'What does a shorter wait cost?',
-    "Change linger.ms, and compare the first record's wait with the number of batches.",
+    "Change linger.ms, and compare the first record's wait with the number of batches. The measured wait includes the producer's own work, so it is a little longer than linger.ms, even at 0.",
   ],
   control: 'linger.ms',
   outcome:
@@ -51,7 +51,7 @@ const ko: typeof en = {
     ],
     sent: [
       '첫 레코드가 담긴 지 {waitedMs, number}ms 만에 배치를 보냅니다',
-      '레코드가 더 들어와도 시간을 처음부터 다시 재지 않습니다. 배치가 가득 차거나 linger.ms가 지나거나, 둘 중 하나만 만족하면 보낼 준비가 끝납니다.',
+      '레코드가 더 들어와도 시간을 처음부터 다시 재지 않습니다. 배치가 가득 차거나 linger.ms가 지나거나, 둘 중 하나만 만족하면 보낼 준비가 끝납니다. 그림의 ACK는 브로커가 배치를 저장했다는 응답입니다.',
     ],
   },
   prediction: {
@@ -60,7 +60,7 @@ const ko: typeof en = {
   },
   experiment: [
     '덜 기다리면 무엇을 잃을까요?',
-    'linger.ms를 바꿔 첫 레코드의 대기 시간과 배치 수를 비교해 보세요.',
+    'linger.ms를 바꿔 첫 레코드의 대기 시간과 배치 수를 비교해 보세요. 측정값에는 프로듀서의 처리 시간도 들어 있어서 0으로 설정해도 조금은 걸립니다.',
   ],
   control: 'linger.ms',
   outcome: '첫 레코드는 {waitedMs, number}ms를 기다렸고, 레코드 3개에 배치 {batches}개를 썼습니다.',

@@ -8,7 +8,7 @@ const en = {
   title: 'Idempotent delivery',
   question: 'How can the broker recognise a retry?',
   intro:
-    'An idempotent producer labels what it sends. It first gets a producer ID (PID) from the broker with an InitProducerId request. It then numbers its records for each partition 0, 1, 2 and so on. These are their sequence numbers.',
+    'With a feature called idempotence, the producer labels what it sends. It first gets a producer ID (PID) from the broker with an InitProducerId request. It then numbers its records for each partition 0, 1, 2 and so on. These are their sequence numbers.',
   steps: {
     lost: [
       'The broker stores the order and notes its sequence number',
@@ -38,7 +38,7 @@ const ko: typeof en = {
   title: '중복 없는 전송',
   question: '브로커는 재전송을 어떻게 알아볼까요?',
   intro:
-    '멱등성 프로듀서는 보내는 데이터에 번호표를 붙입니다. 먼저 InitProducerId 요청으로 브로커에서 프로듀서 ID(PID)를 받습니다. 그리고 파티션별로 레코드에 0, 1, 2 순서로 번호를 매깁니다. 이것이 시퀀스 번호입니다.',
+    '멱등성이라는 기능을 켜면 프로듀서가 보내는 데이터에 번호표를 붙입니다. 먼저 InitProducerId 요청으로 브로커에서 프로듀서 ID(PID)를 받습니다. 그리고 파티션별로 레코드에 0, 1, 2 순서로 번호를 매깁니다. 이것이 시퀀스 번호입니다.',
   steps: {
     lost: [
       '브로커가 주문을 저장하고 시퀀스 번호를 기록합니다',

@@ -11,29 +11,29 @@ const en = {
     "This figure shows messages over time, from top to bottom. On the left is the producer, and on the right the partition leader: the broker that takes this partition's writes. The producer has retries=0, so it never sends a batch twice.",
   steps: {
     first: [
-      'The broker confirms A with an ACK',
-      'The broker appends A to the log and responds with an acknowledgement, or ACK, which contains the offset. Only the ACK shows the producer that A was stored.',
+      'The broker confirms record m1 with an ACK',
+      'The broker appends m1 to the log and responds with an acknowledgement, or ACK, which contains the offset. Only the ACK shows the producer that m1 was stored.',
     ],
     lost: [
-      'The connection breaks before B arrives',
-      'No ACK comes back. The producer may not retry, so it reports an error to the application.',
+      'The connection breaks before m2 arrives',
+      'No ACK comes back. With retries=0, the producer gives up and reports an error to the application.',
     ],
     last: [
-      'C follows A, and B is lost',
-      'The broker never saw B, so the log does not even have a gap. Without retries, a record is stored once or not at all. This is called at-most-once delivery.',
+      'm3 follows m1, and m2 is lost',
+      'The broker never saw m2, so the log does not even have a gap. Without retries, a record is stored once or not at all. This is called at-most-once delivery.',
     ],
   },
   prediction: {
-    prompt: 'The application goes on and sends C. What does the log hold?',
-    options: ['A, B, C', 'A, C', 'A, C, B'],
+    prompt: 'The application goes on and sends m3. What does the log hold?',
+    options: ['m1, m2, m3', 'm1, m3', 'm1, m3, m2'],
   },
   experiment: [
-    'What happens to B with other settings?',
+    'What happens to m2 with other settings?',
     'With retries=3, the producer resends a failed batch up to three times. With acks=0, it does not ask for ACKs at all.',
   ],
   control: 'Setting',
   outcome:
-    'The log holds {stored}. For B, send() reported {result, select, NONE {success} other {an error}}.',
+    'The log holds {stored}. For m2, send() reported {result, select, NONE {success} other {an error}}.',
   takeaway: [
     'Without retries or ACKs, records can be lost',
     'That may be acceptable for frequent sensor readings, but not for orders. By default, the Java producer waits for ACKs and retries for up to two minutes.',
@@ -49,29 +49,29 @@ const ko: typeof en = {
     '이 그림은 주고받은 메시지를 위에서 아래로 시간순으로 보여 줍니다. 왼쪽은 프로듀서, 오른쪽은 이 파티션의 쓰기를 맡은 브로커인 파티션 리더입니다. 프로듀서는 retries=0이어서 같은 배치를 다시 보내지 않습니다.',
   steps: {
     first: [
-      '브로커가 A를 저장하고 ACK를 보냅니다',
-      '브로커는 A를 로그에 추가한 뒤 오프셋이 담긴 확인 응답(ACK)을 보냅니다. 프로듀서는 ACK를 받아야만 A가 저장되었음을 알 수 있습니다.',
+      '브로커가 레코드 m1을 저장하고 ACK를 보냅니다',
+      '브로커는 m1을 로그에 추가한 뒤 오프셋이 담긴 확인 응답(ACK)을 보냅니다. 프로듀서는 ACK를 받아야만 m1이 저장되었음을 알 수 있습니다.',
     ],
     lost: [
-      'B가 도착하기 전에 연결이 끊깁니다',
+      'm2가 도착하기 전에 연결이 끊깁니다',
       'ACK가 오지 않습니다. 재전송을 할 수 없는 프로듀서는 애플리케이션에 오류를 알립니다.',
     ],
     last: [
-      'A 다음에 C가 저장되고 B는 유실됩니다',
-      '브로커는 B를 받은 적이 없으므로 로그에 빈자리조차 없습니다. 재전송하지 않으면 레코드는 한 번 저장되거나 아예 저장되지 않습니다. 이를 최대 한 번 전송이라고 합니다.',
+      'm1 다음에 m3이 저장되고 m2는 유실됩니다',
+      '브로커는 m2를 받은 적이 없으므로 로그에 빈자리조차 없습니다. 재전송하지 않으면 레코드는 한 번 저장되거나 아예 저장되지 않습니다. 이를 최대 한 번 전송이라고 합니다.',
     ],
   },
   prediction: {
-    prompt: '이어서 C를 보내면 로그에는 무엇이 남을까요?',
-    options: ['A, B, C', 'A, C', 'A, C, B'],
+    prompt: '이어서 m3을 보내면 로그에는 무엇이 남을까요?',
+    options: ['m1, m2, m3', 'm1, m3', 'm1, m3, m2'],
   },
   experiment: [
-    '설정을 바꾸면 B는 어떻게 될까요?',
+    '설정을 바꾸면 m2는 어떻게 될까요?',
     'retries=3이면 실패한 배치를 세 번까지 다시 보냅니다. acks=0이면 ACK를 아예 요구하지 않습니다.',
   ],
   control: '설정',
   outcome:
-    '로그에 남은 레코드는 {stored}입니다. B의 send() 결과는 {result, select, NONE {성공} other {오류}}입니다.',
+    '로그에 남은 레코드는 {stored}입니다. m2의 send() 결과는 {result, select, NONE {성공} other {오류}}입니다.',
   takeaway: [
     '재전송이나 ACK를 끄면 레코드를 잃을 수 있습니다',
     '수시로 보내는 센서 값이라면 몰라도 주문에는 쓸 수 없습니다. Java 프로듀서는 기본적으로 ACK를 기다리고, 최대 2분 동안 재전송합니다.',
@@ -87,26 +87,26 @@ export const lostRecords: Lesson = {
   figure: { diagram: 'sequence', omits: ['producerIds'] },
   control: { options: ['acks=0', 'retries=0', 'retries=3'], initial: 'retries=0' },
   prediction: { step: 'last', answer: 1 },
-  expected: { stored: 'A, C', result: 'NETWORK_EXCEPTION' },
+  expected: { stored: 'm1, m3', result: 'NETWORK_EXCEPTION' },
   text: { en, ko },
   async run(context, choice) {
     const config = { 'enable.idempotence': 'false', ...Object.fromEntries([choice.split('=')]) };
     const producer = await startOnNewTopic(context, 'orders', config);
     const write = (key: string) => sendRecord(context, producer, { partition: 0, key, value: key });
     await context.show('intro');
-    await write('A');
+    await write('m1');
     await context.show('first');
     const connections = await countConnections(producer);
     loseNextRequest(context, producer.clientId);
-    const { outcome } = await write('B');
-    // Until it detects the disconnect, an acks=0 producer would write C to the closed connection too.
+    const { outcome } = await write('m2');
+    // Until it detects the disconnect, an acks=0 producer would write m3 to the closed connection too.
     if (choice === 'acks=0')
       await context.eventually(
         async () => (await countConnections(producer)) < connections,
         'The producer did not detect the disconnect.',
       );
     await context.show('lost');
-    await write('C');
+    await write('m3');
     await context.show('last');
     return { stored: formatStoredKeys(context, 'orders').replaceAll(' ', ', '), result: outcome };
   },

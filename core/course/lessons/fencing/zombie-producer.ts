@@ -13,7 +13,7 @@ const en = {
   title: 'A zombie producer',
   question: 'What if the old producer was not dead after all?',
   intro:
-    "Producer A has again written o-1 in an open transaction. The cards show the epoch that each producer holds and, between them, the coordinator's current epoch for shop. For now, A's epoch is the current one.",
+    "Producer A has again written o-1 in an open transaction. The cards show the epoch that each producer holds and, between them, the coordinator's current epoch for shop. For now, A's epoch is the current one. In the log, e0 is short for epoch 0.",
   steps: {
     pause: [
       'A stops responding',
@@ -25,7 +25,7 @@ const en = {
     ],
     resume: [
       "The broker rejects A's write, because its epoch is old",
-      'The partition leader has already seen a higher epoch for this PID. A then tries to abort, and the coordinator rejects that too, with PRODUCER_FENCED. Shutting out an old producer in this way is called fencing.',
+      'The partition leader has already seen a higher epoch for this PID, and returns INVALID_PRODUCER_EPOCH. A then tries to abort, and the coordinator rejects that too, with PRODUCER_FENCED. Shutting out an old producer in this way is called fencing.',
     ],
   },
   prediction: {
@@ -56,7 +56,7 @@ const ko: typeof en = {
   title: '좀비 프로듀서',
   question: '죽은 줄 알았던 프로듀서가 살아 있다면?',
   intro:
-    '이번에도 프로듀서 A가 열린 트랜잭션에 o-1을 썼습니다. 양쪽 카드는 각 프로듀서가 가진 에포크이고, 가운데는 코디네이터가 관리하는 shop의 현재 에포크입니다. 아직은 A의 에포크가 최신입니다.',
+    '이번에도 프로듀서 A가 열린 트랜잭션에 o-1을 썼습니다. 양쪽 카드는 각 프로듀서가 가진 에포크이고, 가운데는 코디네이터가 관리하는 shop의 현재 에포크입니다. 아직은 A의 에포크가 최신입니다. 로그에서는 에포크 0을 e0으로 줄여 쓰기도 합니다.',
   steps: {
     pause: [
       'A가 응답을 멈춥니다',
@@ -68,7 +68,7 @@ const ko: typeof en = {
     ],
     resume: [
       '에포크가 낮아서 A의 쓰기가 거부됩니다',
-      '파티션 리더에는 이 PID의 더 높은 에포크가 이미 기록되어 있습니다. A는 트랜잭션을 중단하려 하지만 코디네이터도 PRODUCER_FENCED로 거부합니다. 이렇게 이전 프로듀서를 차단하는 것을 펜싱이라고 합니다.',
+      '파티션 리더는 이 PID의 더 높은 에포크를 이미 기록했으므로 INVALID_PRODUCER_EPOCH를 반환합니다. A는 트랜잭션을 중단하려 하지만 코디네이터도 PRODUCER_FENCED로 거부합니다. 이렇게 이전 프로듀서를 차단하는 것을 펜싱이라고 합니다.',
     ],
   },
   prediction: {

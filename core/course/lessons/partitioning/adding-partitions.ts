@@ -58,7 +58,7 @@ const ko: typeof en = {
     ],
   },
   prediction: {
-    prompt: '파티션을 5개로 늘린 뒤 alice이 또 주문하면 어떻게 될까요?',
+    prompt: '파티션을 5개로 늘린 뒤 alice가 또 주문하면 어떻게 될까요?',
     options: [
       'Kafka가 원래 파티션을 기억한다',
       '이전 주문도 새 파티션으로 옮겨진다',

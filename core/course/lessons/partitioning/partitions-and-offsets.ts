@@ -18,7 +18,7 @@ const en = {
       'B goes to partition 1, C to partition 2, and D to partition 0 again, after A. Partitions can be on different brokers, so a topic can take more data than one server could.',
     ],
     fifth: [
-      'E gets offset {offset}: each partition counts for itself',
+      'E gets offset {offset}: each partition has its own offsets',
       'Offsets show that E came after B. They cannot show whether E came after D, which is in another partition. Kafka keeps records in order only within a partition.',
     ],
   },

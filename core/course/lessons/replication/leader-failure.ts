@@ -45,7 +45,7 @@ const en = {
   outcome:
     'For B, send() reported {result, select, NONE {success} other {an error}}. The log holds {stored}.',
   takeaway: [
-    'Use acks=all for records that you cannot lose',
+    'Use acks=all for records that you must not lose',
     'Each ACK takes a little longer, but every in-sync replica then has the record. The next lesson closes the remaining gap.',
   ],
   code: `props.put("acks", "all"); // the default since Kafka 3.0`,

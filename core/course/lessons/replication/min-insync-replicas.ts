@@ -15,7 +15,7 @@ const en = {
     ],
     one: [
       'The leader rejects C instead of keeping the only copy',
-      'One in-sync replica is below the minimum, so the producer gets NOT_ENOUGH_REPLICAS and C is not stored. Broker 2 still has every acknowledged record, so Kafka lists it as an eligible leader replica (ELR), which may lead when it returns.',
+      'The ISR is now smaller than the minimum, so the producer gets NOT_ENOUGH_REPLICAS and C is not stored. The figure marks broker 2 as an eligible leader replica (ELR): it is out of the ISR, but has missed no acknowledged record.',
     ],
   },
   prediction: {
@@ -28,7 +28,7 @@ const en = {
   ],
   control: 'min.insync.replicas',
   outcome:
-    'The leader holds {stored}. Record C was {result, select, NONE {acknowledged with a single copy} other {rejected}}.',
+    'The leader holds {stored}. {rejected, plural, =0 {Record C was acknowledged with a single copy} one {Record C was rejected} other {B and C were rejected: one failure stopped all writes}}.',
   takeaway: [
     'Combine three replicas, a minimum of two, and acks=all',
     'One broker can then fail without stopping writes or losing an acknowledged record. The default minimum is 1, so you must set it yourself.',
@@ -38,7 +38,7 @@ const en = {
 
 const ko: typeof en = {
   title: '레플리카가 모자랄 때',
-  question: 'acks=all은 복사본을 몇 개까지 보장할까요?',
+  question: 'acks=all은 복사본을 몇 개나 보장할까요?',
   intro:
     "acks=all은 ISR 전체를 기다리지만 죽은 브로커는 ISR에서 빠집니다. 즉 '전체'가 줄어들 수 있습니다. 토픽 설정 min.insync.replicas는 허용할 수 있는 ISR의 최소 크기이며 여기서는 2입니다. 레코드 A는 세 브로커에 모두 있습니다.",
   steps: {
@@ -48,7 +48,7 @@ const ko: typeof en = {
     ],
     one: [
       '혼자 남은 리더는 C를 거부합니다',
-      'ISR이 최소 크기보다 작으므로 C는 저장되지 않고 프로듀서는 NOT_ENOUGH_REPLICAS 오류를 받습니다. 브로커 2에는 ACK를 보낸 레코드가 모두 있으므로, 돌아오면 리더가 될 수 있는 후보(ELR)로 남습니다.',
+      'ISR이 최소 크기보다 작으므로 C는 저장되지 않고 프로듀서는 NOT_ENOUGH_REPLICAS 오류를 받습니다. 브로커 2의 ELR(리더 후보 레플리카) 표시는 ISR에서는 빠졌지만 ACK된 레코드를 모두 복제했다는 뜻입니다.',
     ],
   },
   prediction: {
@@ -61,7 +61,7 @@ const ko: typeof en = {
   ],
   control: 'min.insync.replicas',
   outcome:
-    '리더에 저장된 레코드는 {stored}입니다. C는 {result, select, NONE {리더에만 저장된 채 ACK를 받았습니다} other {거부되었습니다}}.',
+    '리더에 저장된 레코드는 {stored}입니다. {rejected, plural, =0 {C는 리더에만 저장된 채 ACK를 받았습니다} one {C는 거부되었습니다} other {한 대만 죽어도 쓸 수 없어 B와 C가 거부되었습니다}}.',
   takeaway: [
     '레플리카 3개, 최소 ISR 2, acks=all을 함께 쓰세요',
     '그러면 브로커 한 대가 죽어도 쓰기를 계속할 수 있고, ACK를 받은 레코드도 잃지 않습니다. min.insync.replicas의 기본값은 1이므로 직접 설정해야 합니다.',
@@ -90,11 +90,12 @@ export const minInsyncReplicas: Lesson = {
     await sendKey(producer, 'A');
     await context.show('intro');
     await killBroker(context, 3, topic);
-    await sendKey(producer, 'B');
+    const earlierResult = await sendKey(producer, 'B');
     await context.show('two');
     await killBroker(context, 2, topic);
     const result = await sendKey(producer, 'C');
     await context.show('one');
-    return { result, stored: formatStoredKeys(context, topic).replaceAll(' ', ', ') };
+    const rejected = [earlierResult, result].filter((error) => error !== 'NONE').length;
+    return { result, rejected, stored: formatStoredKeys(context, topic).replaceAll(' ', ', ') };
   },
 };

@@ -19,7 +19,7 @@ const en = {
     ],
     again: [
       'o-2 is processed twice, but only one invoice counts',
-      'The restart aborts the open transaction. The program reads o-2 again and commits a new invoice, the only one that read_committed consumers receive. This is what Kafka means by exactly once.',
+      'Restarting with the same transactional.id aborts the open transaction and raises the epoch. The program reads o-2 again and commits a new invoice, the only one that read_committed consumers receive. This is what Kafka means by exactly once.',
     ],
   },
   prediction: {
@@ -37,7 +37,7 @@ const en = {
     'Commit the input offsets in the same transaction as the output',
     'The guarantee covers only what is written to Kafka. Your code can still run twice, so an email or a database update needs its own protection against repeats.',
   ],
-  code: `// Consumer: enable.auto.commit=false, isolation.level=read_committed
+  code: `// Consumer (4.0 or newer): enable.auto.commit=false, isolation.level=read_committed
 var records = consumer.poll(Duration.ofSeconds(1));
 producer.beginTransaction();
 for (var order : records) producer.send(toInvoice(order));
@@ -46,7 +46,7 @@ producer.commitTransaction();`,
 } satisfies LessonText;
 
 const ko: typeof en = {
-  title: '정확히 한 번',
+  title: '정확히 한 번 전송',
   question: '장애가 나도 주문마다 청구서를 하나만 만들려면?',
   intro:
     'orders 토픽에서 주문을 읽어 invoices 토픽에 청구서를 쓰는 프로그램이 있습니다. 재시작해도 이어서 읽을 수 있도록 다음에 읽을 주문의 오프셋도 저장합니다. 이렇게 읽은 위치를 저장하는 것을 오프셋 커밋이라고 합니다.',
@@ -61,7 +61,7 @@ const ko: typeof en = {
     ],
     again: [
       'o-2를 두 번 처리했지만 유효한 청구서는 하나입니다',
-      '재시작하면 열려 있던 트랜잭션이 중단됩니다. 프로그램은 o-2를 다시 읽어 새 청구서를 커밋하고, read_committed 컨슈머는 이것만 받습니다. 이것이 Kafka가 말하는 정확히 한 번입니다.',
+      '같은 transactional.id로 재시작하면 열려 있던 트랜잭션이 중단되고 에포크가 올라갑니다. 프로그램은 o-2를 다시 읽어 새 청구서를 커밋하고, read_committed 컨슈머는 이것만 받습니다. 이를 정확히 한 번 전송이라고 합니다.',
     ],
   },
   prediction: {
@@ -79,7 +79,7 @@ const ko: typeof en = {
     '입력 오프셋을 출력과 같은 트랜잭션에서 커밋하세요',
     '보장 범위는 Kafka에 쓰는 데이터까지입니다. 코드 자체는 두 번 실행될 수 있으므로 이메일 발송이나 DB 갱신에는 별도의 중복 방지가 필요합니다.',
   ],
-  code: `// 컨슈머 설정: enable.auto.commit=false, isolation.level=read_committed
+  code: `// 컨슈머(4.0 이상) 설정: enable.auto.commit=false, isolation.level=read_committed
 var records = consumer.poll(Duration.ofSeconds(1));
 producer.beginTransaction();
 for (var order : records) producer.send(toInvoice(order));
@@ -93,6 +93,7 @@ export const exactlyOnce: Lesson = {
   claims: ['C42'],
   figure: { diagram: 'lanes', omits: ['logEnd'] },
   control: { options: ['on', 'off'], initial: 'on' },
+  cluster: () => ({ transactionVersion: 1 }),
   prediction: { step: 'again', answer: 0 },
   expected: { keys: 'o-1, o-2', stored: 'o-1 o-2 o-2' },
   text: { en, ko },

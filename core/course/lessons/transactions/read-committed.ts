@@ -69,7 +69,7 @@ const ko: typeof en = {
     options: ['b-1만', 'a-1과 b-1', '아직 아무것도 받지 못한다'],
   },
   experiment: [
-    'A가 중단하거나 끝내지 않으면 어떻게 될까요?',
+    'A가 트랜잭션을 중단하거나 계속 열어 두면 어떻게 될까요?',
     'A의 트랜잭션이 끝나는 방식을 바꿔, 어느 경우에 b-1이 전달되는지 확인해 보세요.',
   ],
   control: 'A의 트랜잭션',
@@ -88,6 +88,7 @@ export const readCommitted: Lesson = {
   claims: ['C38'],
   figure: { diagram: 'lanes', omits: ['logEnd'] },
   control: { options: ['commit', 'abort', 'open'], initial: 'commit' },
+  cluster: () => ({ transactionVersion: 1 }),
   prediction: { step: 'blocked', answer: 2 },
   expected: { early: 0, keys: 'a-1, b-1' },
   text: { en, ko },

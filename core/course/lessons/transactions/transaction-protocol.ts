@@ -11,7 +11,7 @@ const en = {
   title: 'A transaction, step by step',
   question: 'Who makes sure that every partition gets its marker?',
   intro:
-    'The producer could crash halfway, so a broker does it: the transaction coordinator. It tracks the producer by a name that you choose, the transactional.id, here shop. The protocol has two versions: TV1, which most courses teach, and TV2, from Kafka 4.0.',
+    'The producer could crash halfway, so a broker does it: the transaction coordinator. It tracks the producer by a name that you choose, the transactional.id, here shop. There are two transaction versions: TV1, which most courses teach, and TV2, from Kafka 4.0.',
   steps: {
     find: [
       'FindCoordinator: the producer looks up its coordinator',
@@ -48,7 +48,7 @@ const en = {
   },
   experiment: [
     'What does TV2 do differently?',
-    'Switch the version to compare the two. You can then go back and read every step for that version.',
+    'TV2 saves a request, and raises the epoch after every transaction so that a delayed request cannot slip into the next one. Switch to it and compare. The earlier pages then describe TV2.',
   ],
   control: 'Protocol',
   outcome:
@@ -67,7 +67,7 @@ const ko: typeof en = {
   title: '트랜잭션의 단계별 동작',
   question: '모든 파티션에 마커를 쓰는 일은 누가 책임질까요?',
   intro:
-    '프로듀서는 도중에 죽을 수 있으므로 트랜잭션 코디네이터라는 브로커가 맡습니다. 코디네이터는 개발자가 정한 이름인 transactional.id(여기서는 shop)로 프로듀서를 구분합니다. 프로토콜에는 강의에서 주로 다루는 TV1과 Kafka 4.0의 TV2가 있습니다.',
+    '프로듀서는 도중에 죽을 수 있으므로 트랜잭션 코디네이터라는 브로커가 맡습니다. 코디네이터는 개발자가 정한 이름인 transactional.id(여기서는 shop)로 프로듀서를 구분합니다. 트랜잭션 버전(TV)에는 강의에서 주로 다루는 TV1과 Kafka 4.0의 TV2가 있습니다.',
   steps: {
     find: [
       'FindCoordinator: 담당 코디네이터를 찾습니다',
@@ -104,7 +104,7 @@ const ko: typeof en = {
   },
   experiment: [
     'TV2는 무엇이 다를까요?',
-    '버전을 바꿔 둘을 비교해 보세요. 이전 단계로 돌아가면 바꾼 버전의 설명을 볼 수 있습니다.',
+    'TV2는 요청을 하나 줄이고, 트랜잭션이 끝날 때마다 에포크를 올려 늦게 도착한 요청이 다음 트랜잭션에 섞이지 않게 합니다. 버전을 바꿔 비교해 보세요. 앞 페이지의 설명도 함께 바뀝니다.',
   ],
   control: '프로토콜',
   outcome:
