@@ -50,6 +50,39 @@ test('a lesson answers a prediction, compares an edited run and saves the progre
   await expect(ui.button('Continue: Record keys')).toBeFocused();
 });
 
+test('stays on the page that the learner opened while an edited run was in progress', async ({
+  page,
+  lab,
+}) => {
+  const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
+  const [socket] = await Promise.all([page.waitForEvent('websocket'), ui.open(lab.url)]);
+  await lesson.start('duplicates');
+  await lesson.skipToExperiment();
+  const response = socket.waitForEvent('framereceived', ({ payload }) =>
+    payload.includes('"choice":"request"'),
+  );
+  await page.getByRole('radio', { name: 'Request' }).click();
+  await lesson.steps.last().dispatchEvent('click');
+  await response;
+  await page.getByRole('main').getByRole('button', { name: 'Back' }).click();
+  await expect(lesson.headline).toHaveText('Could the producer have known not to retry?');
+  await lesson.waitForFigures(2);
+});
+
+test('continues after the latest lesson, although a later one is finished', { tag: '@long' }, async ({
+  page,
+  lab,
+}) => {
+  const [ui, lesson] = [new LabPage(page), new LessonPage(page)];
+  await ui.open(lab.url);
+  for (const id of ['record-keys', 'duplicates', 'record-keys'] as const) {
+    await lesson.start(id);
+    await lesson.steps.last().click();
+  }
+  await ui.button('Partitioning').click();
+  await expect(ui.button('Continue: Adding partitions')).toBeVisible();
+});
+
 test('a chapter can be taken with the keyboard alone', { tag: '@long' }, async ({ page, lab }) => {
   const [ui, lesson, { keyboard }] = [new LabPage(page), new LessonPage(page), page];
   await ui.open(lab.url);

@@ -68,5 +68,5 @@ export type LessonProgress = {
   readonly isMissed?: boolean | undefined;
 };
 
-/** The learner's progress, by lesson ID. */
+/** The learner's progress, by lesson ID. The entry that changed most recently is last. */
 export type CourseProgress = { readonly [lesson: string]: LessonProgress };

@@ -56,11 +56,13 @@ export class CourseStore {
     return this.#chapter ?? findChapter(this.nextLesson?.id);
   }
 
-  /** The lesson after the furthest finished one, or else the first that was skipped. Undefined once all are finished. */
+  /** The first unfinished lesson from the one last worked on, or else the first that was skipped. Undefined once all are finished. */
   get nextLesson(): LessonView | undefined {
     const all = this.lessons.value;
+    const latest = Object.keys(this.progress.value).findLast((id) => this.findLesson(id));
+    const start = all.findIndex(({ id }) => id === latest);
     return (
-      all[all.findLastIndex(({ id }) => this.isFinished(id)) + 1] ??
+      all.find(({ id }, index) => index >= start && !this.isFinished(id)) ??
       all.find(({ id }) => !this.isFinished(id))
     );
   }

@@ -59,8 +59,8 @@ export function updateProgress(
   lesson: LessonId | ChallengeId,
   change: LessonProgress,
 ): void {
-  const progress = readProgress(state);
-  state.write(KEY, { ...progress, [lesson]: { ...progress[lesson], ...change } });
+  const { [lesson]: previous, ...others } = readProgress(state);
+  state.write(KEY, { ...others, [lesson]: { ...previous, ...change } });
 }
 
 /** Deletes all progress. @throws {DiskError} */

@@ -70,6 +70,9 @@ export class LessonStore {
     const running = new AbortController();
     const run = (option: string) =>
       this.#session.call('lessons.run', { lesson: this.view.id, choice: option }, { signal: running.signal });
+    // The presenter view offers the control on every slide. In all other cases, the learner's page must stay open.
+    const opensComparison =
+      this.page?.kind !== 'experiment' && choice !== this.choice && !isNarrated(this.view, choice);
     this.#running = running;
     this.choice = choice;
     this.failure = null;
@@ -81,9 +84,7 @@ export class LessonStore {
       this.original = original;
       this.edited = edited;
       this.inspected = null;
-      // The presenter view offers the control on every slide.
-      if (!isNarrated(this.view, choice))
-        this.#setIndex(this.pages.findIndex(({ kind }) => kind === 'experiment'));
+      if (opensComparison) this.#setIndex(this.pages.findIndex(({ kind }) => kind === 'experiment'));
     } catch (error) {
       if (!running.signal.aborted) this.failure = toLabFailure(error);
     } finally {
