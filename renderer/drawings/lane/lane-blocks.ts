@@ -312,13 +312,17 @@ function drawMarker(context: LaneContext, x: number, batch: LaneBlock['batch']):
     ? drawCommitMarker(left, top, end, geometry.railY)
     : drawAbortMarker(left, top, end, geometry.railY);
   const availableWidth = cellWidth - (left - x) - 18.5;
+  const { lastStableOffset, highWatermark } = context.lane;
+  // The LSO line is drawn inside the cell that precedes it.
+  const lsoInset = lastStableOffset === batch.baseOffset + 1 && lastStableOffset !== highWatermark ? 3 : 0;
   const size = (context.isStage ? [] : [10.5, 9.5, 8.5]).find(
     (fontSize) =>
-      measureText('COMMIT', { size: fontSize, weight: 600 }) <= availableWidth - (fontSize > 9 ? 2 : 1),
+      measureText('COMMIT', { size: fontSize, weight: 600 }) <=
+      availableWidth - lsoInset - (fontSize > 9 ? 2 : 1),
   );
   if (context.isStage) {
     const style = { size: STAGE_TEXT_SIZE, weight: 600, fill: colour, anchor: 'middle' } as const;
-    marks.push(drawText(batch.marker?.type ?? '', [left + 7.5, top - 4], style));
+    marks.push(drawText(batch.marker?.type ?? '', [left + 7.5, top - 6], style));
   }
   const middle = geometry.blockY + geometry.blockHeight / 2;
   if (size !== undefined) {

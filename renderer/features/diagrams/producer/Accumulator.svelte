@@ -78,9 +78,6 @@
             {/each}
           </button>
           <div class="fill">{formatFill(text.t, batch, batchSize, isNarrow)}</div>
-          {#if sent.has(batch.batch)}
-            <div class="sent"><ArrowDown size={18} aria-hidden="true" /></div>
-          {/if}
         {:else}
           <div class="bar none">{isNarrow ? '' : text.t('batches.none')}</div>
         {/if}
@@ -101,10 +98,18 @@
   {#if draws('buffer')}
     <BufferGauge {view} {nowMs} />
   {/if}
+  {#each layout.columns as { partition, batch, x } (partition)}
+    {#if batch && sent.has(batch.batch)}
+      <div class="sent" data-tone={getTone(batch)} style:left="{x}px">
+        <ArrowDown size={18} aria-hidden="true" />
+      </div>
+    {/if}
+  {/each}
 </div>
 
 <style>
   .accumulator {
+    position: relative;
     display: flex;
     flex-direction: column;
     border-radius: var(--r-3);
@@ -159,7 +164,9 @@
     font-weight: var(--fw-medium);
   }
   .sent {
-    top: calc(100% + 2.7rem);
+    top: 100%;
+    translate: -50%;
+    color: var(--tone);
   }
   .bar {
     position: absolute;

@@ -9,7 +9,7 @@ const RECORD_SLOTS = 5;
 const CLOCK_WIDTH_PX = 72;
 const COLUMN_WITH_CLOCK_MIN_PX = 150;
 const BAR_WIDTH_MAX_PX = 150;
-const RECORD_HEIGHT_MIN_PX = 13;
+const RECORD_HEIGHT_MIN_PX = 15;
 /** An oversized batch is drawn to scale up to this multiple of batch.size. */
 const OVERSIZE_RATIO_MAX = 1.4;
 const BATCH_HEADER_BYTES = 61;

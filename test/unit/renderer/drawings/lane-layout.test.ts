@@ -68,6 +68,22 @@ it('shades only the offsets between the LSO and the high watermark', () => {
   expect(listWidths(1, 2)[0]).toBeLessThan(listWidths(1, 3)[0] ?? 0);
 });
 
+it("keeps a marker's label clear of the LSO line after it", () => {
+  const view = lane(
+    [marker(0, 'COMMIT', { firstOffset: null }), transactionalBatch(1, { verdict: 'open' })],
+    { lastStableOffset: 1 },
+  );
+  const gaps = [900, 950, 1000, 1050, 1100].flatMap((width) => {
+    const scene = layoutLane(view, { ...OPTIONS, width, cellCount: 14 });
+    const lsoX = scene.flags[0]?.x ?? 0;
+    return collectMarks(scene).flatMap((mark) =>
+      mark.kind === 'text' && mark.text === 'COMMIT' ? [lsoX - mark.x - measureText(mark.text, mark)] : [],
+    );
+  });
+  expect(gaps).not.toEqual([]);
+  expect(Math.min(...gaps)).toBeGreaterThanOrEqual(1);
+});
+
 describe('a sandbox lane', () => {
   const batches = [batch(0, { records: [{ ...record(0, null), value: 'paid' }], process: '@pay' })];
   const member = {
