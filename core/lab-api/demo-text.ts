@@ -6,7 +6,7 @@ export const DEMO_TEXT = {
   'demo.headline.completing': 'The coordinator is writing markers…',
   'demo.headline.polling': 'Waiting for the cluster to report its state…',
   'demo.headline.idle': '{producer} is running. No transaction is open.',
-  'demo.headline.open': '{producer} has an open transaction. Kill it or pause it.',
+  'demo.headline.open': '{producer} has an open transaction. What if it stops now?',
   'demo.headline.killed': '{producer} was killed. Its transaction stays open.',
   'demo.headline.exited': '{producer} ended unexpectedly. Its transaction stays open.',
   'demo.headline.paused': '{producer} is paused. Its transaction stays open.',
@@ -50,12 +50,12 @@ export const DEMO_TEXT = {
     'A disconnect does not abort the transaction; a restart or the timeout does.',
   'demo.sentence.pauseKeepsState':
     'As in a long GC pause, {producer} keeps epoch {epoch} in memory and sends nothing.',
-  'demo.sentence.resumeToContinue': 'Resume {producer} to let it continue, or kill it.',
+  'demo.sentence.resumeToContinue': '{producer} sends nothing until it is resumed.',
   'demo.sentence.abortedByInit':
     'InitProducerId found the transaction open, so the coordinator wrote an ABORT marker at offset {abortOffset} with epoch {abortEpoch}.',
   'demo.sentence.abortedByTimeout':
     'transaction.timeout.ms expired, so the coordinator wrote an ABORT marker at offset {abortOffset} with epoch {abortEpoch}.',
-  'demo.sentence.restartToContinue': 'Restart {producer} to continue with the same transactional.id.',
+  'demo.sentence.restartToContinue': 'After a restart, {producer} continues with the same transactional.id.',
   'demo.sentence.commitMarker':
     'The marker at offset {commitOffset} commits offsets {commitFirst}–{commitLast}.',
   'demo.sentence.commitRaisedEpoch': 'EndTxn v{endTxnVersion} raised the epoch to {commitEpoch}.',

@@ -32,6 +32,7 @@
           body: t(hasHistory ? 'page.logs.noSteps' : 'page.logs.noHistory'),
         },
   );
+  const terms = $derived(listTerms(`${headline} ${body}`, scene));
   const lanes = $derived(listLanes(scene));
   const notes = $derived(listNotes(replay, index, scene));
   /** The selection outlasts the step, so that the reader can watch a record's status change. */
@@ -95,10 +96,10 @@
     {/each}
   </section>
 {/if}
-<section aria-labelledby="terms">
+<section aria-labelledby="terms" hidden={terms.length === 0}>
   <h3 id="terms">{t('page.terms')}</h3>
   <ul class="terms">
-    {#each listTerms(`${headline} ${body}`, scene) as term (term)}
+    {#each terms as term (term)}
       {@const [name, ...definition] = t(`term.${term}`).split(': ')}
       <li><b>{name}</b>: {definition.join(': ')}</li>
     {/each}

@@ -1,6 +1,6 @@
 /** Finds the offsets and terms that belong to a step of a replay. */
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
-import type { Scene } from '#core/lab-api/views/story-views.ts';
+import type { FIGURE_LAYERS, Scene } from '#core/lab-api/views/story-views.ts';
 import { splitTerms, type TermId } from '../ui/terms/terms.ts';
 
 /** The terms that each diagram draws as labels. */
@@ -12,6 +12,16 @@ const FIGURE_TERMS: { readonly [Diagram in Scene['diagram']]: readonly TermId[] 
   replicas: ['isr', 'hw', 'leo'],
 };
 
+/** The terms that a figure no longer draws when it omits a layer. */
+const LAYER_TERMS: { readonly [Layer in (typeof FIGURE_LAYERS)[number]]: readonly TermId[] } = {
+  consumers: ['readCommitted', 'lso'],
+  logEnd: ['hw', 'leo'],
+  partitioner: ['partitioner'],
+  linger: ['lingerMs'],
+  buffer: [],
+  producerIds: ['sequence'],
+};
+
 /** Returns the offset after the last one that a lane draws. */
 export function getLaneEnd({ untilOffset, logEndOffset }: LaneView): number {
   return untilOffset ?? logEndOffset;
@@ -19,7 +29,7 @@ export function getLaneEnd({ untilOffset, logEndOffset }: LaneView): number {
 
 /** Returns the terms in a step's text, and then those in its figure. */
 export function listTerms(text: string, scene: Scene): readonly TermId[] {
-  return [
-    ...new Set([...splitTerms(text).flatMap(({ term }) => term ?? []), ...FIGURE_TERMS[scene.diagram]]),
-  ];
+  const omitted = scene.omits?.flatMap((layer) => LAYER_TERMS[layer]) ?? [];
+  const drawn = FIGURE_TERMS[scene.diagram].filter((term) => !omitted.includes(term));
+  return [...new Set([...splitTerms(text).flatMap(({ term }) => term ?? []), ...drawn])];
 }

@@ -8,7 +8,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
   'demo.headline.completing': '코디네이터가 마커를 쓰는 중입니다…',
   'demo.headline.polling': '클러스터의 상태를 조회하는 중입니다…',
   'demo.headline.idle': '{producer}가 실행 중이고, 열린 트랜잭션은 없습니다.',
-  'demo.headline.open': '{producer}의 트랜잭션이 열려 있습니다. 강제 종료하거나 멈춰 보세요.',
+  'demo.headline.open': '{producer}의 트랜잭션이 열려 있습니다. 지금 멈추면 어떻게 될까요?',
   'demo.headline.killed': '{producer}는 죽었지만 트랜잭션은 열려 있습니다.',
   'demo.headline.exited': '{producer}가 예기치 않게 종료되었고, 트랜잭션은 열려 있습니다.',
   'demo.headline.paused': '{producer}는 멈췄지만 트랜잭션은 열려 있습니다.',
@@ -53,7 +53,7 @@ export const demoKo: Record<keyof typeof demoEn, string> = {
     '연결이 끊겨도 트랜잭션은 열려 있습니다. 프로듀서가 재시작하거나 트랜잭션 타임아웃이 지나야 중단됩니다.',
   'demo.sentence.pauseKeepsState':
     '긴 GC로 멈췄을 때처럼 {producer}는 에포크 {epoch:을/를} 메모리에 둔 채 아무것도 보내지 않습니다.',
-  'demo.sentence.resumeToContinue': '{producer}를 재개해서 계속 진행하거나 강제 종료하세요.',
+  'demo.sentence.resumeToContinue': '{producer}는 재개될 때까지 아무것도 보내지 않습니다.',
   'demo.sentence.abortedByInit':
     'InitProducerId 요청 때 트랜잭션이 열려 있어서 코디네이터가 오프셋 {abortOffset}에 ABORT 마커(에포크 {abortEpoch})를 썼습니다.',
   'demo.sentence.abortedByTimeout':
