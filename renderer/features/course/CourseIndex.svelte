@@ -15,6 +15,7 @@
   const { t } = text;
   const { nextLesson } = $derived(course);
   const done = $derived(LESSON_IDS.filter((id) => course.isFinished(id)).length);
+  const isNew = $derived(done === 0 && nextLesson === course.lessons.value[0]);
   const progress = $derived(t('course.progress', { done, count: LESSON_IDS.length }));
   const solved = $derived(CHALLENGE_IDS.filter((id) => course.isFinished(id)).length);
   const missed = $derived(course.lessons.value.filter(({ id }) => course.progress.value[id]?.isMissed));
@@ -32,7 +33,7 @@
   </div>
   {#if nextLesson}
     <Button kind="primary" onclick={() => labWindow.openLesson(nextLesson.id)} {@attach adoptFocus}>
-      {t(done === 0 ? 'course.start' : 'course.continue', { title: nextLesson.text[text.language].title })}
+      {t(isNew ? 'course.start' : 'course.continue', { title: nextLesson.text[text.language].title })}
     </Button>
   {/if}
 </header>
