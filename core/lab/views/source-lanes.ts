@@ -25,11 +25,17 @@ export async function listLanes(
   const groups = metadata.groups();
   const read = async (log: ClusterPartition): Promise<LaneView> => {
     const lane = await lanes.read(log, recordsMax, state);
-    if (isLesson) return { ...lane, duplicates: listRepeatedContents(lane.batches) };
+    const members = listLaneMembers(log, lane.fromOffset, groups, state);
+    if (isLesson)
+      return {
+        ...lane,
+        ...(members.length > 0 && { members }),
+        duplicates: listRepeatedContents(lane.batches),
+      };
     if (workspaces.get(lane.topic) === 'demo') return lane;
     return {
       ...lane,
-      members: listLaneMembers(log, lane.fromOffset, groups, state),
+      members,
       duplicates: listDuplicates(history.partitions.find(lane, at), lane.fromOffset, at),
     };
   };

@@ -11,7 +11,7 @@ const en = {
   steps: {
     first: [
       'The invoice and the offset are committed together',
-      'Kafka keeps committed offsets in an internal topic, so they can be part of a transaction like any other write. The invoice for o-1 and the position after o-1 take effect as one.',
+      'Kafka keeps committed offsets in an internal topic, so they can be part of a transaction like any other write. The invoice for o-1 and the position after o-1 take effect as one. The row billing shows the program’s committed offset and its lag, the number of orders left.',
     ],
     crash: [
       'The program crashes after writing the invoice for o-2',
@@ -53,7 +53,7 @@ const ko: typeof en = {
   steps: {
     first: [
       '청구서와 오프셋을 함께 커밋합니다',
-      '커밋한 오프셋도 Kafka의 내부 토픽에 저장되므로 다른 쓰기처럼 트랜잭션에 넣을 수 있습니다. o-1의 청구서와 o-1까지 읽었다는 기록이 함께 확정됩니다.',
+      '커밋한 오프셋도 Kafka의 내부 토픽에 저장되므로 다른 쓰기처럼 트랜잭션에 넣을 수 있습니다. o-1의 청구서와 o-1까지 읽었다는 기록이 함께 확정됩니다. billing 줄은 이 프로그램이 커밋한 오프셋과 랙(남은 주문 수)입니다.',
     ],
     crash: [
       'o-2의 청구서를 쓴 직후 프로그램이 죽습니다',
@@ -113,16 +113,16 @@ export const exactlyOnce: Lesson = {
       });
       if (shouldCommit && transactionalId) await waitForCompletion(context, processor);
     };
-    const output = [{ topics: [topic] }];
-    await context.show('intro');
+    const both = [{ topics: [input, topic] }];
+    await context.show('intro', both);
     await processOne(true);
-    await context.show('first', output);
+    await context.show('first', both);
     await processOne(false);
     await processor.kill();
-    await context.show('crash', output);
+    await context.show('crash', both);
     await context.restartProducer(processor);
     await processOne(true);
-    await context.show('again', output);
+    await context.show('again', [{ topics: [topic] }]);
     return {
       stored: formatStoredKeys(context, topic),
       keys: (await consumeKeys(context, topic, 'read_committed')).join(', '),
