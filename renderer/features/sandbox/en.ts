@@ -157,7 +157,7 @@ export const sandboxEn = {
   'recipe.step.loseRequest': 'Press “Lose next request”.',
   'recipe.step.begin': 'Press “Begin”.',
   'recipe.step.send': 'Press “Send”.',
-  'recipe.step.fill': 'Press “Send” until the partition changes.',
+  'recipe.step.fill': 'Press “Send” until the partition changes. The random choice can repeat.',
   'recipe.step.commit': 'Press “Commit”.',
   'recipe.step.abort': 'Press “Abort”.',
   'recipe.step.kill': 'Press “Kill”.',

@@ -157,7 +157,8 @@ export const sandboxKo: Record<keyof typeof sandboxEn, string> = {
   'recipe.step.loseRequest': '“다음 요청 유실”을 누르세요.',
   'recipe.step.begin': '“트랜잭션 시작”을 누르세요.',
   'recipe.step.send': '“전송”을 누르세요.',
-  'recipe.step.fill': '파티션이 바뀔 때까지 “전송”을 누르세요.',
+  'recipe.step.fill':
+    '파티션이 바뀔 때까지 “전송”을 누르세요. 무작위로 고르므로 같은 파티션이 또 나올 수 있습니다.',
   'recipe.step.commit': '“커밋”을 누르세요.',
   'recipe.step.abort': '“중단”을 누르세요.',
   'recipe.step.kill': '“강제 종료”를 누르세요.',
