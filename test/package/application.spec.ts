@@ -116,6 +116,7 @@ test('exports a snapshot, quits, and reopens with its data and the snapshot', as
   // Double-clicking a .fence file starts a second instance with its path.
   launch(snapshot);
   await expect(new SourceMenu(ui.page).selected('kept.fence')).toBeVisible();
+  await ui.button('Snapshot details').click();
   await expect(ui.inspector).toContainText('a running lab');
 });
 
