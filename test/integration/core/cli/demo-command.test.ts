@@ -25,7 +25,8 @@ describe('fencepost demo', () => {
     expect(out).toContain('Produce: 47 INVALID_PRODUCER_EPOCH');
     expect(out).toContain('EndTxn: 90 PRODUCER_FENCED');
     expect(out).toContain('received by read_committed: 0 1 2 3 8 9.');
-    expect(out).not.toMatch(/[?…]/);
+    // Outside this question, these characters mark a value that is unknown or still pending.
+    expect(out.replace('What if it stops now?', '')).not.toMatch(/[?…]/);
   });
 
   it('kills and restarts A with --kill, and saves the run with --out', async () => {
