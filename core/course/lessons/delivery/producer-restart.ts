@@ -20,7 +20,7 @@ const en = {
     ],
   },
   prediction: {
-    prompt: 'The application restarts and sends order-1 again. How many copies are stored?',
+    prompt: 'The application restarts and sends order-1 again. How many times is it stored?',
     options: ['Once', 'Twice'],
   },
   experiment: [
