@@ -43,6 +43,11 @@ export type ApplicationSettings = InferOutput<typeof application>;
 /** The application to search: a bundled one or the user's. */
 export type SearchTarget = InferOutput<typeof target>;
 
+/** Returns the `TOPIC[:PARTITIONS]` entries of a list such as `ApplicationSettings.outputs`. */
+export function splitTopicList(list: string): readonly string[] {
+  return list.match(/[^\s,]+/g) ?? [];
+}
+
 /** The form's initial values. */
 export const DEFAULT_APPLICATION: Readonly<ApplicationSettings> = {
   command: '',

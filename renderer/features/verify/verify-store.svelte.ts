@@ -7,6 +7,7 @@ import {
   EXAMPLE_APPLICATION,
   type SearchTarget,
   type SearchView,
+  splitTopicList,
 } from '#core/lab-api/verify-contract.ts';
 import type { LabFailure } from '#core/lab-api/views/lab-views.ts';
 import type { Scene } from '#core/lab-api/views/story-views.ts';
@@ -150,7 +151,7 @@ export class VerifyStore {
   get #topics(): string[] {
     const target = this.search.value?.target;
     const { input, outputs } = typeof target === 'object' ? target : EXAMPLE_APPLICATION;
-    return `${outputs} ${input}`.replaceAll(/:\d+/g, '').match(/[^\s,]+/g) ?? [];
+    return splitTopicList(`${outputs} ${input}`).map((entry) => entry.replace(/:\d+/, ''));
   }
 
   async #readDetails(ref: SourceRef): Promise<TrialDetails | null> {

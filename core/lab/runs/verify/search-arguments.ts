@@ -1,6 +1,6 @@
 import { labError } from '#core/lab-api/lab-error.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
-import type { ApplicationSettings } from '#core/lab-api/verify-contract.ts';
+import { type ApplicationSettings, splitTopicList } from '#core/lab-api/verify-contract.ts';
 
 const QUOTED = /"[^"]*"|'[^']*'/g;
 const ARGUMENT = /(?:"[^"]*"|'[^']*'|\S)+/g;
@@ -31,7 +31,7 @@ export function toSearchOptions({
 }: ApplicationSettings): readonly string[] {
   return [
     `--input=${input.trim()}`,
-    ...(outputs.match(/[^\s,]+/g) ?? []).map((output) => `--output=${output}`),
+    ...splitTopicList(outputs).map((output) => `--output=${output}`),
     `--guarantee=${guarantee}`,
     ...(key === '' ? [] : [`--key=${key}`]),
     ...(value === '' ? [] : [`--value=${value}`]),
