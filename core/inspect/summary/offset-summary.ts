@@ -97,7 +97,7 @@ export async function computeOffsetSummary(
   const all = await findScannedPartitions(disk, options, task);
   const found = selectPartitions(all, options);
   const stateLogs = all.filter(isTransactionStateLog);
-  task.setRemaining(sumSegmentBytes(found) + sumSegmentBytes(stateLogs));
+  task.beginPhase('read', sumSegmentBytes(found) + sumSegmentBytes(stateLogs));
   const transactionalIds = await readTransactionalIds(disk, stateLogs, task);
   const partitions: PartitionSummaryView[] = [];
   const checkpoints = new CheckpointCache(disk);

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { Task } from '#core/base/task.ts';
+import { Task, type TaskProgress } from '#core/base/task.ts';
 import { computeOffsetSummary } from '#core/inspect/summary/offset-summary.ts';
 import type { PartitionReport } from '#core/inspect/transactions/partition-report.ts';
 import type { CorruptionView } from '#core/inspect/views/corruption-views.ts';
@@ -54,6 +54,20 @@ function countExpected({ records, logStartOffset }: PartitionReport): Partial<Of
 function sumCounts(counts: OffsetCounts): number {
   return Object.values(counts).reduce((sum, count) => sum + count, 0);
 }
+
+test.each([0, Number.POSITIVE_INFINITY])(
+  'reports the total size before it reads a batch, with time slices of %d ms',
+  async (sliceMs) => {
+    const platform = createNodePlatform();
+    const reports: TaskProgress[] = [];
+    const { bytesRead } = await computeOffsetSummary(
+      platform,
+      { path: `${LOG_DIRS}/txn-basic/data`, topic: null, partition: null, depth: 'contents' },
+      new Task({ clock: platform.clock, sliceMs, onProgress: (progress) => reports.push(progress) }),
+    );
+    expect(reports).toContainEqual({ phase: 'read', doneBytes: 0, totalBytes: bytesRead });
+  },
+);
 
 const SETS = fs.readdirSync(LOG_DIRS).filter((name) => fs.existsSync(`${LOG_DIRS}/${name}/verdicts.json`));
 
