@@ -59,10 +59,11 @@ export function runPlaywright(folder, suites) {
 function collectPlaywrightResults({ specs = [], suites = [] }, prefix) {
   return [
     ...specs.flatMap(({ title, tests }) =>
-      tests.map(({ status, annotations }) => ({
+      tests.map(({ status, annotations, results }) => ({
         name: `${prefix} › ${title}`,
         status: PLAYWRIGHT_STATUSES[status] ?? 'failed',
         reason: annotations.find(({ type }) => type === 'skip')?.description,
+        error: results[0]?.error?.message,
       })),
     ),
     ...suites.flatMap((suite) => collectPlaywrightResults(suite, `${prefix} › ${suite.title}`)),

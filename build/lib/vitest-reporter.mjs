@@ -10,15 +10,16 @@ export default class ResultReporter {
 function collectResults(module) {
   const file = module.relativeModuleId;
   // Import errors and failed hooks belong to no single test.
-  const errors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
+  const suiteErrors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
   return [
-    ...errors.map(({ message }) => ({ name: `${file}: ${message.split('\n')[0]}`, status: 'failed' })),
+    ...suiteErrors.map(({ message }) => ({ name: `${file}: ${message.split('\n')[0]}`, status: 'failed' })),
     ...[...module.children.allTests()].map((test) => {
-      const { state, note } = test.result();
+      const { state, note, errors } = test.result();
       return {
         name: `${file}: ${test.fullName}`,
         status: state === 'pending' ? 'failed' : state,
         reason: note ?? `tests in ${file} did not run`,
+        error: errors?.[0]?.message,
       };
     }),
   ];

@@ -17,3 +17,8 @@ test('prints one line per skip reason and ends with the totals', () => {
   ]);
   expect(summary).toBe('Skipped (2): no display\nFailed: d\n1 passed, 1 failed, 2 skipped');
 });
+
+test('repeats the error of a failed test', () => {
+  const summary = formatSummary([{ name: 'a', status: 'failed', error: 'Expected: 1\nReceived: 2' }]);
+  expect(summary).toBe('Failed: a\n  Expected: 1\n  Received: 2\n0 passed, 1 failed, 0 skipped');
+});
