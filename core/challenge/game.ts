@@ -1,5 +1,6 @@
 import { assert, requireNonNull } from '#core/base/assert.ts';
 import type { Task } from '#core/base/task.ts';
+import type { BrokerNode } from '#core/broker/broker-node.ts';
 import type { Seq } from '#core/history/timeline.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import {
@@ -133,23 +134,37 @@ export class Game {
         this.#launch(PROCESSES[1]);
         break;
       case 'killBroker':
-        await this.#killBeforeReplication();
+        await this.#failBeforeReplication((leader) => leader.kill());
+        break;
+      case 'pauseBroker':
+        await this.#resumeAsFollower(await this.#failBeforeReplication((leader) => leader.pause()));
         break;
       default:
         gate.admit({ kind: fault });
     }
   }
 
-  /** Lets the leader handle the waiting request, and kills it before a follower has fetched the result. */
-  async #killBeforeReplication(): Promise<void> {
+  /** Lets the leader handle the waiting request, makes it fail before a follower has fetched the result, and returns it. */
+  async #failBeforeReplication(fail: (leader: BrokerNode) => Promise<void>): Promise<BrokerNode> {
     const { cluster } = this;
     const { faults } = this.#gate;
     const rule = faults.add(HOLD_REPLICATION);
     const { nodeId = 1 } = this.#gate.admit();
     await cluster.clock.advance(TICK_MS);
-    await cluster.settle(cluster.brokers.node(nodeId).kill());
+    const leader = cluster.brokers.node(nodeId);
+    await cluster.settle(fail(leader));
     faults.dropHeld(nodeId);
     faults.remove(rule);
+    return leader;
+  }
+
+  /** Resumes a paused leader once its session has expired and the controller has fenced it. */
+  async #resumeAsFollower(node: BrokerNode): Promise<void> {
+    const { cluster } = this;
+    await cluster.runUntil(
+      () => cluster.brokers.controller.image.brokers.get(node.nodeId)?.isFenced === true,
+    );
+    await cluster.settle(node.resume());
   }
 
   #launch(process: string): void {

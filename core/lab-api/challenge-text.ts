@@ -10,6 +10,7 @@ const en = {
   'challenge.move.kill': 'Kill the process',
   'challenge.move.pause': 'Pause the process',
   'challenge.move.killBroker': 'Kill the leader',
+  'challenge.move.pauseBroker': 'Pause the leader',
   'challenge.move.release': 'Release',
   'challenge.move.resume': 'Resume A',
   'challenge.effect.deliver': 'The broker receives the request and handles it as usual.',
@@ -22,6 +23,8 @@ const en = {
   'challenge.effect.pause': 'A stops before the request leaves its machine. Instance B starts in its place.',
   'challenge.effect.killBroker':
     'The leader handles the request, and dies before a follower has copied the record.',
+  'challenge.effect.pauseBroker':
+    'The leader handles the request and stalls before replicating it. It resumes after a new leader is elected.',
   'challenge.effect.release': 'The held request reaches the broker now.',
   'challenge.effect.resume': 'A continues where it stopped, and its request reaches the broker.',
   'challenge.anomaly.duplicate': '{value} is duplicated, at offsets {offsets}.',
@@ -39,6 +42,7 @@ const ko: Record<keyof typeof en, string> = {
   'challenge.move.kill': '프로세스 강제 종료',
   'challenge.move.pause': '프로세스 일시 정지',
   'challenge.move.killBroker': '리더 강제 종료',
+  'challenge.move.pauseBroker': '리더 일시 정지',
   'challenge.move.release': '보류 해제',
   'challenge.move.resume': 'A 재개',
   'challenge.effect.deliver': '브로커가 요청을 받아 평소대로 처리합니다.',
@@ -50,6 +54,8 @@ const ko: Record<keyof typeof en, string> = {
   'challenge.effect.kill': '요청이 나가기 직전에 프로세스가 죽고 다시 시작합니다.',
   'challenge.effect.pause': '요청이 나가기 직전에 A가 멈춥니다. 인스턴스 B가 대신 시작합니다.',
   'challenge.effect.killBroker': '리더가 요청을 처리한 뒤, 팔로워가 레코드를 복제하기 전에 죽습니다.',
+  'challenge.effect.pauseBroker':
+    '리더가 요청을 처리한 뒤 복제되기 전에 멈췄다가, 새 리더가 선출되면 다시 실행됩니다.',
   'challenge.effect.release': '보류했던 요청이 지금 브로커에 도착합니다.',
   'challenge.effect.resume': 'A가 멈췄던 곳에서 다시 실행되고, 보내려던 요청이 브로커에 도착합니다.',
   'challenge.anomaly.duplicate': '{value} 레코드가 오프셋 {offsets}에 중복 저장되었습니다.',

@@ -35,8 +35,11 @@ async function playRandomly(challenge: Challenge, program: Program, random: SimR
 }
 
 function readVisibleValues({ cluster, challenge }: Game): string[] {
-  // Replicas are assigned in order of node ID, so the first running broker leads.
-  const leader = cluster.brokers.nodes.find(({ state }) => state === 'running');
+  const output = { topic: challenge.output, partition: 0 };
+  const leader = cluster.brokers.nodes.find(
+    ({ state, broker, nodeId }) =>
+      state === 'running' && broker.metadata.partition(output)?.leader === nodeId,
+  );
   return [...(leader?.broker.logs.partitions() ?? [])]
     .filter(({ topicPartition }) => topicPartition.topic === challenge.output)
     .flatMap((log) =>

@@ -92,6 +92,33 @@ it('rejects a fix that cannot write after a broker failure', async () => {
   });
 });
 
+it.each([
+  { acks: '1', moves: ['pauseBroker'], visibleValues: [], isGoalReached: true },
+  // The first retry reaches the former leader, which rejects it.
+  {
+    acks: 'all',
+    moves: ['pauseBroker', 'deliver', 'deliver'],
+    visibleValues: ['deposit-1'],
+    isGoalReached: false,
+  },
+] as const)(
+  'replaces a paused leader before it resumes, with acks=$acks',
+  async ({ acks, moves, ...expected }) => {
+    const view = await calls['challenges.play']({
+      ...createInput('unreplicated-ack', { settings: { acks } }),
+      moves,
+    });
+    expect(view).toMatchObject({ ...expected, legalMoves: [], isIncomplete: false });
+    expect(
+      view.sequence.items.filter(({ kind }) => kind === 'broker' || kind === 'leaderChanged'),
+    ).toMatchObject([
+      { nodeId: 1, change: 'paused' },
+      { leader: 2, missingFromOffset: 0 },
+      { nodeId: 1, change: 'resumed' },
+    ]);
+  },
+);
+
 it('draws no producer state for a batch that the new leader does not have', async () => {
   const settings = { acks: 'all', 'min.insync.replicas': '3' };
   const items = await listItems('unreplicated-ack', ['killBroker', 'deliver'], { settings });

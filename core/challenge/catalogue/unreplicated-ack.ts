@@ -16,7 +16,7 @@ export const UNREPLICATED_ACK: Challenge = {
   expected: ['deposit-1'],
   allowsDuplicates: true,
   goal: 'lost',
-  faults: ['loseRequest', 'loseResponse', 'killBroker'],
+  faults: ['loseRequest', 'loseResponse', 'killBroker', 'pauseBroker'],
   fewestFaults: 1,
   text: {
     en: {

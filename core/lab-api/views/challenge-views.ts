@@ -13,6 +13,7 @@ export const FAULT_MOVES = [
   'kill',
   'pause',
   'killBroker',
+  'pauseBroker',
 ] as const;
 export type FaultMove = (typeof FAULT_MOVES)[number];
 
