@@ -160,6 +160,8 @@ export class Task {
   }
 
   #reportIfDue(): void {
+    // Preparation, such as listing a directory, may yield but has no progress to report.
+    if (this.#doneBytes === 0 && this.#totalBytes < 0) return;
     const nowMs = this.#options.clock.monotonicMs();
     if (nowMs - this.#reportedMs < PROGRESS_INTERVAL_MS) return;
     this.#reportedMs = nowMs;

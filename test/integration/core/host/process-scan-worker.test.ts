@@ -59,8 +59,6 @@ describe.each([
     const running = worker.startSummary(
       { path: directory, ...allPartitions, depth: 'records' },
       (progress) => {
-        // The total is unknown until the directory has been listed.
-        if (progress.totalBytes < 0) return;
         reports.push(progress);
         running.cancel();
       },

@@ -21,6 +21,15 @@ describe('task progress', () => {
     ]);
   });
 
+  it('reports nothing until it has counted bytes or has a total', async () => {
+    const clock = new SimClock();
+    const reports: TaskProgress[] = [];
+    const task = new Task({ clock, sliceMs: 0, onProgress: (progress) => reports.push(progress) });
+    await Promise.all([task.yieldIfDue(), clock.advance(1)]);
+    task.advance(5);
+    expect(reports).toEqual([{ phase: 'read', doneBytes: 5, totalBytes: -1 }]);
+  });
+
   it('keeps an unknown total at -1', () => {
     const clock = new SimClock();
     const reports: TaskProgress[] = [];

@@ -65,7 +65,7 @@ test.each([0, Number.POSITIVE_INFINITY])(
       { path: `${LOG_DIRS}/txn-basic/data`, topic: null, partition: null, depth: 'contents' },
       new Task({ clock: platform.clock, sliceMs, onProgress: (progress) => reports.push(progress) }),
     );
-    expect(reports).toContainEqual({ phase: 'read', doneBytes: 0, totalBytes: bytesRead });
+    expect(reports[0]).toEqual({ phase: 'read', doneBytes: 0, totalBytes: bytesRead });
   },
 );
 
