@@ -86,7 +86,7 @@
           </button>
         {:else}
           {#if log.unrecorded === null}
-            <span class="faint">{text.t('sequence.noAppends')}</span>
+            <span class="faint">{text.t('sequence.emptyLog')}</span>
           {/if}
         {/each}
         {#if log.unrecorded}

@@ -99,7 +99,7 @@ export const sequenceEn = {
   'sequence.log': 'Log',
   'sequence.offset': '{count, plural, one {offset} other {offsets}} {offsets}',
   'sequence.cellEpoch': 'epoch {epoch}',
-  'sequence.noAppends': 'No appends recorded',
+  'sequence.emptyLog': 'No records to show',
   'sequence.omittedLogs': '{count, plural, one {# more partition} other {# more partitions}}',
   'sequence.duplicate.certain': 'duplicate',
   'sequence.duplicate.likely': 'likely duplicate',

@@ -99,7 +99,7 @@ export const sequenceKo: Record<keyof typeof sequenceEn, string> = {
   'sequence.log': '로그',
   'sequence.offset': '{count, plural, other {오프셋}} {offsets}',
   'sequence.cellEpoch': '에포크 {epoch}',
-  'sequence.noAppends': '로그에 추가된 내역 없음',
+  'sequence.emptyLog': '표시할 레코드 없음',
   'sequence.omittedLogs': '그 외 파티션 {count, number}개',
   'sequence.duplicate.certain': '중복',
   'sequence.duplicate.likely': '중복 추정',

@@ -249,7 +249,7 @@ function describeError(errorCode: number, t: Translate): SequenceLabel {
 }
 
 function describeDelivery(item: SequenceItem<'request' | 'response'>, t: Translate): string | undefined {
-  const what = item.kind === 'response' && item.offsets.length > 0 ? 'ack' : item.kind;
+  const what = item.kind === 'response' && !item.errorCode && item.offsets.length > 0 ? 'ack' : item.kind;
   return item.delivery === 'delivered' ? undefined : t(`sequence.delivery.${item.delivery}`, { what });
 }
 

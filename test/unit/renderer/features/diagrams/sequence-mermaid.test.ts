@@ -28,6 +28,10 @@ it('draws requests, a lost ACK and notes, and keeps untrusted names inside their
   expect(lines).toContain('P1--xP0: ACK, offset 0<br/>ACK lost');
   expect(lines).toContainEqual(expect.stringMatching(/^Note over P1: Duplicate sequence 0/));
 
+  // A leader that is replaced after the append returns an offset together with an error.
+  const items = view.items.map((item) => (item.kind === 'response' ? { ...item, errorCode: 6 } : item));
+  expect(formatMermaid({ ...view, items }, t)).toContain('NOT_LEADER_OR_FOLLOWER<br/>Response lost');
+
   for (const clientId of HOSTILE) {
     const clients = [{ clientId, process: null, role: 'client', producerId: 0 } as const];
     const [, participant = '', ...rest] = formatMermaid({ ...view, clients }, t).split('\n  ');
