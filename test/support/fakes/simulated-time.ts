@@ -10,11 +10,8 @@ const SIMULATED_TIMEOUT_MS = 600_000;
 
 /** Runs everything that is due and waits for pending file operations, without advancing the clock. */
 export async function runUntilIdle(clock: SimClock): Promise<void> {
-  await clock.advance(0);
-  while (hasPendingFileOperation()) {
-    await setImmediate();
-    await clock.advance(0);
-  }
+  await waitForFileOperations();
+  await runTimers(clock, clock.monotonicMs());
 }
 
 /**
@@ -37,10 +34,22 @@ export async function advanceUntilSettled<T>(
   for (let step = 1; !isSettled; step++) {
     if (clock.monotonicMs() >= deadlineMs)
       throw new Error(`Still pending after ${SIMULATED_TIMEOUT_MS} simulated ms`);
-    await clock.advance(Math.min(step, stepMaxMs));
+    const untilMs = clock.monotonicMs() + Math.min(step, stepMaxMs);
+    await runTimers(clock, untilMs);
+    await clock.advance(untilMs - clock.monotonicMs());
     if (hasPendingFileOperation()) await runUntilIdle(clock);
   }
   return promise;
+}
+
+/** Runs the timers that are due by `untilMs`. The file operations of each one end before the next one runs. */
+async function runTimers(clock: SimClock, untilMs: number): Promise<void> {
+  while (clock.runNext(untilMs)) await waitForFileOperations();
+}
+
+async function waitForFileOperations(): Promise<void> {
+  do await setImmediate();
+  while (hasPendingFileOperation());
 }
 
 function hasPendingFileOperation(): boolean {
