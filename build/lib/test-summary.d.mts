@@ -1,1 +1,3 @@
-export function formatSummary(results: readonly { name: string; status: string; reason?: string }[]): string;
+export function formatSummary(
+  results: readonly { name: string; status: string; reason?: string; error?: string }[],
+): string;
