@@ -1,7 +1,7 @@
 /** Lets the parts of a diagram leave out the layers that the enclosing figure omits. */
 
 import { getContext, setContext } from 'svelte';
-import type { FIGURE_LAYERS, FigureSpec } from '#core/lab-api/views/story-views.ts';
+import type { FigureLayer, FigureSpec } from '#core/lab-api/views/story-views.ts';
 
 type GetOmitted = () => FigureSpec['omits'];
 
@@ -13,7 +13,7 @@ export function setOmittedLayers(getOmitted: GetOmitted): void {
 }
 
 /** Returns a reactive test of whether a layer is drawn. Call it during component initialisation. */
-export function useLayers(): (layer: (typeof FIGURE_LAYERS)[number]) => boolean {
+export function useLayers(): (layer: FigureLayer) => boolean {
   const getOmitted = getContext<GetOmitted | undefined>(KEY);
   return (layer) => !getOmitted?.()?.includes(layer);
 }

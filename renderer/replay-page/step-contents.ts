@@ -1,6 +1,6 @@
 /** Finds the offsets and terms that belong to a step of a replay. */
 import type { LaneView } from '#core/lab-api/views/lab-views.ts';
-import type { FIGURE_LAYERS, Scene } from '#core/lab-api/views/story-views.ts';
+import type { FigureLayer, Scene } from '#core/lab-api/views/story-views.ts';
 import { splitTerms, type TermId } from '../ui/terms/terms.ts';
 
 /** The terms that each diagram draws as labels. */
@@ -13,7 +13,7 @@ const FIGURE_TERMS: { readonly [Diagram in Scene['diagram']]: readonly TermId[] 
 };
 
 /** The terms that a figure no longer draws when it omits a layer. */
-const LAYER_TERMS: { readonly [Layer in (typeof FIGURE_LAYERS)[number]]: readonly TermId[] } = {
+const LAYER_TERMS: { readonly [Layer in FigureLayer]: readonly TermId[] } = {
   consumers: ['readCommitted', 'lso'],
   logEnd: ['hw', 'leo'],
   partitioner: ['partitioner'],

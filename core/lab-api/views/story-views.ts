@@ -65,6 +65,7 @@ export const FIGURE_LAYERS = [
   'buffer',
   'producerIds',
 ] as const;
+export type FigureLayer = (typeof FIGURE_LAYERS)[number];
 
 /** The part of a history that one panel of a figure draws. */
 export type FigurePanel = {
@@ -91,7 +92,7 @@ export type PendingBatch = {
 export type FigureSpec = {
   readonly diagram: (typeof FIGURE_DIAGRAMS)[number];
   readonly panels: readonly FigurePanel[];
-  readonly omits?: readonly (typeof FIGURE_LAYERS)[number][] | undefined;
+  readonly omits?: readonly FigureLayer[] | undefined;
   /** For `fencing`: the ID whose producers and coordinator are drawn. */
   readonly transactionalId?: string | undefined;
   readonly incoming?: PendingBatch | undefined;

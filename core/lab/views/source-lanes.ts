@@ -25,6 +25,7 @@ export async function listLanes(
   const groups = metadata.groups();
   const read = async (log: ClusterPartition): Promise<LaneView> => {
     const lane = await lanes.read(log, recordsMax, state);
+    if (!isLesson && workspaces.get(lane.topic) === 'demo') return lane;
     const members = listLaneMembers(log, lane.fromOffset, groups, state);
     if (isLesson)
       return {
@@ -32,7 +33,6 @@ export async function listLanes(
         ...(members.length > 0 && { members }),
         duplicates: listRepeatedContents(lane.batches),
       };
-    if (workspaces.get(lane.topic) === 'demo') return lane;
     return {
       ...lane,
       members,
