@@ -32,7 +32,8 @@ export function learnExpectation(
   const candidates = [
     (clean: Output) => expectIds(inputs, clean, true),
     (clean: Output) => expectIds(inputs, clean, false),
-    expectTotals,
+    // A cache, as in Kafka Streams, can reduce a run to its final totals, so one run with updates is enough.
+    ...(runs.some(hasUpdatedKey) ? [expectTotals] : []),
     (clean: Output) => expectContents(inputs, clean),
   ];
   return candidates.find(agrees)?.(runs[0] ?? []);
@@ -82,13 +83,13 @@ function expectIds(
 function expectTotals(clean: Output): Expectation | undefined {
   const series = listUpdates(clean).map((updates) => updates.map(({ value }) => parseTotal(value)));
   const grows = series.every((totals) => totals.every((total, index) => total > (totals[index - 1] ?? 0)));
-  if (!grows || !series.some(({ length }) => length > 1)) return undefined;
+  if (!grows) return undefined;
   return compareGroups('total', clean, toTopicKey, (records) => parseTotal(records.at(-1)?.value ?? '0'));
 }
 
 function expectContents(inputs: readonly InputRecord[], clean: Output): Expectation | undefined {
   // Fewer updates than inputs can be an aggregation whose intermediate values depend on timing.
-  if (clean.length < inputs.length && listUpdates(clean).some(({ length }) => length > 1)) return undefined;
+  if (clean.length < inputs.length && hasUpdatedKey(clean)) return undefined;
   return compareGroups(
     'content',
     clean,
@@ -148,6 +149,10 @@ function listUpdates(output: Output): Output[] {
       toTopicKey,
     ).values(),
   ];
+}
+
+function hasUpdatedKey(output: Output): boolean {
+  return listUpdates(output).some(({ length }) => length > 1);
 }
 
 function toTopicKey({ topic, key }: StoredRecord): string {

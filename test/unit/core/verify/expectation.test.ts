@@ -41,6 +41,16 @@ test.each([
   expect(learnExpectation(INPUTS, runs.map(parseOutput))).toBeUndefined();
 });
 
+test.each([
+  ['k=1 k=2 k=3', 'k=3'],
+  ['k=3', 'k=1 k=3'],
+])('learns totals although a cache leaves one run only the last: %s and %s', (...runs) => {
+  const expectation = learnExpectation(INPUTS, runs.map(parseOutput));
+  expect(expectation?.check(INPUTS, parseOutput('k=4'), 'exactly-once')).toMatchObject([
+    { anomaly: 'duplicate' },
+  ]);
+});
+
 test('draws no conclusion from a second copy in another output topic, unless duplicates are allowed', () => {
   const clean = parseOutput('#1= #2= #3=');
   const output = [...clean, ...parseOutput('#2=').map((record) => ({ ...record, topic: 'rejected' }))];
