@@ -1,5 +1,5 @@
-import { CATALOGUE, COURSE_TEXT } from '#core/course/catalogue.ts';
 import { LESSONS } from '#core/course/lessons/all-lessons.ts';
+import { CATALOGUE, COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
 import { CHAPTERS, CLAIM_IDS, type ClaimId } from '#core/lab-api/views/scenario-views.ts';
 
 /** The location of the generated page. */
@@ -32,7 +32,7 @@ export function renderClaims(): string {
 function renderRow(claim: ClaimId): string {
   const text = COURSE_TEXT.en.claims[claim];
   const links = CATALOGUE.filter(({ claims }) => claims.includes(claim)).map(
-    ({ id, chapter }) => `[${id}](../core/course/${chapter}/${id}/scenario.ts)`,
+    ({ id, chapter }) => `[${id}](../core/course/scenarios/${chapter}/${id}/scenario.ts)`,
   );
   const lessons = LESSONS.filter(({ claims }) => claims.includes(claim)).map(
     (lesson) => lesson.text.en.title,

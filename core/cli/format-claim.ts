@@ -1,6 +1,6 @@
 /** Formats the results of scenario claims for the terminal. */
 
-import { COURSE_TEXT } from '#core/course/catalogue.ts';
+import { COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
 import type { ScenarioLanguage } from '#core/lab-api/views/scenario-text.ts';
 import type {
   ClaimConclusion,

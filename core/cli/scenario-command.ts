@@ -4,7 +4,7 @@
  */
 
 import { resolve } from 'node:path';
-import { CATALOGUE } from '#core/course/catalogue.ts';
+import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { formatStartFailure } from '#core/host/start-failure.ts';
 import type { Lab } from '#core/lab/lab.ts';
 import type { Scenario } from '#core/lab/runs/scenarios/scenario.ts';

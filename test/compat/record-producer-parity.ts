@@ -22,7 +22,7 @@ const NEWEST = '4.3.1';
 const RELEASES = ['2.8.2', '3.9.1', NEWEST];
 const FIXTURES = 'test/fixtures/producer-parity';
 
-const COURSE_KEYS = 'core/course/partitioner/recorded-partitions.ts';
+const COURSE_KEYS = 'core/course/scenarios/partitioner/recorded-partitions.ts';
 
 const path = (name: string): string => `${FIXTURES}/${name}`;
 

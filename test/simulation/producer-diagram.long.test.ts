@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
-import { createKeyedRecords, createKeylessRecords, createKeys } from '#core/course/producer-helpers.ts';
+import { createKeyedRecords, createKeylessRecords, createKeys } from '#core/course/steps/producer-helpers.ts';
 import { send, sendLoad } from '#core/lab/runs/producer-actions.ts';
 import { Run } from '#core/lab/runs/runner.ts';
 import { requireCapability } from '#core/lab/sources/cluster.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
-import { atLeastOnce } from '#core/course/delivery/at-least-once/scenario.ts';
+import { atLeastOnce } from '#core/course/scenarios/delivery/at-least-once/scenario.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import { ScenarioRunner } from '#core/lab/runs/scenarios/scenario-runner.ts';

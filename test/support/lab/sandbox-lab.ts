@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { CATALOGUE } from '#core/course/catalogue.ts';
+import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import { describeInstallation } from '#core/host/installation.ts';
 import type { MarkerCause } from '#core/inspect/views/log-views.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { CATALOGUE } from '#core/course/catalogue.ts';
+import { CATALOGUE } from '#core/course/scenarios/catalogue.ts';
 import type { Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import type { ClaimId, ScenarioRunView } from '#core/lab-api/views/scenario-views.ts';
 

@@ -1,6 +1,6 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { BatchingExample } from '../../batching-example.ts';
+import { BatchingExample } from '../../steps/batching-example.ts';
 
 /** The size to which a record's name is padded, which keeps the JSON out of its label. */
 const LABEL_BYTES = 32;

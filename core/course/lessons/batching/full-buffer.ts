@@ -1,7 +1,7 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { BatchingExample } from '../../batching-example.ts';
-import { holdProduceRequests, markHandled } from '../../producer-helpers.ts';
+import { BatchingExample } from '../../steps/batching-example.ts';
+import { holdProduceRequests, markHandled } from '../../steps/producer-helpers.ts';
 
 const en = {
   title: 'A full buffer',

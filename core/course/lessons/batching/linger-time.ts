@@ -1,8 +1,8 @@
 import { sleep } from '#core/base/clock.ts';
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { BatchingExample } from '../../batching-example.ts';
-import { findAccumulatorReportSeq } from '../../producer-helpers.ts';
+import { BatchingExample } from '../../steps/batching-example.ts';
+import { findAccumulatorReportSeq } from '../../steps/producer-helpers.ts';
 
 const RECORD_INTERVAL_MS = 100;
 

@@ -1,9 +1,9 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { catchFailure } from '#core/lab/runs/producer-actions.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { sendRecord } from '../../delivery/delivery-helpers.ts';
-import { loseNextAck } from '../../delivery/faults.ts';
-import { ORDER_RECORD } from '../../producer-helpers.ts';
+import { sendRecord } from '../../steps/delivery-helpers.ts';
+import { loseNextAck } from '../../steps/faults.ts';
+import { ORDER_RECORD } from '../../steps/producer-helpers.ts';
 
 const en = {
   title: 'Conflicting settings',

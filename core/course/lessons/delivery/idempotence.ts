@@ -1,8 +1,8 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { sendRecord, startOnNewTopic } from '../../delivery/delivery-helpers.ts';
-import { loseNextAck } from '../../delivery/faults.ts';
-import { ORDER_RECORD } from '../../producer-helpers.ts';
+import { sendRecord, startOnNewTopic } from '../../steps/delivery-helpers.ts';
+import { loseNextAck } from '../../steps/faults.ts';
+import { ORDER_RECORD } from '../../steps/producer-helpers.ts';
 
 const en = {
   title: 'Idempotent delivery',

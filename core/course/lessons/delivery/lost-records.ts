@@ -1,8 +1,8 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { countConnections, sendRecord, startOnNewTopic } from '../../delivery/delivery-helpers.ts';
-import { loseNextRequest } from '../../delivery/faults.ts';
-import { formatStoredKeys } from '../../log-contents.ts';
+import { countConnections, sendRecord, startOnNewTopic } from '../../steps/delivery-helpers.ts';
+import { loseNextRequest } from '../../steps/faults.ts';
+import { formatStoredKeys } from '../../steps/log-contents.ts';
 
 const en = {
   title: 'At most once',

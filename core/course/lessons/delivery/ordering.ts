@@ -1,7 +1,7 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { startOnNewTopic } from '../../delivery/delivery-helpers.ts';
-import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../../delivery/three-batches.ts';
+import { startOnNewTopic } from '../../steps/delivery-helpers.ts';
+import { formatBatchOrder, sendThreeBatches, THREE_BATCHES_CONFIG } from '../../steps/three-batches.ts';
 
 const en = {
   title: 'Order under retries',

@@ -1,13 +1,13 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { awaitOutcome, runTransaction, sendOrAbort } from '#core/lab/runs/producer-actions.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { consumeKeys } from '../../log-contents.ts';
+import { consumeKeys } from '../../steps/log-contents.ts';
 import {
   createOrders,
   listStateRecords,
   waitForCompletion,
   writeOrdersInTransaction,
-} from '../../transactions/transaction-helpers.ts';
+} from '../../steps/transaction-helpers.ts';
 
 const en = {
   title: 'A zombie producer',

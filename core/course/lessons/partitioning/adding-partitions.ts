@@ -3,7 +3,7 @@ import { send } from '#core/lab/runs/producer-actions.ts';
 import { partitionKeys } from '#core/lab/views/keys/partition-keys.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
 import { CreatePartitions } from '#core/protocol/messages/37-create-partitions.ts';
-import { createKeyedRecords, createKeys } from '../../producer-helpers.ts';
+import { createKeyedRecords, createKeys } from '../../steps/producer-helpers.ts';
 
 const en = {
   title: 'Adding partitions',

@@ -1,7 +1,7 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { createOrders } from '../../transactions/transaction-helpers.ts';
+import { createOrders } from '../../steps/transaction-helpers.ts';
 
 const en = {
   title: 'Partitions and offsets',

@@ -1,8 +1,8 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { send } from '#core/lab/runs/producer-actions.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { readStoredRecords } from '../../log-contents.ts';
-import { createKeyedRecords } from '../../producer-helpers.ts';
+import { readStoredRecords } from '../../steps/log-contents.ts';
+import { createKeyedRecords } from '../../steps/producer-helpers.ts';
 
 const en = {
   title: 'Record keys',

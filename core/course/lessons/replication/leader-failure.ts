@@ -1,14 +1,14 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { formatStoredKeys } from '../../log-contents.ts';
+import { formatStoredKeys } from '../../steps/log-contents.ts';
 import {
   createReplicatedTopic,
   killBroker,
   sendKey,
   startBroker,
   waitForReplication,
-} from '../../replication/replication-helpers.ts';
+} from '../../steps/replication-helpers.ts';
 
 const en = {
   title: 'When the leader fails',

@@ -1,7 +1,7 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { formatStoredKeys } from '../../log-contents.ts';
-import { createReplicatedTopic, killBroker, sendKey } from '../../replication/replication-helpers.ts';
+import { formatStoredKeys } from '../../steps/log-contents.ts';
+import { createReplicatedTopic, killBroker, sendKey } from '../../steps/replication-helpers.ts';
 
 const en = {
   title: 'Too few replicas',

@@ -1,8 +1,8 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { runTransaction } from '#core/lab/runs/producer-actions.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { consumeKeys, readStoredRecords } from '../../log-contents.ts';
-import { createOrders, waitForCompletion } from '../../transactions/transaction-helpers.ts';
+import { consumeKeys, readStoredRecords } from '../../steps/log-contents.ts';
+import { createOrders, waitForCompletion } from '../../steps/transaction-helpers.ts';
 
 const en = {
   title: 'All or nothing',

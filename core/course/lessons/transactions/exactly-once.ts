@@ -1,7 +1,7 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { consumeKeys, formatStoredKeys } from '../../log-contents.ts';
-import { waitForCompletion } from '../../transactions/transaction-helpers.ts';
+import { consumeKeys, formatStoredKeys } from '../../steps/log-contents.ts';
+import { waitForCompletion } from '../../steps/transaction-helpers.ts';
 
 const en = {
   title: 'Exactly once',

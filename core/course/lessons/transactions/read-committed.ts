@@ -1,12 +1,12 @@
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import { runTransaction } from '#core/lab/runs/producer-actions.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import { consumeKeys } from '../../log-contents.ts';
+import { consumeKeys } from '../../steps/log-contents.ts';
 import {
   createOrders,
   waitForCompletion,
   writeOrdersInTransaction,
-} from '../../transactions/transaction-helpers.ts';
+} from '../../steps/transaction-helpers.ts';
 
 const en = {
   title: 'Reading committed records',

@@ -1,11 +1,7 @@
 import type { AnyEvent } from '#core/events/event-bus.ts';
 import type { Lesson } from '#core/lab/runs/lessons/lesson.ts';
 import type { LessonText } from '#core/lab-api/views/lesson-views.ts';
-import {
-  formatStates,
-  listStateRecords,
-  writeOrdersInTransaction,
-} from '../../transactions/transaction-helpers.ts';
+import { formatStates, listStateRecords, writeOrdersInTransaction } from '../../steps/transaction-helpers.ts';
 
 const en = {
   title: 'A transaction, step by step',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatClaim } from '#core/cli/format-claim.ts';
-import { COURSE_TEXT } from '#core/course/catalogue.ts';
+import { COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
 
 test.each([
   ['passed', 'PASSED C40 course differs from Kafka'],

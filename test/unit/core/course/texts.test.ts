@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { CATALOGUE, COURSE_TEXT } from '#core/course/catalogue.ts';
+import { CATALOGUE, COURSE_TEXT } from '#core/course/scenarios/catalogue.ts';
 import { CLAIM_IDS } from '#core/lab-api/views/scenario-views.ts';
 
 describe('the scenario catalogue', () => {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { TaskCancelledError } from '#core/base/task.ts';
-import { text } from '#core/course/delivery/at-least-once/text.ts';
+import { text } from '#core/course/scenarios/delivery/at-least-once/text.ts';
 import type { RunningLab } from '#core/host/running-lab.ts';
 import { startLab } from '#core/host/start-lab.ts';
 import type { LabProcess } from '#core/lab/clients/producers/lab-process.ts';
