@@ -19,12 +19,12 @@
   import TitleBar from './app/shell/TitleBar.svelte';
   import FaultBanner from './features/faults/FaultBanner.svelte';
   import { FEATURES } from './features/index.ts';
-  import Presenter from './features/presenter/Presenter.svelte';
   import AboutDialog from './features/settings/AboutDialog.svelte';
   import BrokerCountDialog from './features/settings/BrokerCountDialog.svelte';
   import ResetDialog from './features/settings/ResetDialog.svelte';
   import ConnectDialog from './features/sources/remote/ConnectDialog.svelte';
   import UnavailableArea from './features/sources/UnavailableArea.svelte';
+  import Presenter from './features/story/presenter/Presenter.svelte';
   import TimelineDock from './features/timeline/TimelineDock.svelte';
   import { createTranslator } from './i18n/messages.svelte.ts';
   import { setText } from './i18n/use-text.svelte.ts';

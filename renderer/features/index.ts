@@ -2,19 +2,19 @@ import type { FeatureFactory } from '../app/feature.ts';
 import { createNavigationFeature, createShellFeature } from '../app/shell/feature.ts';
 import { createCourseFeature } from './course/feature.ts';
 import { createDemoFeature } from './demo/feature.ts';
-import { createDiagramsFeature } from './diagrams/feature.ts';
 import { createDoctorFeature } from './doctor/feature.ts';
 import { createFaultsFeature } from './faults/feature.ts';
 import { createGroupsFeature } from './groups/feature.ts';
-import { createLabFeature } from './lab/feature.ts';
 import { createLogsFeature } from './logs/feature.ts';
-import { createPresenterFeature } from './presenter/feature.ts';
-import { createReplayFeature } from './replay/feature.ts';
+import { createProcessesFeature } from './processes/feature.ts';
 import { createRequestsFeature } from './requests/feature.ts';
+import { createDiagramsFeature } from './sandbox/diagrams/feature.ts';
 import { createSandboxFeature } from './sandbox/feature.ts';
 import { createSettingsFeature } from './settings/feature.ts';
 import { createSnapshotsFeature } from './snapshots/feature.ts';
 import { createSourcesFeature } from './sources/feature.ts';
+import { createPresenterFeature } from './story/presenter/feature.ts';
+import { createReplayFeature } from './story/replay/feature.ts';
 import { createTimelineFeature } from './timeline/feature.ts';
 import { createTraceFeature } from './trace/feature.ts';
 import { createTransactionsFeature } from './transactions/feature.ts';
@@ -26,7 +26,7 @@ export const FEATURES: readonly FeatureFactory[] = [
   createPresenterFeature,
   createDemoFeature,
   createReplayFeature,
-  createLabFeature,
+  createProcessesFeature,
   createSandboxFeature,
   createFaultsFeature,
   createDiagramsFeature,

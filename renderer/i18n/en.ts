@@ -1,30 +1,30 @@
 import { appEn } from '../app/en.ts';
 import { drawingsEn } from '../drawings/en.ts';
 import { hexViewEn } from '../drawings/hex-view/en.ts';
+import { producerDiagramEn } from '../drawings/producer/en.ts';
+import { replicaEn } from '../drawings/replica/en.ts';
+import { sequenceEn } from '../drawings/sequence/en.ts';
 import { challengeEn } from '../features/challenge/en.ts';
 import { courseEn } from '../features/course/en.ts';
 import { demoEn } from '../features/demo/en.ts';
-import { diagramsEn } from '../features/diagrams/en.ts';
-import { producerDiagramEn } from '../features/diagrams/producer/en.ts';
-import { replicaEn } from '../features/diagrams/replica/en.ts';
-import { sequenceEn } from '../features/diagrams/sequence/en.ts';
 import { doctorEn } from '../features/doctor/en.ts';
 import { findingsEn } from '../features/doctor/state/en.ts';
 import { faultsEn } from '../features/faults/en.ts';
 import { groupsEn } from '../features/groups/en.ts';
 import { imagesEn } from '../features/images/en.ts';
-import { labEn } from '../features/lab/en.ts';
 import { logsEn } from '../features/logs/en.ts';
-import { presenterEn } from '../features/presenter/en.ts';
-import { replayEn } from '../features/replay/en.ts';
+import { processesEn } from '../features/processes/en.ts';
 import { requestsEn } from '../features/requests/en.ts';
 import { clientsEn } from '../features/sandbox/clients/en.ts';
 import { copyEn } from '../features/sandbox/copy/en.ts';
+import { diagramsEn } from '../features/sandbox/diagrams/en.ts';
 import { sandboxEn } from '../features/sandbox/en.ts';
 import { settingsEn } from '../features/settings/en.ts';
 import { snapshotsEn } from '../features/snapshots/en.ts';
 import { sourcesEn } from '../features/sources/en.ts';
 import { storyEn } from '../features/story/en.ts';
+import { presenterEn } from '../features/story/presenter/en.ts';
+import { replayEn } from '../features/story/replay/en.ts';
 import { timelineEn } from '../features/timeline/en.ts';
 import { traceEn } from '../features/trace/en.ts';
 import { transactionsEn } from '../features/transactions/en.ts';
@@ -52,7 +52,7 @@ export const en = {
   ...imagesEn,
   ...replayEn,
   ...requestsEn,
-  ...labEn,
+  ...processesEn,
   ...logsEn,
   ...clientsEn,
   ...presenterEn,

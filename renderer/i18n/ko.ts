@@ -1,30 +1,30 @@
 import { appKo } from '../app/ko.ts';
 import { hexViewKo } from '../drawings/hex-view/ko.ts';
 import { drawingsKo } from '../drawings/ko.ts';
+import { producerDiagramKo } from '../drawings/producer/ko.ts';
+import { replicaKo } from '../drawings/replica/ko.ts';
+import { sequenceKo } from '../drawings/sequence/ko.ts';
 import { challengeKo } from '../features/challenge/ko.ts';
 import { courseKo } from '../features/course/ko.ts';
 import { demoKo } from '../features/demo/ko.ts';
-import { diagramsKo } from '../features/diagrams/ko.ts';
-import { producerDiagramKo } from '../features/diagrams/producer/ko.ts';
-import { replicaKo } from '../features/diagrams/replica/ko.ts';
-import { sequenceKo } from '../features/diagrams/sequence/ko.ts';
 import { doctorKo } from '../features/doctor/ko.ts';
 import { findingsKo } from '../features/doctor/state/ko.ts';
 import { faultsKo } from '../features/faults/ko.ts';
 import { groupsKo } from '../features/groups/ko.ts';
 import { imagesKo } from '../features/images/ko.ts';
-import { labKo } from '../features/lab/ko.ts';
 import { logsKo } from '../features/logs/ko.ts';
-import { presenterKo } from '../features/presenter/ko.ts';
-import { replayKo } from '../features/replay/ko.ts';
+import { processesKo } from '../features/processes/ko.ts';
 import { requestsKo } from '../features/requests/ko.ts';
 import { clientsKo } from '../features/sandbox/clients/ko.ts';
 import { copyKo } from '../features/sandbox/copy/ko.ts';
+import { diagramsKo } from '../features/sandbox/diagrams/ko.ts';
 import { sandboxKo } from '../features/sandbox/ko.ts';
 import { settingsKo } from '../features/settings/ko.ts';
 import { snapshotsKo } from '../features/snapshots/ko.ts';
 import { sourcesKo } from '../features/sources/ko.ts';
 import { storyKo } from '../features/story/ko.ts';
+import { presenterKo } from '../features/story/presenter/ko.ts';
+import { replayKo } from '../features/story/replay/ko.ts';
 import { timelineKo } from '../features/timeline/ko.ts';
 import { traceKo } from '../features/trace/ko.ts';
 import { transactionsKo } from '../features/transactions/ko.ts';
@@ -53,7 +53,7 @@ export const ko: { readonly [K in MessageKey]: string } = {
   ...imagesKo,
   ...replayKo,
   ...requestsKo,
-  ...labKo,
+  ...processesKo,
   ...logsKo,
   ...clientsKo,
   ...presenterKo,

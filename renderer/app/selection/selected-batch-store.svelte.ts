@@ -1,9 +1,9 @@
 import { isSamePartition, type TopicPartition } from '#core/base/topic-partition.ts';
 import type { BatchView } from '#core/inspect/views/log-views.ts';
 import type { LaneView, TransactionVersion } from '#core/lab-api/views/lab-views.ts';
-import type { LabStore } from '../../features/lab/lab-store.svelte.ts';
 import type { LogsStore } from '../../features/logs/logs-store.svelte.ts';
 import { isLoadedAround } from '../../features/logs/paging/batch-slices.ts';
+import type { LabStore } from '../../features/processes/lab-store.svelte.ts';
 import type { SourceStore } from '../../features/sources/source-store.svelte.ts';
 import { type BatchWithPartition, isSameTransaction } from './same-transaction.ts';
 import type { SelectedItem, SelectionStore } from './selection-store.svelte.ts';

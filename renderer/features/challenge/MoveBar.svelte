@@ -2,10 +2,10 @@
   /** The moves of part 1 or, once there are none, its result. */
   import { GAME_LIMITS, type GameView, isFaultMove, type Move } from '#core/lab-api/views/challenge-views.ts';
   import { useLabWindow } from '../../app/lab-window.svelte.ts';
+  import { describeItem } from '../../drawings/sequence/sequence-labels.ts';
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import { ignoreRepeatedClicks } from '../../ui/repeated-click.ts';
-  import { describeItem } from '../diagrams/sequence/sequence-labels.ts';
   import type { ChallengeStore } from './challenge-store.svelte.ts';
 
   interface Props {

@@ -8,7 +8,7 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import ImageMenu from '../images/ImageMenu.svelte';
-  import EpochLine from '../lab/process/EpochLine.svelte';
+  import EpochLine from '../processes/process/EpochLine.svelte';
 
   /** `historyHeight` is in pixels. By default the history takes the height that it needs. */
   const { historyHeight }: { readonly historyHeight?: number } = $props();

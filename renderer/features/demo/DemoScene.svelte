@@ -7,9 +7,9 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Panel from '../../ui/Panel.svelte';
   import ImageMenu from '../images/ImageMenu.svelte';
-  import Lanes from '../lab/Lanes.svelte';
-  import EpochSign from '../lab/process/EpochSign.svelte';
-  import ProcessCard from '../lab/process/ProcessCard.svelte';
+  import Lanes from '../processes/Lanes.svelte';
+  import EpochSign from '../processes/process/EpochSign.svelte';
+  import ProcessCard from '../processes/process/ProcessCard.svelte';
   import CoordinatorPanel from './CoordinatorPanel.svelte';
   import { createPlaceholder } from './placeholder-process.ts';
 

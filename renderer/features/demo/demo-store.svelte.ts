@@ -11,7 +11,7 @@ import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import { type LabSession, toLabFailure } from '../../app/connection/lab-session.svelte.ts';
 import { LiveView, SourceView } from '../../app/connection/live-view.svelte.ts';
 import type { SelectedItem, SelectionStore } from '../../app/selection/selection-store.svelte.ts';
-import type { LabStore } from '../lab/lab-store.svelte.ts';
+import type { LabStore } from '../processes/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import type { TransactionsStore } from '../transactions/transactions-store.svelte.ts';
 

@@ -4,7 +4,7 @@ import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
 import type { FeatureFactory } from '../../app/feature.ts';
 import { isTargetWithin } from '../../app/keyboard-shortcuts.ts';
 import { createStepKeys } from '../../app/step-keys.ts';
-import LabScreen from '../lab/LabScreen.svelte';
+import LabScreen from '../processes/LabScreen.svelte';
 
 /** Registers the Demo area. */
 export const createDemoFeature: FeatureFactory = (labWindow, { t }) => {

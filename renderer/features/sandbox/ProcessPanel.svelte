@@ -8,10 +8,10 @@
   import Button from '../../ui/controls/Button.svelte';
   import Panel from '../../ui/Panel.svelte';
   import FaultControls from '../faults/FaultControls.svelte';
-  import { formatExit } from '../lab/inspector/process-details.ts';
-  import CommandButton from '../lab/process/CommandButton.svelte';
-  import ProcessActions from '../lab/process/ProcessActions.svelte';
-  import { describeProcessState } from '../lab/process/producer-state-labels.ts';
+  import { formatExit } from '../processes/inspector/process-details.ts';
+  import CommandButton from '../processes/process/CommandButton.svelte';
+  import ProcessActions from '../processes/process/ProcessActions.svelte';
+  import { describeProcessState } from '../processes/process/producer-state-labels.ts';
   import ConsumerPanel from './clients/ConsumerPanel.svelte';
   import RecordComposer from './producer/RecordComposer.svelte';
   import { useSandbox } from './sandbox-store.svelte.ts';

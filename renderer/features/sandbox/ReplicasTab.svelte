@@ -9,8 +9,8 @@
   import { useText } from '../../i18n/use-text.svelte.ts';
   import Button from '../../ui/controls/Button.svelte';
   import Select from '../../ui/controls/Select.svelte';
-  import ReplicaDiagram from '../diagrams/replica/ReplicaDiagram.svelte';
   import ReplicationHolds from '../faults/ReplicationHolds.svelte';
+  import ReplicaDiagram from './diagrams/ReplicaDiagram.svelte';
 
   const { topic }: { readonly topic: SandboxTopicView } = $props();
   const labWindow = useLabWindow();

@@ -9,7 +9,7 @@
   import Dialog from '../../ui/overlays/Dialog.svelte';
   import Panel from '../../ui/Panel.svelte';
   import BrokerControls from '../faults/BrokerControls.svelte';
-  import RejectedWriteList from '../lab/inspector/RejectedWriteList.svelte';
+  import RejectedWriteList from '../processes/inspector/RejectedWriteList.svelte';
   import BrokerCountDialog from '../settings/BrokerCountDialog.svelte';
   import ClientColumn from './ClientColumn.svelte';
   import ProducerDialog from './producer/ProducerDialog.svelte';

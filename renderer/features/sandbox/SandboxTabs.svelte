@@ -7,9 +7,9 @@
   import Tabs from '../../ui/controls/Tabs.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KnownContent from '../../ui/KnownContent.svelte';
-  import ProducerDiagram from '../diagrams/producer/ProducerDiagram.svelte';
-  import SequenceDiagram from '../diagrams/sequence/SequenceDiagram.svelte';
-  import ProcessOutput from '../lab/process/ProcessOutput.svelte';
+  import ProcessOutput from '../processes/process/ProcessOutput.svelte';
+  import ProducerDiagram from './diagrams/ProducerDiagram.svelte';
+  import SequenceDiagram from './diagrams/SequenceDiagram.svelte';
   import ReplicasTab from './ReplicasTab.svelte';
   import RecipeList from './recipes/RecipeList.svelte';
   import { createClientScope, TABS, useSandbox } from './sandbox-store.svelte.ts';

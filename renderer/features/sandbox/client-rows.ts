@@ -3,7 +3,7 @@ import type { ExternalClientView } from '#core/lab-api/views/client-views.ts';
 import type { ProcessView } from '#core/lab-api/views/lab-views.ts';
 import type { GlyphName } from '../../drawings/glyphs/glyph-name.ts';
 import type { Translate } from '../../i18n/use-text.svelte.ts';
-import { describeProcessState } from '../lab/process/producer-state-labels.ts';
+import { describeProcessState } from '../processes/process/producer-state-labels.ts';
 import { qualifyGuarantee } from './producer/producer-form.ts';
 
 /** An entry of the client list. */

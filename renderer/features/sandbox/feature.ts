@@ -1,7 +1,7 @@
 import FlaskConical from '@lucide/svelte/icons/flask-conical';
 import Plus from '@lucide/svelte/icons/plus';
 import type { FeatureFactory } from '../../app/feature.ts';
-import LabScreen from '../lab/LabScreen.svelte';
+import LabScreen from '../processes/LabScreen.svelte';
 import ContinueDialog from './copy/ContinueDialog.svelte';
 import { RecipeStore, setRecipes } from './recipes/recipe-store.svelte.ts';
 import { SandboxStore, setSandbox } from './sandbox-store.svelte.ts';

@@ -5,7 +5,7 @@ import { type Area, PRESENT_AREAS } from '../../app/areas.ts';
 import type { Cursor } from '../../app/connection/cursor.svelte.ts';
 import type { CourseStore } from '../course/course-store.svelte.ts';
 import type { DemoStore } from '../demo/demo-store.svelte.ts';
-import type { LabStore } from '../lab/lab-store.svelte.ts';
+import type { LabStore } from '../processes/lab-store.svelte.ts';
 import type { SourceStore } from '../sources/source-store.svelte.ts';
 import type { TraceStore } from '../trace/trace-store.svelte.ts';
 import { listMoments, type Moment } from './moments.ts';

@@ -10,10 +10,10 @@
   import KnownContent from '../../ui/KnownContent.svelte';
   import Panel from '../../ui/Panel.svelte';
   import Spinner from '../../ui/Spinner.svelte';
-  import { useReplay } from '../replay/replay-store.svelte.ts';
-  import StepList from '../replay/StepList.svelte';
   import SceneFigure from '../story/figure/SceneFigure.svelte';
   import { formatNarration } from '../story/format-narration.ts';
+  import { useReplay } from '../story/replay/replay-store.svelte.ts';
+  import StepList from '../story/replay/StepList.svelte';
   import ApplicationOutput from './ApplicationOutput.svelte';
   import { type GridTrial, listCellTrials } from './trial-grid.ts';
   import { describeTrial } from './trial-labels.ts';

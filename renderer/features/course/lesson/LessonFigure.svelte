@@ -8,9 +8,9 @@
   import type { Scene } from '#core/lab-api/views/story-views.ts';
   import { InputQuery } from '../../../app/connection/input-query.svelte.ts';
   import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { formatMermaid } from '../../../drawings/sequence/sequence-mermaid.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import EmptyState from '../../../ui/EmptyState.svelte';
-  import { formatMermaid } from '../../diagrams/sequence/sequence-mermaid.ts';
   import ImageMenu from '../../images/ImageMenu.svelte';
   import SceneFigure from '../../story/figure/SceneFigure.svelte';
   import LessonControl from './LessonControl.svelte';

@@ -9,7 +9,7 @@
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Button from '../../../ui/controls/Button.svelte';
   import TextField from '../../../ui/controls/TextField.svelte';
-  import CommandButton from '../../lab/process/CommandButton.svelte';
+  import CommandButton from '../../processes/process/CommandButton.svelte';
   import { useSandbox } from '../sandbox-store.svelte.ts';
   import { parseDraft } from './record-draft.ts';
 

@@ -9,7 +9,7 @@
   import TermText from '../../../ui/terms/TermText.svelte';
   /** The lanes of a topic. With many partitions, one lane is drawn and all have a summary row. */
   import ImageMenu from '../../images/ImageMenu.svelte';
-  import Lanes from '../../lab/Lanes.svelte';
+  import Lanes from '../../processes/Lanes.svelte';
   import { useSandbox } from '../sandbox-store.svelte.ts';
 
   const LARGE_LANES_MAX = 2;

@@ -11,12 +11,12 @@
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import EpochSign from '../../lab/process/EpochSign.svelte';
+  import EpochSign from '../../processes/process/EpochSign.svelte';
   import {
     compareEpoch,
     describeOutcome,
     describeProcessState,
-  } from '../../lab/process/producer-state-labels.ts';
+  } from '../../processes/process/producer-state-labels.ts';
 
   interface Props {
     readonly scene: Extract<Scene, { diagram: 'fencing' }>;

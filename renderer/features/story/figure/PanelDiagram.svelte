@@ -3,15 +3,15 @@
   import type { TopicPartition } from '#core/base/topic-partition.ts';
   import type { SequenceView } from '#core/lab-api/views/sequence-views.ts';
   import type { Scene } from '#core/lab-api/views/story-views.ts';
+  import ProducerStages from '../../../drawings/producer/ProducerStages.svelte';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
+  import ReplicaRows from '../../../drawings/replica/ReplicaRows.svelte';
+  import ReplicaSummary from '../../../drawings/replica/ReplicaSummary.svelte';
+  import { isWriteLost } from '../../../drawings/sequence/lost-writes.ts';
+  import SequenceGrid from '../../../drawings/sequence/SequenceGrid.svelte';
+  import SequenceLogs from '../../../drawings/sequence/SequenceLogs.svelte';
+  import type { PlacedItem } from '../../../drawings/sequence/sequence-layout.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
-  import ProducerStages from '../../diagrams/producer/ProducerStages.svelte';
-  import ReplicaRows from '../../diagrams/replica/ReplicaRows.svelte';
-  import ReplicaSummary from '../../diagrams/replica/ReplicaSummary.svelte';
-  import { isWriteLost } from '../../diagrams/sequence/lost-writes.ts';
-  import SequenceGrid from '../../diagrams/sequence/SequenceGrid.svelte';
-  import SequenceLogs from '../../diagrams/sequence/SequenceLogs.svelte';
-  import type { PlacedItem } from '../../diagrams/sequence/sequence-layout.ts';
 
   interface Props {
     readonly scene: Extract<Scene, { diagram: 'sequence' | 'producer' | 'replicas' }>;

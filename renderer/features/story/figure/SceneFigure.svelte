@@ -9,9 +9,9 @@
   import { countLaneCells } from '../../../drawings/lane/lane-layout.ts';
   import type { LaneTarget } from '../../../drawings/lane/lane-scene.ts';
   import type { RecordTarget } from '../../../drawings/record-target.ts';
+  import { alignSequences } from '../../../drawings/sequence/align-sequences.ts';
   import { useText } from '../../../i18n/use-text.svelte.ts';
   import Scaled from '../../../ui/Scaled.svelte';
-  import { alignSequences } from '../../diagrams/sequence/align-sequences.ts';
   import FencingFigure from './FencingFigure.svelte';
   import { measurePanels, measureScene } from './figure-size.ts';
   import PanelDiagram from './PanelDiagram.svelte';

@@ -13,7 +13,7 @@
   import KeyValueList from '../../../ui/KeyValueList.svelte';
   import { createMonoRow } from '../../../ui/key-value-row.ts';
   import TermText from '../../../ui/terms/TermText.svelte';
-  import ProcessStatus from '../../lab/inspector/ProcessStatus.svelte';
+  import ProcessStatus from '../../processes/inspector/ProcessStatus.svelte';
 
   interface Props {
     readonly selected: Extract<SelectedItem, { kind: 'epochEntry' }>;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { errorCode } from '#core/protocol/errors.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
-import { classifyProcess } from '../../../../../renderer/features/lab/inspector/process-details.ts';
-import { describeProcessState } from '../../../../../renderer/features/lab/process/producer-state-labels.ts';
+import { classifyProcess } from '../../../../../renderer/features/processes/inspector/process-details.ts';
+import { describeProcessState } from '../../../../../renderer/features/processes/process/producer-state-labels.ts';
 import { getBroker } from '../../../../support/lab/embedded-broker.ts';
 import { createProducerSettings } from '../../../../support/lab/running-lab.ts';
 import { SandboxLab } from '../../../../support/lab/sandbox-lab.ts';

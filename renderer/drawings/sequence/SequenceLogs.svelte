@@ -1,0 +1,197 @@
+<script lang="ts">
+  /** The end of each partition's log, and the result of its latest lost, rejected or resent batch. */
+  import { partitionName } from '#core/base/topic-partition.ts';
+  import type {
+    DeliveryOutcome,
+    LogCell,
+    PartitionLogTail,
+    SequenceView,
+  } from '#core/lab-api/views/sequence-views.ts';
+  import { formatOffsets } from '../../i18n/format-units.ts';
+  import { type MessageParams, useText } from '../../i18n/use-text.svelte.ts';
+  import { attachRovingTabindex } from '../../ui/roving-buttons.ts';
+  import Glyph from '../glyphs/Glyph.svelte';
+  import { GLYPH_BACKGROUNDS, GLYPH_COLOURS } from '../glyphs/glyph-name.ts';
+  import { formatRecord, formatRecords } from './sequence-labels.ts';
+
+  interface Props {
+    readonly view: SequenceView;
+    readonly onSelect: (log: PartitionLogTail, cell: LogCell) => void;
+  }
+
+  const OUTCOME_GLYPHS = {
+    lost: 'fails',
+    rejected: 'rejected',
+    retried: 'holds',
+    reordered: 'fails',
+    deduplicated: 'holds',
+    duplicated: 'fails',
+    likelyDuplicated: 'fails',
+  } as const;
+
+  const { view, onSelect }: Props = $props();
+  const text = useText();
+
+  function formatCell({ record, status, offset, lastOffset }: LogCell): string {
+    if (status === 'marker-commit') return 'COMMIT';
+    if (status === 'marker-abort') return 'ABORT';
+    const count = lastOffset - offset + 1;
+    // The cell shows its offset range, so the count is omitted to save space.
+    return record ? formatRecord(record, count > 1) : text.t('sequence.records', { count });
+  }
+
+  function formatStatus({ duplicate, status }: LogCell): string {
+    return text.t(duplicate === null ? `glyph.${status}` : `sequence.duplicate.${duplicate}`);
+  }
+
+  function toParams(outcome: DeliveryOutcome): MessageParams {
+    if (!('batch' in outcome)) return outcome;
+    return { records: formatRecords(outcome.batch.records[0], outcome.batch.recordCount, text.t) };
+  }
+</script>
+
+<div class="logs" class:compact={view.logs.length > 1}>
+  {#each view.logs as log (partitionName(log))}
+    <div class="name" title={partitionName(log)}>
+      <b>{text.t('sequence.log')}</b>
+      <span class="partition mono faint"><span class="truncate">{log.topic}</span>-{log.partition}</span>
+    </div>
+    <div class="strip" class:wide={log.outcome === null}>
+      <div class="cells" {@attach attachRovingTabindex}>
+        {#each log.cells as cell (cell.offset)}
+          {@const tone = cell.duplicate ? 'fails' : cell.status}
+          <button
+            type="button"
+            class="cell {cell.status}"
+            class:duplicate={cell.duplicate}
+            title={formatStatus(cell)}
+            style:--tone="var(--{GLYPH_COLOURS[tone]})"
+            style:background="var(--{GLYPH_BACKGROUNDS[tone]})"
+            onclick={() => onSelect(log, cell)}
+          >
+            <b class="mono">{formatCell(cell)}</b>
+            <span class="offset">
+              <Glyph name={cell.duplicate ? 'duplicate' : cell.status} isInherited />
+              {text.t('sequence.offset', {
+                count: cell.lastOffset - cell.offset + 1,
+                offsets: formatOffsets(cell.offset, cell.lastOffset),
+              })}
+              {cell.duplicate || cell.status === 'open' || cell.status === 'aborted'
+                ? `· ${formatStatus(cell)}`
+                : ''}
+              {cell.status === 'committed'
+                ? `· ${text.t('sequence.cellEpoch', { epoch: cell.producerEpoch })}`
+                : ''}
+            </span>
+          </button>
+        {:else}
+          {#if log.unrecorded === null}
+            <span class="faint">{text.t('sequence.emptyLog')}</span>
+          {/if}
+        {/each}
+        {#if log.unrecorded}
+          {@const offsets = formatOffsets(log.unrecorded.offset, log.unrecorded.lastOffset)}
+          <span class="unrecorded faint">{text.t('sequence.unrecorded', { offsets })}</span>
+        {/if}
+      </div>
+    </div>
+    {#if log.outcome}
+      {@const glyph = OUTCOME_GLYPHS[log.outcome.kind]}
+      {@const params = toParams(log.outcome)}
+      <div class="outcome">
+        <b style:color="var(--{GLYPH_COLOURS[glyph]})"
+          ><Glyph name={glyph} size={14} /> {text.t(`sequence.outcome.${log.outcome.kind}`, params)}</b
+        >
+        <span>{text.t(`sequence.outcome.${log.outcome.kind}.detail`, params)}</span>
+      </div>
+    {/if}
+  {/each}
+  {#if view.omittedLogs > 0}
+    <span class="name faint">{text.t('sequence.omittedLogs', { count: view.omittedLogs })}</span>
+  {/if}
+</div>
+
+<style>
+  .unrecorded {
+    flex: none;
+    align-self: center;
+    white-space: nowrap;
+  }
+  .logs {
+    display: grid;
+    grid-template-columns: fit-content(22%) minmax(0, 1fr) fit-content(36%);
+    align-items: center;
+    gap: 3px 10px;
+    padding: 6px var(--pad-panel);
+    border-top: 1px solid var(--line);
+    font-size: var(--fs-dense);
+    line-height: 1.3;
+  }
+  .name {
+    grid-column: 1;
+    min-width: 0;
+  }
+  .partition {
+    display: flex;
+    font-size: var(--fs-micro);
+    white-space: nowrap;
+  }
+  /* The reversed direction keeps an overflowing log scrolled to its end. */
+  .strip {
+    display: flex;
+    flex-direction: row-reverse;
+    overflow-x: auto;
+    scrollbar-width: thin;
+  }
+  .strip.wide {
+    grid-column: span 2;
+  }
+  .cells {
+    display: flex;
+    flex: 1 0 auto;
+    gap: 4px;
+  }
+  .cell {
+    display: grid;
+    padding: 6px 8px;
+    border: 1px solid var(--tone);
+    border-radius: var(--r-1);
+    outline-offset: -2px;
+    text-align: left;
+    white-space: nowrap;
+  }
+  .cell.open {
+    border-style: dashed;
+  }
+  .aborted b {
+    text-decoration: line-through;
+  }
+  .cell.duplicate {
+    box-shadow: inset 0 0 0 1px var(--tone);
+    color: var(--tone);
+  }
+  .offset {
+    color: var(--tone);
+    font-size: var(--fs-micro);
+  }
+  .outcome {
+    color: var(--text-2);
+  }
+  .outcome b {
+    display: block;
+    font-size: var(--fs-title);
+  }
+  .compact .cell {
+    padding: 0 6px 1px;
+  }
+  .compact .outcome b {
+    font-size: var(--fs-base);
+  }
+  /* On a stage the records need this room. The leader's lifeline names a single partition. */
+  :global([data-stage]) :is(.outcome span, .logs:not(.compact) .partition) {
+    display: none;
+  }
+  :global([data-stage]) .outcome b {
+    font-size: var(--fs-lead);
+  }
+</style>

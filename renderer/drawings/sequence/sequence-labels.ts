@@ -1,0 +1,277 @@
+import { partitionName } from '#core/base/topic-partition.ts';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import type { BrokerRole, LogCell, SequenceItem, SequenceView } from '#core/lab-api/views/sequence-views.ts';
+import { formatCount } from '../../i18n/format.ts';
+import { formatBytes, formatOffsets, formatSeconds } from '../../i18n/format-units.ts';
+import type { Translate } from '../../i18n/use-text.svelte.ts';
+import { formatErrorLabel } from '../error-labels.ts';
+import { formatFencing } from '../fencing-label.ts';
+import type { GlyphName } from '../glyphs/glyph-name.ts';
+import { getStateGlyph } from '../glyphs/state-style.ts';
+
+/** The text of a message, note or lifeline. */
+export interface SequenceLabel {
+  readonly title: string;
+  readonly detail?: string | undefined;
+  /** A fault that affected a message, the cause of a note, or the brokers that have a lifeline's role. */
+  readonly remark?: string | undefined;
+  /** The icon. It also determines the colour, unless `isFailure` is set. */
+  readonly glyph?: GlyphName | undefined;
+  readonly isFailure?: boolean;
+}
+
+const RECORD_CHARACTERS_MAX = 22;
+const PROCESS_GLYPHS = {
+  began: 'plain',
+  paused: 'paused',
+  resumed: 'running',
+  killed: 'dead',
+  exited: 'dead',
+  restarted: 'running',
+  failed: 'fenced',
+} as const;
+
+const BROKER_GLYPHS = {
+  stopped: 'dead',
+  crashed: 'dead',
+  started: 'running',
+  paused: 'paused',
+  resumed: 'running',
+} as const;
+
+const join = (...parts: readonly (string | false | null | undefined)[]) => parts.filter(Boolean).join(', ');
+
+/**
+ * Formats a record as `key=value`, or as its value if the key adds nothing. An ellipsis follows if the text is
+ * truncated or `hasMore` is set.
+ */
+export function formatRecord({ key, value }: NonNullable<LogCell['record']>, hasMore = false): string {
+  const characters = [...(key === null || key === value ? (value ?? 'null') : `${key}=${value}`)];
+  const start = characters.slice(0, RECORD_CHARACTERS_MAX).join('') || '""';
+  return hasMore || characters.length > RECORD_CHARACTERS_MAX ? `${start.trimEnd()}…` : start;
+}
+
+/** Formats records by the first one and their count. */
+export function formatRecords(first: LogCell['record'] | undefined, count: number, t: Translate): string {
+  const total = t('sequence.records', { count });
+  if (!first) return total;
+  return count === 1 ? formatRecord(first) : `${formatRecord(first, true)} (${total})`;
+}
+
+/** Returns the header labels of the lifelines, from left to right. */
+export function describeLifelines({ clients, roles }: SequenceView, t: Translate): readonly SequenceLabel[] {
+  return [
+    ...clients.map(({ clientId, process, role, producerId }) => {
+      const label = toProcessLabel(process) ?? clientId;
+      const pid = producerId !== null && (producerId < 0 ? t('sequence.noPid') : `PID ${producerId}`);
+      const name = t(`sequence.role.${role}`);
+      return label === clientId
+        ? { title: clientId || name, detail: pid || name }
+        : { title: `${name} ${label}`, detail: pid || clientId };
+    }),
+    ...roles.map(({ role, subjects, nodeIds }) => ({
+      title: t(role === 'leader' && subjects.length === 0 ? 'sequence.broker' : `sequence.role.${role}`),
+      remark:
+        nodeIds.length > 0
+          ? t('sequence.brokers', { count: nodeIds.length, nodeIds: nodeIds.join(', ') })
+          : undefined,
+      detail:
+        role === 'leader'
+          ? formatPartitions(subjects, t)
+          : subjects.length > 1
+            ? t('sequence.ids', { count: subjects.length })
+            : join(...subjects),
+    })),
+  ];
+}
+
+/** Returns the text of an item. It names the partition or transactional ID if the lifeline stands for several. */
+export function describeItem(item: SequenceItem, { roles }: SequenceView, t: Translate): SequenceLabel {
+  const isShared = (lifeline: BrokerRole) =>
+    roles.some(({ role, subjects }) => role === lifeline && subjects.length > 1);
+  const detail = isShared('leader') && 'topic' in item ? partitionName(item) : undefined;
+  switch (item.kind) {
+    case 'request': {
+      const label = describeRequest(item, t);
+      const target =
+        item.nodeId === undefined ? '' : ` → ${t('sequence.brokers', { count: 1, nodeIds: item.nodeId })}`;
+      return { ...label, title: label.title + target, remark: describeDelivery(item, t) };
+    }
+    case 'response': {
+      const label = describeResponse(item, t);
+      const subject = item.inReplyTo ? `${formatRecord(item.inReplyTo).trimEnd()}: ` : '';
+      return { ...label, title: subject + label.title, remark: describeDelivery(item, t) };
+    }
+    case 'verification':
+      return {
+        title: 'AddPartitionsToTxn',
+        detail: join(formatPartitions(item.partitions, t), item.isVerifyOnly && t('sequence.verifyOnly')),
+      };
+    case 'verified':
+      return describeError(item.errorCode, t);
+    case 'marker':
+      return {
+        title: `WriteTxnMarkers: ${item.marker}`,
+        detail: t('sequence.marker', { ...item, partition: partitionName(item) }),
+      };
+    case 'markerRejected':
+      return {
+        title: t('sequence.markerRejected'),
+        detail: join(partitionName(item), formatErrorLabel(item.errorCode)),
+        glyph: 'rejected',
+      };
+    case 'appended': {
+      const { baseOffset, lastOffset } = item;
+      const params = { count: lastOffset - baseOffset + 1, offsets: formatOffsets(baseOffset, lastOffset) };
+      return item.duplicate === 'certain'
+        ? { title: t('sequence.appendedAgain', params), detail, glyph: 'duplicate', isFailure: true }
+        : { title: t('sequence.appended', params), detail };
+    }
+    case 'deduplicated':
+      return { title: t('sequence.deduplicated', { sequence: item.baseSequence }), detail, glyph: 'holds' };
+    case 'rejected':
+      return {
+        title: t('sequence.rejected'),
+        detail,
+        remark: describeFailedCheck(item, t),
+        glyph: 'rejected',
+      };
+    case 'state':
+      return describeState(item, isShared('transactionCoordinator'), t);
+    case 'offsetCommitted':
+      return {
+        title: t(item.isPending ? 'sequence.offsetPending' : 'sequence.offsetCommitted', {
+          offset: item.offset,
+        }),
+        detail: partitionName(item),
+        glyph: item.isPending ? 'open' : 'committed',
+      };
+    default:
+      return describeNotice(item, t);
+  }
+}
+
+function describeFailedCheck(
+  { check, earliestSequence }: SequenceItem<'rejected'>,
+  t: Translate,
+): string | undefined {
+  if (earliestSequence !== undefined) return t('sequence.earliestSequence', { sequence: earliestSequence });
+  return check ? t(`rejection.check.${check}`) : undefined;
+}
+
+function describeNotice(
+  item: SequenceItem<'process' | 'noResponse' | 'sendFailed' | 'broker' | 'leaderChanged' | 'gap' | 'fold'>,
+  t: Translate,
+): SequenceLabel {
+  switch (item.kind) {
+    case 'process':
+      return {
+        title: t(`sequence.process.${item.change}`),
+        detail:
+          item.lastProducerIdAndEpoch && t('sequence.lastProducerIdAndEpoch', item.lastProducerIdAndEpoch),
+        glyph: PROCESS_GLYPHS[item.change],
+        isFailure: item.change === 'killed',
+      };
+    case 'noResponse':
+      return {
+        title: t(item.isTimeout ? 'sequence.timedOut' : 'sequence.disconnected', {
+          api: item.api,
+          seconds: formatSeconds(item.waitedMs),
+        }),
+        glyph: 'waiting',
+      };
+    case 'sendFailed':
+      return { title: t('sequence.sendFailed', item), glyph: 'fails' };
+    case 'broker':
+      return {
+        title: t(`sequence.broker.${item.change}`, { nodeId: item.nodeId ?? 'only' }),
+        glyph: BROKER_GLYPHS[item.change],
+        isFailure: item.change === 'crashed',
+      };
+    case 'leaderChanged': {
+      const { role, leader, leaderEpoch, missingFromOffset: offset } = item;
+      const params = { role, leader, leaderEpoch, partition: partitionName(item) };
+      return {
+        title: t(leader < 0 ? 'sequence.noLeader' : 'sequence.leaderChanged', params),
+        remark: offset === undefined ? undefined : t('sequence.missingRecords', { offset }),
+        glyph: leader < 0 || offset !== undefined ? 'fails' : 'running',
+      };
+    }
+    case 'gap':
+      return {
+        title: t('requests.gap', { count: item.gap.requestCount, client: item.gap.clientId ?? '–' }),
+        glyph: 'inconclusive',
+      };
+    case 'fold':
+      return {
+        title: join(...Object.entries(item.counts).map(([api, count]) => `${api} × ${formatCount(count)}`)),
+        remark: t('sequence.fold'),
+      };
+  }
+}
+
+function describeRequest({ api, to, details, resend }: SequenceItem<'request'>, t: Translate): SequenceLabel {
+  if (details === null) return { title: api };
+  const { producerId, producerEpoch, batches, isCommit } = details;
+  const pidEpoch = producerId >= 0 && t('sequence.pidEpoch', { producerId, producerEpoch });
+  const transaction = details.transactionalId !== null && `transactional.id ${details.transactionalId}`;
+  if (api === 'EndTxn') return { title: `${api}: ${isCommit ? 'COMMIT' : 'ABORT'}`, detail: join(pidEpoch) };
+  if (api !== 'Produce' && to === 'leader')
+    return { title: join(api, t('sequence.anyBroker')), detail: join(transaction) };
+  if (batches.length === 0)
+    return { title: api, detail: join(formatPartitions(details.partitions, t) || pidEpoch) };
+  const count = batches.reduce((sum, batch) => sum + batch.recordCount, 0);
+  const ranges = batches.slice(0, 3).map((batch) => formatOffsets(batch.baseSequence, batch.lastSequence));
+  const range = ranges.join(' / ') + (batches.length > ranges.length ? ' / …' : '');
+  const sequence = join(pidEpoch, t(pidEpoch ? 'sequence.sequence' : 'sequence.noSequence', { range }));
+  return {
+    title: `${resend === 'certain' ? t('sequence.retry') : api}: ${formatRecords(batches[0]?.records[0], count, t)}`,
+    detail: details.acks === 0 ? t('sequence.noAck') : [sequence, transaction].filter(Boolean).join('\n'),
+  };
+}
+
+function describeResponse(item: SequenceItem<'response'>, t: Translate): SequenceLabel {
+  const { api, errorCode, offsets, assigned, fetchedBytes, coordinatorId } = item;
+  if (errorCode)
+    return { ...describeError(errorCode, t), detail: join(item.isInjected && t('sequence.injected')) };
+  if (offsets.length > 0)
+    return { title: t('sequence.ack', { count: offsets.length, offsets: offsets.join(' / ') }) };
+  if (assigned) return { title: t('sequence.pidEpoch', assigned) };
+  if (coordinatorId !== undefined) return { title: t('sequence.coordinator', { coordinatorId }) };
+  if (fetchedBytes) return { title: t('sequence.fetched', { size: formatBytes(fetchedBytes) }) };
+  return { title: t(errorCode === null ? 'sequence.response' : 'sequence.noError', { api }) };
+}
+
+function describeError(errorCode: number, t: Translate): SequenceLabel {
+  return errorCode === 0
+    ? { title: t('sequence.noError') }
+    : { title: formatErrorLabel(errorCode), glyph: 'rejected' };
+}
+
+function describeDelivery(item: SequenceItem<'request' | 'response'>, t: Translate): string | undefined {
+  const what = item.kind === 'response' && !item.errorCode && item.offsets.length > 0 ? 'ack' : item.kind;
+  return item.delivery === 'delivered' ? undefined : t(`sequence.delivery.${item.delivery}`, { what });
+}
+
+function describeState(
+  { change, fencing }: SequenceItem<'state'>,
+  includesTransactionalId: boolean,
+  t: Translate,
+): SequenceLabel {
+  const cause = change.to === 'Ongoing' && change.from !== 'Ongoing' ? 'opened' : change.cause;
+  return {
+    title: t('sequence.state', {
+      state: includesTransactionalId ? `${change.transactionalId}: ${change.to}` : change.to,
+      epoch: change.producerEpoch,
+    }),
+    remark: fencing
+      ? formatFencing(t, fencing)
+      : t('sequence.stateCause', { cause, seconds: change.timeoutMs / 1000 }),
+    detail: t('sequence.stateRecord', { partition: change.logPartition, offset: change.logOffset }),
+    glyph: getStateGlyph(change.to),
+  };
+}
+
+function formatPartitions(names: readonly string[], t: Translate): string {
+  return names.length > 1 ? t('sequence.partitions', { count: names.length }) : join(...names);
+}

@@ -1,0 +1,83 @@
+import User from '@lucide/svelte/icons/user';
+import { toProcessLabel } from '#core/lab-api/process-id.ts';
+import { type FeatureFactory, withProps } from '../../app/feature.ts';
+import { findMatches } from '../../app/palette/palette-search.ts';
+import RecordedProcess from '../timeline/inspector/RecordedProcess.svelte';
+import ProcessDetails from './inspector/ProcessDetails.svelte';
+import RejectedWritePanel from './inspector/RejectedWritePanel.svelte';
+import { describeProcessState } from './process/producer-state-labels.ts';
+import EnableWritesDialog from './remote/EnableWritesDialog.svelte';
+
+/** K must be pressed twice within this time to kill a process. */
+const DOUBLE_PRESS_MS = 1000;
+
+/** Registers the producer processes and partition lanes of the demo and the sandbox. */
+export const createProcessesFeature: FeatureFactory = (labWindow, { t }) => {
+  const { labStore, selection, source, cursor } = labWindow;
+  let killPressedAtMs = 0;
+
+  function findSelected(): string | undefined {
+    if (selection.current?.kind === 'process') return selection.current.process;
+    if (labWindow.area !== 'sandbox') return undefined;
+    return labStore.sandboxProcesses.find(({ clientId }) => clientId === labStore.selectedClientId)?.id;
+  }
+
+  function runOnSelected(action: 'pause' | 'resume' | 'kill'): void {
+    const process = findSelected();
+    if (process !== undefined) void labWindow.runProcessAction(process, action);
+  }
+
+  function killOnDoublePress(): void {
+    const nowMs = performance.now();
+    if (nowMs - killPressedAtMs < DOUBLE_PRESS_MS) runOnSelected('kill');
+    killPressedAtMs = nowMs;
+  }
+
+  const listProducers = () =>
+    labStore.processes.value.map((process) => ({
+      id: process.id,
+      title: `${toProcessLabel(process.id)}  ${process.name}`,
+      hint: `${t(`workspace.${process.workspace}`)}, ${describeProcessState(process, t).label}`,
+      icon: User,
+      run: () => selection.select({ kind: 'process', process: process.id }),
+    }));
+
+  return {
+    overlays: [EnableWritesDialog],
+    views: [
+      // Reload on log events too, because the demo's topic moves to the sandbox when an external client writes to it.
+      { view: labStore.ownership, invalidatedBy: ['topic', 'txn', 'log'] },
+      { view: labStore.sandboxTopics, invalidatedBy: ['topic', 'partition', 'demo', 'scenario', 'process'] },
+      {
+        view: labStore.processes,
+        followsSource: true,
+        invalidatedBy: ['topic', 'group', 'log', 'txn', 'process', 'producer'],
+      },
+      { view: labStore.lanes, invalidatedBy: ['process', 'group', 'produce', 'log', 'topic'] },
+      { view: labStore.rejectedWithoutLane, invalidatedBy: ['produce', 'topic'] },
+    ],
+    inspector: {
+      process: ({ process }) =>
+        withProps(source.openedId === undefined ? ProcessDetails : RecordedProcess, { id: process }),
+      rejectedWrite: (selected) => withProps(RejectedWritePanel, { selected }),
+    },
+    paletteGroups: () => [
+      {
+        title: t('palette.producers'),
+        search: (query) => (source.isLive ? findMatches(query, listProducers()) : []),
+      },
+    ],
+    shortcuts: [
+      {
+        description: 'keys.process',
+        keys: { F: () => runOnSelected('pause'), T: () => runOnSelected('resume'), K: killOnDoublePress },
+        labels: ['F', 'T', 'K K'],
+        when: () =>
+          ['demo', 'sandbox'].includes(labWindow.area) &&
+          source.isLive &&
+          !cursor.isPast &&
+          findSelected() !== undefined,
+      },
+    ],
+  };
+};

@@ -1,0 +1,185 @@
+<script lang="ts">
+  import type { TopicPartition } from '#core/base/topic-partition.ts';
+  import type { DiagramScope } from '#core/lab-api/diagram-scope.ts';
+  import type { EventRange, LogCell } from '#core/lab-api/views/sequence-views.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { isWriteLost, type Write } from '../../../drawings/sequence/lost-writes.ts';
+  import SequenceGrid from '../../../drawings/sequence/SequenceGrid.svelte';
+  import SequenceLogs from '../../../drawings/sequence/SequenceLogs.svelte';
+  import SequenceTable from '../../../drawings/sequence/SequenceTable.svelte';
+  import type { PlacedItem } from '../../../drawings/sequence/sequence-layout.ts';
+  /** The messages between a scope's clients and the broker, and the resulting log. */
+  import { formatMermaid } from '../../../drawings/sequence/sequence-mermaid.ts';
+  import { formatRelativeTime } from '../../../i18n/format-units.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
+  import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
+  import DiagramFrame from './DiagramFrame.svelte';
+  import { useDiagrams } from './diagrams-store.svelte.ts';
+
+  interface Props {
+    readonly scope: DiagramScope;
+  }
+
+  const EXPANDED_RANGES_MAX = 20;
+  /** Shorter transactions get no countdown, which would flicker while a producer runs automatically. */
+  const COUNTDOWN_AFTER_MS = 1000;
+
+  const { scope }: Props = $props();
+  const text = useText();
+  const labWindow = useLabWindow();
+  const { session, selection, cursor, ticker } = labWindow;
+  let showsPolling = $state(false);
+  let expanded: readonly EventRange[] = [];
+  let clickedKey: string | null = $state(null);
+  const diagram = useDiagrams().watch(
+    () => scope,
+    (current) => session.call('diagrams.sequence', { ...current, showsPolling, expanded }),
+  );
+  const view = $derived(diagram.value);
+  const selectedKey = $derived(selection.current === null ? null : clickedKey);
+  const isLive = $derived(
+    scope.source === undefined && scope.at === undefined && session.lab?.broker.state === 'running',
+  );
+  const hasCountdown = $derived(
+    isLive && view?.openTransaction && ticker.nowMs - view.openTransaction.startedAtMs > COUNTDOWN_AFTER_MS,
+  );
+  const followKey = $derived(JSON.stringify(scope));
+
+  const release = (frame: number, outcome: 'released' | 'dropped') =>
+    labWindow.attempt(() => session.call('faults.release', { frame, outcome }));
+
+  function togglePolling(): void {
+    showsPolling = !showsPolling;
+    void diagram.reload();
+  }
+
+  /** Opens a batch or, if the log has lost it, the request that wrote it. */
+  function selectWrite(write: Write, frame?: number, offset?: number): void {
+    if (!view) return;
+    if (!isWriteLost(write, view.truncations)) selection.selectBatch(write, write.baseOffset, offset);
+    else if (frame !== undefined) labWindow.selectFrame(frame);
+    else {
+      selection.clear();
+      labWindow.toasts.add({ glyph: 'fails', title: '', titleKey: 'sequence.markerLost' });
+    }
+  }
+
+  function selectCell(log: TopicPartition, { baseOffset, offset, produceFrame }: LogCell): void {
+    clickedKey = null;
+    selectWrite(
+      { ...log, baseOffset, seq: scope.at ?? labWindow.cursor.shown ?? Infinity },
+      produceFrame,
+      offset,
+    );
+  }
+
+  function select({ key, item }: PlacedItem): void {
+    if (!view) return;
+    clickedKey = key;
+    if (item.kind === 'fold') {
+      expanded = [...expanded, item.range].slice(-EXPANDED_RANGES_MAX);
+      void diagram.reload();
+    } else if (item.kind === 'state') {
+      selection.selectBatch(
+        { topic: '__transaction_state', partition: item.change.logPartition },
+        item.change.logOffset,
+      );
+    } else if (item.kind === 'rejected') {
+      selection.select({ kind: 'rejectedWrite', topic: item.topic, partition: item.partition, id: item.seq });
+    } else if (item.kind === 'marker') selectWrite({ ...item, baseOffset: item.offset });
+    else if ('baseOffset' in item) selectWrite(item, item.frame);
+    else if ('frame' in item) labWindow.selectFrame(item.frame);
+    else if ('transactionalId' in item)
+      selection.select({ kind: 'transaction', transactionalId: item.transactionalId });
+    else if ('client' in item) {
+      const process = view.clients[item.client]?.process;
+      if (process) selection.select({ kind: 'process', process });
+    }
+  }
+</script>
+
+{#snippet heldControls(frame: number)}
+  <Button size="small" onclick={() => release(frame, 'released')}>{text.t('fault.outcome.released')}</Button>
+  <Button size="small" onclick={() => release(frame, 'dropped')}>{text.t('fault.outcome.dropped')}</Button>
+{/snippet}
+
+{#snippet future()}
+  <b class="now">
+    {cursor.shown === null ? text.t('sequence.now') : formatRelativeTime(ticker.nowMs, labWindow.runStartMs)}
+  </b>
+  {#if view?.openTransaction}
+    <div class="expected">
+      <TimeoutCountdown transaction={view.openTransaction} nowMs={ticker.nowMs} />
+      {text.t('sequence.expected')}
+    </div>
+  {/if}
+{/snippet}
+
+{#snippet table()}
+  {#if view}
+    <SequenceTable {view} {selectedKey} onSelect={select} />
+  {/if}
+{/snippet}
+
+{#snippet note()}
+  {view?.isComplete === false ? text.t('sequence.evicted') : ''}
+  {view?.omittedClients ? text.t('sequence.omittedClients', { count: view.omittedClients }) : ''}
+  {showsPolling ? '' : text.t('sequence.pollingHidden')}
+  <button type="button" class="link" onclick={togglePolling}>
+    {text.t(showsPolling ? 'sequence.hidePolling' : 'sequence.showPolling')}
+  </button>
+{/snippet}
+
+<DiagramFrame
+  name="sequence"
+  toMermaid={view ? () => formatMermaid(view, text.t) : undefined}
+  label={text.t('sequence.name')}
+  {table}
+  {note}
+>
+  {#if view}
+    <SequenceGrid
+      {view}
+      {followKey}
+      isRecorded={scope.source !== undefined}
+      highlightAfterSeq={null}
+      {selectedKey}
+      onSelect={select}
+      heldControls={isLive && !cursor.isPast ? heldControls : undefined}
+      future={hasCountdown ? future : undefined}
+    />
+    {#if view.logs.length > 0}
+      <SequenceLogs {view} onSelect={selectCell} />
+    {/if}
+  {:else}
+    <KnownContent known={diagram.known} />
+  {/if}
+</DiagramFrame>
+
+<style>
+  .now {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    color: var(--accent);
+  }
+  .now::after {
+    content: "";
+    flex: 1;
+    border-top: 1px solid;
+  }
+  .expected {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 12px;
+    width: fit-content;
+    margin-left: auto;
+    padding: 3px 8px;
+    border: 1px dotted var(--line-control);
+    border-radius: var(--r-2);
+    background: var(--bg-2);
+    color: var(--text-2);
+  }
+</style>

@@ -1,0 +1,59 @@
+<script lang="ts">
+  /** The demo's actions that are not part of its script. */
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import RotateCcw from '@lucide/svelte/icons/rotate-ccw';
+  import { toProcessLabel } from '#core/lab-api/process-id.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import Popover from '../../../ui/overlays/Popover.svelte';
+  import CourseProtocolButton from '../../demo/CourseProtocolButton.svelte';
+  import ProcessActions from '../../processes/process/ProcessActions.svelte';
+  import TimeoutCountdown from '../../transactions/TimeoutCountdown.svelte';
+
+  const labWindow = useLabWindow();
+  const { demo, labStore, ticker } = labWindow;
+  const { t } = useText();
+  let isOpen = $state(false);
+  const { producers, transactionalId } = $derived(demo.scene);
+  const openTransaction = $derived(producers.find((process) => process.openTransaction)?.openTransaction);
+</script>
+
+<Popover label={t('presenter.more')} bind:isOpen>
+  {#snippet trigger(props)}
+    <Button {...props} kind="quiet" icon={Ellipsis}>{t('presenter.more')}</Button>
+  {/snippet}
+  <!-- biome-ignore lint/a11y/noStaticElementInteractions: the panel covers the log, so a click on any of its buttons closes it -->
+  <div class="actions" role="presentation" onclick={() => (isOpen = false)}>
+    {#each producers as process (process.id)}
+      {@const name = t('figure.producerName', { id: toProcessLabel(process.id) })}
+      <section class="button-row" aria-label={name}>
+        <b class="space">{name}</b>
+        <ProcessActions {process} />
+      </section>
+    {/each}
+    {#if openTransaction}
+      <TimeoutCountdown
+        transaction={openTransaction}
+        nowMs={ticker.nowMs}
+        onSkip={() => void labWindow.attempt(() => labStore.skipToTimeout(transactionalId))}
+      />
+    {/if}
+    <div class="button-row">
+      <Button kind="quiet" size="small" icon={RotateCcw} onclick={() => void demo.reset()}
+        >{t('demo.startOver')}</Button
+      >
+      <CourseProtocolButton />
+    </div>
+  </div>
+</Popover>
+
+<style>
+  .actions {
+    display: grid;
+    gap: 8px;
+  }
+  section {
+    align-items: center;
+  }
+</style>

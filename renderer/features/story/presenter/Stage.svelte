@@ -1,0 +1,167 @@
+<script lang="ts">
+  /** The layout of the presenter view: a headline and a sentence above the figure, quiet controls, and details at the side. */
+  import type { Snippet } from 'svelte';
+  import type { Scene } from '#core/lab-api/views/story-views.ts';
+  import StatusBanners from '../../../app/connection/StatusBanners.svelte';
+  import type { Feature } from '../../../app/feature.ts';
+  import Inspector from '../../../app/inspector/Inspector.svelte';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { measureText } from '../../../drawings/marks/text-width.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import PanelBoundary from '../../../ui/PanelBoundary.svelte';
+  import Scaled from '../../../ui/Scaled.svelte';
+  import FaultBanner from '../../faults/FaultBanner.svelte';
+  import { useImages } from '../../images/image-actions.ts';
+  import SceneFigure from '../figure/SceneFigure.svelte';
+
+  interface Props {
+    readonly features: readonly Feature[];
+    readonly headline: string;
+    readonly sentence: string;
+    readonly scene: Scene | undefined;
+    readonly highlightAfterSeq?: number | null;
+    /** The controls that change the step. */
+    readonly children: Snippet;
+    /** The side panel while nothing is selected. */
+    readonly details: Snippet;
+    readonly detailsLabel: string;
+    readonly startsWithDetails?: boolean;
+  }
+
+  /** The size of the side panel before it is enlarged, in CSS pixels. */
+  const DETAILS_SIZE = { width: 390, height: 500 };
+
+  const {
+    features,
+    headline,
+    sentence,
+    scene,
+    highlightAfterSeq = null,
+    children,
+    details,
+    detailsLabel,
+    startsWithDetails = false,
+  }: Props = $props();
+  const labWindow = useLabWindow();
+  const { selection } = labWindow;
+  const { t } = useText();
+  const images = useImages();
+  let picture: HTMLElement | undefined = $state();
+  let isDetailsRequested = $derived(startsWithDetails);
+  const selected = $derived(selection.current);
+  const hasDetails = $derived(isDetailsRequested || selected !== null);
+
+  function toggleDetails(): void {
+    isDetailsRequested = !hasDetails;
+    selection.clear();
+  }
+
+  function copyImage(): void {
+    const figure = picture?.querySelector('figure');
+    if (figure) void images.copyPng(figure);
+  }
+</script>
+
+{#if labWindow.source.isLive}
+  <FaultBanner />
+{/if}
+<StatusBanners />
+<div class="stage">
+  <div class="slide">
+    <!-- The window announces the demo's steps itself. -->
+    <header aria-live={labWindow.isDemoShown ? 'off' : 'polite'}>
+      <h1 style:--length={measureText(headline, { size: 1, font: 'ui', weight: 600 })}>{headline}</h1>
+      <p>{sentence}</p>
+    </header>
+    <div class="fill-column" bind:this={picture}>
+      {#if scene}
+        <SceneFigure
+          {scene}
+          size="stage"
+          {highlightAfterSeq}
+          selected={selected?.kind === 'batch' || selected?.kind === 'rejectedWrite' ? selected : null}
+          onSelect={(target) => selection.select(target)}
+          onSelectRequest={(frame) => labWindow.selectFrame(frame)}
+        />
+      {/if}
+    </div>
+  </div>
+  {#if hasDetails}
+    <aside aria-label={selected ? t('inspector.title') : detailsLabel}>
+      <Scaled {...DETAILS_SIZE}>
+        <PanelBoundary subject={selected}>
+          {#if selected}
+            <Inspector {features} />
+          {:else}
+            <div class="details">{@render details()}</div>
+          {/if}
+        </PanelBoundary>
+      </Scaled>
+    </aside>
+  {/if}
+</div>
+<footer>
+  {@render children()}
+  <span class="space"></span>
+  <Button kind="quiet" isPressed={hasDetails} onclick={toggleDetails}>{detailsLabel}</Button>
+  <Button kind="quiet" disabled={scene === undefined} onclick={copyImage}>{t('presenter.copyImage')}</Button>
+  <Button kind="quiet" keyHint="Esc" onclick={() => labWindow.togglePresenting()}
+    >{t('presenter.exit')}</Button
+  >
+</footer>
+
+<style>
+  .stage {
+    display: flex;
+    flex: 1;
+    min-height: 0;
+  }
+  .slide {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    padding: calc(16 * var(--unit)) calc(24 * var(--unit)) 0;
+    container-type: inline-size;
+  }
+  header {
+    min-height: calc(120 * var(--unit));
+    padding-bottom: calc(6 * var(--unit));
+    overflow-wrap: anywhere;
+  }
+  /* A long headline shrinks to stay on one line. */
+  h1 {
+    font-size: clamp(28 * var(--unit), 98cqw / var(--length), 42 * var(--unit));
+    font-weight: var(--fw-strong);
+    line-height: 1.25;
+  }
+  p {
+    color: var(--text-2);
+    font-size: calc(22 * var(--unit));
+    line-height: 1.35;
+    text-wrap: pretty;
+  }
+  aside {
+    display: flex;
+    width: max(390px, 410 * var(--unit));
+    border-left: 1px solid var(--line);
+  }
+  .details {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    gap: var(--gutter);
+    min-height: 0;
+    padding: var(--pad-panel);
+    overflow: auto;
+  }
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 8px;
+    padding: 8px calc(24 * var(--unit));
+    color: var(--text-2);
+  }
+</style>

@@ -1,0 +1,83 @@
+<script lang="ts">
+  /** A lesson, a replay or the sandbox in the presenter view. */
+
+  import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
+  import type { Feature } from '../../../app/feature.ts';
+  import { useLabWindow } from '../../../app/lab-window.svelte.ts';
+  import { useText } from '../../../i18n/use-text.svelte.ts';
+  import Button from '../../../ui/controls/Button.svelte';
+  import KnownContent from '../../../ui/KnownContent.svelte';
+  import LessonControl from '../../course/lesson/LessonControl.svelte';
+  import ClientColumn from '../../sandbox/ClientColumn.svelte';
+  import { formatNarration } from '../format-narration.ts';
+  import { useReplay } from '../replay/replay-store.svelte.ts';
+  import StepNotes from '../replay/StepNotes.svelte';
+  import Stage from './Stage.svelte';
+  import { shortenNarration } from './slides.ts';
+
+  const { features }: { readonly features: readonly Feature[] } = $props();
+  const labWindow = useLabWindow();
+  const store = useReplay();
+  const text = useText();
+  const { t } = text;
+  const { steps, index } = $derived(store);
+  const story = $derived(store.story.value);
+  const shown = $derived(store.shown.value);
+  const isSandbox = $derived(labWindow.presented === 'sandbox');
+  const { headline, body } = $derived.by(() => {
+    if (shown) return formatNarration(shortenNarration(shown.step.narration), text);
+    if (!store.story.isLoaded || steps.length > 0) return { headline: '', body: '' };
+    return { headline: t('presenter.empty'), body: isSandbox ? t('presenter.empty.sandbox') : '' };
+  });
+  const lesson = $derived(labWindow.presented === 'lesson' ? labWindow.course.lesson : null);
+  const lessonText = $derived(lesson?.view.text[text.language]);
+  const paragraphs = $derived([
+    lessonText?.title ?? story?.title,
+    lessonText?.question ?? story?.description,
+    shown && formatNarration(shown.step.narration, text).body,
+  ]);
+</script>
+
+<Stage
+  {features}
+  {headline}
+  sentence={body}
+  scene={shown?.scene}
+  highlightAfterSeq={shown?.previousSeq ?? null}
+  detailsLabel={t(isSandbox ? 'presenter.controls' : 'presenter.details')}
+  startsWithDetails={isSandbox}
+>
+  <Button icon={ChevronLeft} disabled={index <= 0} onclick={() => void store.show(index - 1)}
+    >{t('presenter.back')}</Button
+  >
+  {#if steps.length > 0}
+    <span>{t('stepper.step', { step: index + 1, count: steps.length })}</span>
+  {/if}
+  <Button
+    icon={ChevronRight}
+    data-primary
+    disabled={index >= steps.length - 1}
+    onclick={() => void store.show(index + 1)}
+  >
+    {t('presenter.next')}
+  </Button>
+  {#if lesson}
+    <span>{lessonText?.title}</span>
+    <LessonControl {lesson} />
+  {/if}
+  {#if store.shown.known?.is === 'unknown'}
+    <KnownContent known={store.shown.known} />
+  {/if}
+  {#snippet details()}
+    {#if isSandbox}
+      <ClientColumn />
+    {:else}
+      {#each paragraphs.filter(Boolean) as paragraph}
+        <p class="prose">{paragraph}</p>
+      {/each}
+      <StepNotes />
+      <p class="prose faint">{t('presenter.selectHint')}</p>
+    {/if}
+  {/snippet}
+</Stage>

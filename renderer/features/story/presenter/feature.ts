@@ -1,0 +1,21 @@
+import Presentation from '@lucide/svelte/icons/presentation';
+import type { FeatureFactory } from '../../../app/feature.ts';
+
+/** Registers the presenter view. The demo and the replay register the keys that change its step. */
+export const createPresenterFeature: FeatureFactory = (labWindow, { t }) => {
+  const toggle = () => labWindow.togglePresenting();
+
+  return {
+    commands: () => [{ title: t('demo.present'), hint: 'P', icon: Presentation, run: toggle }],
+    shortcuts: [
+      { description: 'keys.presenter', keys: { P: toggle } },
+      {
+        description: 'keys.presenter',
+        keys: { Esc: toggle },
+        labels: [],
+        // With a selection, Esc first closes its details.
+        when: () => labWindow.presented !== null && labWindow.selection.current === null,
+      },
+    ],
+  };
+};

@@ -1,0 +1,29 @@
+import type { FeatureFactory } from '../../../app/feature.ts';
+import { createStepKeys } from '../../../app/step-keys.ts';
+import ReplayScreen from './ReplayScreen.svelte';
+import { ReplayStore, setReplay } from './replay-store.svelte.ts';
+
+/** Registers the replay of a log snapshot, which takes the place of the demo, and the keys that step through any story. */
+export const createReplayFeature: FeatureFactory = (labWindow) => {
+  const replay = setReplay(new ReplayStore(labWindow));
+  const stepKeys = createStepKeys({
+    description: 'keys.replay',
+    isActive: () => replay.isActive,
+    next: () => replay.show(replay.nextIndex),
+    back: () => replay.show(replay.index - 1),
+  });
+
+  return {
+    screenOverride: () => (replay.isScreenShown ? { component: ReplayScreen } : undefined),
+    cursorFollowers: () => (replay.isActive ? [replay.shown] : []),
+    onSourceChanged: () => replay.clear(),
+    onEvents() {
+      if (replay.isActive && labWindow.source.isLive) replay.story.invalidate();
+    },
+    shortcuts: [stepKeys.shortcut],
+    interceptInput(event) {
+      stepKeys.trackInput(event);
+      return false;
+    },
+  };
+};

@@ -1,0 +1,128 @@
+import { createContext, untrack } from 'svelte';
+import type { SourceRef } from '#core/lab-api/common-schemas.ts';
+import { findStepIndex, type Scene, type Story, type StoryStep } from '#core/lab-api/views/story-views.ts';
+import type { Position } from '../../../app/connection/cursor.svelte.ts';
+import { createAdaptiveView, type LiveView, SourceView } from '../../../app/connection/live-view.svelte.ts';
+import type { LabWindow } from '../../../app/lab-window.svelte.ts';
+import { listSlides } from '../presenter/slides.ts';
+
+/** A step and its scene, which load together so that the text always describes the figure. */
+interface ShownStep {
+  readonly index: number;
+  readonly step: StoryStep;
+  readonly scene: Scene;
+  /** The end of the previous step, after which changes are highlighted. */
+  readonly previousSeq: number | null;
+  /** True if the scene is of a position before the step's end, where its narration may not be true yet. */
+  readonly isPartway: boolean;
+}
+
+/**
+ * The story on screen: a log snapshot's or, in the presenter view, also a lesson's or the sandbox's. Its steps are positions of the
+ * window's cursor. Create it during component initialisation.
+ */
+export class ReplayStore {
+  readonly story: LiveView<Story | null>;
+  readonly shown: SourceView<ShownStep | null>;
+  /** Distinguishes steps that have the same position. */
+  #requestedIndex = $state(0);
+  readonly #labWindow: LabWindow;
+
+  constructor(labWindow: LabWindow) {
+    const { session, source } = labWindow;
+    this.#labWindow = labWindow;
+    this.story = createAdaptiveView(source, async (ref) =>
+      this.isActive
+        ? session.call('story.read', { source: ref.source, subject: source.isLive ? 'sandbox' : undefined })
+        : null,
+    );
+    this.shown = new SourceView(source, null, (ref) => this.#readStep(ref));
+    $effect(() => {
+      if (!this.isActive || !session.isOpen) return;
+      void source.id;
+      untrack(() => void this.story.reload());
+      return () => this.clear();
+    });
+    $effect(() => {
+      void this.steps;
+      if (this.story.isLoaded) untrack(() => void this.shown.reload());
+    });
+  }
+
+  /** Whether the replay screen, Verify or the presenter view shows the story. The demo has its own steps. */
+  readonly isActive: boolean = $derived.by(() => {
+    const { presented, area, source } = this.#labWindow;
+    if (area === 'verify') return source.kind === 'snapshot';
+    return this.isScreenShown || (presented !== null && presented !== 'demo');
+  });
+
+  readonly steps: readonly StoryStep[] = $derived.by(() => {
+    const steps = this.story.value?.steps ?? [];
+    return this.#labWindow.isPresenting ? listSlides(steps) : steps;
+  });
+
+  /** Whether a log snapshot's replay takes the place of the demo. */
+  get isScreenShown(): boolean {
+    const { area, source, trace } = this.#labWindow;
+    return area === 'demo' && source.kind === 'snapshot' && !trace.isOpen;
+  }
+
+  /** The index of the step that was requested last, or −1 if there are none. */
+  get index(): number {
+    return this.#findIndex(this.#labWindow.cursor.target);
+  }
+
+  /** The index to which Next moves. From inside a step, that is the step itself. */
+  get nextIndex(): number {
+    return this.#isPartway(this.#labWindow.cursor.target) ? this.index : this.index + 1;
+  }
+
+  /** Moves the cursor to a step, if it exists. */
+  async show(index: number): Promise<void> {
+    const { cursor, selection, slider, source } = this.#labWindow;
+    const step = this.steps[index];
+    if (step === undefined) return;
+    this.#requestedIndex = index;
+    slider.pause();
+    selection.clear();
+    // The last step is the present, where the sandbox accepts commands. A lesson's history continues after its last step.
+    await cursor.moveTo(index === this.steps.length - 1 && source.kind !== 'run' ? null : step.seq);
+    if (this.shown.value?.index !== this.index) await this.shown.reload();
+  }
+
+  clear(): void {
+    this.story.clear();
+    this.shown.clear();
+  }
+
+  async #readStep(ref: SourceRef): Promise<ShownStep | null> {
+    const { session, source } = this.#labWindow;
+    const index = this.#findIndex(ref.at ?? null);
+    const step = this.steps[index];
+    if (step === undefined) return null;
+    const isPartway = this.#isPartway(ref.at ?? null);
+    const previousSeq = this.steps.findLast(({ seq }) => seq < step.seq)?.seq ?? null;
+    const at = isPartway || (source.isLive && ref.at === undefined) ? ref.at : step.seq;
+    // The pending batch and the positions of compared panels apply only at the end of a step.
+    const figure = isPartway
+      ? { ...step.figure, incoming: undefined, panels: step.figure.panels.map((panel) => ({ ...panel, at })) }
+      : step.figure;
+    const scene = await session.call('story.scene', { ...ref, at, figure });
+    return { index, step, scene, previousSeq, isPartway };
+  }
+
+  /** The presenter view has no timeline, so it shows only whole steps. */
+  #isPartway(position: Position): boolean {
+    const end = this.steps[this.#findIndex(position)]?.seq ?? 0;
+    return !this.#labWindow.isPresenting && position !== null && position < end;
+  }
+
+  #findIndex(position: Position): number {
+    return this.steps[this.#requestedIndex]?.seq === position
+      ? this.#requestedIndex
+      : findStepIndex(this, position ?? Infinity);
+  }
+}
+
+/** Gets and sets the `ReplayStore` in the Svelte context. */
+export const [useReplay, setReplay] = createContext<ReplayStore>();
