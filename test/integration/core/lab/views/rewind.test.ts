@@ -7,11 +7,11 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { LabError } from '#core/lab-api/lab-error.ts';
 import { HOLD_REPLICATION } from '#core/lab-api/replication-faults.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
-import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
-import { exploreSandbox } from '../support/lab/random-sandbox.ts';
-import { SequenceLab } from '../support/lab/sequence-lab.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
-import { readWindow } from '../support/lab/window-queries.ts';
+import { getBroker, getPartitionLog } from '../../../../support/lab/embedded-broker.ts';
+import { exploreSandbox } from '../../../../support/lab/random-sandbox.ts';
+import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
+import { readWindow } from '../../../../support/lab/window-queries.ts';
 
 const [FIRST_SEED = 1, LAST_SEED = FIRST_SEED] = (process.env['REWIND_SEEDS'] ?? '1-2')
   .split('-')

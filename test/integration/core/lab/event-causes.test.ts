@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { AnyEvent } from '#core/events/event-bus.ts';
-import { SequenceLab } from '../support/lab/sequence-lab.ts';
+import { SequenceLab } from '../../../support/lab/sequence-lab.ts';
 
 /** Lists the coordinator's events, each with the API of the request that it names as its cause. */
 function listCauses(events: readonly AnyEvent[]): readonly string[] {

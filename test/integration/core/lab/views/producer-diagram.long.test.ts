@@ -8,7 +8,7 @@ import { requireCapability } from '#core/lab/sources/cluster.ts';
 import { buildProducerDiagram } from '#core/lab/views/diagrams/producer-diagram.ts';
 import { readRecordsAsync } from '#core/protocol/records/batch-reader.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
+import { SimLab } from '../../../../support/lab/sim-lab.ts';
 
 type Config = Record<string, string>;
 

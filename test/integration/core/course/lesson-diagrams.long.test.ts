@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 /** Runs a lesson and returns the sequence diagram of one step. */
 async function draw(id: LessonId, choice: string, step: string) {

@@ -1,6 +1,6 @@
 /** Checks that a reopened log snapshot replays as its source did. `replay.test.ts` has one run of each kind. */
 import { test } from 'vitest';
-import { ReplayLab } from '../support/lab/replay-lab.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
 
 test.each([
   ['pause', 2],

@@ -4,11 +4,11 @@ import { requireNonNull } from '#core/base/assert.ts';
 import { sleep } from '#core/base/clock.ts';
 import { RECENT_DRAFTS_MAX } from '#core/lab/export/drafts.ts';
 import { STORY_LIMITS } from '#core/lab-api/views/story-views.ts';
-import { ReplayLab } from '../support/lab/replay-lab.ts';
-import { SequenceLab } from '../support/lab/sequence-lab.ts';
-import { readWindow } from '../support/lab/window-queries.ts';
-import { fixturePath } from '../support/log-harness.ts';
-import { readEntries, writeEntries } from '../support/snapshot/edit-archive.ts';
+import { ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
+import { readWindow } from '../../../../support/lab/window-queries.ts';
+import { fixturePath } from '../../../../support/log-harness.ts';
+import { readEntries, writeEntries } from '../../../../support/snapshot/edit-archive.ts';
 
 const TEXT = { title: 'Fencing', description: 'Why A’s write fails', notes: [] };
 

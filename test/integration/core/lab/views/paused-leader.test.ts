@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { getClientBootstrap } from '#core/lab/sources/cluster.ts';
-import { SequenceLab } from '../support/lab/sequence-lab.ts';
+import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 
 const PARTITION = { topic: 'payments', partition: 0 };
 

@@ -5,7 +5,7 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { LessonId } from '#core/lab-api/course-outline.ts';
 import { formatMessage } from '#core/lab-api/format-message.ts';
 import { isNarrated } from '#core/lab-api/lesson-pages.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const OUTCOMES: Record<LessonId, Record<string, string | RegExp>> = {
   'partitions-and-offsets': {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sleep } from '#core/base/clock.ts';
 import { createSandboxTopic } from '#core/lab/sandbox/sandbox-topics.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const MIB = 1024 * 1024;
 

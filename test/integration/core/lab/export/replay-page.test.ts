@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { requireNonNull } from '#core/base/assert.ts';
 import { FIGURE_BYTES_MAX, LANES_MAX } from '#core/lab/export/write-replay.ts';
 import type { InputOf } from '#core/lab-api/contract.ts';
-import { listLanes } from '../../renderer/features/story/step-notes.ts';
-import { EVERYTHING, ReplayLab } from '../support/lab/replay-lab.ts';
-import { SequenceLab } from '../support/lab/sequence-lab.ts';
-import { buildTestBatch, fixturePath, START_MS } from '../support/log-harness.ts';
-import { readReplayPage } from '../support/snapshot/replay-page.ts';
+import { listLanes } from '../../../../../renderer/features/story/step-notes.ts';
+import { EVERYTHING, ReplayLab } from '../../../../support/lab/replay-lab.ts';
+import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
+import { buildTestBatch, fixturePath, START_MS } from '../../../../support/log-harness.ts';
+import { readReplayPage } from '../../../../support/snapshot/replay-page.ts';
 
 const MARKUP = '</script><!--<script>alert(1)</script>$&';
 

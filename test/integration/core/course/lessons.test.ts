@@ -4,7 +4,7 @@ import { duplicates } from '#core/course/lessons/delivery/duplicates.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { readProgress, updateProgress } from '#core/lab/runs/lessons/course-progress.ts';
 import { LessonRunner } from '#core/lab/runs/lessons/lesson-runner.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 describe("a lesson's run", () => {
   test("is kept beside the other options' until another lesson runs, and leaves the user's lab untouched", async () => {

@@ -5,7 +5,7 @@ import { describeInstallation } from '#core/host/installation.ts';
 import { createChallengeCalls } from '#core/lab/calls/challenge-calls.ts';
 import { isFaultMove, type Move } from '#core/lab-api/views/challenge-views.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
-import { applyEdit, type Edit, SOLUTIONS } from '../support/challenge-solutions.ts';
+import { applyEdit, type Edit, SOLUTIONS } from '../../../support/challenge-solutions.ts';
 
 const calls = createChallengeCalls({ clock: new SimClock(), installation: describeInstallation() });
 const challenges = await calls['challenges.list'](null);

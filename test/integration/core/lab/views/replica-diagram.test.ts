@@ -11,9 +11,9 @@ import { HOLD_MARKERS, HOLD_REPLICATION } from '#core/lab-api/replication-faults
 import type { ProducerSettings } from '#core/lab-api/views/lab-views.ts';
 import type { ReplicaDiagramView } from '#core/lab-api/views/replica-views.ts';
 import { iterateBatches } from '#core/protocol/records/batch-reader.ts';
-import { isWriteLost } from '../../renderer/drawings/sequence/lost-writes.ts';
-import { replayHistory } from '../support/history/events.ts';
-import { SequenceLab } from '../support/lab/sequence-lab.ts';
+import { isWriteLost } from '../../../../../renderer/drawings/sequence/lost-writes.ts';
+import { replayHistory } from '../../../../support/history/events.ts';
+import { SequenceLab } from '../../../../support/lab/sequence-lab.ts';
 
 const QUERY: InputOf<'diagrams.replicas'> = {
   clientIds: [],

@@ -7,7 +7,7 @@ import type { LabEvent } from '#core/events/event-bus.ts';
 import type { EventType } from '#core/events/events.ts';
 import { PRESENT } from '#core/history/timeline.ts';
 import type { BrokerCount } from '#core/lab-api/views/lab-views.ts';
-import { SequenceLab } from '../support/lab/sequence-lab.ts';
+import { SequenceLab } from '../../../support/lab/sequence-lab.ts';
 
 const PARTITION = { topic: 'payments', partition: 0 };
 /** Each record fills one request, and 30 of them exceed the burst of 8 MiB. */

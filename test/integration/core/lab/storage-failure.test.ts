@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 /** Makes every replacement of a file fail, as a full disk does. Returns a function that ends the fault. */
 function fillDisk({ lab }: SimLab): () => void {

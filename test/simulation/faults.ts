@@ -2,7 +2,7 @@
 
 import { sleep } from '#core/base/clock.ts';
 import { findDiskError } from '#core/base/disk-error.ts';
-import type { DiskOperation } from '../../support/fakes/failing-disk.ts';
+import type { DiskOperation } from '../support/fakes/failing-disk.ts';
 import type { Environment } from './environment.ts';
 import type { SimClient } from './sim-client.ts';
 import type { Machine, SimCluster } from './sim-cluster.ts';

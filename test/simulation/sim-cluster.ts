@@ -5,7 +5,7 @@ import { type AnyEvent, EventBus } from '#core/events/event-bus.ts';
 import type { PartitionLog } from '#core/log/partition-log.ts';
 import { Interceptor, PASS } from '#core/protocol/interceptor.ts';
 import { SimDisk } from '#core/sim/sim-disk.ts';
-import { FailingDisk } from '../../support/fakes/failing-disk.ts';
+import { FailingDisk } from '../support/fakes/failing-disk.ts';
 import type { Environment } from './environment.ts';
 import { ReplicaChecker } from './replica-checker.ts';
 import { Violation } from './violation.ts';

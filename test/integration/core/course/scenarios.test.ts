@@ -7,9 +7,9 @@ import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import { KAFKA_4_TV1, KAFKA_4_TV2, type Scenario } from '#core/lab/runs/scenarios/scenario.ts';
 import { ScenarioRunner } from '#core/lab/runs/scenarios/scenario-runner.ts';
 import { EndTxn } from '#core/protocol/messages/26-end-txn.ts';
-import { getBroker, getPartitionLog } from '../support/lab/embedded-broker.ts';
-import { expectSuccessfulRun, SCENARIO_RUNS } from '../support/lab/scenario-runs.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
+import { getBroker, getPartitionLog } from '../../../support/lab/embedded-broker.ts';
+import { expectSuccessfulRun, SCENARIO_RUNS } from '../../../support/lab/scenario-runs.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const SAMPLE = [
   'keyless-in-turn',

@@ -9,8 +9,8 @@ import { readStoredRecords } from '#core/checks/stored-records.ts';
 import { toGameView } from '#core/lab/views/game-view.ts';
 import type { Program } from '#core/lab-api/views/challenge-views.ts';
 import { SimClock } from '#core/sim/sim-clock.ts';
-import { applyEdit } from '../support/challenge-solutions.ts';
-import { SimRandom } from './cluster/sim-random.ts';
+import { SimRandom } from '../../../simulation/sim-random.ts';
+import { applyEdit } from '../../../support/challenge-solutions.ts';
 
 const UNDO_PROBABILITY = 0.15;
 const task = new Task({ clock: new SimClock() });

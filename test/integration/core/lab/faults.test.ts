@@ -6,8 +6,8 @@ import { KafkaProducer } from '#core/client/producer/kafka-producer.ts';
 import { createLabHandlers } from '#core/lab/calls/handlers.ts';
 import type { FaultRule } from '#core/protocol/fault-rule.ts';
 import type { SimClock } from '#core/sim/sim-clock.ts';
-import { getBroker } from '../support/lab/embedded-broker.ts';
-import { SimLab } from '../support/lab/sim-lab.ts';
+import { getBroker } from '../../../support/lab/embedded-broker.ts';
+import { SimLab } from '../../../support/lab/sim-lab.ts';
 
 const topic = 'orders';
 const NOT_IDEMPOTENT = { 'enable.idempotence': 'false' };

@@ -7,15 +7,18 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Network, NetworkSocket } from '#core/base/network.ts';
 import { SeededRandom } from '#core/sim/seeded-random.ts';
-import { ReplayHarness } from '../support/broker/replay-harness.ts';
-import { playScript } from '../support/client/script-player.ts';
-import type { TransactionSequence } from '../support/client/transaction-scripts.ts';
-import { TIMEOUT_CHECK_MS, TRANSACTION_SCRIPTS } from '../support/client/transaction-scripts.ts';
-import { ExchangeTap } from '../support/protocol/exchange-tap.ts';
+import { ReplayHarness } from '../../../support/broker/replay-harness.ts';
+import { playScript } from '../../../support/client/script-player.ts';
+import type { TransactionSequence } from '../../../support/client/transaction-scripts.ts';
+import { TIMEOUT_CHECK_MS, TRANSACTION_SCRIPTS } from '../../../support/client/transaction-scripts.ts';
+import { ExchangeTap } from '../../../support/protocol/exchange-tap.ts';
 
 const RECORDED: { readonly [version: string]: { readonly [script: string]: TransactionSequence } } =
   JSON.parse(
-    readFileSync(new URL('../fixtures/producer-parity/transaction-sequences.json', import.meta.url), 'utf8'),
+    readFileSync(
+      new URL('../../../fixtures/producer-parity/transaction-sequences.json', import.meta.url),
+      'utf8',
+    ),
   );
 
 /** Returns a network that copies the traffic of every connection to `tap`. */
