@@ -30,6 +30,7 @@ import { isListenError } from './running-lab.ts';
 import { Watchdog } from './watchdog.ts';
 
 const CHECK_TIMEOUT_MS = 60_000;
+const KILL_TIMEOUT_MS = 15_000;
 /** The time to wait for a process's last output, because a process that left its group can keep the pipes open. */
 const DRAIN_MS = 500;
 /** The pause after each chunk of output. A process that floods its pipe then blocks, instead of starving the brokers. */
@@ -130,8 +131,9 @@ export class ApplicationHost implements VerifyHost {
       onAbort(this.#signal, kill),
       home.remove,
     ];
-    const { exitCode, signal } = await check.exited;
-    for (const cleanup of cleanups) cleanup();
+    const { exitCode, signal } = await check.exited.finally(() => {
+      for (const cleanup of cleanups) cleanup();
+    });
     if (exitCode === 0) return null;
     if (exitCode === 1) return line;
     throw new MessageError(verifyMessage('verify.error.check', { status: exitCode ?? String(signal), line }));
@@ -177,7 +179,12 @@ export class ApplicationHost implements VerifyHost {
       });
     }
     let hasExited = false;
-    const exited: ApplicationProcess['exited'] = new Promise((resolve) => {
+    let giveUp = (): void => undefined;
+    const exited: ApplicationProcess['exited'] = new Promise((resolve, reject) => {
+      giveUp = () => {
+        const values = { osPid, seconds: KILL_TIMEOUT_MS / 1000 };
+        if (!hasExited) reject(new MessageError(verifyMessage('verify.error.notKilled', values)));
+      };
       child.once('exit', (exitCode, signal) => {
         hasExited = true;
         // A wrapper such as `npm start` can leave its children behind.
@@ -195,7 +202,8 @@ export class ApplicationHost implements VerifyHost {
       signal(name) {
         if (hasExited) return;
         signalProcessTree(osPid, name);
-        if (name !== 'SIGKILL') signalTaggedProcesses(tagPath, name, osPid);
+        if (name === 'SIGKILL') setTimeout(giveUp, KILL_TIMEOUT_MS).unref();
+        else signalTaggedProcesses(tagPath, name, osPid);
       },
     };
   }

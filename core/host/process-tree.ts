@@ -3,14 +3,19 @@ import { spawnSync } from 'node:child_process';
 /** The environment variable whose value, a path, tags a process and everything that it starts. */
 export const PROCESS_TAG = 'FENCEPOST_PROCESS_TAG';
 const PS_LIMITS = { timeout: 5_000, maxBuffer: 64 * 2 ** 20 };
+const TASKKILL_OPTIONS = { timeout: 10_000, stdio: 'ignore', windowsHide: true } as const;
 
-/** Sends a signal to the process group that a process leads. On Windows, it kills the process and its descendants instead. */
+/**
+ * Sends a signal to the process group that a process leads. On Windows, it kills the process and its descendants instead, or only the
+ * process if `taskkill` fails. A process can survive either, so a caller that waits for its exit needs a timeout.
+ */
 export function signalProcessTree(osPid: number, signal: NodeJS.Signals): void {
   try {
     if (process.platform !== 'win32') process.kill(-osPid, signal);
-    else spawnSync('taskkill', ['/pid', String(osPid), '/t', '/f'], { stdio: 'ignore', windowsHide: true });
+    else if (spawnSync('taskkill', ['/pid', String(osPid), '/t', '/f'], TASKKILL_OPTIONS).status !== 0)
+      process.kill(osPid, 'SIGKILL');
   } catch {
-    // Every process has already exited.
+    // Every process has already exited, or belongs to another user.
   }
 }
 

@@ -1,8 +1,8 @@
 /** Runs `fencepost verify` as a child process, so that the brokers of its trials never block the lab. */
 import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { type Message, MessageError, verbatim } from '#core/base/message.ts';
 import { normalizeSeparators } from '#core/base/normalize-separators.ts';
+import { onAbort } from '#core/base/task.ts';
 import type { SearchHost, SearchRun } from '#core/lab/runs/verify/search-service.ts';
 import { labMessage } from '#core/lab-api/lab-messages.ts';
 import type { VerifyReport } from '#core/lab-api/views/verify-views.ts';
@@ -36,6 +36,8 @@ async function runSearch({ args, directory, signal, onReport }: SearchRun): Prom
   const { path, execArgv } = resolveChildProgram('cli');
   const child = fork(path, ['verify', ...args], {
     cwd: directory,
+    // On macOS, Electron would fork its helper. The search runs only its own executable as Node.js, and the examples need that.
+    execPath: process.execPath,
     execArgv: [...execArgv],
     // Under npm, the command would change to INIT_CWD.
     env: { ...process.env, INIT_CWD: directory, ELECTRON_RUN_AS_NODE: '1' },
@@ -50,15 +52,21 @@ async function runSearch({ args, directory, signal, onReport }: SearchRun): Prom
     last = update;
     if ('report' in update) onReport(update.report);
   });
-  signal.addEventListener('abort', () => {
-    // Ignore errors from a closing channel; the exit is reported separately.
-    child.send('stop', () => undefined);
-    setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS).unref();
+  const status = await new Promise<string>((resolve, reject) => {
+    child.on('error', reject);
+    child.once('close', (code, exitSignal) => resolve(String(exitSignal ?? code)));
+    onAbort(signal, () => {
+      // Ignore errors from a closing channel; the exit is reported separately.
+      child.send('stop', () => undefined);
+      setTimeout(() => {
+        child.kill('SIGKILL');
+        resolve('SIGKILL');
+      }, STOP_TIMEOUT_MS).unref();
+    });
   });
-  const [code, exitSignal] = await once(child, 'close');
   // Invalid options are rejected before the command sends anything.
   if (last === undefined && stderr !== '') throw new MessageError(verbatim(stderr.trim()));
   if (last !== undefined && 'failure' in last) throw new MessageError(last.failure);
   if (last === undefined || last.report.result === 'running')
-    throw new MessageError(labMessage('lab.searchExited', { status: exitSignal ?? code }));
+    throw new MessageError(labMessage('lab.searchExited', { status }));
 }

@@ -140,6 +140,8 @@ export const verifyMessage = defineMessages({
     'The command "{program}" was not found. Check its name and PATH, and pass its arguments as separate words.',
   'verify.error.notStarted':
     'The command "{program}" could not be started ({code}). Check that it is executable.',
+  'verify.error.notKilled':
+    'OS process {osPid} is still running {seconds} s after it was killed. End it yourself, and run the command as the same user as Fencepost.',
   'verify.error.port': 'Port {port} is unavailable. Stop the broker or program that uses it, or omit --port.',
   'verify.error.exited':
     'The application exited with status {status} before it connected. Check its output, and that it reads KAFKA_BOOTSTRAP_SERVERS.',
@@ -303,6 +305,8 @@ export const verifyMessagesKo: Translation<typeof verifyMessage> = {
     '"{program}" 명령을 찾을 수 없습니다. 이름과 PATH를 확인하고 인수는 따로 나누어 적으세요.',
   'verify.error.notStarted':
     '"{program}" 명령을 시작할 수 없습니다({code}). 실행 가능한 파일인지 확인하세요.',
+  'verify.error.notKilled':
+    '강제 종료한 지 {seconds}초가 지났지만 OS 프로세스({osPid})가 아직 실행 중입니다. 직접 종료한 뒤, 명령을 Fencepost와 같은 사용자로 실행하세요.',
   'verify.error.port':
     '{port}번 포트를 쓸 수 없습니다. 이 포트를 쓰는 브로커나 프로그램을 종료하거나 --port를 빼세요.',
   'verify.error.exited':

@@ -7,6 +7,7 @@ import type { TemporaryDirectory } from '#core/lab/runs/temporary-lab.ts';
 /** One run of the user's command, with the processes that it starts. */
 export interface ApplicationProcess {
   readonly osPid: number;
+  /** Rejects with a `MessageError` if the process is still running some seconds after SIGKILL. */
   readonly exited: Promise<{ readonly exitCode: number | null; readonly signal: string | null }>;
   /** Sends a signal to all of its processes. Does nothing after it has exited. */
   signal(name: 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT'): void;

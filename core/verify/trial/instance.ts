@@ -51,10 +51,14 @@ export class Instance {
       name: clientId,
       transactionalId: null,
     });
-    void exited.then(({ exitCode, signal }) => {
-      if (!this.#isStopping) this.exitStatus = exitCode ?? String(signal);
-      this.#setState('dead', exitCode, signal);
-    });
+    exited.then(
+      ({ exitCode, signal }) => {
+        if (!this.#isStopping) this.exitStatus = exitCode ?? String(signal);
+        this.#setState('dead', exitCode, signal);
+      },
+      // `kill` throws this error.
+      () => undefined,
+    );
   }
 
   /** Sends SIGTERM, without waiting for the exit. */
@@ -63,6 +67,7 @@ export class Instance {
     this.#process?.signal('SIGTERM');
   }
 
+  /** @throws {MessageError} If the process does not exit. */
   async kill(): Promise<void> {
     this.#isStopping = true;
     this.#process?.signal('SIGKILL');

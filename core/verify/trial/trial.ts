@@ -256,15 +256,17 @@ export class Trial {
   async stopApplication(): Promise<void> {
     this.endSeq ??= this.lab.history.last;
     await Promise.allSettled([this.#poll]);
-    await Promise.all(this.instances.map((instance) => instance.kill()));
-    this.#releasePermit?.();
+    await Promise.all(this.instances.map((instance) => instance.kill())).finally(this.#releasePermit);
   }
 
   async close(): Promise<void> {
-    await this.stopApplication();
-    await this.topics.close();
-    await this.lab.cluster.close('crash');
-    await this.lab.stop();
+    try {
+      await this.stopApplication();
+    } finally {
+      await this.topics.close();
+      await this.lab.cluster.close('crash');
+      await this.lab.stop();
+    }
   }
 
   #findCurrent(): Instance | undefined {

@@ -1,0 +1,60 @@
+/** Imitates the failures and the differences of other systems around the child processes of a fault search. */
+import childProcess from 'node:child_process';
+import { EventEmitter } from 'node:events';
+import { afterEach, expect, type TestContext, test, vi } from 'vitest';
+import { ApplicationHost } from '#core/host/application-host.ts';
+import { createSearchHost } from '#core/host/search-process.ts';
+import { stubBuiltin } from '../../../support/system/stub-builtin.ts';
+import { stubPlatform } from '../../../support/system/stub-platform.ts';
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+async function launchIdleApplication({ signal, onTestFinished }: TestContext) {
+  const host = new ApplicationHost([process.execPath, '-e', 'process.stdin.resume()'], signal);
+  onTestFinished(() => host.close());
+  return host.launch({ bootstrap: '', directory: host.createDirectory().path, onLine: () => undefined });
+}
+
+/** Starts a search whose process never exits. */
+function startStuckSearch(signal: AbortSignal) {
+  const child = Object.assign(new EventEmitter(), { send: vi.fn(), kill: vi.fn() });
+  const fork = stubBuiltin(childProcess, 'fork').mockReturnValue(child);
+  const host = createSearchHost();
+  return { host, child, fork, ended: host.run({ args: [], directory: '.', signal, onReport: vi.fn() }) };
+}
+
+test('kills an application on Windows if taskkill fails', async (context) => {
+  const application = await launchIdleApplication(context);
+  stubPlatform('win32');
+  stubBuiltin(childProcess, 'spawnSync').mockReturnValue({ status: 1 });
+  application.signal('SIGKILL');
+  await expect(application.exited).resolves.toBeDefined();
+});
+
+test('reports an application that cannot be killed', async (context) => {
+  const application = await launchIdleApplication(context);
+  stubBuiltin(childProcess, 'spawnSync').mockReturnValue({ status: 1 });
+  vi.spyOn(process, 'kill').mockImplementation(() => {
+    throw new Error('EPERM');
+  });
+  vi.useFakeTimers();
+  application.signal('SIGKILL');
+  vi.runAllTimers();
+  await expect(application.exited).rejects.toThrow(`OS process ${application.osPid} is still running`);
+});
+
+test("runs a search on the examples' executable, not on Electron's macOS helper", () => {
+  const { host, fork } = startStuckSearch(new AbortController().signal);
+  expect(fork.mock.lastCall?.[2]).toMatchObject({ execPath: host.exampleCommand[0] });
+});
+
+test('ends a stopped search whose process cannot be killed', async () => {
+  vi.useFakeTimers();
+  const { child, ended } = startStuckSearch(AbortSignal.abort());
+  vi.runAllTimers();
+  await expect(ended).rejects.toThrow('without a result (SIGKILL)');
+  expect(child.kill).toHaveBeenCalledWith('SIGKILL');
+});
